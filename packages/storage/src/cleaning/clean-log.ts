@@ -35,13 +35,14 @@ export type PassedSegment = CleanedSegment & Pick<SegmentState, "generation">;
 export interface CleanedLog<Segment extends PassedSegment> extends Pick<PartitionLog, "read"> {
   readonly config: LogConfig;
   readonly logStart: Offset;
-  readonly online: boolean;
+  /** False once it is offline, or was truncated during the pass: what was read is void. */
+  readonly isCleanable: boolean;
   readonly segments: readonly Segment[];
   readonly path: string;
   pathOf(segment: Pick<SegmentState, "baseOffset" | "generation">): string;
   /**
    * Puts `made`, whose content is on the device, in the place of its sources, by one entry of the
-   * journal. False: they are not the log's any more.
+   * journal. False: they are not the log's any more. When it rejects, the entry may be durable.
    */
   replace(sources: readonly Segment[], made: SegmentState): Promise<boolean>;
 }
@@ -124,15 +125,19 @@ export class CleaningPass<Segment extends PassedSegment> {
     const segment = { path, baseOffset, createdMs, generation };
     await this.#checkRoom(group);
     const writer = await SegmentWriter.begin(this.#ports.files, segment);
-    let isReplaced = false;
+    let mayBeInJournal = false;
     try {
       const hasChanged = await this.#write(writer, { from: baseOffset, to, rules });
       if (this.#isStopped || (!hasChanged && group.length === 1)) return;
       await writer.finish();
-      isReplaced = await this.#log.replace(group, writer.state);
-      this.#isStopped ||= !isReplaced;
+      // After an error only recovery knows whether the journal names the file, which may then be
+      // the only copy of its records (seed 1353). If it does not, recovery removes it.
+      mayBeInJournal = true;
+      if (await this.#log.replace(group, writer.state)) return;
+      mayBeInJournal = false;
+      this.#isStopped = true;
     } finally {
-      if (!isReplaced) await writer.discard();
+      if (!mayBeInJournal) await writer.discard();
     }
   }
 
@@ -214,8 +219,8 @@ export class CleaningPass<Segment extends PassedSegment> {
       offset = Math.max(offset, log.logStart); // which may rise at any time
       if (offset >= to) return;
       await turnOf(this.#ports.timers);
-      const mayGoOn = log.online && (await this.#options.pace(cleaningReadBytes));
-      if (!mayGoOn || !log.online || offset < log.logStart) {
+      const mayGoOn = log.isCleanable && (await this.#options.pace(cleaningReadBytes));
+      if (!mayGoOn || !log.isCleanable || offset < log.logStart) {
         this.#isStopped = true;
         return;
       }

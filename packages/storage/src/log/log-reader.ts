@@ -163,8 +163,7 @@ export class LogReader {
     const segment = this.#segmentOf(offset);
     if (segment.generation > 0) return;
     const start = { offset: segment.baseOffset, position: 0 };
-    // One that was cleaned since has its records elsewhere.
-    const isSame = segmentBase === segment.baseOffset && segment.generation === 0;
+    const isSame = segmentBase === segment.baseOffset;
     this.#remember({ segment, ...(isSame ? point : start) }, offset);
   }
 

@@ -80,7 +80,7 @@ export class SegmentedLog implements PartitionLog, TailedLog {
   #syncing: Promise<void> = Promise.resolve();
   #truncations = 0;
   #cleanedEnd: Offset;
-  #cuts = 0;
+  #wasCutInPass = false;
   /** The pass of a cleaner that is under way. */
   #cleaning: Promise<unknown> | null = null;
   isJournaled = true;
@@ -148,6 +148,10 @@ export class SegmentedLog implements PartitionLog, TailedLog {
     return this.#shared.commits.online && !this.#isDeleting && !this.isGone;
   }
 
+  get isCleanable(): boolean {
+    return this.online && !this.#wasCutInPass;
+  }
+
   get segments(): readonly Segment[] {
     return this.#segments.all;
   }
@@ -192,12 +196,8 @@ export class SegmentedLog implements PartitionLog, TailedLog {
     return this.#times.find({ timestampMs, ...below });
   }
 
-  offsetOfLargestTimestamp({
-    end,
-  }: {
-    readonly end: Offset;
-  }): Promise<TimedOffset | null | Failure> {
-    return this.#times.findLargest(end);
+  offsetOfLargestTimestamp(below: { readonly end: Offset }): Promise<TimedOffset | null | Failure> {
+    return this.#times.findLargest(below.end);
   }
 
   truncateTo(offset: Offset): Promise<void> {
@@ -266,12 +266,12 @@ export class SegmentedLog implements PartitionLog, TailedLog {
   async clean(options: CleaningOptions): Promise<CleaningReport | null> {
     const part = this.dirtyPart(options.highWatermark);
     if (part === null || this.#cleaning !== null) return null;
-    const cuts = this.#cuts;
+    this.#wasCutInPass = false;
     const pass = new CleaningPass(this.#shared, this, options).run(part);
     this.#cleaning = pass.catch(() => undefined); // whoever asked for it hears of it
     try {
       const report = await pass;
-      if (report === null || cuts !== this.#cuts) return null;
+      if (report === null || this.#wasCutInPass) return null;
       this.#cleanedEnd = report.end;
       this.#noteDirty(this);
       return report;
@@ -293,7 +293,7 @@ export class SegmentedLog implements PartitionLog, TailedLog {
     await this.#inOrder(async () => {
       const start = this.#segments.indexOf(sources);
       const next = this.segments[start + sources.length];
-      if (!this.online || start < 0 || next === undefined) return;
+      if (!this.isCleanable || start < 0 || next === undefined) return;
       this.#segments.noteFileMade();
       await this.sync();
       const before = this.segments.slice(0, start).map((segment) => segment.writtenState);
@@ -467,7 +467,7 @@ export class SegmentedLog implements PartitionLog, TailedLog {
   #setEnd({ offset, epochs }: { offset: Offset; epochs: EpochHistory }): void {
     this.#shared.tail.drop(this.tail);
     this.#reader.forget();
-    this.#cuts += 1;
+    this.#wasCutInPass = true;
     this.#cleanedEnd = Math.min(this.#cleanedEnd, offset);
     this.#logEnd = offset;
     this.#writtenEnd = offset;

@@ -1,0 +1,105 @@
+import { expect, test } from "vitest";
+import { DirectoryOfflineError } from "../src/errors.ts";
+import { FileError, type PartitionLog } from "../src/index.ts";
+import type { MemoryFiles } from "../src/testing.ts";
+import {
+  appendKeyed,
+  cleaningUpTo,
+  compaction,
+  openUntailed,
+  recordsIn,
+  recordsOf,
+} from "./cleaning-world.ts";
+import { createLog, logId, memoryFiles, readAll, TestClock } from "./world.ts";
+
+// What may happen to a log, or to its disk, while a cleaner works on it.
+
+/** Every other record has a key of its own: each segment loses some records, and keeps some. */
+function fill(log: PartitionLog, { epoch, end }: { epoch: number; end: number }): void {
+  for (let offset = log.logEnd; offset < end; offset++) {
+    // All batches have one size, so that a stale position is that of another batch.
+    const name = String(offset).padStart(2, "0");
+    const key = offset % 2 === 0 ? "aa" : name;
+    appendKeyed(log, [[key, `${epoch}/${name}`]], { timestamp: offset, epoch });
+  }
+}
+
+async function dirtyLog({ segmentBytesMax = 400, end = 12 } = {}) {
+  const files = memoryFiles();
+  const opened = await openUntailed(files, new TestClock());
+  const log = await createLog(opened, logId(0), { compaction, segmentBytesMax });
+  fill(log, { epoch: 0, end });
+  await opened.directory.flush();
+  return { files, opened, log };
+}
+
+async function lastValues(log: PartitionLog) {
+  return new Map((await recordsIn(log)).map(({ key, value }) => [key, value]));
+}
+
+async function restarted(files: MemoryFiles): Promise<PartitionLog> {
+  const { directory } = await openUntailed(files.kill(), new TestClock());
+  expect(directory.damaged()).toEqual([]);
+  return directory.get(logId(0)) as PartitionLog;
+}
+
+test("whichever operation of a cleaning pass fails, the next start finds every key", async () => {
+  for (let failing = 1; ; failing++) {
+    const { files, log } = await dirtyLog();
+    const before = await lastValues(log);
+    let count = 0;
+    files.onOperation = ({ path }) => {
+      if (++count === failing) throw new FileError("EIO", path);
+    };
+    await log.clean(cleaningUpTo(log.logEnd)).catch((error: unknown) => {
+      if (!(error instanceof FileError || error instanceof DirectoryOfflineError)) throw error;
+    });
+    expect(await lastValues(await restarted(files))).toEqual(before);
+    if (count < failing) break;
+  }
+});
+
+test("a cleaned segment stays when its directory fails while the journal names it", async () => {
+  const { files, opened, log } = await dirtyLog();
+  const neighbour = await createLog(opened, logId(1));
+  const before = await lastValues(log);
+  files.onOperation = ({ kind, path }) => {
+    if (path.includes(logId(1).topicId)) throw new FileError("EIO", path);
+    if (kind !== "sync" || !path.includes("journal")) return undefined;
+    return expect(neighbour.loadSnapshot()).rejects.toThrow(FileError);
+  };
+  await expect(log.clean(cleaningUpTo(log.logEnd))).rejects.toThrow(DirectoryOfflineError);
+  expect(await lastValues(await restarted(files))).toEqual(before);
+});
+
+// After an unclean election a replica is truncated below what it took for committed.
+test.each([3, 12])("a pass ends when its log is truncated and refilled up to %i", async (end) => {
+  for (let cutAt = 1; ; cutAt++) {
+    const { opened, log } = await dirtyLog();
+    let expected = await lastValues(log);
+    let count = 0;
+    const pace = async (): Promise<boolean> => {
+      if (++count !== cutAt) return true;
+      await log.truncateTo(3);
+      fill(log, { epoch: 1, end });
+      await opened.directory.flush();
+      expected = await lastValues(log);
+      return true;
+    };
+    await log.clean(cleaningUpTo(log.logEnd, { pace }));
+    expect(await lastValues(log)).toEqual(expected);
+    if (count < cutAt) break;
+  }
+});
+
+test("a snapshot's position in a segment that was cleaned since hides no record", async () => {
+  for (let end = 1; end < 20; end++) {
+    const { files, log } = await dirtyLog({ segmentBytesMax: 2_000, end: 30 });
+    await log.storeSnapshot(end, [new Uint8Array(1)]);
+    await log.clean(cleaningUpTo(log.logEnd));
+    const rest = (await recordsIn(log)).filter(({ offset }) => offset >= end);
+    const again = await restarted(files);
+    expect((await again.loadSnapshot())?.end).toBe(end);
+    expect(recordsOf(await readAll(again, { from: end }))).toEqual(rest);
+  }
+});
