@@ -58,6 +58,11 @@ export class Metadata {
   readonly #missing = new Map<string, SordiniError>();
   readonly #listeners = new Set<() => void>();
   readonly #topics = new Map<string, TopicInfo>();
+  /**
+   * What was known of topics before a broker denied them. A lagging broker may describe them again,
+   * with leaders that were deposed since.
+   */
+  readonly #denied = new Map<string, TopicInfo>();
   /** From which answers the ids of topics are known. */
   readonly #asOf = new Map<string, AsOf>();
   #addresses = new Map<number, Address>();
@@ -147,6 +152,7 @@ export class Metadata {
     if (failure === null) return null;
     this.#interests.delete(name);
     this.#missing.delete(name);
+    this.#forgetHistory(name);
     throw failure;
   }
 
@@ -221,7 +227,17 @@ export class Metadata {
     for (const name of names) {
       this.#topics.delete(name);
       this.#interests.delete(name);
+      this.#forgetHistory(name);
     }
+  }
+
+  #forgetHistory(name: string): void {
+    this.#denied.delete(name);
+    this.#asOf.delete(name);
+  }
+
+  #lastKnown(name: string): TopicInfo | undefined {
+    return this.#topics.get(name) ?? this.#denied.get(name);
   }
 
   async #refreshOnce(): Promise<void> {
@@ -262,10 +278,12 @@ export class Metadata {
       if (errorCode === 0) {
         this.#missing.delete(name);
         this.#topics.set(name, this.#newest({ name, topicId, partitions }));
+        this.#denied.delete(name);
         this.#asOf.set(name, { metadataOffset, atMs: this.#runtime.clock.monotonicMs() });
       } else {
+        const known = this.#topics.get(name);
+        if (known !== undefined) this.#denied.set(name, known);
         this.#topics.delete(name);
-        this.#asOf.delete(name);
         this.#missing.set(name, errorOf(errorCode, errorMessage, { topic: name }));
       }
     }
@@ -277,7 +295,7 @@ export class Metadata {
    * after a while an answer that seems old comes from a cluster that began anew.
    */
   #isOutdated({ name, topicId }: Pick<TopicInfo, "name" | "topicId">, offset: number): boolean {
-    const known = this.#topics.get(name);
+    const known = this.#lastKnown(name);
     const asOf = this.#asOf.get(name);
     if (known === undefined || known.topicId === topicId || asOf === undefined) return false;
     const isRecent = this.#runtime.clock.monotonicMs() - asOf.atMs < lagMsMax;
@@ -286,7 +304,7 @@ export class Metadata {
 
   #newest(answer: TopicInfo): TopicInfo {
     const { name, topicId } = answer;
-    const known = this.#topics.get(name);
+    const known = this.#lastKnown(name);
     const before = known?.topicId === topicId ? known.partitions : [];
     const partitions = answer.partitions
       .toSorted((a, b) => a.partition - b.partition)

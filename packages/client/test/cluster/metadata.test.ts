@@ -1,3 +1,4 @@
+import { errorCode } from "@sordini/base";
 import { expect, test } from "vitest";
 import type { Brokers } from "../../src/cluster/brokers.ts";
 import { Metadata } from "../../src/cluster/metadata.ts";
@@ -61,4 +62,43 @@ test("a topic that was known in passing is asked for again once somebody uses it
   await metadata.lookUp("t", { topicTimeoutMs: 1_000, timeoutMs: 1_000 });
   metadata.refreshSoon();
   expect(brokers.asked).toEqual([["t"], ["t"]]);
+});
+
+/** What is known of topic "t" after these answers; one without a topic id denies it. */
+async function knownAfter(
+  answers: readonly { metadataOffset: number; topicId?: string; leaderEpoch?: number }[],
+) {
+  const responses = answers.map(({ metadataOffset, topicId = "", leaderEpoch = 0 }) => {
+    const partitions = [{ partition: 0, leaderId: leaderEpoch, leaderEpoch }];
+    const code = topicId === "" ? errorCode("UNKNOWN_TOPIC_OR_PARTITION") : 0;
+    const topic = { name: "t", topicId, partitions, errorCode: code, errorMessage: "" };
+    return { brokers: [], topics: [topic], metadataOffset };
+  });
+  const brokers = { call: () => Promise.resolve(responses.shift()), learn: () => {} };
+  const runtime = systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 });
+  const metadata = new Metadata({
+    brokers: brokers as unknown as Brokers,
+    runtime: { ...runtime, clock: { monotonicMs: () => 0, wallMs: () => 0 } },
+    maxAgeMs: 1_000,
+  });
+  await metadata.lookUp("t", { topicTimeoutMs: 10_000, timeoutMs: 10_000 });
+  while (responses.length > 0) await metadata.refresh();
+  return metadata.topic("t");
+}
+
+// A deposed leader says that offsets are out of range which its successor has served.
+test("a lagging broker brings back no deposed leader of a topic that was denied", async () => {
+  const topic = await knownAfter([
+    { metadataOffset: 20, topicId: "first", leaderEpoch: 2 },
+    { metadataOffset: 30 },
+    { metadataOffset: 10, topicId: "first", leaderEpoch: 0 },
+  ]);
+  expect(topic?.partitions).toMatchObject([{ leaderId: 2, leaderEpoch: 2 }]);
+});
+
+test("after a denial a later topic of the name is believed, and no earlier one", async () => {
+  const denied = [{ metadataOffset: 20, topicId: "second" }, { metadataOffset: 30 }];
+  expect(await knownAfter([...denied, { metadataOffset: 10, topicId: "first" }])).toBeUndefined();
+  const later = await knownAfter([...denied, { metadataOffset: 40, topicId: "third" }]);
+  expect(later?.topicId).toBe("third");
 });
