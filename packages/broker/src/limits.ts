@@ -200,6 +200,10 @@ export const groupLogRetryMs = 2_000;
 export const groupCallMsMax = 300_000;
 /** Who asks a coordinator that is still loading waits so long before he is told. */
 export const groupLoadWaitMsMax = 500;
+/** A member whose stream broke has left unless it opens another one within so long ... */
+export const memberGraceMs = 200;
+/** ... or so long, where it has a new coordinator to find first. */
+export const memberTakeOverGraceMs = 2_000;
 /** Longest wait for the topic of groups to be created ... */
 export const offsetsTopicCreationMsMax = 5_000;
 /** ... and then for the leader of a group's partition. */

@@ -78,3 +78,6 @@ export const consumerTickMs = 2_000;
 export const freshMetadataMs = 1_000;
 /** Partitions that one message of a consume stream adds, or gives up. */
 export const assignmentsPerMessageMax = 5_000;
+
+/** A coordinator that has not answered by then is looked for anew; it gives up after 5 s itself. */
+export const coordinatorCallMs = 6_000;

@@ -8,7 +8,9 @@ export {
   readAssignment,
 } from "./consumer-protocol.ts";
 export { checkReader } from "./consumer/check-reader.ts";
+export { checkNames } from "./consumer/checks.ts";
 export * from "./consumer/group.ts";
+export { hasNews } from "./consumer/reconcile.ts";
 export * from "./consumer/subscribed.ts";
 export type { MatchTopics, Plan, PlanContext, Woken } from "./draft.ts";
 export * from "./image.ts";

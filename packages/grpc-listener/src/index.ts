@@ -7,6 +7,7 @@ export { GrpcServer } from "./server.ts";
 export { brokerAdminHandlers } from "./services/admin.ts";
 export { clientHandlers } from "./services/client.ts";
 export { controllerHandlers, forwardedAdminHandlers } from "./services/controller.ts";
+export { groupHandlers } from "./services/group.ts";
 export { Health } from "./services/health.ts";
 export { nodeHandlers } from "./services/node.ts";
 export { raftHandlers } from "./services/raft.ts";

@@ -95,3 +95,7 @@ export const partitionsPerStep = 500;
 export const offsetsPerStep = 100;
 /** Longest time that an admin request may give itself. */
 export const requestTimeoutMsMax = 300_000;
+/** What is asked of a group waits this long for its commit; then its client asks again. */
+export const groupCallMs = 5_000;
+/** A member with so many answers that have not left asks without reading them. */
+export const sessionAnswersUnsentMax = 8;

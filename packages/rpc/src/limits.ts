@@ -7,6 +7,8 @@ export const topicsPerRequestMax = 10_000;
 export const partitionsPerRequestMax = 10_000;
 /** Replicas in such assignments, of all partitions together. */
 export const replicasPerRequestMax = 100_000;
+/** Partitions that one member of a group may say to have. */
+export const partitionsPerMemberMax = 100_000;
 /** Settings that one request may give or change. */
 export const configsPerRequestMax = 10_000;
 /** Resources whose settings one request may ask for: each answer is some kilobytes. */

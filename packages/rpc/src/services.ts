@@ -19,6 +19,7 @@ import {
   directoriesPerRequestMax,
   endpointsPerRequestMax,
   isrMembersPerRequestMax,
+  partitionsPerMemberMax,
   partitionsPerRequestMax,
   replicasPerRequestMax,
   topicsPerRequestMax,
@@ -28,6 +29,7 @@ import { grpc, sordini } from "./messages.ts";
 // Every method of proto/ as grpc-js wants it: path, shape, codec. Typed, no reflection.
 
 const client = sordini.client.v1;
+const group = sordini.group.v1;
 const admin = sordini.admin.v1;
 const peer = sordini.peer.v1;
 const node = sordini.node.v1;
@@ -46,6 +48,11 @@ const assignments = {
   what: "partitions assigned by hand",
   max: partitionsPerRequestMax,
   within: { 2: replicas },
+};
+const ownedTopics = {
+  what: "topics of a member",
+  max: topicsPerRequestMax,
+  within: { 3: { what: "partitions of a member", max: partitionsPerMemberMax, areIntegers: true } },
 };
 const configs = { what: "settings", max: configsPerRequestMax };
 const endpoints = { what: "endpoints", max: endpointsPerRequestMax };
@@ -91,6 +98,31 @@ export const clientService = {
     ...path("sordini.client.v1.ClientService/DeleteRecords"),
     ...request(codec(client.DeleteRecordsRequest), { 1: partitions }),
     ...response(encodableCodec(client.DeleteRecordsResponse)),
+  },
+} as const;
+
+export const groupService = {
+  findCoordinator: {
+    ...unary,
+    ...path("sordini.group.v1.GroupService/FindCoordinator"),
+    ...request(codec(group.FindCoordinatorRequest)),
+    ...response(codec(group.FindCoordinatorResponse)),
+  },
+  session: {
+    ...bidi,
+    ...path("sordini.group.v1.GroupService/Session"),
+    ...request(codec(group.SessionRequest), {
+      1: { what: "hellos", max: 1 },
+      2: { what: "heartbeats", max: 1, within: { 2: topics, 6: ownedTopics } },
+      3: { what: "commits", max: 1, within: { 2: partitions } },
+    }),
+    ...response(codec(group.SessionResponse)),
+  },
+  fetchOffsets: {
+    ...unary,
+    ...path("sordini.group.v1.GroupService/FetchOffsets"),
+    ...request(codec(group.FetchOffsetsRequest), { 2: partitions }),
+    ...response(codec(group.FetchOffsetsResponse)),
   },
 } as const;
 

@@ -7,6 +7,7 @@ import {
   brokerAdminHandlers,
   clientHandlers,
   createGrpcPeers,
+  groupHandlers,
   type GrpcPeers,
   Health,
   nodeHandlers,
@@ -15,6 +16,7 @@ import {
 import {
   adminService,
   clientService,
+  groupService,
   healthService,
   nodeService,
   replicationService,
@@ -159,6 +161,7 @@ function addServices(
   server.add(nodeService, nodeHandlers({ nodeId: config.nodeId, clusterId, role: "broker" }));
   if (name !== config.ownListener?.name) {
     server.add(clientService, clientHandlers(broker, name));
+    server.add(groupService, groupHandlers(broker, name));
     server.add(adminService, brokerAdminHandlers(broker, name));
     kafka?.open(broker);
   }

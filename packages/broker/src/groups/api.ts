@@ -44,6 +44,11 @@ export interface GroupsApi {
    */
   submit<C extends AskedCommand>(command: C, call: Call): GroupCall<C>;
   /**
+   * Ties a member of a consumer group (KIP-848) to a stream, and ends its last one. It joins and
+   * commits by `submit` like any other. An empty `memberId` asks for a new one.
+   */
+  openSession(member: MemberName, events: MemberEvents): Promise<MemberSession | Failure>;
+  /**
    * How far groups have come, in the order of `asked`. What was never committed is no error: its
    * offset is null, also of a group that does not exist.
    */
@@ -63,6 +68,26 @@ export interface GroupsApi {
     groupIds: readonly string[],
     call: Call,
   ): Promise<readonly (ConsumerGroupDescription | Failure)[]>;
+}
+
+export interface MemberName {
+  readonly groupId: string;
+  readonly memberId: string;
+}
+
+export interface MemberEvents {
+  /** A heartbeat would tell the member something new. */
+  onNews(): void;
+  /** Nothing more of this stream may be carried out. Nothing follows. */
+  onEnded(why: Failure): void;
+}
+
+export interface MemberSession {
+  readonly memberId: string;
+  /** The member has all that it is to have in its epoch, and nothing else. */
+  isSettled(): boolean;
+  /** The stream is gone: without another one within `memberGraceMs` the member leaves. */
+  close(): void;
 }
 
 /** A command under way. */

@@ -29,7 +29,9 @@ import type { DeadlineWheel } from "../callers/deadlines.ts";
 import { groupBytesInFlightMax, groupCommandsInFlightMax, groupRetryMs } from "../limits.ts";
 import type { Led } from "../replicas/led.ts";
 import { Alarms } from "./alarms.ts";
+import type { MemberName, MemberSession, MemberEvents } from "./api.ts";
 import { GroupLog, type GroupLogOptions } from "./group-log.ts";
+import { MemberSessions } from "./member-sessions.ts";
 import type { OpenCall } from "./open-call.ts";
 
 export interface CoordinatorHost extends Pick<GroupLogOptions, "encode" | "isInTouch"> {
@@ -63,6 +65,7 @@ export class Coordinator {
   readonly #host: CoordinatorHost;
   readonly #log: GroupLog;
   readonly #alarms: Alarms;
+  readonly #sessions: MemberSessions;
   /** Null while the log is loaded. */
   #pipeline: Groups | null = null;
   /** Those of the last plan, whatever became of its records. */
@@ -79,6 +82,11 @@ export class Coordinator {
     this.#led = led;
     this.#host = host;
     this.#alarms = new Alarms({ clock, wheel, wake: (groupId) => this.#wake(groupId) });
+    this.#sessions = new MemberSessions({
+      timers,
+      image: () => this.#planned,
+      carryOut: (command) => this.#carryOut(command),
+    });
     this.#log = new GroupLog({
       ...{ led, timers, encode, isInTouch },
       onLoaded: () => {
@@ -116,6 +124,7 @@ export class Coordinator {
     this.#trouble = why;
     this.#pipeline?.stop();
     this.#alarms.clear();
+    this.#sessions.stop(why);
     const open = [...this.#open.values()];
     this.#open.clear();
     for (const call of open) call.answer(why);
@@ -130,6 +139,10 @@ export class Coordinator {
     if (reply === null) return call.keepOpen();
     this.#open.delete(call.id);
     call.answer(reply);
+  }
+
+  openSession(member: MemberName, events: MemberEvents): MemberSession | Failure {
+    return this.#whyNot ?? this.#sessions.open(member, events);
   }
 
   /**
@@ -175,6 +188,7 @@ export class Coordinator {
       timers,
     });
     for (const [groupId, { wakeAt }] of rosters) this.#alarms.set(groupId, wakeAt);
+    this.#sessions.takeOver();
     void this.#forgetGoneTopics();
   }
 
@@ -183,6 +197,9 @@ export class Coordinator {
     const plan = planGroup({ image, rosters: this.#rosters }, command, this.#host.context());
     question.plan = plan;
     this.#rosters = plan.state.rosters;
+    if (plan.state.image.consumerGroups !== this.#planned.consumerGroups) {
+      this.#sessions.onChanged(command.groupId);
+    }
     this.#planned = plan.state.image;
     this.#alarms.set(command.groupId, plan.wakeAt);
     return { changes: plan.records, reply: null, state: plan.state.image };

@@ -8,10 +8,12 @@ import {
   type Millis,
   type NodeId,
   quoted,
+  randomUuid,
   type Rng,
   type Timers,
 } from "@sordini/base";
 import {
+  checkNames,
   checkReader,
   type ConsumerGroupDescription,
   type CoordinatorState,
@@ -34,9 +36,19 @@ import type { ClusterView } from "../controller/cluster-view.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
 import { groupCallMsMax, groupLoadWaitMsMax, groupLogRetryMs } from "../limits.ts";
 import type { Led } from "../replicas/led.ts";
-import type { AskedCommand, GroupCall, GroupsApi, OffsetsAsked, ReplyOf } from "./api.ts";
+import type {
+  AskedCommand,
+  GroupCall,
+  GroupsApi,
+  MemberName,
+  MemberSession,
+  OffsetsAsked,
+  ReplyOf,
+  MemberEvents,
+} from "./api.ts";
 import { Conditions } from "./conditions.ts";
 import { Coordinator, type CoordinatorHost } from "./coordinator.ts";
+import { sessionMemberPrefix } from "./member-sessions.ts";
 import { OffsetsTopic, offsetsTopic, type OffsetsTopicOptions } from "./offsets-topic.ts";
 import { OpenCall } from "./open-call.ts";
 import { RecordBatches } from "./record-batches.ts";
@@ -150,6 +162,16 @@ export class Groups implements GroupsApi {
     if (call.isOver) return;
     if (isFailure<Coordinator>(coordinator)) return call.answer(coordinator);
     await coordinator.submit(command, call);
+  }
+
+  async openSession(asked: MemberName, events: MemberEvents): Promise<MemberSession | Failure> {
+    const { groupId } = asked;
+    const memberId = asked.memberId || sessionMemberPrefix + randomUuid(this.#options.rng);
+    const refused = checkNames(groupId, [memberId]);
+    if (refused !== null) return refused;
+    const coordinator = this.#find(groupId) ?? (await this.#findSoon(groupId));
+    if (isFailure<Coordinator>(coordinator)) return coordinator;
+    return coordinator.openSession({ groupId, memberId }, events);
   }
 
   fetchOffsets(

@@ -8,22 +8,14 @@ import { awayEpoch } from "./group.ts";
 /** What is wrong with the request, whatever the group is like. */
 export function checkHeartbeat({ context }: Draft, command: ConsumerHeartbeat): Failure | null {
   const { groupId, memberId, memberEpoch, instanceId, serverAssignor } = command;
-  if (groupId === "" || groupId.length > nameLengthMax) {
-    const why = groupId === "" ? "is empty" : `is longer than ${nameLengthMax} characters`;
-    return failure("INVALID_GROUP_ID", `the group id ${why}: set group.id`);
-  }
+  const { rackId, clientId, clientHost } = command;
+  const names = [memberId, instanceId ?? "", rackId ?? "", clientId, clientHost];
+  const misnamed = checkNames(groupId, [...names, ...(command.subscribedTopicNames ?? [])]);
+  if (misnamed !== null) return misnamed;
   if (memberId === "") return wrong("only a member that joins has no id yet");
   if (memberEpoch < awayEpoch) return wrong(`${memberEpoch} is no member epoch`);
   if (memberEpoch === awayEpoch && instanceId === null) {
     return wrong("only a member with a group.instance.id can leave for a moment");
-  }
-  const { rackId, clientId, clientHost } = command;
-  const names = [memberId, instanceId ?? "", rackId ?? "", clientId, clientHost];
-  const tooLong = [...names, ...(command.subscribedTopicNames ?? [])].find(
-    (name) => name.length > nameLengthMax,
-  );
-  if (tooLong !== undefined) {
-    return wrong(`${quoted(tooLong)} is longer than ${nameLengthMax} characters`);
   }
   if (serverAssignor !== null && !assignors.has(serverAssignor)) {
     const known = [...assignors.keys()].join(" and ");
@@ -31,6 +23,17 @@ export function checkHeartbeat({ context }: Draft, command: ConsumerHeartbeat): 
     return failure("UNSUPPORTED_ASSIGNOR", message);
   }
   return checkPattern(context, command) ?? (memberEpoch === 0 ? checkJoin(command) : null);
+}
+
+/** What is wrong with a group's id, or with other names that would end up in its records. */
+export function checkNames(groupId: string, names: readonly string[]): Failure | null {
+  if (groupId === "" || groupId.length > nameLengthMax) {
+    const why = groupId === "" ? "is empty" : `is longer than ${nameLengthMax} characters`;
+    return failure("INVALID_GROUP_ID", `the group id ${why}: set group.id`);
+  }
+  const tooLong = names.find((name) => name.length > nameLengthMax);
+  if (tooLong === undefined) return null;
+  return wrong(`${quoted(tooLong)} is longer than ${nameLengthMax} characters`);
 }
 
 function wrong(message: string): Failure {

@@ -67,8 +67,16 @@ function freeFor({ owners }: ConsumerGroup, memberId: string, missing: Assignmen
 export function hasTask(group: ConsumerGroup, memberId: string): boolean {
   const part = group.parts.get(memberId) ?? newPart;
   const isClassic = (group.members.get(memberId)?.classicMemberMetadata ?? null) !== null;
-  if (part.state === "unrevoked" || !isClassic) return part.state === "unrevoked";
+  return part.state === "unrevoked" || (isClassic && hasNews(group, memberId));
+}
+
+/** Whether its next heartbeat would tell the member something new, be it that it is none. */
+export function hasNews(group: ConsumerGroup | undefined, memberId: string): boolean {
+  const part = group?.parts.get(memberId);
+  if (group === undefined || part === undefined) return true;
+  if (part.state === "unrevoked") return false;
   if (part.epoch < group.epoch) return true;
+  if (part.state === "stable") return false;
   const target = group.targets.get(memberId) ?? noPartitions;
   return freeFor(group, memberId, without(target, part.assigned)).size > 0;
 }

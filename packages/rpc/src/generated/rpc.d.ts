@@ -2224,6 +2224,1122 @@ export namespace sordini {
         }
     }
 
+    /** Namespace group. */
+    namespace group {
+
+        /** Namespace v1. */
+        namespace v1 {
+
+            /**
+             * Properties of a FindCoordinatorRequest.
+             * @deprecated Use sordini.group.v1.FindCoordinatorRequest.$Properties instead.
+             */
+            interface IFindCoordinatorRequest extends sordini.group.v1.FindCoordinatorRequest.$Properties {
+            }
+
+            /** Represents a FindCoordinatorRequest. */
+            class FindCoordinatorRequest {
+
+                /**
+                 * Constructs a new FindCoordinatorRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.group.v1.FindCoordinatorRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** FindCoordinatorRequest groupId. */
+                groupId: string;
+
+                /**
+                 * Creates a new FindCoordinatorRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns FindCoordinatorRequest instance
+                 */
+                static create(properties: sordini.group.v1.FindCoordinatorRequest.$Shape): sordini.group.v1.FindCoordinatorRequest & sordini.group.v1.FindCoordinatorRequest.$Shape;
+                static create(properties?: sordini.group.v1.FindCoordinatorRequest.$Properties): sordini.group.v1.FindCoordinatorRequest;
+
+                /**
+                 * Encodes the specified FindCoordinatorRequest message. Does not implicitly {@link sordini.group.v1.FindCoordinatorRequest.verify|verify} messages.
+                 * @param message FindCoordinatorRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.group.v1.FindCoordinatorRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a FindCoordinatorRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.group.v1.FindCoordinatorRequest & sordini.group.v1.FindCoordinatorRequest.$Shape} FindCoordinatorRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.group.v1.FindCoordinatorRequest & sordini.group.v1.FindCoordinatorRequest.$Shape;
+            }
+
+            namespace FindCoordinatorRequest {
+
+                /** Properties of a FindCoordinatorRequest. */
+                interface $Properties {
+
+                    /** FindCoordinatorRequest groupId */
+                    groupId?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a FindCoordinatorRequest. */
+                type $Shape = sordini.group.v1.FindCoordinatorRequest.$Properties;
+            }
+
+            /**
+             * Properties of a FindCoordinatorResponse.
+             * @deprecated Use sordini.group.v1.FindCoordinatorResponse.$Properties instead.
+             */
+            interface IFindCoordinatorResponse extends sordini.group.v1.FindCoordinatorResponse.$Properties {
+            }
+
+            /** Represents a FindCoordinatorResponse. */
+            class FindCoordinatorResponse {
+
+                /**
+                 * Constructs a new FindCoordinatorResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.group.v1.FindCoordinatorResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** FindCoordinatorResponse errorCode. */
+                errorCode: number;
+
+                /** FindCoordinatorResponse errorMessage. */
+                errorMessage: string;
+
+                /** FindCoordinatorResponse nodeId. */
+                nodeId: number;
+
+                /** FindCoordinatorResponse host. */
+                host: string;
+
+                /** FindCoordinatorResponse port. */
+                port: number;
+
+                /**
+                 * Creates a new FindCoordinatorResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns FindCoordinatorResponse instance
+                 */
+                static create(properties: sordini.group.v1.FindCoordinatorResponse.$Shape): sordini.group.v1.FindCoordinatorResponse & sordini.group.v1.FindCoordinatorResponse.$Shape;
+                static create(properties?: sordini.group.v1.FindCoordinatorResponse.$Properties): sordini.group.v1.FindCoordinatorResponse;
+
+                /**
+                 * Encodes the specified FindCoordinatorResponse message. Does not implicitly {@link sordini.group.v1.FindCoordinatorResponse.verify|verify} messages.
+                 * @param message FindCoordinatorResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.group.v1.FindCoordinatorResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a FindCoordinatorResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.group.v1.FindCoordinatorResponse & sordini.group.v1.FindCoordinatorResponse.$Shape} FindCoordinatorResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.group.v1.FindCoordinatorResponse & sordini.group.v1.FindCoordinatorResponse.$Shape;
+            }
+
+            namespace FindCoordinatorResponse {
+
+                /** Properties of a FindCoordinatorResponse. */
+                interface $Properties {
+
+                    /** FindCoordinatorResponse errorCode */
+                    errorCode?: (number|null);
+
+                    /** FindCoordinatorResponse errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** FindCoordinatorResponse nodeId */
+                    nodeId?: (number|null);
+
+                    /** FindCoordinatorResponse host */
+                    host?: (string|null);
+
+                    /** FindCoordinatorResponse port */
+                    port?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a FindCoordinatorResponse. */
+                type $Shape = sordini.group.v1.FindCoordinatorResponse.$Properties;
+            }
+
+            /**
+             * Properties of a SessionRequest.
+             * @deprecated Use sordini.group.v1.SessionRequest.$Properties instead.
+             */
+            interface ISessionRequest extends sordini.group.v1.SessionRequest.$Properties {
+            }
+
+            /** Represents a SessionRequest. */
+            class SessionRequest {
+
+                /**
+                 * Constructs a new SessionRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.group.v1.SessionRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** SessionRequest hello. */
+                hello?: (sordini.group.v1.Hello.$Properties|null);
+
+                /** SessionRequest heartbeat. */
+                heartbeat?: (sordini.group.v1.Heartbeat.$Properties|null);
+
+                /** SessionRequest commit. */
+                commit?: (sordini.group.v1.Commit.$Properties|null);
+
+                /**
+                 * Creates a new SessionRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns SessionRequest instance
+                 */
+                static create(properties: sordini.group.v1.SessionRequest.$Shape): sordini.group.v1.SessionRequest & sordini.group.v1.SessionRequest.$Shape;
+                static create(properties?: sordini.group.v1.SessionRequest.$Properties): sordini.group.v1.SessionRequest;
+
+                /**
+                 * Encodes the specified SessionRequest message. Does not implicitly {@link sordini.group.v1.SessionRequest.verify|verify} messages.
+                 * @param message SessionRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.group.v1.SessionRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a SessionRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.group.v1.SessionRequest & sordini.group.v1.SessionRequest.$Shape} SessionRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.group.v1.SessionRequest & sordini.group.v1.SessionRequest.$Shape;
+            }
+
+            namespace SessionRequest {
+
+                /** Properties of a SessionRequest. */
+                interface $Properties {
+
+                    /** SessionRequest hello */
+                    hello?: (sordini.group.v1.Hello.$Properties|null);
+
+                    /** SessionRequest heartbeat */
+                    heartbeat?: (sordini.group.v1.Heartbeat.$Properties|null);
+
+                    /** SessionRequest commit */
+                    commit?: (sordini.group.v1.Commit.$Properties|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a SessionRequest. */
+                type $Shape = sordini.group.v1.SessionRequest.$Properties;
+            }
+
+            /**
+             * Properties of a Hello.
+             * @deprecated Use sordini.group.v1.Hello.$Properties instead.
+             */
+            interface IHello extends sordini.group.v1.Hello.$Properties {
+            }
+
+            /** Represents a Hello. */
+            class Hello {
+
+                /**
+                 * Constructs a new Hello.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.group.v1.Hello.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Hello groupId. */
+                groupId: string;
+
+                /** Hello memberId. */
+                memberId: string;
+
+                /** Hello instanceId. */
+                instanceId: string;
+
+                /**
+                 * Creates a new Hello instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Hello instance
+                 */
+                static create(properties: sordini.group.v1.Hello.$Shape): sordini.group.v1.Hello & sordini.group.v1.Hello.$Shape;
+                static create(properties?: sordini.group.v1.Hello.$Properties): sordini.group.v1.Hello;
+
+                /**
+                 * Encodes the specified Hello message. Does not implicitly {@link sordini.group.v1.Hello.verify|verify} messages.
+                 * @param message Hello message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.group.v1.Hello.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Hello message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.group.v1.Hello & sordini.group.v1.Hello.$Shape} Hello
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.group.v1.Hello & sordini.group.v1.Hello.$Shape;
+            }
+
+            namespace Hello {
+
+                /** Properties of a Hello. */
+                interface $Properties {
+
+                    /** Hello groupId */
+                    groupId?: (string|null);
+
+                    /** Hello memberId */
+                    memberId?: (string|null);
+
+                    /** Hello instanceId */
+                    instanceId?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Hello. */
+                type $Shape = sordini.group.v1.Hello.$Properties;
+            }
+
+            /**
+             * Properties of a Heartbeat.
+             * @deprecated Use sordini.group.v1.Heartbeat.$Properties instead.
+             */
+            interface IHeartbeat extends sordini.group.v1.Heartbeat.$Properties {
+            }
+
+            /** Represents a Heartbeat. */
+            class Heartbeat {
+
+                /**
+                 * Constructs a new Heartbeat.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.group.v1.Heartbeat.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Heartbeat memberEpoch. */
+                memberEpoch: number;
+
+                /** Heartbeat topics. */
+                topics: string[];
+
+                /** Heartbeat topicPattern. */
+                topicPattern: string;
+
+                /** Heartbeat assignor. */
+                assignor: string;
+
+                /** Heartbeat rebalanceTimeoutMs. */
+                rebalanceTimeoutMs: number;
+
+                /** Heartbeat owned. */
+                owned: sordini.group.v1.TopicPartitions.$Properties[];
+
+                /**
+                 * Creates a new Heartbeat instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Heartbeat instance
+                 */
+                static create(properties: sordini.group.v1.Heartbeat.$Shape): sordini.group.v1.Heartbeat & sordini.group.v1.Heartbeat.$Shape;
+                static create(properties?: sordini.group.v1.Heartbeat.$Properties): sordini.group.v1.Heartbeat;
+
+                /**
+                 * Encodes the specified Heartbeat message. Does not implicitly {@link sordini.group.v1.Heartbeat.verify|verify} messages.
+                 * @param message Heartbeat message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.group.v1.Heartbeat.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Heartbeat message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.group.v1.Heartbeat & sordini.group.v1.Heartbeat.$Shape} Heartbeat
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.group.v1.Heartbeat & sordini.group.v1.Heartbeat.$Shape;
+            }
+
+            namespace Heartbeat {
+
+                /** Properties of a Heartbeat. */
+                interface $Properties {
+
+                    /** Heartbeat memberEpoch */
+                    memberEpoch?: (number|null);
+
+                    /** Heartbeat topics */
+                    topics?: (string[]|null);
+
+                    /** Heartbeat topicPattern */
+                    topicPattern?: (string|null);
+
+                    /** Heartbeat assignor */
+                    assignor?: (string|null);
+
+                    /** Heartbeat rebalanceTimeoutMs */
+                    rebalanceTimeoutMs?: (number|null);
+
+                    /** Heartbeat owned */
+                    owned?: (sordini.group.v1.TopicPartitions.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Heartbeat. */
+                type $Shape = sordini.group.v1.Heartbeat.$Properties;
+            }
+
+            /**
+             * Properties of a TopicPartitions.
+             * @deprecated Use sordini.group.v1.TopicPartitions.$Properties instead.
+             */
+            interface ITopicPartitions extends sordini.group.v1.TopicPartitions.$Properties {
+            }
+
+            /** Represents a TopicPartitions. */
+            class TopicPartitions {
+
+                /**
+                 * Constructs a new TopicPartitions.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.group.v1.TopicPartitions.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** TopicPartitions topicId. */
+                topicId: string;
+
+                /** TopicPartitions topic. */
+                topic: string;
+
+                /** TopicPartitions partitions. */
+                partitions: number[];
+
+                /**
+                 * Creates a new TopicPartitions instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns TopicPartitions instance
+                 */
+                static create(properties: sordini.group.v1.TopicPartitions.$Shape): sordini.group.v1.TopicPartitions & sordini.group.v1.TopicPartitions.$Shape;
+                static create(properties?: sordini.group.v1.TopicPartitions.$Properties): sordini.group.v1.TopicPartitions;
+
+                /**
+                 * Encodes the specified TopicPartitions message. Does not implicitly {@link sordini.group.v1.TopicPartitions.verify|verify} messages.
+                 * @param message TopicPartitions message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.group.v1.TopicPartitions.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a TopicPartitions message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.group.v1.TopicPartitions & sordini.group.v1.TopicPartitions.$Shape} TopicPartitions
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.group.v1.TopicPartitions & sordini.group.v1.TopicPartitions.$Shape;
+            }
+
+            namespace TopicPartitions {
+
+                /** Properties of a TopicPartitions. */
+                interface $Properties {
+
+                    /** TopicPartitions topicId */
+                    topicId?: (string|null);
+
+                    /** TopicPartitions topic */
+                    topic?: (string|null);
+
+                    /** TopicPartitions partitions */
+                    partitions?: (number[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a TopicPartitions. */
+                type $Shape = sordini.group.v1.TopicPartitions.$Properties;
+            }
+
+            /**
+             * Properties of a Commit.
+             * @deprecated Use sordini.group.v1.Commit.$Properties instead.
+             */
+            interface ICommit extends sordini.group.v1.Commit.$Properties {
+            }
+
+            /** Represents a Commit. */
+            class Commit {
+
+                /**
+                 * Constructs a new Commit.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.group.v1.Commit.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Commit memberEpoch. */
+                memberEpoch: number;
+
+                /** Commit offsets. */
+                offsets: sordini.group.v1.PartitionOffset.$Properties[];
+
+                /**
+                 * Creates a new Commit instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Commit instance
+                 */
+                static create(properties: sordini.group.v1.Commit.$Shape): sordini.group.v1.Commit & sordini.group.v1.Commit.$Shape;
+                static create(properties?: sordini.group.v1.Commit.$Properties): sordini.group.v1.Commit;
+
+                /**
+                 * Encodes the specified Commit message. Does not implicitly {@link sordini.group.v1.Commit.verify|verify} messages.
+                 * @param message Commit message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.group.v1.Commit.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Commit message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.group.v1.Commit & sordini.group.v1.Commit.$Shape} Commit
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.group.v1.Commit & sordini.group.v1.Commit.$Shape;
+            }
+
+            namespace Commit {
+
+                /** Properties of a Commit. */
+                interface $Properties {
+
+                    /** Commit memberEpoch */
+                    memberEpoch?: (number|null);
+
+                    /** Commit offsets */
+                    offsets?: (sordini.group.v1.PartitionOffset.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Commit. */
+                type $Shape = sordini.group.v1.Commit.$Properties;
+            }
+
+            /**
+             * Properties of a PartitionOffset.
+             * @deprecated Use sordini.group.v1.PartitionOffset.$Properties instead.
+             */
+            interface IPartitionOffset extends sordini.group.v1.PartitionOffset.$Properties {
+            }
+
+            /** Represents a PartitionOffset. */
+            class PartitionOffset {
+
+                /**
+                 * Constructs a new PartitionOffset.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.group.v1.PartitionOffset.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** PartitionOffset topicId. */
+                topicId: string;
+
+                /** PartitionOffset topic. */
+                topic: string;
+
+                /** PartitionOffset partition. */
+                partition: number;
+
+                /** PartitionOffset offset. */
+                offset: number;
+
+                /** PartitionOffset metadata. */
+                metadata: string;
+
+                /**
+                 * Creates a new PartitionOffset instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns PartitionOffset instance
+                 */
+                static create(properties: sordini.group.v1.PartitionOffset.$Shape): sordini.group.v1.PartitionOffset & sordini.group.v1.PartitionOffset.$Shape;
+                static create(properties?: sordini.group.v1.PartitionOffset.$Properties): sordini.group.v1.PartitionOffset;
+
+                /**
+                 * Encodes the specified PartitionOffset message. Does not implicitly {@link sordini.group.v1.PartitionOffset.verify|verify} messages.
+                 * @param message PartitionOffset message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.group.v1.PartitionOffset.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a PartitionOffset message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.group.v1.PartitionOffset & sordini.group.v1.PartitionOffset.$Shape} PartitionOffset
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.group.v1.PartitionOffset & sordini.group.v1.PartitionOffset.$Shape;
+            }
+
+            namespace PartitionOffset {
+
+                /** Properties of a PartitionOffset. */
+                interface $Properties {
+
+                    /** PartitionOffset topicId */
+                    topicId?: (string|null);
+
+                    /** PartitionOffset topic */
+                    topic?: (string|null);
+
+                    /** PartitionOffset partition */
+                    partition?: (number|null);
+
+                    /** PartitionOffset offset */
+                    offset?: (number|null);
+
+                    /** PartitionOffset metadata */
+                    metadata?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a PartitionOffset. */
+                type $Shape = sordini.group.v1.PartitionOffset.$Properties;
+            }
+
+            /**
+             * Properties of a SessionResponse.
+             * @deprecated Use sordini.group.v1.SessionResponse.$Properties instead.
+             */
+            interface ISessionResponse extends sordini.group.v1.SessionResponse.$Properties {
+            }
+
+            /** Represents a SessionResponse. */
+            class SessionResponse {
+
+                /**
+                 * Constructs a new SessionResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.group.v1.SessionResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** SessionResponse hasNews. */
+                hasNews: boolean;
+
+                /** SessionResponse errorCode. */
+                errorCode: number;
+
+                /** SessionResponse errorMessage. */
+                errorMessage: string;
+
+                /** SessionResponse welcome. */
+                welcome?: (sordini.group.v1.Welcome.$Properties|null);
+
+                /** SessionResponse assignment. */
+                assignment?: (sordini.group.v1.Assignment.$Properties|null);
+
+                /**
+                 * Creates a new SessionResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns SessionResponse instance
+                 */
+                static create(properties: sordini.group.v1.SessionResponse.$Shape): sordini.group.v1.SessionResponse & sordini.group.v1.SessionResponse.$Shape;
+                static create(properties?: sordini.group.v1.SessionResponse.$Properties): sordini.group.v1.SessionResponse;
+
+                /**
+                 * Encodes the specified SessionResponse message. Does not implicitly {@link sordini.group.v1.SessionResponse.verify|verify} messages.
+                 * @param message SessionResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.group.v1.SessionResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a SessionResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.group.v1.SessionResponse & sordini.group.v1.SessionResponse.$Shape} SessionResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.group.v1.SessionResponse & sordini.group.v1.SessionResponse.$Shape;
+            }
+
+            namespace SessionResponse {
+
+                /** Properties of a SessionResponse. */
+                interface $Properties {
+
+                    /** SessionResponse hasNews */
+                    hasNews?: (boolean|null);
+
+                    /** SessionResponse errorCode */
+                    errorCode?: (number|null);
+
+                    /** SessionResponse errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** SessionResponse welcome */
+                    welcome?: (sordini.group.v1.Welcome.$Properties|null);
+
+                    /** SessionResponse assignment */
+                    assignment?: (sordini.group.v1.Assignment.$Properties|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a SessionResponse. */
+                type $Shape = sordini.group.v1.SessionResponse.$Properties;
+            }
+
+            /**
+             * Properties of a Welcome.
+             * @deprecated Use sordini.group.v1.Welcome.$Properties instead.
+             */
+            interface IWelcome extends sordini.group.v1.Welcome.$Properties {
+            }
+
+            /** Represents a Welcome. */
+            class Welcome {
+
+                /**
+                 * Constructs a new Welcome.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.group.v1.Welcome.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Welcome memberId. */
+                memberId: string;
+
+                /** Welcome sessionTimeoutMs. */
+                sessionTimeoutMs: number;
+
+                /** Welcome graceMs. */
+                graceMs: number;
+
+                /**
+                 * Creates a new Welcome instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Welcome instance
+                 */
+                static create(properties: sordini.group.v1.Welcome.$Shape): sordini.group.v1.Welcome & sordini.group.v1.Welcome.$Shape;
+                static create(properties?: sordini.group.v1.Welcome.$Properties): sordini.group.v1.Welcome;
+
+                /**
+                 * Encodes the specified Welcome message. Does not implicitly {@link sordini.group.v1.Welcome.verify|verify} messages.
+                 * @param message Welcome message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.group.v1.Welcome.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Welcome message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.group.v1.Welcome & sordini.group.v1.Welcome.$Shape} Welcome
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.group.v1.Welcome & sordini.group.v1.Welcome.$Shape;
+            }
+
+            namespace Welcome {
+
+                /** Properties of a Welcome. */
+                interface $Properties {
+
+                    /** Welcome memberId */
+                    memberId?: (string|null);
+
+                    /** Welcome sessionTimeoutMs */
+                    sessionTimeoutMs?: (number|null);
+
+                    /** Welcome graceMs */
+                    graceMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Welcome. */
+                type $Shape = sordini.group.v1.Welcome.$Properties;
+            }
+
+            /**
+             * Properties of an Assignment.
+             * @deprecated Use sordini.group.v1.Assignment.$Properties instead.
+             */
+            interface IAssignment extends sordini.group.v1.Assignment.$Properties {
+            }
+
+            /** Represents an Assignment. */
+            class Assignment {
+
+                /**
+                 * Constructs a new Assignment.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.group.v1.Assignment.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Assignment memberEpoch. */
+                memberEpoch: number;
+
+                /** Assignment heartbeatIntervalMs. */
+                heartbeatIntervalMs: number;
+
+                /** Assignment topics. */
+                topics: sordini.group.v1.TopicPartitions.$Properties[];
+
+                /** Assignment isSettled. */
+                isSettled: boolean;
+
+                /**
+                 * Creates a new Assignment instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Assignment instance
+                 */
+                static create(properties: sordini.group.v1.Assignment.$Shape): sordini.group.v1.Assignment & sordini.group.v1.Assignment.$Shape;
+                static create(properties?: sordini.group.v1.Assignment.$Properties): sordini.group.v1.Assignment;
+
+                /**
+                 * Encodes the specified Assignment message. Does not implicitly {@link sordini.group.v1.Assignment.verify|verify} messages.
+                 * @param message Assignment message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.group.v1.Assignment.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an Assignment message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.group.v1.Assignment & sordini.group.v1.Assignment.$Shape} Assignment
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.group.v1.Assignment & sordini.group.v1.Assignment.$Shape;
+            }
+
+            namespace Assignment {
+
+                /** Properties of an Assignment. */
+                interface $Properties {
+
+                    /** Assignment memberEpoch */
+                    memberEpoch?: (number|null);
+
+                    /** Assignment heartbeatIntervalMs */
+                    heartbeatIntervalMs?: (number|null);
+
+                    /** Assignment topics */
+                    topics?: (sordini.group.v1.TopicPartitions.$Properties[]|null);
+
+                    /** Assignment isSettled */
+                    isSettled?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an Assignment. */
+                type $Shape = sordini.group.v1.Assignment.$Properties;
+            }
+
+            /**
+             * Properties of a FetchOffsetsRequest.
+             * @deprecated Use sordini.group.v1.FetchOffsetsRequest.$Properties instead.
+             */
+            interface IFetchOffsetsRequest extends sordini.group.v1.FetchOffsetsRequest.$Properties {
+            }
+
+            /** Represents a FetchOffsetsRequest. */
+            class FetchOffsetsRequest {
+
+                /**
+                 * Constructs a new FetchOffsetsRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.group.v1.FetchOffsetsRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** FetchOffsetsRequest groupId. */
+                groupId: string;
+
+                /** FetchOffsetsRequest partitions. */
+                partitions: sordini.group.v1.Partition.$Properties[];
+
+                /**
+                 * Creates a new FetchOffsetsRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns FetchOffsetsRequest instance
+                 */
+                static create(properties: sordini.group.v1.FetchOffsetsRequest.$Shape): sordini.group.v1.FetchOffsetsRequest & sordini.group.v1.FetchOffsetsRequest.$Shape;
+                static create(properties?: sordini.group.v1.FetchOffsetsRequest.$Properties): sordini.group.v1.FetchOffsetsRequest;
+
+                /**
+                 * Encodes the specified FetchOffsetsRequest message. Does not implicitly {@link sordini.group.v1.FetchOffsetsRequest.verify|verify} messages.
+                 * @param message FetchOffsetsRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.group.v1.FetchOffsetsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a FetchOffsetsRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.group.v1.FetchOffsetsRequest & sordini.group.v1.FetchOffsetsRequest.$Shape} FetchOffsetsRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.group.v1.FetchOffsetsRequest & sordini.group.v1.FetchOffsetsRequest.$Shape;
+            }
+
+            namespace FetchOffsetsRequest {
+
+                /** Properties of a FetchOffsetsRequest. */
+                interface $Properties {
+
+                    /** FetchOffsetsRequest groupId */
+                    groupId?: (string|null);
+
+                    /** FetchOffsetsRequest partitions */
+                    partitions?: (sordini.group.v1.Partition.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a FetchOffsetsRequest. */
+                type $Shape = sordini.group.v1.FetchOffsetsRequest.$Properties;
+            }
+
+            /**
+             * Properties of a Partition.
+             * @deprecated Use sordini.group.v1.Partition.$Properties instead.
+             */
+            interface IPartition extends sordini.group.v1.Partition.$Properties {
+            }
+
+            /** Represents a Partition. */
+            class Partition {
+
+                /**
+                 * Constructs a new Partition.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.group.v1.Partition.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Partition topic. */
+                topic: string;
+
+                /** Partition partition. */
+                partition: number;
+
+                /**
+                 * Creates a new Partition instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Partition instance
+                 */
+                static create(properties: sordini.group.v1.Partition.$Shape): sordini.group.v1.Partition & sordini.group.v1.Partition.$Shape;
+                static create(properties?: sordini.group.v1.Partition.$Properties): sordini.group.v1.Partition;
+
+                /**
+                 * Encodes the specified Partition message. Does not implicitly {@link sordini.group.v1.Partition.verify|verify} messages.
+                 * @param message Partition message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.group.v1.Partition.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Partition message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.group.v1.Partition & sordini.group.v1.Partition.$Shape} Partition
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.group.v1.Partition & sordini.group.v1.Partition.$Shape;
+            }
+
+            namespace Partition {
+
+                /** Properties of a Partition. */
+                interface $Properties {
+
+                    /** Partition topic */
+                    topic?: (string|null);
+
+                    /** Partition partition */
+                    partition?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Partition. */
+                type $Shape = sordini.group.v1.Partition.$Properties;
+            }
+
+            /**
+             * Properties of a FetchOffsetsResponse.
+             * @deprecated Use sordini.group.v1.FetchOffsetsResponse.$Properties instead.
+             */
+            interface IFetchOffsetsResponse extends sordini.group.v1.FetchOffsetsResponse.$Properties {
+            }
+
+            /** Represents a FetchOffsetsResponse. */
+            class FetchOffsetsResponse {
+
+                /**
+                 * Constructs a new FetchOffsetsResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.group.v1.FetchOffsetsResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** FetchOffsetsResponse errorCode. */
+                errorCode: number;
+
+                /** FetchOffsetsResponse errorMessage. */
+                errorMessage: string;
+
+                /** FetchOffsetsResponse offsets. */
+                offsets: sordini.group.v1.PartitionOffset.$Properties[];
+
+                /**
+                 * Creates a new FetchOffsetsResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns FetchOffsetsResponse instance
+                 */
+                static create(properties: sordini.group.v1.FetchOffsetsResponse.$Shape): sordini.group.v1.FetchOffsetsResponse & sordini.group.v1.FetchOffsetsResponse.$Shape;
+                static create(properties?: sordini.group.v1.FetchOffsetsResponse.$Properties): sordini.group.v1.FetchOffsetsResponse;
+
+                /**
+                 * Encodes the specified FetchOffsetsResponse message. Does not implicitly {@link sordini.group.v1.FetchOffsetsResponse.verify|verify} messages.
+                 * @param message FetchOffsetsResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.group.v1.FetchOffsetsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a FetchOffsetsResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.group.v1.FetchOffsetsResponse & sordini.group.v1.FetchOffsetsResponse.$Shape} FetchOffsetsResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.group.v1.FetchOffsetsResponse & sordini.group.v1.FetchOffsetsResponse.$Shape;
+            }
+
+            namespace FetchOffsetsResponse {
+
+                /** Properties of a FetchOffsetsResponse. */
+                interface $Properties {
+
+                    /** FetchOffsetsResponse errorCode */
+                    errorCode?: (number|null);
+
+                    /** FetchOffsetsResponse errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** FetchOffsetsResponse offsets */
+                    offsets?: (sordini.group.v1.PartitionOffset.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a FetchOffsetsResponse. */
+                type $Shape = sordini.group.v1.FetchOffsetsResponse.$Properties;
+            }
+        }
+    }
+
     /** Namespace admin. */
     namespace admin {
 

@@ -2,8 +2,8 @@ import type { NodeId } from "@sordini/base";
 import type { Broker } from "@sordini/broker";
 import type { ClientOptions } from "@sordini/client";
 import { ClusterClient as Sdk } from "@sordini/client/internal";
-import { brokerAdminHandlers, clientHandlers } from "@sordini/grpc-listener";
-import { adminService, clientService } from "@sordini/rpc";
+import { brokerAdminHandlers, clientHandlers, groupHandlers } from "@sordini/grpc-listener";
+import { adminService, clientService, groupService } from "@sordini/rpc";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { listenerName } from "../cluster/sim-node.ts";
 import { inMemoryTransport, type Link } from "../network/in-memory-rpc.ts";
@@ -46,6 +46,7 @@ function serverOf(cluster: SimCluster, nodeId: NodeId): InMemoryServer | undefin
   if (known !== undefined) return known;
   const server = new InMemoryServer();
   server.add(clientService, clientHandlers(broker, listenerName, process));
+  server.add(groupService, groupHandlers(broker, listenerName));
   server.add(adminService, brokerAdminHandlers(broker, listenerName));
   servers.set(broker, server);
   return server;

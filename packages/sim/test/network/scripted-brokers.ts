@@ -130,7 +130,7 @@ export class ScriptedBrokers {
       initProducer: async () => ({ producerId: this.#producers++, producerEpoch: 0 }),
       groups: {
         ...{ coordinatorOf: nothing, submit: nothing, fetchOffsets: nothing, list: nothing },
-        ...{ describe: nothing, describeConsumerGroups: nothing },
+        ...{ describe: nothing, describeConsumerGroups: nothing, openSession: nothing },
       },
       acceptReplication: nothing,
       submit: () => new Promise(() => {}),
