@@ -67,6 +67,16 @@ export function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
 
+/** Four bytes as a signed little-endian word, as hashes read them. The caller checks the bounds. */
+export function wordAt(bytes: Uint8Array, at: number): number {
+  return (
+    (bytes[at] as number) |
+    ((bytes[at + 1] as number) << 8) |
+    ((bytes[at + 2] as number) << 16) |
+    ((bytes[at + 3] as number) << 24)
+  );
+}
+
 /** Reads a big-endian int64 as a number. Throws MalformedError beyond 2^53 - 1 (docs/adr/0003). */
 export function readInt64(view: DataView, position: number): number {
   const value = view.getInt32(position) * 0x1_0000_0000 + view.getUint32(position + 4);

@@ -6,6 +6,7 @@ export * from "./errors.ts";
 export * from "./fifo.ts";
 export * from "./lasting-trouble.ts";
 export * from "./long-waits.ts";
+export * from "./nearest-names.ts";
 export * from "./ports.ts";
 export * from "./prng.ts";
 export * from "./producers.ts";

@@ -1,8 +1,8 @@
-import { bounded, type Failure, failure } from "@sordini/base";
+import { bounded, type Failure, failure, nearestNames } from "@sordini/base";
 import type { ConfigType } from "./config-types.ts";
 import { configKeyLengthMax, configValueLengthMax } from "./limits.ts";
 import { serverConfigs } from "./server-settings.ts";
-import { nearestNames, sameByOtherName } from "./similar-names.ts";
+import { sameByOtherName } from "./similar-names.ts";
 import { type ConfigResourceType, topicConfigs } from "./topic-settings.ts";
 
 /**

@@ -1,3 +1,5 @@
+import { wordAt } from "@sordini/base";
+
 /** Makes hashes that nobody can foresee who does not know it: four random 32-bit words. */
 export type HashSecret = readonly [number, number, number, number];
 
@@ -62,15 +64,6 @@ function halfSipHash(
 }
 
 const finalRounds = 3;
-
-function wordAt(bytes: Uint8Array, at: number): number {
-  return (
-    (bytes[at] as number) |
-    ((bytes[at + 1] as number) << 8) |
-    ((bytes[at + 2] as number) << 16) |
-    ((bytes[at + 3] as number) << 24)
-  );
-}
 
 function lastWord(
   bytes: Uint8Array,

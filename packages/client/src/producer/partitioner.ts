@@ -1,4 +1,4 @@
-import { utf8Encode } from "@sordini/base";
+import { utf8Encode, wordAt } from "@sordini/base";
 import type { Bytes } from "../types/topic.ts";
 
 /**
@@ -48,13 +48,4 @@ export function murmur2(bytes: Uint8Array): number {
   hash ^= hash >>> 13;
   hash = Math.imul(hash, multiplier);
   return hash ^ (hash >>> 15);
-}
-
-function wordAt(bytes: Uint8Array, i: number): number {
-  return (
-    (bytes[i] as number) |
-    ((bytes[i + 1] as number) << 8) |
-    ((bytes[i + 2] as number) << 16) |
-    ((bytes[i + 3] as number) << 24)
-  );
 }

@@ -1,4 +1,4 @@
-import { assert } from "@sordini/base";
+import { assert, nearestNames } from "@sordini/base";
 import {
   acceptedConfigs,
   type ConfigDefinition,
@@ -6,7 +6,6 @@ import {
   ignoredKeys,
   integer,
   type ListenerEndpoint,
-  nearestNames,
   parseListeners,
   parseProtocols,
   parseVoters,
