@@ -1,5 +1,6 @@
 import { ClusterClient } from "./cluster-client.ts";
 import { clientIdDefault, connectTimeoutMsDefault } from "./limits.ts";
+import { checkClientOptions } from "./options.ts";
 import { systemRuntime } from "./runtime/system-runtime.ts";
 import type { ClientOptions } from "./types/client.ts";
 
@@ -10,6 +11,7 @@ import type { ClientOptions } from "./types/client.ts";
 export class Client extends ClusterClient {
   /** Throws SordiniError INVALID_CONFIG for addresses or numbers that cannot be meant. */
   constructor(options: ClientOptions) {
+    checkClientOptions(options);
     const { clientId = clientIdDefault, connectTimeoutMs = connectTimeoutMsDefault } = options;
     super(options, systemRuntime({ clientId, connectTimeoutMs }));
   }

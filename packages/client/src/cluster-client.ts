@@ -14,7 +14,7 @@ import {
   requestTimeoutMsDefault,
   topicTimeoutMsDefault,
 } from "./limits.ts";
-import { checkNumbers, consumerSettings, producerSettings, refuseUnknown } from "./options.ts";
+import { checkNumbers, consumerSettings, producerSettings } from "./options.ts";
 import { RecordProducer } from "./producer/producer.ts";
 import type { Runtime } from "./runtime/runtime.ts";
 import type { Admin } from "./types/admin.ts";
@@ -22,15 +22,6 @@ import type { ClientApi, ClientOptions } from "./types/client.ts";
 import type { OnWaiting } from "./types/waiting.ts";
 import type { Consumer, ConsumerOptions } from "./types/consumer.ts";
 import type { CloseOptions, Producer, ProducerOptions } from "./types/producer.ts";
-
-const known: readonly (keyof ClientOptions)[] = [
-  "bootstrap",
-  "clientId",
-  "connectTimeoutMs",
-  "requestTimeoutMs",
-  "metadataMaxAgeMs",
-  "onWaiting",
-];
 
 /**
  * The whole client, in whatever world its runtime is: `Client` is this one with real time and gRPC.
@@ -49,7 +40,6 @@ export class ClusterClient implements ClientApi {
 
   /** Throws SordiniError INVALID_CONFIG for addresses or numbers that cannot be meant. */
   constructor(options: Omit<ClientOptions, "clientId">, runtime: Runtime) {
-    refuseUnknown(options, { what: "a client", known });
     const {
       connectTimeoutMs = connectTimeoutMsDefault,
       requestTimeoutMs = requestTimeoutMsDefault,

@@ -10,6 +10,17 @@ export interface ErrorFacts {
   readonly topic?: string | undefined;
   readonly partition?: number | undefined;
   readonly cause?: unknown;
+  readonly items?: readonly ItemResult[] | undefined;
+}
+
+/** What became of one item of an admin call. */
+export interface ItemResult {
+  /** A topic or group by its name, a partition as `orders-0`, a resource as `broker 1`. */
+  readonly name: string;
+  /** Null: it was done. */
+  readonly error: SordiniError | null;
+  /** What the call would have resolved to for this item, if anything. */
+  readonly value?: unknown;
 }
 
 /** The root of all errors of the SDK. Branch on `code`, or on `retriable`. */
@@ -20,6 +31,8 @@ export class SordiniError extends Error {
   readonly retriable: boolean;
   readonly topic: string | undefined;
   readonly partition: number | undefined;
+  /** Of an admin call whose items succeed or fail one by one: the result of each, in order. */
+  readonly items: readonly ItemResult[] | undefined;
 
   constructor(code: ErrorCode, message: string, facts: ErrorFacts = {}) {
     super(message, facts.cause === undefined ? {} : { cause: facts.cause });
@@ -27,6 +40,7 @@ export class SordiniError extends Error {
     this.retriable = !isOwnCode(code) && isRetriable(code);
     this.topic = facts.topic;
     this.partition = facts.partition;
+    this.items = facts.items;
   }
 }
 

@@ -2,6 +2,7 @@ export * from "./client.ts";
 export {
   ConnectionError,
   type ErrorCode,
+  type ItemResult,
   SerializationError,
   SordiniError,
   TimeoutError,

@@ -34,6 +34,8 @@ export const namesPerRequestMax = 2_000;
 export const partitionsPerRequestMax = 5_000;
 /** Topics with their settings, and resources, in one request. */
 export const changesPerRequestMax = 500;
+/** Items of an admin call that the message of its error names; `items` has all of them. */
+export const itemsInMessageMax = 5;
 /** How long a created topic is waited for until every partition of it has a leader. */
 export const leadersWaitMsMax = 5_000;
 

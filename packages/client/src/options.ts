@@ -1,3 +1,4 @@
+import { quoted } from "@sordini/base";
 import { compressionCodecs } from "@sordini/records";
 import { SordiniError } from "./errors.ts";
 import {
@@ -11,12 +12,28 @@ import {
   requestBytesDefault,
   topicTimeoutMsDefault,
 } from "./limits.ts";
+import { meantOption } from "./option-hints.ts";
+import type { ClientOptions } from "./types/client.ts";
 import type { OnWaiting } from "./types/waiting.ts";
 import type { ConsumerOptions } from "./types/consumer.ts";
 import type { Acks, Partitioner, ProducerOptions } from "./types/producer.ts";
 
 // Options with their defaults, checked. What is wrong throws a SordiniError that names the option,
 // its value and what it may be.
+
+const clientOptionNames: readonly (keyof ClientOptions)[] = [
+  "bootstrap",
+  "clientId",
+  "connectTimeoutMs",
+  "requestTimeoutMs",
+  "metadataMaxAgeMs",
+  "onWaiting",
+];
+
+export function checkClientOptions(options: ClientOptions): void {
+  refuseUnknown(options, { what: "a client", known: clientOptionNames });
+  checkTypes(options, { clientId: "string", onWaiting: "function" });
+}
 
 export interface ProducerSettings
   extends Required<Omit<ProducerOptions, "acks" | "partitioner" | "onWaiting">> {
@@ -41,6 +58,7 @@ export function producerSettings(options: ProducerOptions): ProducerSettings {
     onWaiting: options.onWaiting,
   };
   refuseUnknown(options, { what: "a producer", known: Object.keys(settings) });
+  checkTypes(settings, { idempotent: "boolean", partitioner: "function", onWaiting: "function" });
   if (!compressionCodecs.includes(settings.compression)) {
     const allowed = compressionCodecs.join(", ");
     throw invalid(`compression is "${settings.compression}"; it may be ${allowed}`);
@@ -63,7 +81,7 @@ function acksNumber(acks: Acks): number {
   if (acks === 1 || acks === 0) return acks;
   throw new SordiniError(
     "INVALID_REQUIRED_ACKS",
-    `acks is ${String(acks)}; it may be "all", 1 or 0`,
+    `acks is ${shown(acks)}; it may be "all", 1 or 0`,
   );
 }
 
@@ -93,20 +111,83 @@ export function consumerSettings(options: ConsumerOptions): ConsumerSettings {
   refuseUnknown(options, { what: "a consumer", known: ["group", ...Object.keys(settings)] });
   checkNumbers(settings, { fetchBytes: 1, minBytes: 0, maxWaitMs: 1 });
   checkNumbers(settings, { decompressedBytesMax: 1, topicTimeoutMs: 0 });
+  checkTypes(settings, { stopAtEnd: "boolean", onWaiting: "function" });
+  checkTypes(settings, { outOfRange: ["earliest", "latest", "error"] });
   return settings;
 }
 
+export interface OptionNames {
+  /** Whose options they are, with its article: "a producer". */
+  readonly what: string;
+  readonly known: readonly string[];
+  /** Those of `known` that have no default. */
+  readonly required?: readonly string[];
+}
+
 /**
- * Throws for a name that means nothing: from a program without types, an option that was mistyped,
- * or is another client's, would be dropped in silence, and with it what it promises.
+ * Throws for a name that means nothing, and for a required one that is missing: from a program
+ * without types, an option that was mistyped, or is another client's, would be dropped in silence,
+ * and with it what it promises.
  */
-export function refuseUnknown(
-  options: object,
-  { what, known }: { readonly what: string; readonly known: readonly string[] },
-): void {
+export function refuseUnknown(options: unknown, { what, known, required = [] }: OptionNames): void {
+  if (typeof options !== "object" || options === null || Array.isArray(options)) {
+    const shape = (required.length > 0 ? required : known).join(", ");
+    throw invalid(`${what} takes an object, { ${shape} }, not ${shown(options)}`);
+  }
   const unknown = Object.keys(options).find((name) => !known.includes(name));
-  if (unknown === undefined) return;
-  throw invalid(`${unknown} is no option of ${what}; there are ${known.toSorted().join(", ")}`);
+  if (unknown !== undefined) {
+    const meant = meantOption(unknown, known);
+    const hint = meant === undefined ? "" : ` (did you mean ${meant}?)`;
+    const all = known.toSorted().join(", ");
+    throw invalid(`${unknown} is no option of ${what}${hint}; there are ${all}`);
+  }
+  const missing = required.find((name) => Reflect.get(options, name) === undefined);
+  if (missing !== undefined) throw invalid(`${what} needs the option ${missing}`);
+}
+
+const optionTypes = {
+  string: { words: "a string", test: (value: unknown) => typeof value === "string" },
+  boolean: { words: "true or false", test: (value: unknown) => typeof value === "boolean" },
+  function: { words: "a function", test: (value: unknown) => typeof value === "function" },
+  int32: {
+    words: "a whole number of 32 bits",
+    test: (value: unknown) => typeof value === "number" && value === (value | 0),
+  },
+} as const;
+
+/**
+ * Throws unless each option named in `types` is absent, of its type, or one of its list. The wire
+ * would make true of "false", and partition 0 of "first".
+ */
+export function checkTypes(
+  options: object,
+  types: Readonly<Record<string, keyof typeof optionTypes | readonly string[]>>,
+): void {
+  for (const [name, type] of Object.entries(types)) {
+    const value: unknown = Reflect.get(options, name);
+    if (value === undefined) continue;
+    const isList = typeof type !== "string";
+    if (isList ? type.includes(value as string) : optionTypes[type].test(value)) continue;
+    const allowed = isList ? type.map(shown).join(", ") : optionTypes[type].words;
+    throw invalid(`${name} is ${shown(value)}; it may be ${allowed}`);
+  }
+}
+
+/** Throws unless `names` is an array of strings. */
+export function checkNames(names: readonly unknown[], what: string): void {
+  checkArray(names, what);
+  for (const name of names) {
+    if (typeof name !== "string") throw invalid(`${what} are names, not ${shown(name)}`);
+  }
+}
+
+/** A value of any type, for a sentence: "5" and 5 must not look alike. */
+export function shown(value: unknown): string {
+  if (typeof value === "string") return quoted(value);
+  if (typeof value === "bigint") return `${value}n`;
+  if (typeof value === "function") return "a function";
+  if (Array.isArray(value)) return "an array";
+  return typeof value === "object" && value !== null ? "an object" : String(value);
 }
 
 /** Throws unless each option named in `minimums` is a whole number from its minimum on. */
@@ -117,7 +198,7 @@ export function checkNumbers(
   for (const [name, minimum] of Object.entries(minimums)) {
     const value = (options as Record<string, unknown>)[name];
     if (Number.isSafeInteger(value) && (value as number) >= minimum) continue;
-    throw invalid(`${name} is ${String(value)}; it may be a whole number from ${minimum} on`);
+    throw invalid(`${name} is ${shown(value)}; it may be a whole number from ${minimum} on`);
   }
 }
 

@@ -41,21 +41,24 @@ import type {
 import type { OnWaiting } from "../types/waiting.ts";
 import type { StartPosition } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { checkArray, refuseUnknown } from "../options.ts";
+import { checkArray, checkNames, checkTypes, refuseUnknown } from "../options.ts";
 import { pause, retryDelayMs } from "../waiting.ts";
 import { Wait, Waits } from "../waits.ts";
 import { deleteRecords } from "./delete-records.ts";
 import { describeConfigs } from "./describe-configs.ts";
+import { askEach, type Outcome, throwIfFailed, valuesOf } from "./items.ts";
 import {
   isTrialOnly,
-  resourceText,
-  throwFirst,
+  resourceName,
+  resourceOutcome,
   toBroker,
   toChange,
   toDescription,
   toGrowth,
   toListing,
   toNewTopic,
+  toPlace,
+  topicOutcome,
   toReplica,
 } from "./translate.ts";
 
@@ -69,6 +72,13 @@ export interface AdminContext {
 
 /** Questions change nothing, so that another broker may be asked when one is slow. */
 const question = { attemptMs: 5 * attemptTimeoutMsMax };
+
+const ofNames = { countMax: namesPerRequestMax, nameOf: (name: string) => name };
+const ofTopics = { countMax: changesPerRequestMax, nameOf: ({ name }: { name: string }) => name };
+const ofChanges = {
+  countMax: changesPerRequestMax,
+  nameOf: ({ resource }: { resource: ConfigResource }) => resourceName(resource),
+};
 
 /** See `Admin`. */
 export class ClusterAdmin implements Admin {
@@ -89,13 +99,12 @@ export class ClusterAdmin implements Admin {
   ): Promise<CreatedTopic[]> {
     checkArray(topics, "topics to create");
     const validateOnly = isTrialOnly(options);
-    const created = await inChunks(topics, changesPerRequestMax, async (chunk) => {
-      const request = { topics: chunk.map(toNewTopic), validateOnly, timeoutMs: this.#timeoutMs };
-      return (await this.#call(adminService.createTopics, request)).topics;
+    const created = await askEach(topics.map(toNewTopic), ofTopics, async (chunk) => {
+      const request = { topics: chunk, validateOnly, timeoutMs: this.#timeoutMs };
+      return (await this.#call(adminService.createTopics, request)).topics.map(topicOutcome);
     });
-    throwFirst(created, ({ name }) => ({ topic: name }));
-    if (!validateOnly) await this.#untilLed(topics.map(({ name }) => name));
-    return created.map(({ name, topicId, partitions, replicationFactor }) => ({
+    if (!validateOnly) await this.#untilLed(created);
+    return valuesOf(created, ({ name, topicId, partitions, replicationFactor }) => ({
       name,
       topicId: topicId || null,
       partitions,
@@ -104,14 +113,13 @@ export class ClusterAdmin implements Admin {
   }
 
   async deleteTopics(names: readonly string[]): Promise<void> {
-    checkArray(names, "topics to delete");
-    const { metadata } = this.#context;
-    const deleted = await inChunks(names, namesPerRequestMax, async (chunk) => {
-      const request = { names: [...chunk], timeoutMs: this.#timeoutMs };
-      return (await this.#call(adminService.deleteTopics, request)).topics;
+    checkNames(names, "topics to delete");
+    const deleted = await askEach(names, ofNames, async (chunk) => {
+      const request = { names: chunk, timeoutMs: this.#timeoutMs };
+      return (await this.#call(adminService.deleteTopics, request)).topics.map(topicOutcome);
     });
-    metadata.forget(names);
-    throwFirst(deleted, ({ name }) => ({ topic: name }));
+    this.#context.metadata.forget(names);
+    throwIfFailed(deleted);
   }
 
   async listTopics(): Promise<TopicListing[]> {
@@ -121,13 +129,12 @@ export class ClusterAdmin implements Admin {
   }
 
   async describeTopics(names: readonly string[]): Promise<TopicDescription[]> {
-    checkArray(names, "topics to describe");
-    const topics = await inChunks(names, namesPerRequestMax, async (chunk) => {
-      const request = { topics: [...chunk] };
-      return (await this.#call(clientService.getMetadata, request, question)).topics;
+    checkNames(names, "topics to describe");
+    const described = await askEach(names, ofNames, async (chunk) => {
+      const { topics } = await this.#call(clientService.getMetadata, { topics: chunk }, question);
+      return topics.map(topicOutcome);
     });
-    throwFirst(topics, ({ name }) => ({ topic: name }));
-    return topics.map(toDescription);
+    return valuesOf(described, toDescription);
   }
 
   async createPartitions(
@@ -136,22 +143,22 @@ export class ClusterAdmin implements Admin {
   ): Promise<void> {
     checkArray(topics, "topics that grow");
     const validateOnly = isTrialOnly(options);
-    const grown = await inChunks(topics, changesPerRequestMax, async (chunk) => {
-      const request = { topics: chunk.map(toGrowth), validateOnly, timeoutMs: this.#timeoutMs };
-      return (await this.#call(adminService.createPartitions, request)).topics;
+    const grown = await askEach(topics.map(toGrowth), ofTopics, async (chunk) => {
+      const request = { topics: chunk, validateOnly, timeoutMs: this.#timeoutMs };
+      return (await this.#call(adminService.createPartitions, request)).topics.map(topicOutcome);
     });
-    throwFirst(grown, ({ name }) => ({ topic: name }));
-    if (!validateOnly) await this.#untilLed(topics.map(({ name }) => name));
+    if (!validateOnly) await this.#untilLed(grown);
+    throwIfFailed(grown);
   }
 
   async alterConfigs(changes: readonly ConfigChange[], options: ChangeOptions = {}): Promise<void> {
     checkArray(changes, "changes of settings");
     const validateOnly = isTrialOnly(options);
-    const results = await inChunks(changes, changesPerRequestMax, async (chunk) => {
-      const request = { changes: chunk.map(toChange), validateOnly, timeoutMs: this.#timeoutMs };
-      return (await this.#call(adminService.alterConfigs, request)).results;
+    const altered = await askEach(changes.map(toChange), ofChanges, async (chunk) => {
+      const request = { changes: chunk, validateOnly, timeoutMs: this.#timeoutMs };
+      return (await this.#call(adminService.alterConfigs, request)).results.map(resourceOutcome);
     });
-    throwFirst(results, resourceText);
+    throwIfFailed(altered);
   }
 
   async describeConfigs(resources: readonly ConfigResource[]): Promise<DescribedConfig[]> {
@@ -171,11 +178,12 @@ export class ClusterAdmin implements Admin {
     options: NonNullable<Parameters<Admin["electLeaders"]>[0]> = {},
   ): Promise<ElectionResult[]> {
     refuseUnknown(options, { what: "an election", known: ["partitions", "unclean"] });
+    checkTypes(options, { unclean: "boolean" });
     const { partitions, unclean = false } = options;
     if (partitions !== undefined) checkArray(partitions, "partitions that elect");
     const results = await inChunks(partitions ?? [], partitionsPerRequestMax, async (chunk) => {
       const request = {
-        partitions: chunk.map(({ topic, partition }) => ({ topic, partition })),
+        partitions: chunk.map(toPlace),
         allPartitions: partitions === undefined,
         unclean,
         timeoutMs: this.#timeoutMs,
@@ -191,11 +199,13 @@ export class ClusterAdmin implements Admin {
   }
 
   async unregisterBroker(nodeId: number): Promise<void> {
+    checkTypes({ nodeId: nodeId ?? null }, { nodeId: "int32" });
     const request = { brokerId: nodeId, timeoutMs: this.#timeoutMs };
     await this.#call(adminService.unregisterBroker, request);
   }
 
   async finalizeMetadataVersion(level = 0): Promise<number> {
+    checkTypes({ level }, { level: "int32" });
     const request = { level, timeoutMs: this.#timeoutMs };
     return (await this.#call(adminService.finalizeMetadataVersion, request)).level;
   }
@@ -216,7 +226,7 @@ export class ClusterAdmin implements Admin {
 
   async describeQuorum(): Promise<QuorumDescription> {
     const quorum = await this.#call(adminService.describeQuorum, {}, question);
-    throwFirst([quorum], () => ({}));
+    if (quorum.errorCode !== 0) throw errorOf(quorum.errorCode, quorum.errorMessage);
     const { leaderId, leaderEpoch, highWatermark, voters, observers } = quorum;
     return {
       leaderId,
@@ -239,7 +249,11 @@ export class ClusterAdmin implements Admin {
     method: typeof adminService.addQuorumVoter | typeof adminService.removeQuorumVoter,
     { nodeId, directoryId }: QuorumVoter,
   ): Promise<QuorumVoter[]> {
-    const request = { voter: { nodeId, directoryId }, timeoutMs: this.#timeoutMs };
+    const named = { nodeId, directoryId };
+    const known = Object.keys(named);
+    refuseUnknown(named, { what: "a voter", known, required: known });
+    checkTypes(named, { nodeId: "int32", directoryId: "string" });
+    const request = { voter: named, timeoutMs: this.#timeoutMs };
     const { voters } = await this.#call(method, request);
     return voters.map((voter) => ({ nodeId: voter.nodeId, directoryId: voter.directoryId }));
   }
@@ -303,9 +317,7 @@ export class ClusterAdmin implements Admin {
   }
 
   async #partitionsOf(source: string | TopicPartition, wait: Wait): Promise<TopicPartition[]> {
-    if (typeof source !== "string") {
-      return [{ topic: source.topic, partition: source.partition }];
-    }
+    if (typeof source !== "string") return [toPlace(source)];
     const { metadata, leaders } = this.#context;
     const { topicTimeoutMs } = leaders;
     const search = { topicTimeoutMs, timeoutMs: this.#timeoutMs, wait };
@@ -318,7 +330,9 @@ export class ClusterAdmin implements Admin {
    * say that each partition has a leader, so that what follows need not retry; not longer than five
    * seconds, since a partition may have no live replica.
    */
-  async #untilLed(names: readonly string[]): Promise<void> {
+  async #untilLed(topics: readonly Outcome<unknown>[]): Promise<void> {
+    const names = topics.filter(({ error }) => error === null).map(({ name }) => name);
+    if (names.length === 0) return;
     const { metadata, runtime } = this.#context;
     const { clock, rng } = runtime;
     const deadlineMs = clock.monotonicMs() + leadersWaitMsMax;

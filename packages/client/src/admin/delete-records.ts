@@ -80,7 +80,8 @@ function failed({ topic, partition }: TopicPartition, error: SordiniError): Dele
 
 /** For programs without types, and for numbers that the wire would bend. */
 function checkDeletion(deletion: RecordDeletion): void {
-  refuseUnknown(deletion, { what: "a deletion", known: ["topic", "partition", "beforeOffset"] });
+  const known = ["topic", "partition", "beforeOffset"];
+  refuseUnknown(deletion, { what: "a deletion", known, required: known });
   const { topic, partition, beforeOffset } = deletion;
   if (beforeOffset === "latest") return;
   if (Number.isSafeInteger(beforeOffset) && beforeOffset >= 0) return;

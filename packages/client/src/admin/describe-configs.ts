@@ -4,7 +4,8 @@ import { inChunks } from "../cluster/chunks.ts";
 import { SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax, changesPerRequestMax } from "../limits.ts";
 import type { ClusterDescription, ConfigResource, DescribedConfig } from "../types/admin.ts";
-import { resourceText, throwFirst, toResource } from "./translate.ts";
+import { type Outcome, settled, valuesOf } from "./items.ts";
+import { checkResource, resourceName, resourceOutcome, toResource } from "./translate.ts";
 
 type Described = ReceivedResponseOf<typeof adminService.describeConfigs>["resources"][number];
 
@@ -20,16 +21,17 @@ export async function describeConfigs(
   survey: ConfigSurvey,
   resources: readonly ConfigResource[],
 ): Promise<DescribedConfig[]> {
+  for (const resource of resources) checkResource(resource);
   const ofBrokers = resources.filter(({ type }) => type === "broker");
   const others = resources.filter(({ type }) => type !== "broker");
   const [own, shared] = await Promise.all([
     describeBrokers(survey, ofBrokers),
     inChunks(others, changesPerRequestMax, (chunk) => survey.ask(chunk)),
   ]);
-  const found = new Map([...ofBrokers, ...others].map((each, i) => [each, [...own, ...shared][i]]));
-  const described = resources.map((resource) => found.get(resource) as Described);
-  throwFirst(described, resourceText);
-  return described.map(({ resource, entries }) => ({
+  const outcomes = [...own, ...shared.map(resourceOutcome)];
+  const found = new Map([...ofBrokers, ...others].map((each, i) => [each, outcomes[i]]));
+  const described = resources.map((resource) => found.get(resource) as Outcome<Described>);
+  return valuesOf(described, ({ resource, entries }) => ({
     resource: toResource(resource),
     entries: entries.map(toEntry),
   }));
@@ -38,24 +40,25 @@ export async function describeConfigs(
 async function describeBrokers(
   { brokers, describeCluster }: ConfigSurvey,
   resources: readonly ConfigResource[],
-): Promise<readonly Described[]> {
+): Promise<readonly Outcome<Described>[]> {
   if (resources.length === 0) return [];
   const cluster = await describeCluster();
-  return Promise.all(
-    resources.map(async ({ type, name }) => {
-      const place = cluster.brokers.find(({ nodeId }) => String(nodeId) === name);
-      if (place === undefined) {
-        const ids = cluster.brokers.map(({ nodeId }) => nodeId).join(", ");
-        const what = `there is no broker ${JSON.stringify(name)}, only ${ids}`;
-        throw new SordiniError("BROKER_ID_NOT_REGISTERED", what);
-      }
-      const { host, port } = place;
-      const { describeConfigs: method } = adminService;
-      const call = { method, request: { resources: [{ type, name }] }, ms: attemptTimeoutMsMax };
-      const [described] = (await brokers.callAt({ host, port }, call)).resources;
-      return described as Described;
-    }),
-  );
+  const describe = async ({ type, name }: ConfigResource): Promise<Described> => {
+    const place = cluster.brokers.find(({ nodeId }) => String(nodeId) === name);
+    if (place === undefined) {
+      const ids = cluster.brokers.map(({ nodeId }) => nodeId).join(", ");
+      const what = `there is no broker ${JSON.stringify(name)}, only ${ids}`;
+      throw new SordiniError("BROKER_ID_NOT_REGISTERED", what);
+    }
+    const { host, port } = place;
+    const { describeConfigs: method } = adminService;
+    const call = { method, request: { resources: [{ type, name }] }, ms: attemptTimeoutMsMax };
+    const [described] = (await brokers.callAt({ host, port }, call)).resources;
+    return described as Described;
+  };
+  const calls = resources.map((resource) => settled(resourceName(resource), describe(resource)));
+  const outcomes = await Promise.all(calls);
+  return outcomes.map((each) => (each.error === null ? resourceOutcome(each.value) : each));
 }
 
 function toEntry(entry: Described["entries"][number]): DescribedConfig["entries"][number] {

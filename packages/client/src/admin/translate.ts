@@ -1,6 +1,5 @@
-import type { adminService, clientService, ReceivedResponseOf, RequestOf } from "@sordini/rpc";
-import { type ErrorFacts, errorOf } from "../errors.ts";
-import { refuseUnknown } from "../options.ts";
+import type { adminService, clientService, ReceivedResponseOf } from "@sordini/rpc";
+import { checkArray, checkTypes, refuseUnknown } from "../options.ts";
 import type {
   Admin,
   BrokerDescription,
@@ -9,77 +8,77 @@ import type {
   ConfigResource,
   NewTopic,
   QuorumReplica,
+  ReplicaAssignment,
   TopicDescription,
   TopicListing,
 } from "../types/admin.ts";
+import type { TopicPartition } from "../types/topic.ts";
+import { type Answer, type Outcome, outcomeOf } from "./items.ts";
 
 // Between the messages of proto/ and the shapes of types/admin.ts.
 
 type Metadata = ReceivedResponseOf<typeof clientService.getMetadata>;
 type Cluster = ReceivedResponseOf<typeof adminService.describeCluster>;
 type Quorum = ReceivedResponseOf<typeof adminService.describeQuorum>;
-type NewTopicMessage = NonNullable<RequestOf<typeof adminService.createTopics>["topics"]>[number];
 
 type Growth = Parameters<Admin["createPartitions"]>[0][number];
 
-interface Result {
-  readonly errorCode: number;
-  readonly errorMessage: string;
-}
-
-/** Throws the error of the first item that has one. */
-export function throwFirst<R extends Result>(
-  results: readonly R[],
-  factsOf: (result: R) => ErrorFacts,
-): void {
-  const failed = results.filter(({ errorCode }) => errorCode !== 0);
-  const [first] = failed;
-  if (first === undefined) return;
-  const others = failed.length === 1 ? "" : ` (and ${failed.length - 1} more failed)`;
-  throw errorOf(first.errorCode, first.errorMessage + others, factsOf(first));
+export function topicOutcome<A extends Answer & { readonly name: string }>(answer: A): Outcome<A> {
+  return outcomeOf(answer.name, answer, { topic: answer.name });
 }
 
 /** Throws for another option: whoever means to try a change out must not make it. */
 export function isTrialOnly(options: ChangeOptions): boolean {
   refuseUnknown(options, { what: "a change", known: ["validateOnly"] });
+  checkTypes(options, { validateOnly: "boolean" });
   return options.validateOnly ?? false;
 }
 
 const newTopicKeys = ["name", "partitions", "replicationFactor", "assignments", "config"];
 
-export function toNewTopic(topic: NewTopic): NewTopicMessage {
-  refuseUnknown(topic, { what: "a new topic", known: newTopicKeys });
+export function toNewTopic(topic: NewTopic) {
+  refuseUnknown(topic, { what: "a new topic", known: newTopicKeys, required: ["name"] });
+  checkTypes(topic, { name: "string", partitions: "int32", replicationFactor: "int32" });
   const { name, partitions = -1, replicationFactor = -1, assignments = [], config = {} } = topic;
+  for (const key of Object.keys(config)) checkTypes(config, { [key]: "string" });
   return {
     name,
     partitions,
     replicationFactor,
-    assignments: assignments.map(({ partition, replicas }) => ({
-      partition,
-      replicas: [...replicas],
-    })),
+    assignments: toAssignments(assignments),
     configs: { ...config },
   };
 }
 
 export function toGrowth(growth: Growth) {
   const known = ["name", "count", "assignments"];
-  refuseUnknown(growth, { what: "a topic that grows", known });
+  refuseUnknown(growth, { what: "a topic that grows", known, required: ["name", "count"] });
+  checkTypes(growth, { name: "string", count: "int32" });
   const { name, count, assignments = [] } = growth;
   return {
     name,
     count,
-    assignments: assignments.map(({ partition, replicas }) => ({
-      partition,
-      replicas: [...replicas],
-    })),
+    assignments: toAssignments(assignments),
   };
 }
 
+function toAssignments(assignments: readonly ReplicaAssignment[]) {
+  checkArray(assignments, "assignments");
+  return assignments.map((assignment) => {
+    const known = ["partition", "replicas"];
+    refuseUnknown(assignment, { what: "an assignment", known, required: known });
+    checkArray(assignment.replicas, "replicas");
+    return { partition: assignment.partition, replicas: [...assignment.replicas] };
+  });
+}
+
 export function toChange(change: ConfigChange) {
-  const known = ["resource", "key", "value", "items"];
-  refuseUnknown(change, { what: "a setting's change", known });
+  const required = ["resource", "key", "value"];
+  refuseUnknown(change, { what: "a setting's change", known: [...required, "items"], required });
   const { resource, key, value, items } = change;
+  checkResource(resource);
+  checkTypes(change, { key: "string", items: ["append", "subtract"] });
+  if (value !== null) checkTypes(change, { value: "string" });
   if (items !== undefined && value !== null) return { resource, key, [items]: value };
   return { resource, key, value: value ?? "", reset: value === null };
 }
@@ -132,10 +131,29 @@ export function toResource(resource: ResourceMessage | null): ConfigResource {
   return { type, name: resource?.name ?? "" };
 }
 
-export function resourceText({
-  resource,
-}: {
-  readonly resource: ResourceMessage | null;
-}): ErrorFacts {
-  return resource?.type === "topic" ? { topic: resource.name } : {};
+/** `topic orders`, `broker 1`, `cluster` */
+export function resourceName({ type, name }: ResourceMessage): string {
+  return `${type} ${name}`.trimEnd();
+}
+
+export function resourceOutcome<A extends Answer & { readonly resource: ResourceMessage | null }>(
+  answer: A,
+): Outcome<A> {
+  const resource = toResource(answer.resource);
+  const topic = resource.type === "topic" ? resource.name : undefined;
+  return outcomeOf(resourceName(resource), answer, { topic });
+}
+
+export function checkResource(resource: ConfigResource): void {
+  refuseUnknown(resource, { what: "a resource", known: ["type", "name"], required: ["type"] });
+  checkTypes(resource, { type: ["topic", "broker", "cluster"], name: "string" });
+}
+
+/** Topic and partition alone, checked: results of other calls, which have more, may be passed. */
+export function toPlace({ topic, partition }: TopicPartition): TopicPartition {
+  const place = { topic, partition };
+  const known = Object.keys(place);
+  refuseUnknown(place, { what: "a partition", known, required: known });
+  checkTypes(place, { topic: "string", partition: "int32" });
+  return place;
 }

@@ -1,3 +1,5 @@
+import { isUtf8 } from "node:buffer";
+import { inspect } from "node:util";
 import { ByteReader, MalformedError, utf8Decode } from "@sordini/base";
 import {
   type BatchHeader,
@@ -50,6 +52,16 @@ export class FetchedBatch implements ConsumedBatch<ConsumedRecord<unknown, unkno
   [Symbol.iterator](): Iterator<ConsumedRecord<unknown, unknown>, undefined> {
     return new RecordIterator(this.#source);
   }
+
+  toJSON(): object {
+    const { topic, partition, firstOffset, nextOffset, highWatermark, sizeBytes } = this;
+    const records = [...this];
+    return { topic, partition, firstOffset, nextOffset, highWatermark, sizeBytes, records };
+  }
+
+  [inspect.custom](): object {
+    return this.toJSON();
+  }
 }
 
 /** A hand-written iterator: a generator would cost as much as the rest of a small record. */
@@ -80,49 +92,85 @@ class RecordIterator implements Iterator<FetchedRecord, undefined> {
   }
 }
 
+type Side = "key" | "value";
+
+const unread = Symbol("unread");
+
+/**
+ * All fields are own and enumerable, so that spread and a test's `toEqual` see them. A side with a
+ * serde is an accessor that decodes at the first access and keeps the result: a record that cannot
+ * be decoded then fails where the program reads it, and not the whole iteration.
+ */
 class FetchedRecord implements ConsumedRecord<unknown, unknown> {
+  readonly topic: string;
+  readonly partition: number;
+  readonly offset: number;
+  readonly timestampMs: number;
+  declare readonly key: unknown;
+  declare readonly value: unknown;
+  declare readonly headers: RecordHeaders;
   readonly #view: RecordView;
-  readonly #source: BatchSource;
+  readonly #definition: TopicDefinition | undefined;
+  #key: unknown = unread;
+  #value: unknown = unread;
+
+  // Shared accessors keep all records of one shape, which V8 needs to be fast.
+  static readonly #lazyKey: PropertyDescriptor = {
+    enumerable: true,
+    get(this: FetchedRecord): unknown {
+      if (this.#key === unread) this.#key = this.#decode("key");
+      return this.#key;
+    },
+  };
+
+  static readonly #lazyValue: PropertyDescriptor = {
+    enumerable: true,
+    get(this: FetchedRecord): unknown {
+      if (this.#value === unread) this.#value = this.#decode("value");
+      return this.#value;
+    },
+  };
 
   constructor(view: RecordView, source: BatchSource) {
+    const { place, definition } = source;
     this.#view = view;
-    this.#source = source;
+    this.#definition = definition;
+    this.topic = place.topic;
+    this.partition = place.partition;
+    this.offset = view.offset;
+    this.timestampMs = view.timestamp;
+    if (definition?.key === undefined) this.key = view.key;
+    else Object.defineProperty(this, "key", FetchedRecord.#lazyKey);
+    if (definition?.value === undefined) this.value = view.value;
+    else Object.defineProperty(this, "value", FetchedRecord.#lazyValue);
+    this.headers = new Headers(view, source);
   }
 
-  get topic(): string {
-    return this.#source.place.topic;
+  toJSON(): object {
+    return this.#plain((side) => asJson(side, this[side]));
   }
 
-  get partition(): number {
-    return this.#source.place.partition;
+  [inspect.custom](): object {
+    return this.#plain((side) => ({ [side]: readable(this[side]) }));
   }
 
-  get offset(): number {
-    return this.#view.offset;
+  /** A record that cannot be decoded is the one that gets logged: it shows its bytes, and why. */
+  #plain(show: (side: Side) => object): object {
+    const fieldsOf = (side: Side): object => {
+      try {
+        return show(side);
+      } catch (error) {
+        return { ...asJson(side, this.#view[side]), [`${side}Error`]: (error as Error).message };
+      }
+    };
+    const { topic, partition, offset, timestampMs, headers } = this;
+    const content = { ...fieldsOf("key"), ...fieldsOf("value"), headers };
+    return { topic, partition, offset, timestampMs, ...content };
   }
 
-  get timestampMs(): number {
-    return this.#view.timestamp;
-  }
-
-  get key(): unknown {
-    return this.#decode("key", this.#view.key);
-  }
-
-  get value(): unknown {
-    return this.#decode("value", this.#view.value);
-  }
-
-  get headers(): RecordHeaders {
-    try {
-      return new Headers(this.#view.readHeaders());
-    } catch (error) {
-      throw damaged(this.#source, error);
-    }
-  }
-
-  #decode(side: "key" | "value", bytes: Uint8Array | null): unknown {
-    const serde = this.#source.definition?.[side];
+  #decode(side: Side): unknown {
+    const bytes = this.#view[side];
+    const serde = this.#definition?.[side];
     if (serde === undefined || bytes === null) return bytes;
     try {
       return serde.deserialize(bytes);
@@ -135,11 +183,15 @@ class FetchedRecord implements ConsumedRecord<unknown, unknown> {
   }
 }
 
+/** Parsed when they are first asked for. */
 class Headers implements RecordHeaders {
-  readonly #headers: readonly HeaderView[];
+  readonly #view: RecordView;
+  readonly #source: BatchSource;
+  #parsed: readonly HeaderView[] | null = null;
 
-  constructor(headers: readonly HeaderView[]) {
-    this.#headers = headers;
+  constructor(view: RecordView, source: BatchSource) {
+    this.#view = view;
+    this.#source = source;
   }
 
   get size(): number {
@@ -163,6 +215,37 @@ class Headers implements RecordHeaders {
   *[Symbol.iterator](): Iterator<readonly [string, Uint8Array | null]> {
     for (const { key, value } of this.#headers) yield [key, value];
   }
+
+  toJSON(): object {
+    return this.#headers.map(({ key, value }) => ({ name: key, ...asJson("value", value) }));
+  }
+
+  [inspect.custom](): object {
+    return this.#headers.map(({ key, value }) => [key, readable(value)]);
+  }
+
+  get #headers(): readonly HeaderView[] {
+    try {
+      this.#parsed ??= this.#view.readHeaders();
+      return this.#parsed;
+    } catch (error) {
+      throw damaged(this.#source, error);
+    }
+  }
+}
+
+/** Bytes as text where they are UTF-8, else as base64 under another name, so that none is lost. */
+function asJson(side: Side, value: unknown): object {
+  if (!(value instanceof Uint8Array)) return { [side]: value };
+  const bytes = Buffer.from(value.buffer, value.byteOffset, value.length);
+  if (isUtf8(bytes)) return { [side]: bytes.toString() };
+  return { [`${side}Base64`]: bytes.toString("base64") };
+}
+
+/** `<bytes 'SFO'>`: a person can read it, and does not take it for a string. */
+function readable(value: unknown): unknown {
+  if (!(value instanceof Uint8Array) || !isUtf8(value)) return value;
+  return { [inspect.custom]: () => `<bytes ${inspect(utf8Decode(value))}>` };
 }
 
 /**

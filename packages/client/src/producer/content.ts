@@ -1,6 +1,7 @@
 import type { RecordContent, RecordHeader } from "@sordini/records";
-import { SerializationError } from "../errors.ts";
-import type { HeadersInput, OutgoingRecord } from "../types/producer.ts";
+import { SerializationError, SordiniError } from "../errors.ts";
+import { shown } from "../options.ts";
+import type { OutgoingRecord } from "../types/producer.ts";
 import type { Bytes, Serde, Topic } from "../types/topic.ts";
 
 type AnyRecord = OutgoingRecord<unknown, unknown>;
@@ -9,7 +10,11 @@ type AnySerde = Serde<never, unknown>;
 /** A record's key, value and headers as bytes or text. Throws SerializationError. */
 export function contentOf(topic: Topic, record: AnyRecord): RecordContent {
   const definition = typeof topic === "string" ? undefined : topic;
-  const name = typeof topic === "string" ? topic : topic.name;
+  const name = nameOf(topic);
+  if (typeof record !== "object" || record === null) {
+    const what = `a record is an object, { key, value, headers }, not ${shown(record)}`;
+    throw new SerializationError(what, { topic: name });
+  }
   const { key = null, value, headers } = record;
   return {
     key: toBytes(definition?.key, key, { topic: name, side: "key" }),
@@ -41,7 +46,7 @@ function serialize(serde: AnySerde, value: unknown, { topic, side }: Part): unkn
 }
 
 function checked(bytes: unknown, { topic, side }: Part): Bytes {
-  if (typeof bytes === "string" || bytes instanceof Uint8Array) return bytes;
+  if (isBytes(bytes)) return bytes;
   const found = bytes === undefined ? "missing" : `of type ${typeof bytes}`;
   throw new SerializationError(
     `${side} is ${found}; give bytes, text or null, or a topic with a serde for its ${side}`,
@@ -49,10 +54,31 @@ function checked(bytes: unknown, { topic, side }: Part): Bytes {
   );
 }
 
-function toHeaders(headers: HeadersInput, topic: string): readonly RecordHeader[] {
+function toHeaders(headers: unknown, topic: string): readonly RecordHeader[] {
+  const malformed = (found: string): SerializationError =>
+    new SerializationError(`${found}; give { name: value } or [[name, value], ...]`, { topic });
+  if (typeof headers !== "object" || headers === null) {
+    throw malformed(`headers is ${shown(headers)}`);
+  }
   const pairs = Symbol.iterator in headers ? headers : Object.entries(headers);
-  return Array.from(pairs, ([key, value]) => ({
-    key,
-    value: value === null ? null : checked(value, { topic, side: `header "${key}"` }),
-  }));
+  return Array.from(pairs as Iterable<unknown>, (pair, index) => {
+    if (!Array.isArray(pair) || pair.length !== 2) throw malformed(`header ${index} is not a pair`);
+    const [key, value] = pair as unknown[];
+    if (typeof key !== "string") throw malformed(`the name of header ${index} is ${shown(key)}`);
+    if (value === null || isBytes(value)) return { key, value };
+    const what = `header "${key}" is ${shown(value)}; give bytes, text or null`;
+    throw new SerializationError(what, { topic });
+  });
+}
+
+function isBytes(value: unknown): value is Bytes {
+  return typeof value === "string" || value instanceof Uint8Array;
+}
+
+/** Throws for what is no topic, such as the one argument of kafkajs' `send`. */
+export function nameOf(topic: Topic | undefined): string {
+  const name = typeof topic === "string" ? topic : topic?.name;
+  if (typeof name === "string") return name;
+  const what = `the topic is ${shown(topic)}; give its name or { name }: send("orders", { value })`;
+  throw new SordiniError("INVALID_TOPIC_EXCEPTION", what);
 }

@@ -21,7 +21,7 @@ import { Wait, Waits } from "../waits.ts";
 import type { Batch } from "./batch.ts";
 import { BufferSpace } from "./buffer-space.ts";
 import { Builders } from "./builders.ts";
-import { contentOf } from "./content.ts";
+import { contentOf, nameOf } from "./content.ts";
 import type { QueueContext } from "./partition-queue.ts";
 import { ProducerName } from "./producer-name.ts";
 import { moveToRecreated } from "./recreated.ts";
@@ -186,7 +186,7 @@ export class RecordProducer implements Producer {
     if (this.#ended !== null || this.#flushing !== null) {
       throw new SordiniError("CLIENT_CLOSED", "the producer is closed");
     }
-    const name = typeof topic === "string" ? topic : topic.name;
+    const name = nameOf(topic);
     const known = this.#topics.get(name);
     if (known !== undefined) return known;
     const entry: TopicEntry = { name, writer: null, waiting: new Fifo(), ...newEntry };

@@ -2,8 +2,9 @@ import type { SordiniError } from "../errors.ts";
 import type { TopicPartition } from "./topic.ts";
 import type { StartPosition } from "./consumer.ts";
 
-// Java's verbs and semantics. A call rejects with the first item's error; results come in the order
-// of the request.
+// Java's verbs and semantics. Results come in the order of the request. Items succeed or fail one
+// by one: if any fails, the call rejects with the code of the first, and `items` of that error
+// tells what became of each. Only where a result has an `error` of its own, the call resolves.
 
 export interface NewTopic {
   readonly name: string;

@@ -37,7 +37,7 @@ describe("topics", () => {
     });
   });
 
-  test("the first error of several topics, with how many more there are", async () => {
+  test("the error of a call on several topics tells what became of each", async () => {
     await using w = await world();
     w.cluster.createTopic("a", 1);
     w.cluster.createTopic("b", 1);
@@ -47,7 +47,12 @@ describe("topics", () => {
       code: "TOPIC_ALREADY_EXISTS",
       retriable: false,
       topic: "a",
-      message: 'topic "a" exists (and 1 more failed)',
+      message: 'topic "a" exists; topic "b" exists (succeeded: c)',
+      items: [
+        { name: "a", error: { code: "TOPIC_ALREADY_EXISTS", topic: "a" } },
+        { name: "b", error: { code: "TOPIC_ALREADY_EXISTS", topic: "b" } },
+        { name: "c", error: null, value: { topicId: "id-of-c", partitions: 1 } },
+      ],
     });
   });
 });

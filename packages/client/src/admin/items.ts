@@ -1,0 +1,106 @@
+import { inChunks } from "../cluster/chunks.ts";
+import {
+  ConnectionError,
+  type ErrorFacts,
+  errorOf,
+  type ItemResult,
+  SordiniError,
+  TimeoutError,
+} from "../errors.ts";
+import { itemsInMessageMax } from "../limits.ts";
+
+// The items of an admin call succeed or fail one by one. The call rejects if any failed, so that
+// a program that only awaits it overlooks nothing; the error tells what became of each.
+
+export type Outcome<Value> =
+  | { readonly name: string; readonly error: null; readonly value: Value }
+  | { readonly name: string; readonly error: SordiniError };
+
+/** What a broker says about one item. */
+export interface Answer {
+  readonly errorCode: number;
+  readonly errorMessage: string;
+}
+
+export function outcomeOf<A extends Answer>(
+  name: string,
+  answer: A,
+  facts: ErrorFacts = {},
+): Outcome<A> {
+  const { errorCode, errorMessage } = answer;
+  if (errorCode === 0) return { name, error: null, value: answer };
+  return { name, error: errorOf(errorCode, errorMessage, facts) };
+}
+
+/** The outcome of an item that takes a call of its own. */
+export async function settled<Value>(name: string, call: Promise<Value>): Promise<Outcome<Value>> {
+  try {
+    return { name, error: null, value: await call };
+  } catch (error) {
+    if (!(error instanceof SordiniError)) throw error;
+    return { name, error };
+  }
+}
+
+/**
+ * As `inChunks`. When a request fails after others were answered, their outcomes are kept; its
+ * items get its error, and so do the rest, which are not sent.
+ */
+export function askEach<Item, Value>(
+  items: readonly Item[],
+  { countMax, nameOf }: { readonly countMax: number; readonly nameOf: (item: Item) => string },
+  ask: (chunk: Item[]) => Promise<readonly Outcome<Value>[]>,
+): Promise<Outcome<Value>[]> {
+  let isFirst = true;
+  let failure: SordiniError | null = null;
+  return inChunks(items, countMax, async (chunk) => {
+    try {
+      if (failure !== null) throw failure;
+      const outcomes = await ask([...chunk]);
+      isFirst = false;
+      return outcomes;
+    } catch (error) {
+      if (isFirst || !(error instanceof SordiniError)) throw error;
+      failure = error;
+      return [...new Set(chunk.map(nameOf))].map((name) => ({ name, error }));
+    }
+  });
+}
+
+/** The translated values. If an item failed, throws an error like the first one's, with `items`. */
+export function valuesOf<Value, Result>(
+  outcomes: readonly Outcome<Value>[],
+  translate: (value: Value) => Result,
+): Result[] {
+  const items = outcomes.map(
+    (outcome): Outcome<Result> =>
+      outcome.error === null ? { ...outcome, value: translate(outcome.value) } : outcome,
+  );
+  return items.map((item) => {
+    if (item.error !== null) throw withItems(item.error, items);
+    return item.value;
+  });
+}
+
+/** As `valuesOf`, for calls that resolve to nothing. */
+export function throwIfFailed(outcomes: readonly Outcome<unknown>[]): void {
+  valuesOf(outcomes, () => undefined);
+}
+
+function withItems(first: SordiniError, items: readonly ItemResult[]): SordiniError {
+  const reasons = new Set(items.flatMap(({ error }) => error?.message ?? []));
+  const done = items.filter(({ error }) => error === null).map(({ name }) => name);
+  const others = done.length === 0 ? "" : ` (succeeded: ${some(done, ", ")})`;
+  const message = some([...reasons], "; ") + others;
+  const { code, topic, partition, cause } = first;
+  const facts = { topic, partition, cause, items };
+  if (first instanceof TimeoutError) return new TimeoutError(message, facts);
+  if (first instanceof ConnectionError) return new ConnectionError(message, facts);
+  return new SordiniError(code, message, facts);
+}
+
+function some(texts: readonly string[], separator: string): string {
+  const left = texts.length - itemsInMessageMax;
+  const more = left > 0 ? [`and ${left} more`] : [];
+  return [...texts.slice(0, itemsInMessageMax), ...more].join(separator);
+}

@@ -1,0 +1,66 @@
+import { afterAll, expect, test } from "vitest";
+import { Client, SordiniError } from "../src/index.ts";
+
+// What programs without types get wrong. None of it waits for a broker: there is none.
+
+const client = new Client({ bootstrap: "127.0.0.1:1" });
+const admin = client.admin();
+const producer = client.producer();
+afterAll(() => client.close());
+
+const calls = {
+  client: (given: never) => new Client(given),
+  producer: (given: never) => client.producer(given),
+  consumer: (given: never) => client.consumer(given),
+  topic: (given: never) => producer.send(given, { value: null }),
+  record: (given: never) => producer.send("t", given),
+  headers: (given: never) => producer.send("t", { value: "x", headers: given }),
+  createTopics: (given: never) => admin.createTopics([given]),
+  deleteTopics: (given: never) => admin.deleteTopics([given]),
+  createPartitions: (given: never) => admin.createPartitions([given]),
+  alterConfigs: (given: never) => admin.alterConfigs([given]),
+  describeConfigs: (given: never) => admin.describeConfigs([given]),
+  electLeaders: (given: never) => admin.electLeaders(given),
+  unregisterBroker: (given: never) => admin.unregisterBroker(given),
+  removeQuorumVoter: (given: never) => admin.removeQuorumVoter(given),
+};
+
+test.each<[keyof typeof calls, unknown, string]>([
+  ["client", { brokers: ["a:1"] }, "brokers is no option of a client (did you mean bootstrap?)"],
+  ["client", { "bootstrap.servers": "a:1" }, "did you mean bootstrap?"],
+  ["client", { bootstrap: "a:1", requestTimeout: 1 }, "did you mean requestTimeoutMs?"],
+  ["client", undefined, "a client takes an object, { bootstrap, "],
+  ["client", "a:1", 'not "a:1"'],
+  ["producer", { "linger.ms": 5 }, "did you mean lingerMs?"],
+  ["producer", { lingerMs: "5" }, 'lingerMs is "5"; it may be a whole number'],
+  ["producer", { idempotent: "false" }, 'idempotent is "false"; it may be true or false'],
+  ["consumer", { group_id: "g" }, "did you mean group?"],
+  ["consumer", { fromBeginning: true }, "did you mean from?"],
+  ["consumer", { outOfRange: "none" }, 'it may be "earliest", "latest", "error"'],
+  ["topic", { topic: "t", messages: [] }, 'give its name or { name }: send("orders", { value })'],
+  ["topic", undefined, "the topic is undefined"],
+  ["record", undefined, "a record is an object"],
+  ["headers", "a=b", 'headers is "a=b"; give { name: value } or'],
+  ["headers", null, "headers is null"],
+  ["headers", ["ab", "cd"], "header 0 is not a pair"],
+  ["headers", [{ key: "a", value: "b" }], "header 0 is not a pair"],
+  ["headers", [[1, "b"]], "the name of header 0 is 1"],
+  ["headers", { tries: 3 }, 'header "tries" is 3; give bytes, text or null'],
+  ["createTopics", "t", 'a new topic takes an object, { name }, not "t"'],
+  ["createTopics", { topic: "t" }, "did you mean name?"],
+  ["createTopics", { partitions: 3 }, "a new topic needs the option name"],
+  ["createTopics", { name: "t", partitions: 1.5 }, "partitions is 1.5; it may be a whole number"],
+  ["createTopics", { name: "t", config: { "retention.ms": 5 } }, "is 5; it may be a string"],
+  ["deleteTopics", { name: "t" }, "topics to delete are names, not an object"],
+  ["createPartitions", { name: "t" }, "needs the option count"],
+  ["alterConfigs", { resource: { type: "cluster" }, key: "k" }, "needs the option value"],
+  ["describeConfigs", { type: 2, name: "t" }, 'type is 2; it may be "topic", "broker"'],
+  ["electLeaders", { unclean: "false" }, "it may be true or false"],
+  ["electLeaders", { partitions: [{ topic: "t" }] }, "needs the option partition"],
+  ["unregisterBroker", { nodeId: 3 }, "nodeId is an object"],
+  ["removeQuorumVoter", { nodeId: 3 }, "needs the option directoryId"],
+])("%s: %j", async (name, given, message) => {
+  const called = (async () => calls[name](given as never))();
+  await expect(called).rejects.toThrow(SordiniError);
+  await expect(called).rejects.toThrow(message);
+});
