@@ -1,5 +1,6 @@
 import { InvalidArgumentError } from "commander";
 import type { Acks, StartPosition } from "@sordini/client";
+import { unescaped } from "./escapes.ts";
 
 // Parsers of single arguments. Each throws InvalidArgumentError with what would be right; commander
 // adds which argument it was, and the command ends with 2.
@@ -37,15 +38,23 @@ export function collected<T>(parse: (text: string) => T) {
   ];
 }
 
-/** `HOST:PORT[,HOST:PORT]...` */
+/** `HOST:PORT[,HOST:PORT]...`; empty items, as a shell's loop leaves them, are ignored. */
 export function bootstrapAddresses(text: string): string {
-  for (const address of text.split(",")) {
-    const port = /^(?:[^\s:/]+|\[[\da-fA-F:.]+\]):(\d{1,5})$/.exec(address.trim())?.[1];
-    if (port === undefined || Number(port) < 1 || Number(port) > 65_535) {
-      throw new InvalidArgumentError(`Expected HOST:PORT, several separated by commas.`);
-    }
-  }
-  return text;
+  const addresses = text.split(",").filter((item) => item.trim() !== "");
+  if (addresses.length > 0 && addresses.every(isAddress)) return text;
+  throw new InvalidArgumentError("Expected HOST:PORT, several separated by commas.");
+}
+
+function isAddress(text: string): boolean {
+  const port = Number(/^(?:[^\s:/]+|\[[\da-fA-F:.]+\]):(\d{1,5})$/.exec(text.trim())?.[1]);
+  return port >= 1 && port <= 65_535;
+}
+
+/** What stands between a key and its value. */
+export function keySeparator(text: string): string {
+  const separator = unescaped(text);
+  if (separator !== "") return separator;
+  throw new InvalidArgumentError("Expected at least one character, for instance -k :");
 }
 
 /** `key=value`, for instance a topic's setting. The value may be empty and may hold more `=`. */
@@ -64,7 +73,7 @@ export function acknowledgements(text: string): Acks {
   );
 }
 
-/** `start`, `end`, an offset, or `@` and a time: ISO 8601, milliseconds since 1970, or `-1h`. */
+/** `start`, `end`, an offset, or `@` and a time: ISO 8601, seconds or ms since 1970, or `-1h`. */
 export function startPosition(now: () => number): (text: string) => StartPosition {
   return (text) => {
     if (text === "start") return "earliest";
@@ -82,10 +91,23 @@ const unitMs = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 } as const;
 
 function timeOf(text: string, now: () => number): number {
   const ago = /^-(\d+)([smhd])$/.exec(text);
-  if (ago !== null) return now() - Number(ago[1]) * unitMs[ago[2] as keyof typeof unitMs];
-  const ms = isoTime.test(text) ? Date.parse(text) : /^\d+$/.test(text) ? Number(text) : Number.NaN;
-  if (Number.isSafeInteger(ms)) return ms;
+  if (ago !== null) {
+    return Math.max(0, now() - Number(ago[1]) * unitMs[ago[2] as keyof typeof unitMs]);
+  }
+  // From 2001 to 2286, seconds have 10 digits and milliseconds 13. Any other length is a mistake.
+  if (/^[1-9]\d{9}$/.test(text)) return Number(text) * 1000;
+  if (/^[1-9]\d{12}$/.test(text)) return Number(text);
+  if (isoTime.test(text)) return timeOfDate(text);
   throw new InvalidArgumentError(
-    "Expected a time after @: 2026-11-01T08:00Z, milliseconds since 1970, or -30s, -5m, -1h, -2d.",
+    "Expected a time after @: 2026-11-01T08:00Z, seconds (10 digits) or milliseconds (13 digits) " +
+      "since 1970, or -30s, -5m, -1h, -2d.",
   );
+}
+
+function timeOfDate(text: string): number {
+  const ms = Date.parse(text);
+  // Date.parse makes 2 March of 30 February.
+  const day = text.slice(0, 10);
+  if (ms >= 0 && new Date(day).toISOString().startsWith(day)) return ms;
+  throw new InvalidArgumentError("Expected a time after @ that exists, from 1970 on.");
 }

@@ -1,4 +1,5 @@
 import { CommanderError } from "commander";
+import type { SordiniError } from "@sordini/client";
 
 // Exit codes: 0 done, 1 an error, 2 a command line that makes no sense. A user's mistake gets one
 // line that says what would be right; a stack trace is for our mistakes, and shown with --debug.
@@ -34,9 +35,17 @@ export function explain(error: unknown, { debug }: { readonly debug: boolean }):
     // Commander has printed its message, or the help that was asked for.
     return { exitCode: error.exitCode === 0 ? exitCodes.ok : exitCodes.usage, text: null };
   }
-  const text = `sordini: ${oneLine(messageOf(error))}`;
+  const lines = partsOf(error).map((part) => `sordini: ${oneLine(messageOf(part))}`);
+  const text = [...new Set(lines)].join("\n");
   const stack = debug && error instanceof Error ? `\n${error.stack ?? ""}` : "";
   return { exitCode: exitCodes.error, text: text + stack };
+}
+
+/** Each item that failed gets a line of its own. */
+function partsOf(error: unknown): readonly unknown[] {
+  if (error instanceof AggregateError) return error.errors;
+  const items = error instanceof Error && isSdkError(error) ? error.items : undefined;
+  return items?.flatMap((item) => item.error ?? []) ?? [error];
 }
 
 /** The sentence for a person, without the command's name in front. */
@@ -49,7 +58,7 @@ export function messageOf(error: unknown): string {
 }
 
 /** By shape, not by class: the SDK's classes would have to be loaded to compare with them. */
-function isSdkError(error: Error): error is Error & { readonly code: string } {
+function isSdkError(error: Error): error is SordiniError {
   return "code" in error && "retriable" in error;
 }
 

@@ -2,6 +2,7 @@ import { setImmediate } from "node:timers/promises";
 import type { OnDelivery, Producer, RecordFor, SordiniError } from "@sordini/client";
 import type { Context } from "./context.ts";
 import { Exit, messageOf } from "./errors.ts";
+import type { LineParser } from "./line-formats.ts";
 import { lineGroups } from "./lines.ts";
 import { counted, inBytes } from "./output/amounts.ts";
 import { ByteSink } from "./output/byte-sink.ts";
@@ -10,9 +11,7 @@ import { ProgressLine } from "./output/progress-line.ts";
 export interface LineProduction {
   readonly producer: Producer;
   readonly topic: string;
-  /** What divides a line into key and value, at its first place; null: the line is the value. */
-  readonly keySeparator: string | null;
-  readonly partition: number | undefined;
+  readonly parse: LineParser;
   /** Print partition and offset of each record. */
   readonly verbose: boolean;
   /** Abort ends the reading; what was read may still be delivered for `stopGraceMs`. */
@@ -28,6 +27,8 @@ export interface Outcome {
   readonly elapsedMs: number;
   /** The first thing that went wrong, in words; null when nothing did. */
   readonly failure: string | null;
+  /** Why the input was not read to its end; null when it was. */
+  readonly stoppedBy: string | null;
 }
 
 /**
@@ -57,8 +58,6 @@ class LineProducer {
   readonly #places: ByteSink;
   readonly #progress: ProgressLine;
   readonly #startMs = performance.now();
-  /** Of `keySeparator`. */
-  readonly #separator: Buffer | null;
   #lines = 0;
   #acknowledged = 0;
   #sizeBytes = 0;
@@ -67,15 +66,15 @@ class LineProducer {
   /** The places cannot be printed any more. */
   #isPlaceless = false;
   /** A failure that the next record would share. */
-  #isHopeless = false;
+  #hopeless: string | null = null;
+  #stoppedBy: string | null = null;
 
   constructor({ stdin, stdout, stderr }: Context, production: LineProduction) {
-    const { keySeparator, verbose } = production;
+    const { verbose } = production;
     this.#production = production;
     this.#places = new ByteSink(stdout);
     const isShared = stdin.isTTY === true || (verbose && stdout.isTTY === true);
     this.#progress = new ProgressLine(stderr, { quiet: isShared });
-    this.#separator = keySeparator === null ? null : Buffer.from(keySeparator);
   }
 
   get outcome(): Outcome {
@@ -85,6 +84,7 @@ class LineProducer {
       sizeBytes: this.#sizeBytes,
       elapsedMs: performance.now() - this.#startMs,
       failure: this.#failure,
+      stoppedBy: this.#stoppedBy,
     };
   }
 
@@ -97,7 +97,7 @@ class LineProducer {
     };
     stop.addEventListener("abort", end);
     try {
-      await this.#sendLines(stdin);
+      this.#stoppedBy = await this.#sendLines(stdin);
       await producer.flush();
     } finally {
       stop.removeEventListener("abort", end);
@@ -106,33 +106,32 @@ class LineProducer {
     await this.#printing;
   }
 
-  async #sendLines(stdin: Context["stdin"]): Promise<void> {
+  /** Resolves to why it ended before the input did, or to null. */
+  async #sendLines(stdin: Context["stdin"]): Promise<string | null> {
     try {
       for await (const lines of lineGroups(stdin)) {
         for (const line of lines) {
           const waiting = this.#send(line);
           if (waiting !== undefined) await waiting;
-          if (this.#isHopeless) return;
+          if (this.#hopeless !== null) return this.#hopeless;
         }
         await this.#printing; // a slow reader of the places slows the reading of the lines
         this.#progress.update(() => this.#describe());
       }
+      return null;
     } catch (error) {
       // Destroying stdin ends its iteration with an error.
-      if (this.#production.stop.aborted) return;
-      throw error;
+      if (this.#production.stop.aborted) return "interrupted";
+      this.#fail(messageOf(error), { isHopeless: true });
+      return this.#hopeless;
     }
   }
 
   /** Waits only where the producer has no space: a promise a record costs more than the record. */
   #send(line: Uint8Array): void | Promise<void> {
     const number = ++this.#lines;
-    const record = this.#recordOf(line);
-    if (record === null) {
-      const separator = JSON.stringify(this.#production.keySeparator);
-      this.#fail(`line ${number} has no ${separator} between key and value`, { isHopeless: true });
-      return;
-    }
+    const record = this.#recordOf(line, number);
+    if (record === null) return;
     const sizeBytes = line.length;
     const onDelivery: OnDelivery = (error, { partition, offset }) => {
       if (error !== null) {
@@ -184,14 +183,14 @@ class LineProducer {
     }
   }
 
-  /** Null when the line has no separator. */
-  #recordOf(line: Uint8Array): RecordFor<string> | null {
-    const { partition } = this.#production;
-    if (this.#separator === null) return { value: line, partition };
-    const at = Buffer.from(line.buffer, line.byteOffset, line.length).indexOf(this.#separator);
-    if (at < 0) return null;
-    const value = line.subarray(at + this.#separator.length);
-    return { key: line.subarray(0, at), value, partition };
+  /** Null when the line is not of the format: the next ones are probably not either. */
+  #recordOf(line: Uint8Array, number: number): RecordFor<string> | null {
+    try {
+      return this.#production.parse(line);
+    } catch (error) {
+      this.#fail(`line ${number} ${messageOf(error)}`, { isHopeless: true });
+      return null;
+    }
   }
 
   #failRecord(number: number, error: SordiniError): void {
@@ -202,7 +201,7 @@ class LineProducer {
 
   #fail(failure: string, { isHopeless }: { readonly isHopeless: boolean }): void {
     this.#failure ??= failure;
-    this.#isHopeless ||= isHopeless;
+    if (isHopeless) this.#hopeless ??= failure;
   }
 
   #describe(): string {

@@ -10,6 +10,7 @@ import { configSet } from "./commands/config-set.ts";
 import { consume } from "./commands/consume.ts";
 import { dev } from "./commands/dev.ts";
 import { health } from "./commands/health.ts";
+import { help } from "./commands/help.ts";
 import { logDump } from "./commands/log-dump.ts";
 import { logRepair } from "./commands/log-repair.ts";
 import { offsets } from "./commands/offsets.ts";
@@ -77,7 +78,8 @@ export function createProgram(context: Context): Command {
       noun("log", "Look into files, and repair them.", [logDump(context), logRepair(context)]),
     );
 
-  program.addHelpText("after", "\n`sordini COMMAND --help` shows options and examples.");
+  program.addCommand(help(program), { hidden: true });
+  program.addHelpText("after", "\n`sordini help COMMAND` shows options and examples.");
   prepare(program, context);
   return program;
 }
@@ -93,7 +95,7 @@ function prepare(command: Command, context: Context): void {
   command
     .exitOverride()
     .enablePositionalOptions() // -b and -o of a verb are not taken by the noun
-    .helpCommand(false)
+    .helpCommand(command.parent !== null && command.commands.length > 0)
     .configureHelp({ helpWidth: 80 })
     .configureOutput({
       writeOut: (text) => context.stdout.write(text),

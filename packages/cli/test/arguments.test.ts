@@ -28,14 +28,14 @@ describe("whole numbers", () => {
 });
 
 describe("addresses", () => {
-  test.each(["127.0.0.1:9092", "a:1,b:2", "[::1]:9092", "broker-1.example.org:65535"])(
+  test.each(["127.0.0.1:9092", "a:1,b:2", "a:1,", "[::1]:9092", "broker-1.example.org:65535"])(
     "%s",
     (text) => {
       expect(bootstrapAddresses(text)).toBe(text);
     },
   );
 
-  test.each(["", "localhost", "localhost:", "a:0", "a:65536", "a:1,", "http://a:1", ":9092"])(
+  test.each(["", "localhost", "localhost:", "a:0", "a:65536", ",", "http://a:1", ":9092"])(
     "%j is refused",
     (text) => {
       expect(() => bootstrapAddresses(text)).toThrow("Expected HOST:PORT");
@@ -53,6 +53,7 @@ describe("where to start", () => {
     ["0", 0],
     ["42", 42],
     ["@1700000000000", { timestampMs: 1_700_000_000_000 }],
+    ["@1700000000", { timestampMs: 1_700_000_000_000 }],
     ["@2026-11-01T12:00Z", { timestampMs: noon }],
     ["@2026-11-01T13:00:00.5+01:00", { timestampMs: noon + 500 }],
     ["@2026-11-01", { timestampMs: noon - 12 * 3_600_000 }],
@@ -63,12 +64,24 @@ describe("where to start", () => {
     expect(parse(text)).toEqual(expected);
   });
 
-  test.each(["", "beginning", "-1", "1.5", "@", "@yesterday", "@2026-13-01", "@-1y", "@1h"])(
-    "%j is refused",
-    (text) => {
-      expect(() => parse(text)).toThrow(/^Expected (start, end|a time after @)/);
-    },
-  );
+  test.each([
+    "",
+    "beginning",
+    "-1",
+    "1.5",
+    "@",
+    "@yesterday",
+    "@2026-13-01",
+    "@-1y",
+    "@1h",
+    "@2026-02-30",
+    "@2026-11-01T25:00Z",
+    "@1969-12-31",
+    "@20261101",
+    "@1700000000000000",
+  ])("%j is refused", (text) => {
+    expect(() => parse(text)).toThrow(/^Expected (start, end|a time after @)/);
+  });
 });
 
 test("acks are all, 1 or 0", () => {

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { type Cluster, freePorts, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type Finished, Sordini, sordini } from "./support/binary.ts";
+import { runAt } from "./support/console.ts";
 
 let cluster: Cluster;
 
@@ -116,6 +117,66 @@ describe("produce and consume", () => {
   });
 });
 
+describe("parts of topics, and copies", () => {
+  const at = (line: string, stdin = "") => runAt(cluster.bootstrap, line, { stdin: [stdin] });
+
+  beforeAll(async () => {
+    for (const name of ["days", "other", "odd", "copy"])
+      await at(`topic create ${name} --partitions 2`);
+    const days = [1, 2, 3, 4, 5, 6].map((day) => {
+      return { value: `${day}`, partition: day % 2, timestampMs: Date.UTC(2026, 0, day) };
+    });
+    await at("produce other -p 0", "b\nc\n");
+    await at("config set --topic days retention.ms=-1");
+    const lines = days.map((day) => JSON.stringify(day));
+    await at("produce days -i jsonl --keep-partition", lines.join("\n"));
+  });
+
+  test.each([
+    ["--from -1 --exit-at-end", "56"],
+    ["-o -2 -p 1 --exit-at-end", "35"],
+    ["--from -9 --exit-at-end", "123456"],
+    ["--until @2026-01-04", "123"],
+    ["--until @2026-01-06", "12345"],
+    ["--until @2025-01-01", ""],
+    [`--from @${Date.UTC(2026, 0, 2) / 1000} --until @2026-01-05`, "234"],
+    ["--from -1 --until @2026-01-05", "34"],
+    ["--from 1 --until 2", "34"],
+    ["other --from -1 --exit-at-end", "56c"],
+  ])("consume days %s", async (options, values) => {
+    const { stdout, exitCode } = await at(`consume days ${options}`);
+    expect([stdout.split("\n").toSorted().join(""), exitCode]).toEqual([values, 0]);
+  });
+
+  test.each(["--from 4 --exit-at-end", "--until 4"])("%s is beyond the end", async (options) => {
+    const { stderr, exitCode } = await at(`consume days ${options}`);
+    expect(stderr).toContain("days-0 ends at offset 3, before 4");
+    expect(exitCode).toBe(1);
+  });
+
+  test("what consume -o jsonl prints is produced again as it was", async () => {
+    await at("produce odd -p 1 -k : -Z -H a=1 -H a=2", ":keyless\ngone:\n");
+    const binary = { keyBase64: "/w==", value: "\n", headers: [{ name: "h", value: null }] };
+    await at("produce odd -p 1 -i jsonl", JSON.stringify(binary));
+    const { stdout } = await at("consume odd --exit-at-end -o jsonl");
+    const headers = ["1", "2"].map((value) => ({ name: "a", value }));
+    expect(JSON.parse(`[${stdout.trim().replaceAll("\n", ",")}]`)).toMatchObject([
+      { key: null, value: "keyless", headers },
+      { key: "gone", value: null, headers },
+      binary,
+    ]);
+    await at("produce copy -i jsonl --keep-partition", stdout);
+    const copy = await at("consume copy --exit-at-end -o jsonl");
+    expect(copy.stdout).toBe(stdout.replaceAll('"odd"', '"copy"'));
+  });
+
+  test("topic delete answers for each name", async () => {
+    const { stdout, stderr, exitCode } = await at("topic delete odd nosuch copy neither");
+    expect([stdout, exitCode]).toEqual(["deleted topic odd\ndeleted topic copy\n", 1]);
+    expect(stderr).toMatch(/^sordini: .*nosuch.*\nsordini: .*neither.*\n$/m);
+  });
+});
+
 describe("bad input is one line on stderr and 1", () => {
   test.each([
     ["unknown topic", ["topic", "describe", "nosuch"], /nosuch.*`sordini topic list`/],
@@ -145,7 +206,9 @@ describe("bad input is one line on stderr and 1", () => {
   test("a partition that the topic does not have", async () => {
     const { exitCode, stderr } = await runWith("a\n", "produce", "lines", "-p", "7");
     expect(exitCode).toBe(1);
-    expect(stderr).toMatch(/^0 records ack[^\n]*\nsordini: 1 record not acknowledged: line 1: .*7/);
+    expect(stderr).toMatch(
+      /^0 records ack.*\nstopped .*\nsordini: 1 record not acknowledged: line 1: .*7/,
+    );
   });
 
   test("an oversized record fails alone, and nothing else is lost", async () => {

@@ -1,41 +1,36 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Acks } from "@sordini/client";
 import type { CompressionCodec } from "@sordini/records";
-import { acknowledgements, duration, wholeNumber } from "../arguments.ts";
+import { acknowledgements, collected, duration, keySeparator, wholeNumber } from "../arguments.ts";
 import { clusterCommand, connect } from "../command.ts";
 import type { Context } from "../context.ts";
-import { UserError } from "../errors.ts";
-import { unescaped } from "../escapes.ts";
+import { oneLine, UserError } from "../errors.ts";
+import { type Header, type LineFormat, lineParser } from "../line-formats.ts";
 import { counted, inBytes, inTime } from "../output/amounts.ts";
 import { type Outcome, produceLines } from "../produce-lines.ts";
 import { interruptible } from "../signals.ts";
 
-interface Options {
-  readonly key?: string;
-  readonly partition?: number;
+interface Options extends LineFormat {
   readonly acks: Acks;
   readonly compression: CompressionCodec;
+  readonly linger?: number;
   readonly timeout?: number;
   readonly verbose?: boolean;
 }
 
+const examples = [
+  "echo 'SFO:{\"delay\":12}' | sordini produce flights -k : -H source=tower -v",
+  "echo 'SFO:' | sordini produce flights -k : -Z",
+  "sordini consume flights --exit-at-end -o jsonl | sordini produce copy -i jsonl",
+  "sordini produce flights --compression zstd --linger 50ms < flights.txt",
+  "seq 1000 | sordini produce numbers -p 0 --acks 1",
+];
+
 /** `sordini produce TOPIC` */
 export function produce(context: Context): Command {
-  return clusterCommand("produce", {
-    summary: "Send a record for each line of stdin. Exit 0: every one was acknowledged.",
-    examples: [
-      "echo 'SFO:{\"delay\":12}' | sordini produce flights -k : -v",
-      "sordini produce flights --compression zstd < flights.jsonl",
-      "seq 1000 | sordini produce numbers -p 0 --acks 1",
-    ],
-  })
+  const summary = "Send a record for each line of stdin. Exit 0: every one was acknowledged.";
+  return withLineFormat(clusterCommand("produce", { summary, examples }))
     .argument("<topic>")
-    .option(
-      "-k, --key <separator>",
-      "what stands between key and value; \\t is a tab",
-      keySeparator,
-    )
-    .option("-p, --partition <number>", "default: chosen by the key", wholeNumber(0))
     .addOption(
       new Option("--acks <acks>", "all: every in-sync replica; 1: the leader; 0: do not wait")
         .argParser(acknowledgements)
@@ -46,22 +41,24 @@ export function produce(context: Context): Command {
         .choices(codecs)
         .default("none"),
     )
+    .option("--linger <time>", "how long a batch waits for more records: 50ms", lingerTime)
     .option("--timeout <time>", "give up what is not acknowledged by then (default: 2m)", duration)
     .option("-v, --verbose", "print 'partition offset' of each record as it is acknowledged")
     .action(async (topic: string, options: Options, command: Command) => {
-      const { acks, compression, timeout } = options;
+      checkLineFormat(command);
+      const { acks, compression, linger, timeout } = options;
       await using client = await connect(context, command, { timeoutMs: timeout });
       await using producer = client.producer({
         acks,
         compression,
+        ...(linger === undefined ? {} : { lingerMs: linger }),
         ...(timeout === undefined ? {} : { deliveryTimeoutMs: timeout }),
       });
       await interruptible(context, async (stop) => {
         const outcome = await produceLines(context, {
           producer,
           topic,
-          keySeparator: options.key ?? null,
-          partition: options.partition,
+          parse: lineParser(options),
           verbose: options.verbose === true,
           stop,
         });
@@ -72,10 +69,43 @@ export function produce(context: Context): Command {
 
 const codecs: readonly CompressionCodec[] = ["none", "gzip", "snappy", "lz4", "zstd"];
 
-function keySeparator(text: string): string {
-  const separator = unescaped(text);
-  if (separator !== "") return separator;
-  throw new InvalidArgumentError("Expected at least one character, for instance -k :");
+function withLineFormat(command: Command): Command {
+  const input = new Option("-i, --input <format>", "jsonl: what `consume -o jsonl` prints");
+  const keep = new Option("--keep-partition", "with -i jsonl: the partition that a line names");
+  return command
+    .addOption(input.choices(["text", "jsonl"]).default("text"))
+    .option(
+      "-k, --key <separator>",
+      "what stands between key and value; \\t is a tab",
+      keySeparator,
+    )
+    .option("-Z, --empty-as-null", "an empty key is no key, an empty value a tombstone")
+    .option("-H, --header <name=value>", "a header of every record; repeatable", collected(header))
+    .option("-p, --partition <number>", "default: chosen by the key", wholeNumber(0))
+    .addOption(keep.conflicts("partition"));
+}
+
+function checkLineFormat(command: Command): void {
+  const { input, key, emptyAsNull, keepPartition } = command.opts<LineFormat>();
+  if (input === "jsonl" && (key !== undefined || emptyAsNull === true)) {
+    command.error("error: -k and -Z are for text; with -i jsonl a line names its key and value");
+  }
+  if (input === "text" && keepPartition === true) {
+    command.error("error: --keep-partition needs -i jsonl");
+  }
+}
+
+function header(text: string): Header {
+  const equals = text.indexOf("=");
+  if (equals < 1) throw new InvalidArgumentError("Expected NAME=VALUE.");
+  return [text.slice(0, equals), text.slice(equals + 1)];
+}
+
+/** A bare number is seconds in our other options and milliseconds in Kafka's linger.ms. */
+function lingerTime(text: string): number {
+  if (/^0(ms|s)?$/.test(text)) return 0;
+  if (/^\d+$/.test(text)) throw new InvalidArgumentError(`Expected a unit, as in ${text}ms.`);
+  return duration(text);
 }
 
 /** Says on stderr what became of the records. Throws unless all input was read and acknowledged. */
@@ -84,10 +114,15 @@ function conclude(
   outcome: Outcome,
   { acks, stop }: { readonly acks: Acks; readonly stop: AbortSignal },
 ): void {
-  const { acknowledged, unacknowledged, sizeBytes, elapsedMs, failure } = outcome;
+  const { acknowledged, unacknowledged, sizeBytes, elapsedMs, failure, stoppedBy } = outcome;
   const done = acks === 0 ? "sent, not acknowledged (acks=0)" : "acknowledged";
   const amounts = `${counted(acknowledged, "record")} ${done}, ${inBytes(sizeBytes)}`;
   stderr.write(`${amounts}, ${inTime(elapsedMs)}\n`);
+  if (stoppedBy !== null) {
+    const where = `stopped reading after line ${acknowledged + unacknowledged}`;
+    const why = stoppedBy === failure ? "" : `: ${oneLine(stoppedBy)}`; // else it is said next
+    stderr.write(`${where}, later lines were not sent${why}\n`);
+  }
   if (unacknowledged > 0) {
     const reason = failure === null ? "" : `: ${failure}`;
     throw new UserError(`${counted(unacknowledged, "record")} not acknowledged${reason}`);

@@ -37,11 +37,14 @@ export function topicAlter(context: Context): Command {
         command.error("error: nothing to change: give --partitions, --config or --reset-config");
       }
       await withAdmin(context, command, async (admin) => {
+        const growth = partitions === undefined ? null : [{ name, count: partitions }];
         const check = { validateOnly: dryRun };
-        if (changes.length > 0) await admin.alterConfigs(changes, check);
-        if (partitions !== undefined) {
-          await admin.createPartitions([{ name, count: partitions }], check);
+        if (changes.length > 0) {
+          // A count that is refused must not leave the settings changed without a word.
+          if (growth !== null) await admin.createPartitions(growth, { validateOnly: true });
+          await admin.alterConfigs(changes, check);
         }
+        if (growth !== null) await admin.createPartitions(growth, check);
         await write(context.stdout, `${dryRun ? "would alter" : "altered"} topic ${name}\n`);
       });
     });

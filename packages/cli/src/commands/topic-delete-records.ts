@@ -5,6 +5,7 @@ import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import { write } from "../output/byte-sink.ts";
+import { throwFailed } from "../output/items.ts";
 
 interface Options {
   readonly before: StartPosition;
@@ -81,7 +82,7 @@ async function deleteAll({ stdout }: Context, admin: Admin, cuts: readonly Cut[]
   for (const [index, cut] of cuts.entries()) {
     if (results[index]?.error === null) await write(stdout, `${told(cut, "deleted")}\n`);
   }
-  for (const { error } of results) if (error !== null) throw error;
+  throwFailed(results);
 }
 
 function told({ topic, partition, start, beforeOffset }: Cut, verb: string): string {

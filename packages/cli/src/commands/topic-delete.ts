@@ -1,7 +1,7 @@
 import type { Command } from "commander";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
-import { write } from "../output/byte-sink.ts";
+import { printDone } from "../output/items.ts";
 
 /** `sordini topic delete NAME...` */
 export function topicDelete(context: Context): Command {
@@ -12,11 +12,8 @@ export function topicDelete(context: Context): Command {
     .argument("<names...>")
     .action(async (names: readonly string[], _: object, command: Command) => {
       await withAdmin(context, command, async (admin) => {
-        // One by one: what was deleted is told, even if the next one cannot be.
-        for (const name of names) {
-          await admin.deleteTopics([name]);
-          await write(context.stdout, `deleted topic ${name}\n`);
-        }
+        const line = (name: string): string => `deleted topic ${name}`;
+        await printDone(context, admin.deleteTopics(names), { names, line });
       });
     });
 }

@@ -46,6 +46,27 @@ export function compileFormat(format: string): RecordWriter {
   };
 }
 
+/** The value alone, as a pipe or a file wants it. */
+export const valueLine = compileFormat("%v\\n");
+
+/** As `produce -i jsonl` reads it: the SDK writes bytes as text, or else as base64. */
+export const jsonLine: RecordWriter = (record, sink) => sink.text(`${JSON.stringify(record)}\n`);
+
+/** Key and value as `produce -k` reads them. */
+export function keyedLine(separator: string): RecordWriter {
+  return (record, sink) => {
+    sink.bytes(record.key ?? nothing);
+    sink.text(separator);
+    valueLine(record, sink);
+  };
+}
+
+const tabbedLine = keyedLine("\t");
+
+/** For a person: with the key, where there is one. */
+export const terminalLine: RecordWriter = (record, sink) =>
+  (record.key === null ? valueLine : tabbedLine)(record, sink);
+
 function literal(text: string): RecordWriter {
   const bytes = Buffer.from(text);
   return (_, sink) => sink.bytes(bytes);

@@ -30,10 +30,17 @@ describe("sordini consume", () => {
     const formatted = await consume(["-f", "%p %o %k %v\\n"]);
     expect(formatted.stdout).toBe("0 0 SFO a\n0 1 OAK b\n1 0  c\n");
     const { stdout } = await consume(["-o", "jsonl", "-n", "1"]);
-    expect(JSON.parse(stdout)).toMatchObject({ offset: 0, key: "SFO", value: "a" });
+    expect(JSON.parse(stdout)).toMatchObject({ topic: "flights", offset: 0 });
     const both = await consume(["-o", "jsonl", "-f", "%v"]);
     expect(both.exitCode).toBe(2);
     expect(both.stderr).toContain("cannot be used with option");
+  });
+
+  test("shows keys when asked to, and to a person", async () => {
+    expect((await consume(["-k", "%"])).stdout).toBe("SFO%a\nOAK%b\n%c\n");
+    const stdout = Object.assign(new Recorder(), { isTTY: true });
+    await runIn({ client: new FakeClient({ batches }), stdout }, ["consume", "flights"]);
+    expect(stdout.text).toBe("SFO\ta\nOAK\tb\nc\n");
   });
 
   test("passes on where to read", async () => {
@@ -80,6 +87,8 @@ describe("sordini consume", () => {
 
   test.each([
     [["--from", "beginning"], "Expected start, end, an offset, or @TIME"],
+    [["--until", "@2027-01-01"], "Expected a time that has passed."],
+    [["-o", "beginning"], "Expected text or jsonl; --from says"],
     [["-n", "0"], "Expected a whole number, 1 or more."],
     [["-p", "x"], "Expected a whole number, 0 or more."],
     [["-f", "%q"], "Unknown token %q; known are %t topic"],

@@ -195,13 +195,15 @@ describe("changes", () => {
     const asked: unknown[] = [];
     const admin: Partial<Admin> = {
       alterConfigs: async (changes) => void asked.push(changes),
-      createPartitions: async (topics) => void asked.push(topics),
+      createPartitions: async (topics, how) =>
+        void asked.push(how?.validateOnly ? "tried" : topics),
     };
     const options = ["--partitions", "6", "--config", "a=1", "--reset-config", "b"];
     const { stdout } = await runWith(admin, "topic", "alter", "flights", ...options);
     expect(stdout).toBe("altered topic flights\n");
     const resource = { type: "topic", name: "flights" };
     expect(asked).toEqual([
+      "tried",
       [
         { resource, key: "a", value: "1" },
         { resource, key: "b", value: null },
@@ -220,9 +222,12 @@ describe("changes", () => {
   });
 
   test("sordini topic delete says what is gone, even when the next one is not there", async () => {
-    const deleteTopics: Admin["deleteTopics"] = async ([name]) => {
-      if (name !== "a") throw new SordiniError("UNKNOWN_TOPIC_OR_PARTITION", `no topic ${name}`);
-    };
+    const error = new SordiniError("UNKNOWN_TOPIC_OR_PARTITION", "no topic no");
+    const items = [
+      { name: "a", error: null },
+      { name: "no", error },
+    ];
+    const deleteTopics = () => Promise.reject(new SordiniError(error.code, "", { items }));
     const client = new FakeClient({ admin: { deleteTopics } });
     const { exitCode, stdout, stderr } = await runIn({ client }, ["topic", "delete", "a", "no"]);
     expect([exitCode, stdout]).toEqual([1, "deleted topic a\n"]);
@@ -289,6 +294,7 @@ describe("errors", () => {
     [[], ""],
     [["topic"], ""],
     [["topics"], "sordini: unknown command 'topics' (Did you mean topic?) (--help shows how)\n"],
+    [["help", "topic", "make"], "sordini: unknown command 'topic make'"],
     [["topic", "create"], "sordini: missing required argument 'name' (--help shows how)\n"],
     [["topic", "list", "--all"], "sordini: unknown option '--all' (--help shows how)\n"],
     [["offsets", "a", "b"], "sordini: too many arguments for 'offsets'."],
@@ -299,6 +305,16 @@ describe("errors", () => {
     const { exitCode, stdout, stderr } = await runIn({}, commandLine);
     expect([exitCode, stdout]).toEqual([2, ""]);
     expect(stderr).toContain(message === "" ? "Usage: sordini" : message);
+  });
+
+  test.each([
+    ["help", "--help"],
+    ["help topic", "topic --help"],
+    ["help topic create", "topic create --help"],
+    ["topic help create", "topic create --help"],
+    ["help quorum describe", "quorum status --help"],
+  ])("sordini %s is sordini %s", async (asked, same) => {
+    expect(await runIn({}, asked.split(" "))).toEqual(await runIn({}, same.split(" ")));
   });
 
   test("help and version are no errors", async () => {

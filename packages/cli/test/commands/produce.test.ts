@@ -47,6 +47,7 @@ describe("sordini produce", () => {
     expect(sent).toMatchObject([{ key: "a" }]);
     expect(exitCode).toBe(1);
     expect(stderr.split("\n").slice(1)).toEqual([
+      "stopped reading after line 2, later lines were not sent",
       'sordini: 1 record not acknowledged: line 2 has no ":" between key and value',
       "",
     ]);
@@ -110,12 +111,36 @@ describe("sordini produce", () => {
     expect(stderr).toMatch(/\nsordini: 1 record not acknowledged: line 4: 1 of 2 replicas is in/);
   });
 
+  test("says why it stopped reading where that is not the first failure", async () => {
+    const failures = { big: new SordiniError("MESSAGE_TOO_LARGE", "too large") };
+    const producer = new FakeProducer({ space: 1, failures });
+    const { stderr } = await produce([":big\n:a\nb\n:c\n"], { producer, options: ["-k", ":"] });
+    expect(stderr).toContain('after line 3, later lines were not sent: line 3 has no ":" between');
+    expect(stderr).toContain("2 records not acknowledged: line 1: too large");
+  });
+
+  test.each([
+    ["{", "is not JSON: "],
+    ["[]", "is not an object"],
+    ['{"delay":12}', 'has the field "delay"; a record has key, '],
+    ['{"key":"a"}', "has no value; a tombstone is"],
+    ['{"value":{"id":1}}', "has a value that is neither a string nor null"],
+    ['{"valueBase64":"!!"}', "has a valueBase64 that is not base64"],
+    ['{"value":"","valueBase64":""}', "has both"],
+    ['{"value":"","timestampMs":"now"}', "has a timestampMs that is not a whole number"],
+    ['{"value":"","headers":[["a","b"]]}', "has headers that are not a list"],
+  ])("the JSON line %s is refused", async (line, message) => {
+    const { exitCode, stderr, sent } = await produce([line], { options: ["-i", "jsonl"] });
+    expect([exitCode, sent]).toEqual([1, []]);
+    expect(stderr).toContain(`line 1 ${message}`);
+  });
+
   test("does not call acks=0 an acknowledgement", async () => {
     const { stderr, producerOptions } = await produce(["a\n"], {
-      options: ["--acks", "0", "--compression", "zstd"],
+      options: ["--acks", "0", "--compression", "zstd", "--linger", "5ms"],
     });
     expect(stderr).toMatch(/^1 record sent, not acknowledged \(acks=0\)/);
-    expect(producerOptions).toEqual({ acks: 0, compression: "zstd" });
+    expect(producerOptions).toEqual({ acks: 0, compression: "zstd", lingerMs: 5 });
   });
 
   test("says that a topic is unknown before it reads anything", async () => {
@@ -131,6 +156,10 @@ describe("sordini produce", () => {
       "'rar' is invalid. Allowed choices are none, gzip, snappy, lz4, zstd",
     ],
     [["-p", "-1"], "'-1' is invalid. Expected a whole number, 0 or more."],
+    [["-H", "trace"], "Expected NAME=VALUE."],
+    [["--linger", "5"], "Expected a unit, as in 5ms."],
+    [["-i", "jsonl", "-k", ":"], "-k and -Z are for text"],
+    [["--keep-partition"], "--keep-partition needs -i jsonl"],
     [["-k", ""], "Expected at least one character"],
   ])("%j is a usage error", async (options, message) => {
     const { exitCode, stderr, sent } = await produce(["a\n"], { options });

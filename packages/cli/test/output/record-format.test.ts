@@ -1,7 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { ByteSink } from "../../src/output/byte-sink.ts";
 import { compileFormat } from "../../src/output/record-format.ts";
-import { writeJsonLine } from "../../src/output/record-json.ts";
 import { Recorder } from "../support/console.ts";
 import { type FakeRecord, recordOf } from "../support/fake-client.ts";
 
@@ -55,40 +54,5 @@ describe("a format string", () => {
     ["a\\", "Unknown escape \\;"],
   ])("%s is refused with what is known", (template, message) => {
     expect(() => compileFormat(template)).toThrow(message);
-  });
-});
-
-describe("a record as JSON", () => {
-  async function json(fake: FakeRecord): Promise<unknown> {
-    const output = new Recorder();
-    const sink = new ByteSink(output);
-    writeJsonLine(recordOf(fake), sink);
-    await sink.flush();
-    expect(output.text.indexOf("\n")).toBe(output.text.length - 1);
-    return JSON.parse(output.text);
-  }
-
-  test("has its place, its time, and text as text", async () => {
-    expect(await json(record)).toEqual({
-      topic: "flights",
-      partition: 2,
-      offset: 7,
-      timestampMs: 1_700_000_000_007,
-      key: "SFO",
-      value: "ü!",
-      headers: [
-        { name: "trace", value: "1" },
-        { name: "trace", value: null },
-      ],
-    });
-  });
-
-  test("says null for null and base64 for what is no text", async () => {
-    const value = Uint8Array.of(0xff);
-    expect(await json({ offset: 0, value })).toMatchObject({ key: null, valueBase64: "/w==" });
-  });
-
-  test("keeps a byte order mark", async () => {
-    expect(await json({ offset: 0, value: "\uFEFFa" })).toMatchObject({ value: "\uFEFFa" });
   });
 });

@@ -1,6 +1,6 @@
 import { EventEmitter } from "node:events";
 import { Readable, Writable } from "node:stream";
-import type { ClientApi } from "@sordini/client";
+import { Client, type ClientApi } from "@sordini/client";
 import type { Context } from "../../src/context.ts";
 import { run } from "../../src/run.ts";
 
@@ -65,4 +65,9 @@ export async function runIn(world: World, commandLine: readonly string[]): Promi
     },
   });
   return { exitCode, stdout: stdout.text, stderr: stderr.text, connected };
+}
+
+/** Runs a command line, split at its spaces, inside this process against a real cluster. */
+export function runAt(bootstrap: string, line: string, world: World = {}): Promise<Ran> {
+  return runIn({ ...world, client: new Client({ bootstrap }) }, line.split(" "));
 }

@@ -1,0 +1,20 @@
+import type { Command } from "commander";
+import { describedCommand } from "../command.ts";
+
+/** `sordini help [NOUN] [VERB]`. Commander's own help command would ignore the verb. */
+export function help(program: Command): Command {
+  return describedCommand("help", {
+    summary: "Show the options and examples of a command.",
+    examples: ["sordini help topic create"],
+  })
+    .argument("[command...]")
+    .action((words: readonly string[]) => {
+      let command = program;
+      for (const word of words) {
+        command =
+          command.commands.find((each) => [each.name(), ...each.aliases()].includes(word)) ??
+          program.error(`error: unknown command '${words.join(" ")}'`);
+      }
+      command.outputHelp();
+    });
+}

@@ -1,0 +1,109 @@
+import type { Bytes, OutgoingRecord } from "@sordini/client";
+import { UserError } from "./errors.ts";
+
+// What a line of the input of `sordini produce` means.
+
+/** Throws UserError with the rest of a sentence that begins with "line 7". */
+export type LineParser = (line: Uint8Array) => OutgoingRecord;
+
+export type Header = readonly [name: string, value: Bytes | null];
+
+export interface LineFormat {
+  readonly input: "text" | "jsonl";
+  /** What divides a line into key and value, at its first place; absent: the line is the value. */
+  readonly key?: string;
+  readonly emptyAsNull?: boolean;
+  readonly header?: readonly Header[];
+  readonly partition?: number;
+  readonly keepPartition?: boolean;
+}
+
+export function lineParser(format: LineFormat): LineParser {
+  return format.input === "jsonl" ? (line) => jsonRecord(line, format) : textParser(format);
+}
+
+function textParser({ key, emptyAsNull, header: headers, partition }: LineFormat): LineParser {
+  const side = (bytes: Uint8Array) => (emptyAsNull === true && bytes.length === 0 ? null : bytes);
+  if (key === undefined) return (line) => ({ value: side(line), headers, partition });
+  const separator = Buffer.from(key);
+  return (line) => {
+    const at = Buffer.from(line.buffer, line.byteOffset, line.length).indexOf(separator);
+    if (at < 0) throw new UserError(`has no ${JSON.stringify(key)} between key and value`);
+    const value = side(line.subarray(at + separator.length));
+    return { key: side(line.subarray(0, at)), value, headers, partition };
+  };
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** All that `consume -o jsonl` prints. Topic and offset say where a record was, and are ignored. */
+const fieldNames = [
+  ...["key", "keyBase64", "value", "valueBase64", "headers"],
+  ...["timestampMs", "partition", "topic", "offset"],
+];
+
+function jsonRecord(line: Uint8Array, format: LineFormat): OutgoingRecord {
+  const fields = parseObject(line);
+  const unknown = Object.keys(fields).find((name) => !fieldNames.includes(name));
+  if (unknown !== undefined) {
+    throw new UserError(`has the field "${unknown}"; a record has ${fieldNames.join(", ")}`);
+  }
+  const value = bytesIn(fields, "value");
+  if (value === undefined) throw new UserError('has no value; a tombstone is "value": null');
+  return {
+    key: bytesIn(fields, "key"),
+    value,
+    headers: [...headersIn(fields), ...(format.header ?? [])],
+    timestampMs: numberIn(fields, "timestampMs"),
+    partition: format.keepPartition === true ? numberIn(fields, "partition") : format.partition,
+  };
+}
+
+const utf8 = new TextDecoder("utf-8", { fatal: true });
+
+function parseObject(line: Uint8Array): Fields {
+  let parsed: unknown;
+  try {
+    parsed = JSON.parse(utf8.decode(line));
+  } catch (error) {
+    throw new UserError(`is not JSON: ${(error as Error).message}`);
+  }
+  if (isObject(parsed)) return parsed;
+  throw new UserError('is not an object such as {"key":"SFO","value":"late"}');
+}
+
+function isObject(value: unknown): value is Fields {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+/** Only strings: JSON that is parsed and written again loses the last digits of a 64-bit id. */
+function bytesIn(fields: Fields, name: string): Bytes | null | undefined {
+  const { [name]: text, [`${name}Base64`]: encoded } = fields;
+  if (encoded === undefined) {
+    if (text === undefined || text === null || typeof text === "string") return text;
+    throw new UserError(`has a ${name} that is neither a string nor null (jq's tojson makes one)`);
+  }
+  if (text !== undefined) throw new UserError(`has both ${name} and ${name}Base64`);
+  // Buffer.from skips what is not base64.
+  const bytes = Buffer.from(typeof encoded === "string" ? encoded : "", "base64");
+  if (bytes.toString("base64") === encoded) return bytes;
+  throw new UserError(`has a ${name}Base64 that is not base64`);
+}
+
+function numberIn(fields: Fields, name: string): number | undefined {
+  const value = fields[name];
+  if (value === undefined) return undefined;
+  if (typeof value === "number" && Number.isSafeInteger(value) && value >= 0) return value;
+  throw new UserError(`has a ${name} that is not a whole number, 0 or more`);
+}
+
+function headersIn({ headers = [] }: Fields): Header[] {
+  const malformed = 'has headers that are not a list such as [{"name":"trace","value":"1"}]';
+  if (!Array.isArray(headers)) throw new UserError(malformed);
+  return headers.map((header: unknown) => {
+    if (!isObject(header)) throw new UserError(malformed);
+    const value = bytesIn(header, "value");
+    if (typeof header["name"] !== "string" || value === undefined) throw new UserError(malformed);
+    return [header["name"], value];
+  });
+}
