@@ -38,7 +38,10 @@ export class ClusterClient implements ClientApi {
   readonly #consumers = new Set<RecordConsumer>();
   #isClosed = false;
 
-  /** Throws SordiniError INVALID_CONFIG for addresses or numbers that cannot be meant. */
+  /**
+   * Throws SordiniError INVALID_CONFIG for addresses or numbers that cannot be meant.
+   * @internal Keeps `Runtime`, and with it every protobuf message, out of the published types.
+   */
   constructor(options: Omit<ClientOptions, "clientId">, runtime: Runtime) {
     const {
       connectTimeoutMs = connectTimeoutMsDefault,

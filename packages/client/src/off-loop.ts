@@ -1,5 +1,6 @@
 import { promisify } from "node:util";
-import { constants, gunzip, gzip, zstdCompress, zstdDecompress } from "node:zlib";
+// zstd is not imported by name: a Node without it must get as far as the check of its version.
+import zlib, { constants, gunzip, gzip } from "node:zlib";
 import { MalformedError } from "@sordini/base";
 import { hasFewZstdFrames, zlibError, zstdFrames } from "@sordini/compression";
 import { type CompressionCodec, UnpackedTooLargeError } from "@sordini/records";
@@ -15,8 +16,8 @@ const zstdOptions = { params: { [constants.ZSTD_c_compressionLevel]: 1 } };
 
 type Codec = "gzip" | "zstd";
 
-const pack = { gzip: promisify(gzip), zstd: promisify(zstdCompress) };
-const unpack = { gzip: promisify(gunzip), zstd: promisify(zstdDecompress) };
+const pack = { gzip: promisify(gzip), zstd: promisify(zlib.zstdCompress) };
+const unpack = { gzip: promisify(gunzip), zstd: promisify(zlib.zstdDecompress) };
 
 export function hasOffLoopForm(codec: CompressionCodec): codec is Codec {
   return codec === "gzip" || codec === "zstd";

@@ -1,6 +1,7 @@
 import { createRequire } from "node:module";
 import type * as WasmUtils from "@platformatic/wasm-utils";
-import { constants, gunzipSync, gzipSync, zstdCompressSync, zstdDecompressSync } from "node:zlib";
+// zstd is not imported by name: a Node without it must get as far as the check of its version.
+import zlib, { constants, gunzipSync, gzipSync } from "node:zlib";
 import { MalformedError, unreachable } from "@sordini/base";
 import { type Compression, type CompressionCodec, UnpackedTooLargeError } from "@sordini/records";
 import { zstdFrameBytes, zstdFramesMax, zstdFramesMin } from "./limits.ts";
@@ -44,7 +45,7 @@ function compress(
     case "lz4":
       return wasm().lz4Compress(asBuffer(bytes));
     case "zstd":
-      return zstdCompressSync(bytes, {
+      return zlib.zstdCompressSync(bytes, {
         params: { [constants.ZSTD_c_compressionLevel]: level },
       });
     default:
@@ -85,7 +86,7 @@ function zstdDecompress(bytes: Uint8Array, { bytesMax }: { bytesMax: number }): 
   const framesMax = Math.min(Math.max(bytesMax / zstdFrameBytes, zstdFramesMin), zstdFramesMax);
   for (const frame of zstdFrames(bytes, framesMax)) {
     const options = { maxOutputLength: Math.max(1, room), params };
-    const part = withZlib(() => zstdDecompressSync(frame, options));
+    const part = withZlib(() => zlib.zstdDecompressSync(frame, options));
     if (part.length > room) throw new UnpackedTooLargeError(`more than ${bytesMax} bytes`);
     room -= part.length;
     parts.push(part);

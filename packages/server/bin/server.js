@@ -1,9 +1,10 @@
 #!/usr/bin/env node
-import { enableCompileCache } from "node:module";
+import module from "node:module";
+import "./needs-type-stripping.js";
 
 // Plain JavaScript: to strip the types of an entry, Node would load its stripper, which costs every
 // start 10 MB and 30 ms. What is loaded from here on comes stripped and compiled from the cache.
-enableCompileCache();
+module.enableCompileCache();
 (await import("../src/stop-signals.ts")).listenForStop(); // before the rest, which takes its time
 (await import("../src/own-sources.ts")).resolveOwnSources();
 await import("../src/main.ts");

@@ -1,19 +1,21 @@
 import { setFlagsFromString } from "node:v8";
 
+/** Node 22 does not have the regression below, and refuses to start with the flag against it. */
+const needsTuning = Number.parseInt(process.versions.node) >= 24;
+
 /**
  * How Node should be started for a server. Node 24 answers every 64 MB of new Buffers with a full
  * collection of the heap (nodejs/node 61967, 63863), ten a second under load. Counted with the rest
  * of the heap, and with a first limit that leaves them room, they cost 40 % less CPU a byte, for
  * some 80 MB of memory under load and none when idle (docs/non-obvious.md).
  */
-export const serverNodeFlags: readonly string[] = [
-  "--external-memory-accounted-in-global-limit",
-  "--initial-old-space-size=128",
-];
+export const serverNodeFlags: readonly string[] = needsTuning
+  ? ["--external-memory-accounted-in-global-limit", "--initial-old-space-size=128"]
+  : [];
 
 /** For a process that was started without the flags: sets the one that still works then. */
 export function tuneProcess(): void {
-  setFlagsFromString("--external-memory-accounted-in-global-limit");
+  if (needsTuning) setFlagsFromString("--external-memory-accounted-in-global-limit");
 }
 
 /**

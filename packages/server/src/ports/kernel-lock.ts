@@ -25,7 +25,7 @@ const withoutLocks: ReadonlySet<unknown> = new Set([3850, 2314, 3594]);
  * SQLite (before 22.13), or the file system has no locks. Throws when the file cannot be opened.
  */
 export function takeKernelLock(path: string): KernelLock | "held" | null {
-  const sqlite = process.getBuiltinModule("node:sqlite") as typeof Sqlite | undefined;
+  const sqlite = loadSqlite();
   if (sqlite === undefined) return null;
   let database: Sqlite.DatabaseSync | undefined;
   try {
@@ -39,5 +39,16 @@ export function takeKernelLock(path: string): KernelLock | "held" | null {
     if (code === busy) return "held";
     if (withoutLocks.has(code)) return null;
     throw new Error(`cannot be locked: ${String(error)}`, { cause: error });
+  }
+}
+
+/** Node 22 warns that SQLite is experimental: in the output of a user's tests, who uses none. */
+function loadSqlite(): typeof Sqlite | undefined {
+  const emitWarning: unknown = Reflect.get(process, "emitWarning");
+  process.emitWarning = () => undefined;
+  try {
+    return process.getBuiltinModule("node:sqlite");
+  } finally {
+    Reflect.set(process, "emitWarning", emitWarning);
   }
 }
