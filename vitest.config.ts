@@ -4,6 +4,7 @@ import { defineConfig } from "vitest/config";
 // cluster: real processes or whole clusters in one process; seconds each, so few at a time.
 // tidy:    the shape of the repository itself.
 // docker:  real containers, by vitest.docker.config.ts only.
+// packed:  the tarballs as users install them, by vitest.packed.config.ts only.
 export default defineConfig({
   test: {
     // Two workers keep two cores busy; more would make the timing of clusters a lottery.
@@ -14,7 +15,7 @@ export default defineConfig({
         test: {
           name: "unit",
           include: ["packages/*/test/**/*.test.ts"],
-          exclude: ["**/*.cluster.test.ts", "**/*.docker.test.ts"],
+          exclude: ["**/*.cluster.test.ts", "**/*.docker.test.ts", "**/*.packed.test.ts"],
           // Only for what hangs: what takes 100 ms takes seconds where others use the machine.
           testTimeout: 60_000,
           hookTimeout: 60_000,

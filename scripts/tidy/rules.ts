@@ -67,6 +67,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   },
   chaos: { purity: "edge", imports: ["base", "records", "wire", "client", "testing", "sim"] },
   compat: { purity: "edge", imports: ["client", "testing"] },
+  release: { purity: "edge", imports: [] },
   bench: { purity: "edge", imports: "anything" },
 };
 
@@ -115,7 +116,7 @@ export interface Confinement {
   readonly why: string;
 }
 
-const processOwners = ["server", "cli", "testing", "chaos", "compat", "bench"];
+const processOwners = ["server", "cli", "testing", "chaos", "compat", "release", "bench"];
 
 export const confinements: readonly Confinement[] = [
   {

@@ -1,4 +1,5 @@
 import type { Benchmark } from "./row.ts";
+import { builtBenchmarks } from "./rows/built.ts";
 import { connectionsBenchmarks } from "./rows/connections.ts";
 import { consumeBenchmarks } from "./rows/consume.ts";
 import { endToEndBenchmarks } from "./rows/end-to-end.ts";
@@ -17,6 +18,7 @@ export const benchmarks: readonly Benchmark[] = [
   ...endToEndBenchmarks,
   ...startBenchmarks,
   ...memoryBenchmarks,
+  ...builtBenchmarks,
   ...connectionsBenchmarks,
   ...failoverBenchmarks,
   ...manyPartitionsBenchmarks,

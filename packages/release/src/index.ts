@@ -1,0 +1,1 @@
+export { buildTesting } from "./standalone.ts";

@@ -1,0 +1,79 @@
+import { once } from "node:events";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { connect } from "node:http2";
+import { createRequire } from "node:module";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type * as Sdk from "@sordini/client";
+import type * as Testing from "@sordini/testing";
+import { Kafka, logLevel } from "kafkajs";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { buildProduct } from "../src/build.ts";
+import { installedFolder, root } from "../src/checkout.ts";
+import * as products from "../src/products.ts";
+import { buildTesting } from "../src/standalone.ts";
+import { UserShell } from "./user-shell.ts";
+
+// What bundling can break: everything that is loaded on demand, or found by its path. Without the
+// registry, and so part of `npm test`; tarballs.packed.test.ts installs the real thing.
+
+let folder: string;
+let sdk: typeof Sdk;
+let cluster: Testing.Cluster;
+
+beforeAll(async () => {
+  folder = mkdtempSync(join(tmpdir(), "sordini-build-"));
+  const load = createRequire(import.meta.url); // by Node, not by vitest
+  const { startCluster } = load(await buildTesting(folder)) as typeof Testing;
+  await buildProduct(products.client, join(folder, "client"));
+  symlinkSync(installedFolder(""), join(folder, "client/node_modules"));
+  sdk = load(join(folder, "client")) as typeof Sdk;
+  cluster = await startCluster({ brokers: 1, settings: { "sordini.grpc.reflection": "true" } });
+});
+afterAll(async () => {
+  await cluster?.close();
+  rmSync(folder, { recursive: true });
+});
+
+test.each(["lz4", "zstd"] as const)("a large %s batch passes the broker's thread", async (name) => {
+  await using client = new sdk.Client({ bootstrap: cluster.bootstrap });
+  await client.admin().createTopics([{ name, partitions: 1 }]);
+  const sent = client.producer({ compression: name }).send(name, { value: "x".repeat(200_000) });
+  expect(await sent).toMatchObject({ offset: 0 });
+});
+
+test("Kafka's protocol is loaded for its first client", async () => {
+  const admin = new Kafka({ brokers: [cluster.bootstrap], logLevel: logLevel.NOTHING }).admin();
+  onTestFinished(() => admin.disconnect());
+  await admin.connect();
+  expect((await admin.describeCluster()).brokers).toHaveLength(1);
+});
+
+test.each(["v1", "v1alpha"])("reflection %s finds its schemas", async (version) => {
+  const session = connect(`http://${cluster.bootstrap}`);
+  onTestFinished(() => session.destroy());
+  const call = session.request({
+    ":method": "POST",
+    ":path": `/grpc.reflection.${version}.ServerReflection/ServerReflectionInfo`,
+    "content-type": "application/grpc",
+  });
+  call.end(Buffer.from([0, 0, 0, 0, 2, 0x3a, 0])); // one frame: field 7, list_services: ""
+  expect(String(await once(call, "data"))).toContain("sordini.client.v1.ClientService");
+});
+
+test("the command reaches the cluster", () => {
+  const command = ["node_modules/sordini/lib/sordini.js", "-b", cluster.bootstrap];
+  const { stdout } = new UserShell(folder).run("node", ...command, "cluster", "info");
+  expect(stdout).toContain(cluster.bootstrap.split(":")[1]);
+});
+
+test.each(["client", "node_modules/sordini"])("%s names no path of this machine", (built) => {
+  const lib = join(folder, built, "lib");
+  const namesRoot = (file: string) => readFileSync(join(lib, file)).includes(`${root}/packages`);
+  expect(readdirSync(lib).filter(namesRoot)).toEqual([]);
+});
+
+test("bundled libraries bring their licenses", () => {
+  const text = readFileSync(join(folder, "node_modules/sordini/THIRD-PARTY-LICENSES"), "utf8");
+  expect(text).toMatch(/^pino \S+ \(MIT\)\n\nThe MIT License/m);
+});

@@ -1,0 +1,38 @@
+import { mkdtempDisposableSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { root } from "../src/checkout.ts";
+import { installNode, UserShell } from "./user-shell.ts";
+
+// A newcomer's first minutes, on what is committed.
+
+function freshClone(version: string, { scratch }: { scratch: string }): UserShell {
+  const shell = new UserShell(join(scratch, "clone"), { node: installNode(version, { scratch }) });
+  shell.quietly("git", "-c", "advice.detachedHead=false", "clone", "--quiet", root, ".");
+  return shell;
+}
+
+test.each([
+  { version: "20", options: [] },
+  { version: "22", options: [] },
+  // .npmrc silences npm's warnings. Under the Node that the tools run on, it must have none.
+  { version: "24", options: ["--loglevel=warn"] },
+])("npm ci && npm run demo warn of nothing under Node $version", ({ version, options }) => {
+  using scratch = mkdtempDisposableSync(join(tmpdir(), "sordini-clone-"));
+  const shell = freshClone(version, { scratch: scratch.path });
+  expect(shell.quietly("npm", "ci", ...options)).not.toMatch(/warn/i);
+  const { status, stdout, stderr } = shell.run("npm", "run", "demo");
+  expect(stdout + stderr).not.toMatch(/warn/i);
+  expect({ status, stdout, stderr }).toMatchObject({ status: 0 });
+});
+
+test("sources that are started with Node 20 by hand say so in one sentence", () => {
+  using scratch = mkdtempDisposableSync(join(tmpdir(), "sordini-clone-"));
+  const shell = new UserShell(root, { node: installNode("20", { scratch: scratch.path }) });
+  for (const entry of ["packages/cli/bin/sordini.js", "packages/server/bin/server.js"]) {
+    const { status, stderr } = shell.run("node", entry);
+    expect(stderr).toMatch(/^sordini: Node 20\S+ cannot run a checkout's sources; .*\n$/);
+    expect(status).toBe(1);
+  }
+});

@@ -1,0 +1,86 @@
+// What users write. Texts, since they are compiled and run in a user's folder and not in this one.
+
+/** Every codec, in batches that are large enough for the broker's thread; then a node dies. */
+export const moduleProgram = `
+import { readFileSync } from "node:fs";
+import { Client, string } from "@sordini/client";
+import { startCluster } from "@sordini/testing";
+
+const cluster = await startCluster({ brokers: 3 });
+const client = new Client({ bootstrap: cluster.bootstrap });
+const topic = { name: "codecs", key: string, value: string };
+await client.admin().createTopics([{ name: topic.name, partitions: 1 }]);
+const value = "x".repeat(200_000);
+for (const compression of ["none", "gzip", "snappy", "lz4", "zstd"]) {
+  await client.producer({ compression }).send(topic, { key: compression, value });
+}
+const [{ partitions }] = await client.admin().describeTopics([topic.name]);
+await cluster.node(partitions[0].leader).kill();
+await client.producer().send(topic, { key: "failover", value });
+const consumer = client.consumer({ from: "earliest", stopAtEnd: true });
+for await (const record of consumer.subscribe([topic])) {
+  if (record.value === value) console.log(record.offset, record.key);
+}
+await client.close();
+// A warning of Node or V8 would be a line that is not JSON.
+for (const { logFile } of cluster.nodes) {
+  for (const line of readFileSync(logFile, "utf8").trim().split("\\n")) JSON.parse(line);
+}
+await cluster.close();
+`;
+
+/** Also the installed command, against the same cluster. */
+export const commonJsProgram = `
+const { execSync } = require("node:child_process");
+const { Client, SordiniError } = require("@sordini/client");
+const { startCluster } = require("@sordini/testing");
+
+async function main() {
+  const cluster = await startCluster({ brokers: 1 });
+  const client = new Client({ bootstrap: cluster.bootstrap });
+  await client.admin().createTopics([{ name: "greetings", partitions: 1 }]);
+  await client.producer().send("greetings", { value: "hello" });
+  const consume = " consume greetings --from start -n 1 -f %v";
+  console.log(String(execSync("npx sordini -b " + cluster.bootstrap + consume)));
+  console.log(SordiniError === (await import("@sordini/client")).SordiniError);
+  await client.close();
+  await cluster.close();
+}
+main();
+`;
+
+export const typeScriptProgram = `
+import { Client, json, string } from "@sordini/client";
+import { startCluster } from "@sordini/testing";
+
+const orders = { name: "orders", key: string, value: json<{ cents: number }>() } as const;
+
+async function main(): Promise<void> {
+  await using cluster = await startCluster({ brokers: 1 });
+  await using client = new Client({ bootstrap: cluster.bootstrap });
+  await client.admin().createTopics([{ name: "orders", partitions: 1 }]);
+  await client.producer().send(orders, { key: "u1", value: { cents: 995 } });
+  const consumer = client.consumer({ from: "earliest", stopAtEnd: true });
+  for await (const { value } of consumer.subscribe([orders])) console.log(value?.cents.toFixed(1));
+}
+void main();
+
+export function mistakes(client: Client): void {
+  // @ts-expect-error
+  void client.producer().send(orders, { key: "u1", value: { cents: "995" } });
+  // @ts-expect-error
+  void startCluster({ brokers: "three" });
+}
+`;
+
+export const strictProject = {
+  files: ["typed.mts", "typed.cts"],
+  compilerOptions: {
+    target: "es2022",
+    module: "nodenext",
+    types: ["node"],
+    strict: true,
+    exactOptionalPropertyTypes: true,
+    skipLibCheck: false,
+  },
+};
