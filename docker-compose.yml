@@ -23,6 +23,9 @@ x-node: &node
     context: .
     dockerfile: deploy/Dockerfile
   init: true
+  read_only: true
+  cap_drop: [ALL]
+  security_opt: ["no-new-privileges:true"]
   restart: unless-stopped
   stop_grace_period: 35s
   healthcheck:

@@ -4,7 +4,7 @@ import { defineConfig } from "vitest/config";
 // neither builds images nor waits for an engine: `npm run chaos:docker`.
 export default defineConfig({
   test: {
-    reporters: ["default", "./scripts/passed-failed-reporter.ts"],
+    reporters: ["verbose", "./scripts/passed-failed-reporter.ts"],
     projects: [
       {
         test: {
@@ -13,6 +13,7 @@ export default defineConfig({
           // The first run builds an image and fetches those that it is made of.
           testTimeout: 900_000,
           hookTimeout: 900_000,
+          expect: { poll: { timeout: 120_000, interval: 250 } },
           fileParallelism: false,
         },
       },

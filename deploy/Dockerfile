@@ -1,31 +1,39 @@
 # The image of one node, broker, controller or both. Build it from the root of the repository:
 #   docker build -f deploy/Dockerfile -t sordini .
-# Nothing is compiled: sources run as they are (docs/adr/0008). Slim, not Alpine: the tests run on
+# It holds the bundle of `npm run build` (docs/adr/0008). Slim, not Alpine: the tests run on
 # glibc. No BuildKit features, so that every builder takes it.
 
 # Only what npm reads, so that a change of the sources does not install everything again.
 FROM node:24-slim AS manifests
-WORKDIR /opt/sordini
+WORKDIR /checkout
 COPY package.json package-lock.json ./
 COPY packages packages
 COPY examples examples
 RUN find packages examples -type f ! -name package.json -delete
 
-# What the `sordini` command needs in production. No install script is needed, so none is run.
-FROM node:24-slim AS dependencies
-WORKDIR /opt/sordini
-COPY --from=manifests /opt/sordini ./
-RUN npm ci --omit=dev --ignore-scripts --no-audit --no-fund --workspace sordini
-
-FROM node:24-slim
-ENV NODE_ENV=production
-WORKDIR /opt/sordini
-COPY --from=dependencies /opt/sordini ./
+# The libraries of `sordini`, and the bundler. No install script is needed, so none is run.
+FROM node:24-slim AS build
+WORKDIR /checkout
+COPY --from=manifests /checkout ./
+RUN npm ci --omit=dev --ignore-scripts --no-audit --no-fund \
+  --workspace sordini --workspace @sordini/release
 COPY LICENSE ./
 COPY packages packages
+RUN npm run build -- --standalone && mv dist/standalone /opt/sordini \
+  && rm /opt/sordini/lib/*.map && chmod +x /opt/sordini/lib/sordini.js \
+  && install -d -o 1000 /opt/sordini/compile-cache
+# A compile cache fits one Node, one path and one user: those of the last stage.
+COPY deploy/server.properties deploy/fill-compile-cache.sh ./
+USER 1000:1000
+RUN NODE_COMPILE_CACHE=/opt/sordini/compile-cache timeout 300 bash fill-compile-cache.sh
+
+FROM node:24-slim
+ENV NODE_ENV=production NODE_COMPILE_CACHE=/opt/sordini/compile-cache
+WORKDIR /opt/sordini
+COPY --from=build --chown=0:0 /opt/sordini ./
 COPY deploy/server.properties /mnt/shared/config/server.properties
 # A new volume takes over owner and mode of the folder that it covers.
-RUN ln -s /opt/sordini/packages/cli/bin/sordini.js /usr/local/bin/sordini \
+RUN ln -s /opt/sordini/lib/sordini.js /usr/local/bin/sordini \
   && mkdir -p /var/lib/kafka/data && chown 1000:1000 /var/lib/kafka/data
 
 # By number, so that Kubernetes can see that it is not root.
@@ -39,6 +47,6 @@ EXPOSE 9092 9093
 # first statement on; until then, for some 40 ms, only `docker run --init` helps.
 STOPSIGNAL SIGTERM
 CMD ["node", "--external-memory-accounted-in-global-limit", "--initial-old-space-size=128", \
-  "/opt/sordini/packages/server/bin/server.js", "--config", "/mnt/shared/config/server.properties"]
-HEALTHCHECK --interval=5s --timeout=5s --start-period=30s --retries=3 \
+  "/opt/sordini/lib/server.js", "--config", "/mnt/shared/config/server.properties"]
+HEALTHCHECK --interval=2s --timeout=5s --start-period=30s --retries=5 \
   CMD ["sordini", "health", "--config", "/mnt/shared/config/server.properties"]

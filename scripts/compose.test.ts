@@ -142,7 +142,7 @@ test("the image runs as nobody special, hears signals, and keeps data in a volum
   expect(image.volumes).toEqual(["/var/lib/kafka/data"]);
   expect(image.ports).toEqual([9092, 9093]);
   const settings = image.command.slice(-2);
-  expect(image.command.at(-3)).toBe("/opt/sordini/packages/server/bin/server.js");
+  expect(image.command.at(-3)).toBe("/opt/sordini/lib/server.js");
   expect(image.healthcheck).toEqual(["sordini", "health", ...settings]);
 });
 

@@ -53,13 +53,16 @@ type Fields = Readonly<Record<string, unknown>>;
 
 const serviceKeys = [
   "build",
+  "cap_drop",
   "depends_on",
   "environment",
   "healthcheck",
   "image",
   "init",
   "ports",
+  "read_only",
   "restart",
+  "security_opt",
   "stop_grace_period",
   "volumes",
 ];

@@ -43,7 +43,7 @@ const root = join(import.meta.dirname, "../..");
 /** Where this checkout has what the image has. */
 const places: Readonly<Record<string, readonly string[]>> = {
   node: [process.execPath],
-  "/opt/sordini/packages/server/bin/server.js": [join(root, "packages/server/bin/server.js")],
+  "/opt/sordini/lib/server.js": [join(root, "packages/server/bin/server.js")],
   sordini: [process.execPath, join(root, "packages/cli/bin/sordini.js")],
   "/mnt/shared/config/server.properties": [join(root, "deploy/server.properties")],
 };

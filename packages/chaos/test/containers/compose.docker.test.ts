@@ -1,0 +1,141 @@
+import { randomBytes } from "node:crypto";
+import { Client } from "@sordini/client";
+import { beforeAll, describe, expect, test } from "vitest";
+import { ClusterView } from "../../src/cluster-view.ts";
+import { ComposeProject } from "./compose-project.ts";
+import { buildImage, docker, hasEngineFor, inspect } from "./engine.ts";
+import { underJudgedLoad } from "./judged-load.ts";
+
+// The compose files in real containers, under load and faults: `npm run chaos:docker`.
+
+describe.skipIf(!(await hasEngineFor("the compose files under faults")))("compose", () => {
+  beforeAll(buildImage);
+
+  test("nodes run without root, capabilities or a writable root file system", async () => {
+    await using project = new ComposeProject();
+    await project.up();
+    const status = await project.shell("broker-1", "cat /proc/1/status");
+    expect(status).toMatch(/^Uid:\s+1000\s/m);
+    expect(status).toMatch(/^CapBnd:\s+0+$/m);
+    expect(status).toMatch(/^NoNewPrivs:\s+1$/m);
+    await expect(project.shell("broker-1", "touch /tmp/x")).rejects.toThrow("Read-only file");
+    const info = await project.shell("broker-1", "sordini -b broker-3:19092 cluster info");
+    expect(info).toContain("broker-2");
+  });
+
+  const files = ["docker-compose.yml", "deploy/docker-compose.isolated.yml"];
+  test.for(files)("a broker of %s is killed and comes back", async (file, { annotate }) => {
+    await using project = new ComposeProject({ file });
+    await project.up();
+    const summary = await underJudgedLoad(project, async ({ untilWritable }) => {
+      await project.compose("kill", "broker-2");
+      await untilWritable();
+      await project.up();
+    });
+    await annotate(summary);
+  });
+
+  test("the active controller's network is cut and healed", async ({ annotate }) => {
+    await using project = new ComposeProject();
+    await project.up();
+    const summary = await underJudgedLoad(project, async (running) => {
+      const nodeId = await running.view.activeController();
+      const link = [project.network, project.container(`broker-${nodeId}`)];
+      await docker("network", "disconnect", ...link);
+      await running.untilOutOfSync(nodeId);
+      await running.untilWritable();
+      await docker("network", "connect", "--alias", `broker-${nodeId}`, ...link);
+    });
+    await annotate(summary);
+  });
+
+  test("a rolling restart: each node exits with 0 on SIGTERM", async ({ annotate }) => {
+    await using project = new ComposeProject();
+    await project.up();
+    const summary = await underJudgedLoad(project, async ({ untilWhole, untilWritable }) => {
+      for (const service of project.services) {
+        await project.compose("stop", service);
+        const { State } = await inspect(project.container(service));
+        expect(State).toMatchObject({ Status: "exited", ExitCode: 0 });
+        await untilWritable();
+        await project.compose("rm", "--force", service); // as an upgrade does
+        await project.up();
+        await untilWhole();
+      }
+    });
+    await annotate(summary);
+  });
+
+  test("volumes keep every record across down and up", async ({ annotate }) => {
+    await using project = new ComposeProject();
+    await project.up();
+    const summary = await underJudgedLoad(project, async () => {
+      await project.compose("down");
+      expect(await project.compose("ps", "--all", "--quiet")).toBe("");
+      await project.up();
+    });
+    await annotate(summary);
+  });
+
+  test("a node with a full volume hands over, and returns once there is room", async (context) => {
+    const small = { driver_opts: { type: "tmpfs", device: "tmpfs", o: "size=256m,uid=1000" } };
+    await using project = new ComposeProject({ volumes: { "broker-3-data": small } });
+    await project.up();
+    const summary = await underJudgedLoad(project, async ({ untilOutOfSync, untilWritable }) => {
+      const ballast = "/var/lib/kafka/data/ballast";
+      const filling = project.shell("broker-3", `head -c 256M /dev/zero >${ballast}`);
+      await expect(filling).rejects.toThrow("No space left on device");
+      await untilOutOfSync(3);
+      await untilWritable();
+      await project.shell("broker-3", `rm ${ballast}`);
+    });
+    await context.annotate(summary);
+  });
+
+  test("256 MB a node are enough for a flood, a catch-up and a full read", async ({ annotate }) => {
+    const everyService = { mem_limit: 256_000_000, memswap_limit: 256_000_000 };
+    await using project = new ComposeProject({ everyService });
+    await project.up();
+    await using client = new Client({ bootstrap: project.bootstrap });
+    await client.admin().createTopics([{ name: "flood", partitions: 6 }]);
+    const summary = await underJudgedLoad(project, async () => {
+      await flood(client, 600_000);
+      await project.compose("stop", "broker-2");
+      expect((await inspect(project.container("broker-2"))).State.ExitCode).toBe(0);
+      await flood(client, 400_000);
+      await project.compose("start", "broker-2");
+      await new ClusterView(client.admin(), "flood").untilWhole(120_000);
+      expect(await countFlood(client)).toBe(1_000_000);
+    });
+    for (const service of project.services) {
+      const { State } = await inspect(project.container(service));
+      expect(State).toMatchObject({ Status: "running", OOMKilled: false });
+      const peak = "grep -hs VmHWM /proc/[0-9]*/status | sort -nk2 | tail -n 1";
+      await annotate(`${service} ${await project.shell(service, peak)}`);
+    }
+    await annotate(summary);
+  });
+});
+
+/** Records of 1 KiB, as fast as the cluster takes them. */
+async function flood(client: Client, count: number): Promise<void> {
+  await using producer = client.producer();
+  const record = { value: randomBytes(1024) };
+  let failure: Error | null = null;
+  const onDelivery = (error: Error | null): void => void (failure ??= error);
+  for (let sent = 0; sent < count; sent++) {
+    while (!producer.enqueue("flood", record, onDelivery)) {
+      await producer.ready("flood");
+      expect(failure).toBeNull();
+    }
+  }
+  await producer.flush();
+  expect(failure).toBeNull();
+}
+
+async function countFlood(client: Client): Promise<number> {
+  await using consumer = client.consumer({ from: "earliest", stopAtEnd: true });
+  let count = 0;
+  for await (const batch of consumer.batches(["flood"])) count += [...batch].length;
+  return count;
+}
