@@ -100,7 +100,14 @@ export const roomRows: Readonly<Record<string, readonly (readonly string[])[]>> 
     ["replicas"],
     ["callers", "controller"],
   ],
-  client: [["admin", "producer", "consumer"], ["cluster"], ["runtime"], ["types"]],
+  client: [
+    ["run"],
+    ["group"],
+    ["admin", "producer", "consumer"],
+    ["cluster"],
+    ["runtime"],
+    ["types"],
+  ],
 };
 
 /** What an example may import: what a user has. */

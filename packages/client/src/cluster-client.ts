@@ -4,8 +4,8 @@ import { Brokers } from "./cluster/brokers.ts";
 import { Connections } from "./cluster/connections.ts";
 import { Metadata } from "./cluster/metadata.ts";
 import type { LeadersContext } from "./cluster/leader-questions.ts";
-import { RecordConsumer } from "./consumer/consumer.ts";
 import { SordiniError } from "./errors.ts";
+import { groupSettings } from "./group/settings.ts";
 import {
   answerWaitMsMax,
   closeTimeoutMsDefault,
@@ -16,6 +16,7 @@ import {
 } from "./limits.ts";
 import { checkNumbers, consumerSettings, producerSettings } from "./options.ts";
 import { RecordProducer } from "./producer/producer.ts";
+import { RecordConsumer } from "./record-consumer.ts";
 import type { Runtime } from "./runtime/runtime.ts";
 import type { Admin } from "./types/admin.ts";
 import type { ClientApi, ClientOptions } from "./types/client.ts";
@@ -90,6 +91,8 @@ export class ClusterClient implements ClientApi {
       metadata: this.#metadata,
       offsets: this.#leaders(settings.topicTimeoutMs),
       settings,
+      group: groupSettings(options),
+      newProducer: () => this.producer(),
       onClosed: (closed) => this.#consumers.delete(closed),
     });
     this.#consumers.add(consumer);
@@ -110,9 +113,10 @@ export class ClusterClient implements ClientApi {
   /** A later call with less time shortens the wait of an earlier one. */
   async close({ timeoutMs = closeTimeoutMsDefault }: CloseOptions = {}): Promise<void> {
     this.#isClosed = true;
-    // Whatever befalls one of them, the others end too.
+    // Whatever befalls one of them, the others end too. Handlers that are waited for may still
+    // send.
+    await Promise.allSettled([...this.#consumers].map((consumer) => consumer.close({ timeoutMs })));
     await Promise.allSettled([...this.#producers].map((producer) => producer.close({ timeoutMs })));
-    await Promise.allSettled([...this.#consumers].map((consumer) => consumer.close()));
     this.#connections.close();
     this.#brokers.close();
   }

@@ -3,8 +3,11 @@ import { type ErrorName, errorName, isRetriable } from "@sordini/base";
 /** Kafka's error names, and what only a client can run into. */
 export type ErrorCode = ErrorName | OwnCode;
 
-/** CLIENT_FAULT: a bug, or a collaborator that threw where it must not. */
-type OwnCode = "CLIENT_CLOSED" | "CLIENT_FAULT";
+/**
+ * CLIENT_FAULT: a bug, or a collaborator that threw where it must not. PROCESSING_TIMED_OUT: a
+ * member of a group took longer than `maxProcessingMs` for one record.
+ */
+type OwnCode = "CLIENT_CLOSED" | "CLIENT_FAULT" | "PROCESSING_TIMED_OUT";
 
 export interface ErrorFacts {
   readonly topic?: string | undefined;
@@ -45,7 +48,7 @@ export class SordiniError extends Error {
 }
 
 function isOwnCode(code: ErrorCode): code is OwnCode {
-  return code === "CLIENT_CLOSED" || code === "CLIENT_FAULT";
+  return code === "CLIENT_CLOSED" || code === "CLIENT_FAULT" || code === "PROCESSING_TIMED_OUT";
 }
 
 /** No answer came in time. Whether the request took effect is not known. */

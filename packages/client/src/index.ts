@@ -11,6 +11,7 @@ export * from "./serializers.ts";
 export type * from "./types/admin.ts";
 export type * from "./types/client.ts";
 export type * from "./types/consumer.ts";
+export type * from "./types/group.ts";
 export type * from "./types/producer.ts";
 export type * from "./types/topic.ts";
 export type * from "./types/waiting.ts";

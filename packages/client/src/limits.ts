@@ -83,3 +83,28 @@ export const assignmentsPerMessageMax = 5_000;
 
 /** A coordinator that has not answered by then is looked for anew; it gives up after 5 s itself. */
 export const coordinatorCallMs = 6_000;
+/** Without an answer for this long, other brokers are asked whether it is still the same. */
+export const silentCoordinatorMs = 1_000;
+/** A member speaks at least this often: only so does it notice a coordinator that fell silent. */
+export const heartbeatMsMax = 2_000;
+/**
+ * A broker gives up no silent connection sooner: so long after a heartbeat a member still is one.
+ */
+export const sureMsMax = 5_000;
+/** A static member waits this long for its coordinator to notice that its last process is gone. */
+export const instanceReleaseMs = 3_000;
+/** A member waits this long for the answer to its leave. */
+export const leaveWaitMsMax = 1_000;
+export const autoCommitMsDefault = 1_000;
+export const maxProcessingMsDefault = 300_000;
+/** A member hands records out for this long before the event loop gets a turn. */
+export const busyMsMax = 10;
+/** Characters of a group's id, a pattern, an offset's metadata: no coordinator takes more. */
+export const groupTextLengthMax = 10_000;
+export const backoffMsDefault = [100, 10_000] as const;
+/** How far handlers may be ahead of a partition's first unfinished record, in records. */
+export const openRecordsMax = 1_000;
+/** A partition is paused when what waits for handlers has grown to this share of `fetchBytes`. */
+export const backlogShareMax = 1 / 4;
+/** Characters of each header that tells why a record is a dead letter. */
+export const deadLetterTextLengthMax = 1_000;

@@ -16,6 +16,7 @@ import { meantOption } from "./option-hints.ts";
 import type { ClientOptions } from "./types/client.ts";
 import type { OnWaiting } from "./types/waiting.ts";
 import type { ConsumerOptions } from "./types/consumer.ts";
+import type { GroupOptions } from "./types/group.ts";
 import type { Acks, Partitioner, ProducerOptions } from "./types/producer.ts";
 
 // Options with their defaults, checked. What is wrong throws a SordiniError that names the option,
@@ -85,22 +86,27 @@ function acksNumber(acks: Acks): number {
   );
 }
 
-export interface ConsumerSettings extends Required<Omit<ConsumerOptions, "group" | "onWaiting">> {
+export interface ConsumerSettings
+  extends Required<Omit<ConsumerOptions, keyof GroupOptions | "onWaiting">> {
   readonly onWaiting: OnWaiting | undefined;
 }
 
+export const groupOptionNames: readonly (keyof GroupOptions)[] = [
+  "group",
+  "instanceId",
+  "assignor",
+  "autoCommitMs",
+  "maxProcessingMs",
+  "onAssigned",
+  "onRevoked",
+  "onLost",
+];
+
 export function consumerSettings(options: ConsumerOptions): ConsumerSettings {
-  if (options.group !== undefined) {
-    throw new SordiniError(
-      "UNSUPPORTED_VERSION",
-      `consumer groups are not supported yet (group "${options.group}"): leave the option out, ` +
-        "and keep each partition's offset yourself",
-    );
-  }
   const settings = {
     from: options.from ?? "latest",
     stopAtEnd: options.stopAtEnd ?? false,
-    outOfRange: options.outOfRange ?? "error",
+    outOfRange: options.outOfRange ?? (options.group === undefined ? "error" : "earliest"),
     fetchBytes: options.fetchBytes ?? fetchBytesDefault,
     minBytes: options.minBytes ?? 1,
     maxWaitMs: options.maxWaitMs ?? fetchWaitMsDefault,
@@ -108,7 +114,10 @@ export function consumerSettings(options: ConsumerOptions): ConsumerSettings {
     topicTimeoutMs: options.topicTimeoutMs ?? topicTimeoutMsDefault,
     onWaiting: options.onWaiting,
   } as const;
-  refuseUnknown(options, { what: "a consumer", known: ["group", ...Object.keys(settings)] });
+  refuseUnknown(options, {
+    what: "a consumer",
+    known: [...groupOptionNames, ...Object.keys(settings)],
+  });
   checkNumbers(settings, { fetchBytes: 1, minBytes: 0, maxWaitMs: 1 });
   checkNumbers(settings, { decompressedBytesMax: 1, topicTimeoutMs: 0 });
   checkTypes(settings, { stopAtEnd: "boolean", onWaiting: "function" });
@@ -218,6 +227,6 @@ function notSeveral(value: unknown, what: string): SordiniError {
   return invalid(`${what} are given as an array, [...], even if there is but one; not as ${given}`);
 }
 
-function invalid(message: string): SordiniError {
+export function invalid(message: string): SordiniError {
   return new SordiniError("INVALID_CONFIG", message);
 }

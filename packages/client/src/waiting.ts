@@ -68,19 +68,19 @@ export function callBack(call: () => void): void {
   }
 }
 
-/** Resolves once `promise` does, or after `ms`, whichever is first. */
+/** Resolves to true once `promise` resolves, or to false after `ms`, whichever is first. */
 export async function within(
   { timers }: WithTimers,
   promise: Promise<unknown>,
   ms: number,
-): Promise<void> {
+): Promise<boolean> {
   let timer: Timer | undefined;
   // Whatever is thrown in here rejects this promise: the other one has a listener all the same.
-  const timeOut = new Promise<void>((resolve) => {
-    timer = timers.after(ms, resolve);
+  const timeOut = new Promise<boolean>((resolve) => {
+    timer = timers.after(ms, () => resolve(false));
   });
   try {
-    await Promise.race([promise, timeOut]);
+    return await Promise.race([promise.then(() => true), timeOut]);
   } finally {
     timer?.cancel();
   }

@@ -52,7 +52,7 @@ describe("options are checked where they are given", () => {
     expect(() => client.producer({ compression: "brotli" as "gzip" })).toThrow(
       'compression is "brotli"; it may be none, gzip, snappy, lz4, zstd',
     );
-    expect(() => client.consumer({ group: "g" })).toThrow("consumer groups are not supported yet");
+    expect(() => client.consumer({ group: "" })).toThrow("group has 0 characters");
     expect(() => new Client({ bootstrap: "a:1", connectTimeoutMs: 0 })).toThrow("connectTimeoutMs");
   });
 
@@ -84,8 +84,6 @@ describe("options are checked where they are given", () => {
     await using client = new Client({ bootstrap: "a:1" });
     const admin = client.admin();
     const calls: [string, () => unknown][] = [
-      ["topics to read", () => client.consumer().subscribe("t" as never)],
-      ["topics to read", () => client.consumer().batches({ name: "t" } as never)],
       ["partitions to pause", () => client.consumer().pause({ topic: "t", partition: 0 } as never)],
       ["records", () => client.producer().sendMany("t", { value: "x" } as never)],
       ["topics to create", () => admin.createTopics({ name: "t" } as never)],

@@ -39,15 +39,21 @@ async function typed() {
   // @ts-expect-error a plain topic takes bytes and text
   await producer.send("plain", { value: { id: "1" } });
 
+  type Typed = ConsumedRecord<string, Order, "orders">;
+  type Plain = ConsumedRecord<Uint8Array, Uint8Array, "plain">;
   const both = consumer.subscribe([orders, "plain"]);
-  expectTypeOf(both).toEqualTypeOf<
-    AsyncIterableIterator<ConsumedRecord<string, Order> | ConsumedRecord>
-  >();
+  expectTypeOf(both).toEqualTypeOf<AsyncIterableIterator<Typed | Plain>>();
   const one = consumer.subscribe([{ topic: orders, partition: 0, from: 5 }]);
-  expectTypeOf(one).toEqualTypeOf<AsyncIterableIterator<ConsumedRecord<string, Order>>>();
+  expectTypeOf(one).toEqualTypeOf<AsyncIterableIterator<Typed>>();
   const batches = consumer.batches(["plain"]);
-  expectTypeOf(batches).toEqualTypeOf<AsyncIterableIterator<ConsumedBatch>>();
+  expectTypeOf(batches).toEqualTypeOf<AsyncIterableIterator<ConsumedBatch<Plain>>>();
   for await (const { value } of one) expectTypeOf(value).toEqualTypeOf<Order | null>();
+  for await (const record of both) {
+    if (record.topic === "orders") expectTypeOf(record.value).toEqualTypeOf<Order | null>();
+  }
+  expectTypeOf(consumer.subscribe("plain")).toEqualTypeOf<AsyncIterableIterator<Plain>>();
+  expectTypeOf(consumer.subscribe(/^o/)).toEqualTypeOf<AsyncIterableIterator<ConsumedRecord>>();
+  await consumer.run(orders, (record) => expectTypeOf(record).toEqualTypeOf<Typed>());
 }
 
 describe("types follow the topic's definition", () => {

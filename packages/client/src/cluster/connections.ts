@@ -4,8 +4,11 @@ import type { Connection, Transport } from "../runtime/transport.ts";
 import { type Address, addressText } from "../runtime/address.ts";
 import { fromCallError } from "./call-errors.ts";
 
-/** Small questions have a connection of their own, so that they never wait behind record data. */
-export type ConnectionKind = "control" | "data";
+/**
+ * Small questions have a connection of their own, so that they never wait behind record data; and
+ * so have members of groups, who lose their partitions with it.
+ */
+export type ConnectionKind = "control" | "data" | "session";
 
 /** At most one connection of each kind to each broker, opened when it is first needed. */
 export class Connections {

@@ -4,7 +4,7 @@ import type { SordiniError } from "../errors.ts";
 import type { Guard } from "../runtime/guard.ts";
 import type { OpenStream } from "../runtime/transport.ts";
 import type { Address } from "../runtime/address.ts";
-import type { Connections } from "./connections.ts";
+import type { ConnectionKind, Connections } from "./connections.ts";
 
 export interface StreamEvents<M extends Method> {
   /** There is a connection. Not every transport can say so. */
@@ -22,12 +22,18 @@ export interface StreamContext {
   readonly guard: Guard;
 }
 
+interface StreamPlace extends StreamContext {
+  readonly address: Address;
+  /** Default "data". */
+  readonly kind?: ConnectionKind;
+}
+
 /**
- * Opens a stream to a broker on its data connection. Does not throw, nor does the stream: what the
+ * Opens a stream to a broker. Does not throw, nor does the stream: what the
  * transport throws ends the stream like anything else that befalls it.
  */
-export function openDataStream<M extends Method>(
-  { connections, timers, guard, address }: StreamContext & { readonly address: Address },
+export function openStream<M extends Method>(
+  { connections, timers, guard, address, kind = "data" }: StreamPlace,
   method: M,
   events: StreamEvents<M>,
 ): OpenStream<M> {
@@ -38,7 +44,7 @@ export function openDataStream<M extends Method>(
     events.onClosed(connections.explain(error, address));
   });
   const open = (): OpenStream<M> =>
-    connections.to(address, "data").openStream(method, {
+    connections.to(address, kind).openStream(method, {
       onConnected: guard.wrap(() => {
         connections.reached(address);
         if (isOpen) events.onConnected?.();

@@ -8,6 +8,9 @@ interface BatchSource {
   unassign(partition: AssignedPartition): void;
 }
 
+/** The program said so; its group is moving it; handlers are far behind with it. */
+export type PauseReason = "program" | "rebalance" | "backlog";
+
 /** One partition that is read, and how far. */
 export class AssignedPartition implements TopicPartition {
   readonly topic: string;
@@ -28,7 +31,8 @@ export class AssignedPartition implements TopicPartition {
   assignmentId = 0;
   /** Grows when the rest of a batch that the program is reading must not be given out. */
   version = 0;
-  isPaused = false;
+  /** Nothing is fetched while there is one. */
+  readonly pauses = new Set<PauseReason>();
   /** The stream that brings its batches; null while it waits to be placed on one. */
   stream: BatchSource | null = null;
   /** Of which topic and under which leader it was placed last: a stream knows it by that. */

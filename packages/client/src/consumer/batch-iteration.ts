@@ -1,25 +1,35 @@
+import { Changes } from "../changes.ts";
 import type { Connections } from "../cluster/connections.ts";
-import type { Metadata, TopicInfo } from "../cluster/metadata.ts";
-import { type LeadersContext, noPartition } from "../cluster/leader-questions.ts";
+import type { Metadata } from "../cluster/metadata.ts";
+import type { LeadersContext } from "../cluster/leader-questions.ts";
 import { SordiniError } from "../errors.ts";
 import type { ConsumerSettings } from "../options.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import type { PartitionSource, Source, StartPosition } from "../types/consumer.ts";
+import type { StartPosition } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { Wait, Waits } from "../waits.ts";
-import { AssignedPartition } from "./assigned-partition.ts";
+import type { AssignedPartition, PauseReason } from "./assigned-partition.ts";
 import type { Chunk } from "./chunk.ts";
 import { Fetcher } from "./fetcher.ts";
 import type { FetchedBatch } from "./record.ts";
-import {
-  definitionOf,
-  findStarts,
-  isPartitionSource,
-  partitionsOf,
-  resolveOffset,
-  topicNameOf,
-} from "./start.ts";
+import { resolveOffset } from "./start.ts";
+
+/** Whoever decides which partitions an iteration reads: the program by name, or its group. */
+export interface PartitionSupply {
+  /** No partition is still to come: the iteration ends when all are read to their ends ... */
+  isWhole(): boolean;
+  /** ... and then with this error, where some could not be supplied. */
+  readonly shortfall?: SordiniError | null;
+  /** The first batch is asked for. Never rejects. */
+  start?(iteration: BatchIteration): Promise<void>;
+  /** Topics may have changed. */
+  onMetadata?(iteration: BatchIteration): void;
+  /** The partition goes on from another offset than where it was. */
+  onMoved?(partition: AssignedPartition): void;
+  /** Nothing more is given out. */
+  onOver?(): void;
+}
 
 export interface IterationContext {
   readonly runtime: Runtime;
@@ -27,9 +37,9 @@ export interface IterationContext {
   readonly metadata: Metadata;
   readonly settings: ConsumerSettings;
   readonly offsets: LeadersContext;
-  readonly sources: readonly Source[];
+  readonly supply: PartitionSupply;
   readonly signal: AbortSignal | undefined;
-  readonly onEnd: (iteration: BatchIteration) => void;
+  readonly onEnd: () => void;
 }
 
 /**
@@ -42,22 +52,18 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   #onTaken: (batch: FetchedBatch, partition: AssignedPartition) => void = () => undefined;
   #fetcher: Fetcher | null = null;
   #partitions: AssignedPartition[] = [];
-  /** Partitions that are to be read as soon as it is known from where. */
-  #sought: readonly TopicPartition[] = [];
-  /** Why that stays unknown, for whoever was promised an end. */
-  #unfound: SordiniError | null = null;
   #isStarted = false;
   #chunk: Chunk | null = null;
   #failure: { readonly reason: unknown } | null = null;
   #isEnded = false;
-  readonly #wakes: (() => void)[] = [];
+  readonly #changes = new Changes();
   /** Ends questions that are under way. */
   readonly #ending = new AbortController();
-  readonly #guard = new Guard((error) => this.#fail(error));
+  readonly #guard = new Guard((error) => this.fail(error));
   readonly #runtime: Runtime;
   readonly #waits: Waits;
   readonly #onAbort = (): void => {
-    this.#fail(this.#context.signal?.reason);
+    this.fail(this.#context.signal?.reason);
     this.#ending.abort(this.#context.signal?.reason);
   };
 
@@ -94,7 +100,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
       if (batch instanceof Promise) return this.#unpacked(batch);
       return Promise.resolve({ done: false, value: batch });
     } catch (error) {
-      this.#fail(error);
+      this.fail(error);
       return this.#nextLater();
     }
   }
@@ -111,10 +117,12 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     this.#ending.abort(new SordiniError("CLIENT_CLOSED", "the iteration has ended"));
     this.#context.signal?.removeEventListener("abort", this.#onAbort);
     this.#fetcher?.close();
+    this.#fetcher = null;
     this.#chunks.length = 0;
     this.#chunk = null;
-    this.#wakeUp();
-    this.#context.onEnd(this);
+    this.wake();
+    this.#context.supply.onOver?.();
+    this.#context.onEnd();
   }
 
   [Symbol.asyncIterator](): this {
@@ -129,27 +137,71 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
 
   /** The offset of a position in one of its partitions. */
   offsetOf(place: TopicPartition & { readonly from: StartPosition }): Promise<number> {
-    return this.#asking((context) => resolveOffset(context, place));
+    return this.asking((context) => resolveOffset(context, place));
+  }
+
+  /** Reads these too, each from its position on. */
+  add(partitions: readonly AssignedPartition[]): void {
+    if (!this.#isEnded) this.#fetcher ??= this.#newFetcher();
+    for (const partition of partitions) {
+      this.#partitions.push(partition);
+      this.#fetch(partition);
+    }
+  }
+
+  /** Gives out nothing more of it, not even the rest of a batch. */
+  remove(partition: AssignedPartition): void {
+    partition.moveTo(partition.position);
+    this.#fetcher?.unassign(partition);
+    this.#partitions = this.#partitions.filter((kept) => kept !== partition);
   }
 
   /** Goes on at `offset`; what was fetched of the partition is dropped. */
   moveTo(partition: AssignedPartition, offset: number): void {
+    this.#fetchFrom(partition, offset);
+    this.#context.supply.onMoved?.(partition);
+  }
+
+  /** What was given out last has not reached the program: it is given out once more. */
+  putBack(
+    partition: AssignedPartition,
+    given: { readonly offset: number; readonly nextOffset: number },
+  ): void {
+    if (partition.position === given.nextOffset) this.#fetchFrom(partition, given.offset);
+  }
+
+  pause(partition: AssignedPartition, reason: PauseReason): void {
+    if (partition.pauses.has(reason)) return;
+    partition.pauses.add(reason);
+    this.#fetchFrom(partition, partition.position);
+  }
+
+  resume(partition: AssignedPartition, reason: PauseReason): void {
+    if (partition.pauses.delete(reason)) this.#fetchFrom(partition, partition.position);
+  }
+
+  /** Makes `next` throw, unless the iteration has ended. */
+  fail(reason: unknown): void {
+    if (this.isOver) return;
+    this.#failure = { reason };
+    this.wake();
+    this.#context.supply.onOver?.();
+  }
+
+  /** A `next` that waits looks again. */
+  wake(): void {
+    this.#changes.tell();
+  }
+
+  #fetchFrom(partition: AssignedPartition, offset: number): void {
     partition.moveTo(offset);
-    if (partition.isPaused || partition.isFinished) this.#fetcher?.unassign(partition);
+    this.#fetch(partition);
+  }
+
+  #fetch(partition: AssignedPartition): void {
+    if (partition.pauses.size > 0 || partition.isFinished) this.#fetcher?.unassign(partition);
     else this.#fetcher?.assign(partition);
-    this.#wakeUp();
-  }
-
-  pause(partition: AssignedPartition): void {
-    if (partition.isPaused) return;
-    partition.isPaused = true;
-    this.moveTo(partition, partition.position);
-  }
-
-  resume(partition: AssignedPartition): void {
-    if (!partition.isPaused) return;
-    partition.isPaused = false;
-    this.moveTo(partition, partition.position);
+    this.wake();
   }
 
   /** The next batch of what has arrived; null when there is none, or all was read. */
@@ -194,90 +246,48 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
       const batch = await packed;
       if (batch !== null && !this.isOver) return { done: false, value: batch };
     } catch (error) {
-      this.#fail(error);
+      this.fail(error);
     }
     return this.#nextLater();
   }
 
   async #nextLater(): Promise<IteratorResult<FetchedBatch, undefined>> {
+    const { supply } = this.#context;
     for (;;) {
       if (this.#failure !== null) {
         this.stop();
         throw this.#failure.reason;
       }
       if (this.#isEnded) return { done: true, value: undefined };
-      if (this.#fetcher === null) {
-        if (!this.#isStarted) void this.#start();
-        await this.#woken();
-        continue;
-      }
+      if (!this.#isStarted) void supply.start?.(this);
+      this.#isStarted = true;
       const arrived = this.#tryNextArrived();
       if (arrived instanceof Promise) return this.#unpacked(arrived);
       if (arrived !== null) return { done: false, value: arrived };
       if (this.#failure !== null) continue;
-      const isWhole = this.#sought.length === 0 || this.#unfound !== null;
-      if (isWhole && this.#partitions.every(({ isFinished }) => isFinished)) {
-        if (this.#unfound === null) this.stop();
-        else this.#fail(this.#unfound);
+      if (supply.isWhole() && this.#partitions.every(({ isFinished }) => isFinished)) {
+        if (supply.shortfall) this.fail(supply.shortfall);
+        else this.stop();
         continue;
       }
-      await this.#woken();
+      await this.#changes.next();
     }
-  }
-
-  #woken(): Promise<void> {
-    return new Promise((resolve) => this.#wakes.push(resolve));
   }
 
   #tryNextArrived(): FetchedBatch | Promise<FetchedBatch | null> | null {
     try {
       return this.#nextArrived();
     } catch (error) {
-      this.#fail(error);
+      this.fail(error);
       return null;
     }
   }
 
-  async #start(): Promise<void> {
-    this.#isStarted = true;
-    const { sources, settings } = this.#context;
-    const { stopAtEnd } = settings;
-    try {
-      await this.#asking(async (context) => {
-        const wanted = await partitionsOf(context, sources, settings.from);
-        await findStarts(context, wanted, {
-          stopAtEnd,
-          onFound: (partitions, left) => {
-            this.#sought = left;
-            this.#begin(partitions);
-          },
-        });
-      });
-    } catch (error) {
-      // What can be read to its end is given out first.
-      const isLate = this.#sought.length > 0 && error instanceof SordiniError && error.retriable;
-      if (isLate && stopAtEnd) this.#unfound = error;
-      else if (!this.#isEnded) this.#fail(error);
-    }
-    this.#wakeUp();
-  }
-
   /** A question to brokers: this iteration's end ends it, and its waiting is told. */
-  #asking<T>(ask: (context: LeadersContext) => Promise<T>): Promise<T> {
+  asking<T>(ask: (context: LeadersContext) => Promise<T>): Promise<T> {
     const wait = new Wait(this.#runtime.clock);
     const { signal } = this.#ending;
     return this.#waits.during(wait, ask({ ...this.#context.offsets, wait, signal }));
-  }
-
-  #begin(partitions: readonly AssignedPartition[]): void {
-    if (this.#isEnded) return;
-    this.#partitions.push(...partitions);
-    this.#fetcher ??= this.#newFetcher();
-    for (const partition of partitions) {
-      if (!partition.isFinished) this.#fetcher.assign(partition);
-    }
-    this.#onMetadata();
-    this.#wakeUp();
   }
 
   #newFetcher(): Fetcher {
@@ -292,82 +302,19 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
       events: {
         onChunk: (chunk) => {
           this.#chunks.push(chunk);
-          this.#wakeUp();
+          this.wake();
         },
         onOutOfRange: (partition, error) => void this.#reset(partition, error),
-        onFailed: (error) => this.#fail(error),
-        onMetadata: () => this.#onMetadata(),
+        onFailed: (error) => this.fail(error),
+        onMetadata: () => this.#context.supply.onMetadata?.(this),
       },
     });
-  }
-
-  #onMetadata(): void {
-    const { metadata } = this.#context;
-    for (const partition of [...this.#partitions]) {
-      const topic = metadata.topic(partition.topic);
-      if (topic === undefined || topic.topicId === partition.topicId) continue;
-      if (partition.isFinished) continue;
-      this.#startAnew(partition, topic);
-    }
-    this.#addPartitions();
-  }
-
-  /**
-   * The topic was deleted and another one created under its name, in which an offset of the old one
-   * means nothing. All that it holds came after reading had begun: so whatever `from` said, it is
-   * read from its first record on. Only an end that was promised is one that cannot be reached.
-   */
-  #startAnew(partition: AssignedPartition, { name, topicId, partitions }: TopicInfo): void {
-    const { settings, sources } = this.#context;
-    const place = { topic: name, partition: partition.partition };
-    if (settings.stopAtEnd) {
-      const what = `topic "${name}" was deleted and created again before it was read to its end`;
-      this.#fail(new SordiniError("UNKNOWN_TOPIC_ID", what, place));
-      return;
-    }
-    if (partitions[partition.partition] !== undefined) {
-      partition.startAnew(topicId);
-      this.moveTo(partition, 0);
-      partition.isAtStart = true;
-      return;
-    }
-    const isNamed = sources.some((source) => isPartitionSource(source) && isOf(source, place));
-    if (isNamed) this.#fail(noPartition(place));
-    else this.#drop(partition);
-  }
-
-  /** The new topic has fewer partitions. */
-  #drop(partition: AssignedPartition): void {
-    partition.moveTo(0);
-    this.#fetcher?.unassign(partition);
-    this.#partitions = this.#partitions.filter((kept) => kept !== partition);
-  }
-
-  /** Partitions that were added to a topic are read from their beginning. */
-  #addPartitions(): void {
-    const { sources, metadata, settings } = this.#context;
-    if (settings.stopAtEnd) return;
-    for (const source of sources) {
-      if (isPartitionSource(source)) continue;
-      const topic = topicNameOf(source);
-      const { topicId = "", partitions = [] } = metadata.topic(topic) ?? {};
-      for (const { partition } of partitions) {
-        const place = { topic, partition };
-        if (this.find(place) !== undefined || isAmong(this.#sought, place)) continue;
-        const definition = definitionOf(source);
-        const start = { definition, topicId, offset: 0, endOffset: Number.POSITIVE_INFINITY };
-        const added = new AssignedPartition(place, start);
-        added.isAtStart = true;
-        this.#partitions.push(added);
-        this.#fetcher?.assign(added);
-      }
-    }
   }
 
   async #reset(partition: AssignedPartition, error: SordiniError): Promise<void> {
     const outOfRange = partition.isAtStart ? "earliest" : this.#context.settings.outOfRange;
     if (outOfRange === "error") {
-      this.#fail(error);
+      this.fail(error);
       return;
     }
     const { version, topic, partition: index } = partition;
@@ -378,24 +325,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
       if (partition.version === version && !this.#isEnded) this.moveTo(partition, offset);
     } catch (failure) {
       // Nor does it matter where a partition began that the topic of this name no longer has.
-      if (partition.version === version) this.#fail(failure);
+      if (partition.version === version) this.fail(failure);
     }
   }
-
-  #fail(reason: unknown): void {
-    this.#failure ??= { reason };
-    this.#wakeUp();
-  }
-
-  #wakeUp(): void {
-    for (const wake of this.#wakes.splice(0)) wake();
-  }
-}
-
-function isOf(source: PartitionSource, { topic, partition }: TopicPartition): boolean {
-  return topicNameOf(source.topic) === topic && source.partition === partition;
-}
-
-function isAmong(places: readonly TopicPartition[], { topic, partition }: TopicPartition): boolean {
-  return places.some((place) => place.topic === topic && place.partition === partition);
 }

@@ -1,7 +1,7 @@
 import { partitionKey } from "@sordini/base";
 import { clientService, type ConsumedPartitionMessage } from "@sordini/rpc";
 import type { Leader } from "../cluster/metadata.ts";
-import { openDataStream, type StreamContext } from "../cluster/stream.ts";
+import { openStream, type StreamContext } from "../cluster/stream.ts";
 import type { SordiniError } from "../errors.ts";
 import { answerWaitMsMax, assignmentsPerMessageMax, creditReturnShare } from "../limits.ts";
 import type { OpenStream } from "../runtime/transport.ts";
@@ -41,7 +41,7 @@ export class ConsumeStream {
     this.leader = leader;
     this.#options = options;
     const place = { ...options, address: leader.address };
-    this.#stream = openDataStream(place, clientService.consume, {
+    this.#stream = openStream(place, clientService.consume, {
       onConnected: () => {
         this.isConnected = true;
       },

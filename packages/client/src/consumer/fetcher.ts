@@ -125,10 +125,12 @@ export class Fetcher {
     this.#streamTo(leader).assign(partition, at);
   }
 
-  #topicOf({ topic }: AssignedPartition): TopicInfo | undefined {
+  /** Never another topic of its name, in which its offset would mean nothing. */
+  #topicOf({ topic, topicId }: AssignedPartition): TopicInfo | undefined {
     const newest = this.#options.metadata.topic(topic);
     if (newest !== undefined) this.#topics.set(topic, newest);
-    return newest ?? this.#topics.get(topic);
+    const known = newest ?? this.#topics.get(topic);
+    return known?.topicId === topicId ? known : undefined;
   }
 
   #streamTo(leader: Leader): ConsumeStream {

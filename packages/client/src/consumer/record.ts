@@ -49,7 +49,12 @@ export class FetchedBatch implements ConsumedBatch<ConsumedRecord<unknown, unkno
     return this.#source.header.sizeBytes;
   }
 
-  [Symbol.iterator](): Iterator<ConsumedRecord<unknown, unknown>, undefined> {
+  /** What its records take in memory. */
+  get unpackedBytes(): number {
+    return this.#source.recordBytes.length;
+  }
+
+  [Symbol.iterator](): Iterator<FetchedRecord, undefined> {
     return new RecordIterator(this.#source);
   }
 
@@ -101,7 +106,7 @@ const unread = Symbol("unread");
  * serde is an accessor that decodes at the first access and keeps the result: a record that cannot
  * be decoded then fails where the program reads it, and not the whole iteration.
  */
-class FetchedRecord implements ConsumedRecord<unknown, unknown> {
+export class FetchedRecord implements ConsumedRecord<unknown, unknown> {
   readonly topic: string;
   readonly partition: number;
   readonly offset: number;
@@ -144,6 +149,11 @@ class FetchedRecord implements ConsumedRecord<unknown, unknown> {
     if (definition?.value === undefined) this.value = view.value;
     else Object.defineProperty(this, "value", FetchedRecord.#lazyValue);
     this.headers = new Headers(view, source);
+  }
+
+  /** Key and value as they are stored, whether or not they can be decoded. */
+  static bytesOf(record: FetchedRecord): Pick<RecordView, Side> {
+    return record.#view;
   }
 
   toJSON(): object {

@@ -1,7 +1,7 @@
 import type { Clock } from "@sordini/base";
 import { clientService, type ReceivedResponseOf } from "@sordini/rpc";
 import type { Leader, TopicInfo } from "../cluster/metadata.ts";
-import { openDataStream, type StreamContext } from "../cluster/stream.ts";
+import { openStream, type StreamContext } from "../cluster/stream.ts";
 import type { SordiniError } from "../errors.ts";
 import type { OpenStream } from "../runtime/transport.ts";
 import type { Run } from "./partition-queue.ts";
@@ -55,7 +55,7 @@ export class ProduceStream {
     this.leader = leader;
     this.#acks = acks;
     this.#events = events;
-    this.#stream = openDataStream({ ...context, address: leader.address }, clientService.produce, {
+    this.#stream = openStream({ ...context, address: leader.address }, clientService.produce, {
       onMessage: (message) => this.#onResponse(message),
       onDrain: () => {
         this.#isDrained = true;

@@ -30,9 +30,9 @@ export interface ClientOptions {
 /** What `Client` offers; connections are opened when they are first needed. */
 export interface ClientApi extends AsyncDisposable {
   producer(options?: ProducerOptions): Producer;
-  /** Throws SordiniError UNSUPPORTED_VERSION for options that are not there yet. */
+  /** Throws SordiniError INVALID_CONFIG or INVALID_GROUP_ID for options that cannot be meant. */
   consumer(options?: ConsumerOptions): Consumer;
   admin(): Admin;
-  /** Closes producers (which flush first), consumers and connections. */
+  /** Closes consumers (which commit first), producers (which flush first) and connections. */
   close(options?: { readonly timeoutMs?: number }): Promise<void>;
 }

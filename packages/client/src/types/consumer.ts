@@ -1,3 +1,12 @@
+import type {
+  ConsumerOffset,
+  GroupOptions,
+  Handler,
+  MemberIdentity,
+  OffsetToCommit,
+  RunOptions,
+} from "./group.ts";
+import type { CloseOptions } from "./producer.ts";
 import type { ReceivedKey, ReceivedValue, Topic, TopicPartition } from "./topic.ts";
 import type { OnWaiting } from "./waiting.ts";
 
@@ -19,14 +28,17 @@ export interface PartitionSource<T extends Topic = Topic> {
   readonly from?: StartPosition;
 }
 
-type TopicOf<S extends Source> =
-  S extends PartitionSource<infer T> ? T : S extends Topic ? S : never;
+/** One source, or several. A member of a group may name topics by a RegExp, also future ones. */
+export type Sources<S extends Source | RegExp> = S | readonly S[];
 
-/** Records of these sources; a union where their topics differ in type. */
-export type RecordsOf<S extends Source> =
+type TopicOf<S> = S extends RegExp ? string : S extends PartitionSource<infer T> ? T : S;
+type NameOf<T extends Topic> = T extends { readonly name: infer Name extends string } ? Name : T;
+
+/** Records of these sources; a union where their topics differ, which `record.topic` narrows. */
+export type RecordsOf<S extends Source | RegExp> =
   TopicOf<S> extends infer T
     ? T extends Topic
-      ? ConsumedRecord<ReceivedKey<T>, ReceivedValue<T>>
+      ? ConsumedRecord<ReceivedKey<T>, ReceivedValue<T>, NameOf<T> & string>
       : never
     : never;
 
@@ -34,7 +46,9 @@ export type RecordsOf<S extends Source> =
  * One record. Key, value and headers are decoded when they are asked for; bytes are views that keep
  * their whole batch in memory, so copy what is to live long.
  */
-export interface ConsumedRecord<Key = Uint8Array, Value = Uint8Array> extends TopicPartition {
+export interface ConsumedRecord<Key = Uint8Array, Value = Uint8Array, Name extends string = string>
+  extends TopicPartition {
+  readonly topic: Name;
   readonly offset: number;
   /** Milliseconds since 1970. */
   readonly timestampMs: number;
@@ -69,14 +83,15 @@ export interface ConsumedBatch<R = ConsumedRecord> extends TopicPartition, Itera
   readonly sizeBytes: number;
 }
 
-export interface ConsumerOptions {
-  /** Default "latest". */
+export interface ConsumerOptions extends GroupOptions {
+  /** Default "latest". In a group only for partitions in which it has committed nothing. */
   readonly from?: StartPosition;
-  /** Consumer groups are not there yet: an error with the code UNSUPPORTED_VERSION. */
-  readonly group?: string;
   /** Ends the iteration where each partition ended when it began, instead of waiting for more. */
   readonly stopAtEnd?: boolean;
-  /** Where to go on when the offset is no longer, or not yet, in the log. Default "error". */
+  /**
+   * Where to go on when the offset is no longer, or not yet, in the log. Default "error"; in a
+   * group "earliest", since an error would meet each of its members in turn.
+   */
   readonly outOfRange?: "earliest" | "latest" | "error";
   /** Batches that are received and not yet read, in bytes. Default 16 MiB. */
   readonly fetchBytes?: number;
@@ -104,29 +119,63 @@ export interface IterationOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
+export interface ConsumerLag extends TopicPartition {
+  /** Offsets between the consumer's position and the high watermark. */
+  readonly lag: number;
+}
+
 /**
- * Reads assigned partitions. One iteration at a time; leaving its loop closes its streams. Offsets
- * are the program's to keep: `nextOffset` of a batch, or `offset + 1` of a record.
+ * Reads partitions: those that its group gives it, or without a group all that it names, and then
+ * offsets are the program's to keep. One iteration, or `run`, at a time; leaving its loop closes
+ * its streams, and leaves the group.
  */
 export interface Consumer extends AsyncDisposable {
   /** Records, one at a time. Order holds within a partition. */
-  subscribe<const S extends Source>(
-    sources: readonly S[],
+  subscribe<const S extends Source | RegExp>(
+    sources: Sources<S>,
     options?: IterationOptions,
   ): AsyncIterableIterator<RecordsOf<S>>;
 
   /** Whole batches, the quick way: `for await` over batches, a plain `for` over their records. */
-  batches<const S extends Source>(
-    sources: readonly S[],
+  batches<const S extends Source | RegExp>(
+    sources: Sources<S>,
     options?: IterationOptions,
   ): AsyncIterableIterator<ConsumedBatch<RecordsOf<S>>>;
 
+  /**
+   * Calls `handler` for each record, at least once; needs a group. Resolves after `close`, or at
+   * the end with `stopAtEnd`. Rejects with the error of a record that has failed for good and has
+   * no dead-letter topic to go to: the group's next member begins with that record.
+   */
+  run<const S extends Topic | RegExp>(
+    topics: Sources<S>,
+    handler: Handler<RecordsOf<S>>,
+    options?: RunOptions,
+  ): Promise<void>;
+
+  /**
+   * Commits `offsets`, or else all that is finished and the record that the loop is at; resolves
+   * once that is durable. Only while it is a member: in its loop, a handler or a hook. Rejects with
+   * FENCED_MEMBER_EPOCH when the partitions were lost (the loop may go on), INVALID_REQUEST for a
+   * partition that is not its own, OFFSET_METADATA_TOO_LARGE, and TimeoutError.
+   */
+  commit(offsets?: readonly OffsetToCommit[]): Promise<void>;
+  /** What its group has committed in these partitions; default: in its assignment. */
+  committed(partitions?: readonly TopicPartition[]): Promise<ConsumerOffset[]>;
+  /** How far it is behind in each partition of its assignment. */
+  lag(): Promise<ConsumerLag[]>;
+  /** Undefined while it is no member of a group. */
+  readonly member: MemberIdentity | undefined;
+
   /** Goes on from elsewhere. What was received and not yielded yet is dropped. */
   seek(target: TopicPartition & { readonly to: StartPosition }): Promise<void>;
-  /** Yields nothing of these partitions until `resume`, which goes on where they were. */
+  /**
+   * Yields nothing of these partitions until `resume`, which goes on where they were. A member
+   * passes over those that it does not have, and a partition that it gets anew is not paused.
+   */
   pause(partitions: Iterable<TopicPartition>): void;
   resume(partitions: Iterable<TopicPartition>): void;
-  /** Offset of the next record to be yielded; undefined before the start is known. */
+  /** Offset of the next record to be yielded, or with `run` of the first unfinished one. */
   position(partition: TopicPartition): number | undefined;
   /**
    * The partitions that the running iteration reads. One whose beginning cannot be found yet, since
@@ -134,6 +183,11 @@ export interface Consumer extends AsyncDisposable {
    */
   readonly assignment: readonly TopicPartition[];
 
-  /** Ends a running iteration as `break` does, after the record that the loop is at. */
-  close(): Promise<void>;
+  /**
+   * Ends a running iteration as `break` does. A member commits what is finished and leaves its
+   * group; it waits up to `timeoutMs` for handlers of `run`, but not for a loop, whose record in
+   * hand is read again (abort its signal to have it finished). What fails is thrown by the loop, or
+   * by `run`.
+   */
+  close(options?: CloseOptions): Promise<void>;
 }

@@ -6,9 +6,9 @@ export default {
   breaks: ["I24"],
   edits: [
     {
-      file: "packages/client/src/consumer/batch-iteration.ts",
-      fragment: "this.moveTo(partition, 0);\n      partition.isAtStart",
-      replacement: "this.moveTo(partition, partition.position);\n      partition.isAtStart",
+      file: "packages/client/src/consumer/named-partitions.ts",
+      fragment: "iteration.moveTo(partition, 0);\n      partition.isAtStart",
+      replacement: "iteration.moveTo(partition, partition.position);\n      partition.isAtStart",
     },
   ],
 } satisfies Mutant;

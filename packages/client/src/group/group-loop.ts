@@ -1,0 +1,63 @@
+import type { TopicPartition } from "../types/topic.ts";
+import type { Work } from "./claim.ts";
+import type { Membership } from "./membership.ts";
+
+type SpanOf<Item> = (item: Item) => Pick<Work, "offset" | "nextOffset">;
+
+/**
+ * `items`, records or batches of the membership's iteration, for a member's `for await`: each is
+ * finished when the next one is asked for, and the loop ends only after the member has left.
+ */
+export function groupLoop<Item extends TopicPartition>(
+  membership: Membership,
+  items: AsyncIterator<Item>,
+  spanOf: SpanOf<Item>,
+): AsyncIterableIterator<Item> {
+  const generator = handOut(membership, items, spanOf);
+  return {
+    next: () => generator.next(),
+    // A generator's own `return` would wait behind a `next` that waits for records.
+    async return() {
+      await membership.leave();
+      const result = await generator.return(undefined);
+      membership.throwIfFailed();
+      return result;
+    },
+    [Symbol.asyncIterator]() {
+      return this;
+    },
+  };
+}
+
+async function* handOut<Item extends TopicPartition>(
+  membership: Membership,
+  items: AsyncIterator<Item>,
+  spanOf: SpanOf<Item>,
+): AsyncGenerator<Item, undefined> {
+  const { iteration, claims, inHand, changes } = membership;
+  try {
+    await membership.join();
+    for (;;) {
+      const turn = membership.takeBreak();
+      if (turn !== null) await turn;
+      while (!membership.mayHandOut && !iteration.isOver) await changes.next();
+      const next = await items.next();
+      if (next.done === true) break;
+      const claim = claims.find(next.value);
+      const span = spanOf(next.value);
+      if (claim === undefined || claim.isRevoked) continue;
+      if (!membership.mayHandOut) {
+        iteration.putBack(claim.assigned, span);
+        continue;
+      }
+      const work = claim.open(span);
+      inHand.begin(work);
+      yield next.value;
+      claim.finish(work);
+      inHand.end(work);
+    }
+  } finally {
+    await membership.leave();
+  }
+  membership.throwIfFailed();
+}

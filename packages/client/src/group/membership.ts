@@ -1,0 +1,276 @@
+import type { Millis } from "@sordini/base";
+import { Changes } from "../changes.ts";
+import { BatchIteration, type IterationContext } from "../consumer/batch-iteration.ts";
+import { SordiniError, TimeoutError } from "../errors.ts";
+import { busyMsMax, groupTextLengthMax, leaveWaitMsMax, waitingAfterMs } from "../limits.ts";
+import { checkArray, checkNumbers, checkTypes, refuseUnknown } from "../options.ts";
+import { Guard } from "../runtime/guard.ts";
+import type { Runtime } from "../runtime/runtime.ts";
+import type { MemberIdentity, OffsetToCommit } from "../types/group.ts";
+import { inSeconds, pause, within } from "../waiting.ts";
+import { type Stuck, Waits } from "../waits.ts";
+import { nameOf } from "./claim.ts";
+import { Claims, notOwned } from "./claims.ts";
+import { type CommitEntry, CommitQueue } from "./commit-queue.ts";
+import { InHand } from "./in-hand.ts";
+import { Session } from "./session.ts";
+import type { GroupSettings } from "./settings.ts";
+import { Starts } from "./starts.ts";
+import type { Subscription } from "./subscription.ts";
+
+export interface MembershipOptions extends Omit<IterationContext, "supply"> {
+  readonly group: GroupSettings;
+  readonly subscription: Subscription;
+  /** The program is a loop, and no handler. */
+  readonly isLoop: boolean;
+}
+
+/** One stay of a consumer in its group: from the first record that is asked for until it leaves. */
+export class Membership {
+  readonly iteration: BatchIteration;
+  readonly claims: Claims;
+  readonly inHand: InHand;
+  /** Told whenever there may be something new to hand out, or nothing any more. */
+  readonly changes = new Changes();
+  /** Batches that were taken from the iteration and are not worked off: it must not end yet. */
+  hasBacklog: () => boolean = () => false;
+  readonly #options: MembershipOptions;
+  readonly #runtime: Runtime;
+  readonly #session: Session;
+  readonly #starts: Starts;
+  readonly #commits = new CommitQueue(() => this.#session.wake());
+  readonly #waits: Waits;
+  readonly #ending = new AbortController();
+  readonly #following: Promise<void>;
+  #speaking: Promise<void> = Promise.resolve();
+  #left: Promise<void> | null = null;
+  #failure: { readonly reason: unknown } | null = null;
+  #isHanging = false;
+  #breakAtMs: Millis = 0;
+
+  constructor(options: MembershipOptions) {
+    const { settings, group } = options;
+    const guard = new Guard((error) => this.#abandon(error));
+    const commits = this.#commits;
+    this.#options = options;
+    this.#runtime = { ...options.runtime, timers: guard.timers(options.runtime.timers) };
+    this.#waits = new Waits(this.#runtime, settings.onWaiting);
+    this.#starts = new Starts({ ...options, groupId: group.group });
+    this.inHand = new InHand(this.#runtime.clock);
+    this.iteration = new BatchIteration({
+      ...options,
+      // The coordinator takes a deleted topic away.
+      settings: { ...settings, topicTimeoutMs: Infinity },
+      supply: {
+        isWhole: () => settings.stopAtEnd && this.claims.isWhole && !this.hasBacklog(),
+        onMoved: (assigned) => {
+          this.claims.find(assigned)?.moveTo(assigned.position);
+          this.changes.tell();
+        },
+        onOver: () => this.changes.tell(),
+      },
+      // The consumer is free for another iteration only once it has left.
+      onEnd: () => {},
+    });
+    this.claims = new Claims({
+      ...options,
+      iteration: this.iteration,
+      starts: this.#starts,
+      commits,
+      inHand: this.inHand,
+      onChanged: () => this.wake(),
+      onReleased: () => this.#session.heartbeatSoon(),
+      onFailed: (error) => this.fail(error),
+    });
+    this.#session = new Session({
+      ...options,
+      runtime: this.#runtime,
+      brokers: options.offsets.brokers,
+      signal: this.#ending.signal,
+      guard,
+      commits,
+      owned: () => this.claims.owned,
+      onAssignment: (assignment) => {
+        this.claims.assign(assignment);
+        this.changes.tell();
+      },
+      onFenced: (why) => this.claims.lose(why),
+    });
+    this.#following = this.claims.follow();
+  }
+
+  get member(): MemberIdentity | undefined {
+    return this.#session.member;
+  }
+
+  get isLoop(): boolean {
+    return this.#options.isLoop;
+  }
+
+  /** Whether the program may be given a record now; `changes` tells when to ask again. */
+  get mayHandOut(): boolean {
+    return !this.claims.isExclusive && this.#nowMs < this.#session.sureUntilMs;
+  }
+
+  /**
+   * Null, or a turn of the event loop to wait for. Records that have arrived are handed out without
+   * any I/O between them, and would keep heartbeats and commits from being sent.
+   */
+  takeBreak(): Promise<void> | null {
+    if (this.#nowMs < this.#breakAtMs) return null;
+    return new Promise((resolve) => {
+      this.#runtime.timers.soon(() => {
+        this.#breakAtMs = this.#nowMs + busyMsMax;
+        resolve();
+      });
+    });
+  }
+
+  /** Begins to join, once `ready` has resolved. What goes wrong ends the iteration. */
+  async join(ready?: (signal: AbortSignal | undefined) => Promise<void>): Promise<void> {
+    const { autoCommitMs, maxProcessingMs } = this.#options.group;
+    try {
+      await this.iteration.asking(async (context) => {
+        await this.#starts.prepare(context);
+        await ready?.(context.signal);
+      });
+    } catch (error) {
+      if (!this.iteration.isOver) this.fail(error);
+    }
+    if (this.iteration.isOver) return;
+    this.#speaking = this.#session.run().catch((error: unknown) => this.#abandon(error));
+    void this.#every(Math.min(waitingAfterMs, maxProcessingMs), () => this.#watch());
+    if (autoCommitMs === false) return;
+    void this.#every(autoCommitMs, () => this.#autoCommit());
+  }
+
+  /** See `Consumer.commit`. */
+  async commit(offsets: readonly OffsetToCommit[] | undefined): Promise<void> {
+    const { isLoop, offsets: context } = this.#options;
+    if (offsets !== undefined) checkArray(offsets, "offsets to commit");
+    for (const work of isLoop ? this.inHand.all : []) {
+      work.claim.released.signal.throwIfAborted();
+      if (offsets === undefined) work.claim.finish(work);
+    }
+    const entries =
+      offsets?.map((offset) => this.#entryOf(offset)) ??
+      this.claims.held.map((claim) => ({ claim }));
+    const { requestTimeoutMs } = context.brokers;
+    if (await within(this.#runtime, this.#commits.add(entries), requestTimeoutMs)) return;
+    throw this.#timedOut("the commit was not acknowledged", requestTimeoutMs);
+  }
+
+  wake(): void {
+    this.iteration.wake();
+    this.changes.tell();
+  }
+
+  /** Ends the iteration with an error. What is finished is still committed. */
+  fail(reason: unknown): void {
+    this.#failure ??= { reason };
+    this.iteration.fail(reason);
+  }
+
+  /** Throws what went wrong, also if that was while it left. */
+  throwIfFailed(): void {
+    if (this.#failure !== null) throw this.#failure.reason;
+  }
+
+  /**
+   * Gives the partitions up in good order, and leaves; after `timeoutMs` it loses them instead.
+   * Never rejects. A later call with less time shortens the wait of an earlier one.
+   */
+  async leave(timeoutMs: number = this.#options.offsets.brokers.requestTimeoutMs): Promise<void> {
+    this.iteration.stop();
+    // It may be the loop's own body that waits for this.
+    if (this.#options.isLoop) for (const work of this.inHand.all) this.inHand.end(work);
+    this.claims.leave();
+    if (this.#left === null) await within(this.#runtime, this.#following, timeoutMs);
+    if (this.claims.held.length > 0) {
+      const error = this.#timedOut("handlers, hooks and the last commit did not end", timeoutMs);
+      this.fail(error);
+      this.claims.lose(error);
+    }
+    this.#left ??= this.#end();
+    await this.#left;
+  }
+
+  async #end(): Promise<void> {
+    this.#session.leave({ keepsPlace: !this.#isHanging });
+    await within(this.#runtime, this.#speaking, leaveWaitMsMax);
+    const left = new SordiniError("CLIENT_CLOSED", "the consumer has left its group");
+    this.#ending.abort(left);
+    this.#commits.failAll(left);
+    this.#options.onEnd();
+  }
+
+  /** There is no leaving in good order. */
+  #abandon(reason: unknown): void {
+    if (this.#left !== null) return;
+    this.fail(reason);
+    this.claims.lose(reason);
+    void this.leave();
+  }
+
+  async #every(intervalMs: number, act: () => unknown): Promise<void> {
+    try {
+      for (;;) {
+        await pause(this.#runtime, intervalMs, this.#ending.signal);
+        await act();
+      }
+    } catch (error) {
+      this.#abandon(error);
+    }
+  }
+
+  async #autoCommit(): Promise<void> {
+    const due = this.claims.held.filter(({ uncommitted }) => uncommitted !== null);
+    if (due.length > 0) await this.claims.autoCommit(due);
+  }
+
+  /** Tells the program what takes long. Throws when it hangs itself. */
+  #watch(): void {
+    const { maxProcessingMs } = this.#options.group;
+    const stuck: Stuck[] = [...(this.#session.trouble?.stuck ?? [])];
+    const { work, sinceMs = this.#nowMs } = this.inHand.oldest ?? {};
+    const tookMs = this.#nowMs - sinceMs;
+    if (work !== undefined && (work.claim.isRevoked || tookMs > maxProcessingMs / 2)) {
+      const { claim, offset } = work;
+      const what =
+        `offset ${offset} of ${nameOf(claim)} has been in processing for ${inSeconds(tookMs)}; ` +
+        `after ${inSeconds(maxProcessingMs)} (maxProcessingMs) the consumer leaves its group`;
+      const error = new SordiniError("PROCESSING_TIMED_OUT", what, claim);
+      this.#isHanging = tookMs > maxProcessingMs;
+      if (this.#isHanging) throw error;
+      stuck.push({ place: claim, sinceMs, attempts: 0, error });
+    }
+    this.#waits.tell(stuck);
+  }
+
+  #entryOf(given: OffsetToCommit): CommitEntry {
+    const required = ["topic", "partition", "offset"];
+    refuseUnknown(given, {
+      what: "an offset to commit",
+      known: [...required, "metadata"],
+      required,
+    });
+    checkNumbers(given, { offset: 0 });
+    checkTypes(given, { metadata: "string" });
+    const { offset, metadata = "" } = given;
+    const claim = this.claims.find(given);
+    if (claim === undefined) throw notOwned(given);
+    if (metadata.length <= groupTextLengthMax) return { claim, offset, metadata };
+    const what = `${metadata.length} characters of metadata exceed offset.metadata.max.bytes`;
+    throw new SordiniError("OFFSET_METADATA_TOO_LARGE", what, claim);
+  }
+
+  #timedOut(what: string, afterMs: number): TimeoutError {
+    const cause = this.#session.trouble?.stuck[0]?.error ?? undefined;
+    const why = cause === undefined ? "" : `: ${cause.message}`;
+    return new TimeoutError(`${what} within ${inSeconds(afterMs)}${why}`, { cause });
+  }
+
+  get #nowMs(): Millis {
+    return this.#runtime.clock.monotonicMs();
+  }
+}

@@ -1,0 +1,238 @@
+import type { Millis } from "@sordini/base";
+import { Changes } from "../changes.ts";
+import {
+  type CoordinatorContext,
+  findCoordinator,
+  mayPass,
+  unlessRefused,
+} from "../cluster/coordinators.ts";
+import type { StreamContext } from "../cluster/stream.ts";
+import { SordiniError } from "../errors.ts";
+import { answerWaitMsMax, heartbeatMsMax, instanceReleaseMs, sureMsMax } from "../limits.ts";
+import type { Address } from "../runtime/address.ts";
+import type { MemberIdentity } from "../types/group.ts";
+import { pause, retryDelayMs, within } from "../waiting.ts";
+import { Wait } from "../waits.ts";
+import type { GroupPartition } from "./claim.ts";
+import type { Commit, CommitQueue } from "./commit-queue.ts";
+import { SessionStream } from "./session-stream.ts";
+import type { GroupSettings } from "./settings.ts";
+import type { Subscription } from "./subscription.ts";
+
+export interface Assignment {
+  readonly partitions: readonly GroupPartition[];
+  /** False: it changes again once somebody has given partitions up. */
+  readonly isSettled: boolean;
+}
+
+export interface SessionOptions extends CoordinatorContext, Omit<StreamContext, "timers"> {
+  readonly signal: AbortSignal;
+  readonly group: GroupSettings;
+  readonly subscription: Subscription;
+  readonly commits: CommitQueue;
+  /** What nobody else may be given yet. */
+  readonly owned: () => Iterable<GroupPartition>;
+  /** After each heartbeat, changed or not. */
+  readonly onAssignment: (assignment: Assignment) => void;
+  /** The member is none any more: it must own nothing when this returns, and joins anew. */
+  readonly onFenced: (why: SordiniError) => void;
+}
+
+/** What a heartbeat says in place of a member epoch (KIP-848). */
+const epochs = { joining: 0, leaving: -1, away: -2 } as const;
+
+const fencings: ReadonlySet<string> = new Set([
+  "UNKNOWN_MEMBER_ID",
+  "FENCED_MEMBER_EPOCH",
+  "STALE_MEMBER_EPOCH",
+  "GROUP_ID_NOT_FOUND",
+]);
+
+/**
+ * A member's conversation with its coordinator, whoever that is at the moment: heartbeats and
+ * commits, one at a time, each repeated until it is answered (docs/adr/0026).
+ */
+export class Session {
+  readonly #options: SessionOptions;
+  readonly #changes = new Changes();
+  #stream: SessionStream | null = null;
+  /** Of the last stream: tried first, since a grace leaves no time for a search. */
+  #address: Address | null = null;
+  #welcome = { memberId: "", sessionTimeoutMs: 0, graceMs: 0 };
+  #epoch: number = epochs.joining;
+  #lastEpoch: number | null = null;
+  #heartbeatAtMs: Millis = 0;
+  #isHeartbeatDue = true;
+  /** When the last heartbeat was sent that the coordinator took; null: it never joined. */
+  #heardMs: Millis | null = null;
+  /** Until then nobody else is given its partitions, as far as it can know. */
+  sureUntilMs: Millis = Number.NEGATIVE_INFINITY;
+  /** Null while all goes well. */
+  trouble: Wait | null = null;
+
+  constructor(options: SessionOptions) {
+    this.#options = options;
+    options.signal.addEventListener("abort", () => {
+      this.#stream?.close(options.signal.reason as SordiniError);
+    });
+  }
+
+  get member(): MemberIdentity | undefined {
+    return this.#epoch > 0 ? { id: this.#welcome.memberId, epoch: this.#epoch } : undefined;
+  }
+
+  /** Joins, and stays until it has left. Rejects with what trying again cannot cure. */
+  async run(): Promise<void> {
+    const { runtime, signal } = this.#options;
+    let failures = 0;
+    while (this.#lastEpoch === null) {
+      try {
+        await this.#step();
+        if (this.trouble === null) failures = 0;
+      } catch (error) {
+        this.#recover(error);
+        await pause(runtime, retryDelayMs(runtime.rng, ++failures), signal);
+      }
+    }
+    // Whatever becomes of it: the end of the stream says the same, a little later.
+    await this.#stream?.ask({ heartbeat: { memberEpoch: this.#lastEpoch } }).catch(() => null);
+  }
+
+  /** There is a commit in the queue. */
+  wake(): void {
+    this.#changes.tell();
+  }
+
+  heartbeatSoon(): void {
+    this.#isHeartbeatDue = true;
+    this.wake();
+  }
+
+  /** `keepsPlace`: the partitions of a static member wait for its next process. */
+  leave({ keepsPlace }: { readonly keepsPlace: boolean }): void {
+    const isStatic = this.#options.group.instanceId !== undefined;
+    this.#lastEpoch = isStatic && keepsPlace ? epochs.away : epochs.leaving;
+    this.wake();
+  }
+
+  #step(): Promise<unknown> {
+    const { runtime, commits } = this.#options;
+    const stream = this.#stream;
+    if (stream?.isOpen !== true) return this.#connect();
+    const idleMs = this.#heartbeatAtMs - this.#nowMs;
+    if (this.#isHeartbeatDue || idleMs <= 0) return this.#heartbeat(stream);
+    const commit = commits.next();
+    if (commit !== null) return this.#commit(stream, commit);
+    this.trouble = null;
+    return within(runtime, this.#changes.next(), Math.ceil(idleMs));
+  }
+
+  async #connect(): Promise<void> {
+    const { group: groupId, instanceId = "" } = this.#options.group;
+    const address = this.#address ?? (await findCoordinator(this.#options, groupId));
+    this.#options.signal.throwIfAborted();
+    this.#address = null;
+    this.#stream = new SessionStream({
+      ...this.#options,
+      groupId,
+      address,
+      onNews: () => this.heartbeatSoon(),
+      onClosed: () => {
+        this.sureUntilMs = Math.min(this.sureUntilMs, this.#nowMs + this.#welcome.graceMs);
+        this.heartbeatSoon();
+      },
+    });
+    const hello = { groupId, memberId: this.#welcome.memberId, instanceId };
+    this.#welcome = present((await this.#stream.ask({ hello })).welcome);
+    this.#address = address;
+  }
+
+  async #heartbeat(stream: SessionStream): Promise<void> {
+    const { group, subscription, owned, onAssignment } = this.#options;
+    const sentMs = this.#nowMs;
+    this.#isHeartbeatDue = false;
+    const heartbeat = {
+      memberEpoch: this.#epoch,
+      topics: [...subscription.topics.keys()],
+      topicPattern: subscription.pattern,
+      assignor: group.assignor ?? "",
+      // The record in hand, and then hook and commit.
+      rebalanceTimeoutMs: Math.min(group.maxProcessingMs + sureMsMax, answerWaitMsMax),
+      owned: byTopic(owned()),
+    };
+    const assignment = present(unlessRefused(await stream.ask({ heartbeat })).assignment);
+    const { memberEpoch, heartbeatIntervalMs, topics, isSettled } = assignment;
+    const sureMs = Math.min(this.#welcome.sessionTimeoutMs, sureMsMax);
+    this.#epoch = memberEpoch;
+    this.#heardMs = sentMs;
+    this.#heartbeatAtMs = this.#nowMs + Math.min(heartbeatIntervalMs, heartbeatMsMax, sureMs / 2);
+    if (stream.isOpen) this.sureUntilMs = sentMs + sureMs;
+    const partitions = topics.flatMap(({ topic, topicId, partitions: numbers }) =>
+      numbers.map((partition) => ({ topic, topicId, partition })),
+    );
+    onAssignment({ partitions, isSettled });
+  }
+
+  async #commit(stream: SessionStream, { offsets, settle }: Commit): Promise<void> {
+    const answer = await stream.ask({ commit: { memberEpoch: this.#epoch, offsets } });
+    try {
+      unlessRefused(answer);
+      settle(null);
+    } catch (error) {
+      if (mayPass(error) || isFencing(error)) throw error;
+      settle(error as SordiniError);
+    }
+    this.trouble = null;
+  }
+
+  /** Throws when there is no going on. */
+  #recover(error: unknown): void {
+    const { runtime, brokers } = this.#options;
+    if (!(error instanceof SordiniError)) throw error;
+    // What got no answer may have been carried out: the next heartbeat tells the epoch.
+    this.#isHeartbeatDue = true;
+    const isMember = this.#epoch !== epochs.joining;
+    if (isMember && isFencing(error)) return this.#fenced(error);
+    this.trouble ??= new Wait(runtime.clock);
+    this.trouble.failed(error);
+    if (this.#nowMs - this.trouble.sinceMs >= this.#patienceMs(error)) throw error;
+    if (this.#stream?.isOpen !== true) brokers.moveOn();
+    const silentMs = this.#nowMs - (this.#heardMs ?? 0);
+    if (isMember && silentMs >= this.#welcome.sessionTimeoutMs) this.#fenced(error);
+  }
+
+  #patienceMs({ code, retriable }: SordiniError): number {
+    // The last process of a static member may have died just now.
+    if (code === "UNRELEASED_INSTANCE_ID") return instanceReleaseMs;
+    if (!retriable) return 0;
+    return this.#heardMs === null ? this.#options.brokers.requestTimeoutMs : Infinity;
+  }
+
+  #fenced(cause: SordiniError): void {
+    this.#epoch = epochs.joining;
+    this.sureUntilMs = Number.NEGATIVE_INFINITY;
+    const what = `the consumer has lost its partitions in group "${this.#options.group.group}"`;
+    const why = new SordiniError("FENCED_MEMBER_EPOCH", `${what}: ${cause.message}`, { cause });
+    this.#options.onFenced(why);
+  }
+
+  get #nowMs(): Millis {
+    return this.#options.runtime.clock.monotonicMs();
+  }
+}
+
+function isFencing(error: unknown): boolean {
+  return error instanceof SordiniError && fencings.has(error.code);
+}
+
+function present<T>(field: T | null): T {
+  if (field !== null) return field;
+  throw new SordiniError("UNKNOWN_SERVER_ERROR", "the coordinator has answered another question");
+}
+
+function byTopic(partitions: Iterable<GroupPartition>) {
+  return [...Map.groupBy(partitions, ({ topicId }) => topicId)].map(([topicId, ofTopic]) => ({
+    topicId,
+    partitions: [...new Set(ofTopic.map(({ partition }) => partition))],
+  }));
+}

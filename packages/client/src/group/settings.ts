@@ -1,0 +1,36 @@
+import { SordiniError } from "../errors.ts";
+import { autoCommitMsDefault, groupTextLengthMax, maxProcessingMsDefault } from "../limits.ts";
+import { checkNumbers, checkTypes, groupOptionNames, invalid } from "../options.ts";
+import type { GroupOptions } from "../types/group.ts";
+
+export interface GroupSettings extends GroupOptions {
+  readonly group: string;
+  readonly autoCommitMs: number | false;
+  readonly maxProcessingMs: number;
+}
+
+/** Null: the consumer has no group. Throws INVALID_GROUP_ID and INVALID_CONFIG. */
+export function groupSettings(options: GroupOptions): GroupSettings | null {
+  const { group, autoCommitMs = autoCommitMsDefault } = options;
+  const { maxProcessingMs = maxProcessingMsDefault } = options;
+  if (group === undefined) {
+    const idle = groupOptionNames.find((name) => options[name] !== undefined);
+    if (idle !== undefined) throw needsGroup(idle);
+    return null;
+  }
+  checkTypes(options, { group: "string", instanceId: "string", assignor: ["uniform", "range"] });
+  checkTypes(options, { onAssigned: "function", onRevoked: "function", onLost: "function" });
+  checkNumbers({ maxProcessingMs }, { maxProcessingMs: 1 });
+  if (autoCommitMs !== false) checkNumbers({ autoCommitMs }, { autoCommitMs: 1 });
+  for (const name of ["group", "instanceId"] as const) {
+    const length = options[name]?.length ?? 1;
+    if (length >= 1 && length <= groupTextLengthMax) continue;
+    const what = `${name} has ${length} characters; it may have 1 to ${groupTextLengthMax}`;
+    throw new SordiniError(name === "group" ? "INVALID_GROUP_ID" : "INVALID_CONFIG", what);
+  }
+  return { ...options, group, autoCommitMs, maxProcessingMs };
+}
+
+export function needsGroup(what: string): SordiniError {
+  return invalid(`${what} needs a consumer group: client.consumer({ group: "..." })`);
+}

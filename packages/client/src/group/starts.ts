@@ -1,0 +1,114 @@
+import { clientService, groupService } from "@sordini/rpc";
+import { inChunks } from "../cluster/chunks.ts";
+import { askCoordinator, type CoordinatorContext, mayPass } from "../cluster/coordinators.ts";
+import type { LeadersContext } from "../cluster/leader-questions.ts";
+import { offsetKinds } from "../cluster/offsets.ts";
+import { findStarts, partitionsOf } from "../consumer/start.ts";
+import { attemptTimeoutMsMax, namesPerRequestMax } from "../limits.ts";
+import type { ConsumerSettings } from "../options.ts";
+import type { StartPosition } from "../types/consumer.ts";
+import type { TopicPartition } from "../types/topic.ts";
+import { abortable, pause, retryDelayMs } from "../waiting.ts";
+import { Claim, type GroupPartition, nameOf } from "./claim.ts";
+import type { Subscription } from "./subscription.ts";
+
+export interface StartsOptions {
+  readonly groupId: string;
+  readonly settings: ConsumerSettings;
+  readonly subscription: Subscription;
+}
+
+export interface StartSearch {
+  /** Those that are neither found yet, nor taken away again. */
+  readonly left: () => readonly GroupPartition[];
+  readonly onFound: (claims: readonly Claim[]) => void;
+}
+
+/** What the group has committed in `partitions`, in their order; a negative offset is none. */
+export function fetchCommitted(
+  context: CoordinatorContext,
+  groupId: string,
+  all: readonly TopicPartition[],
+) {
+  return inChunks(all, namesPerRequestMax, async (chunk) => {
+    const request = { groupId, partitions: [...chunk] };
+    return (await askCoordinator(context, groupService.fetchOffsets, request)).offsets;
+  });
+}
+
+/** Finds out where a member begins to read the partitions that it is given. */
+export class Starts {
+  readonly #options: StartsOptions;
+  /** Partitions by topic id, when the member came. */
+  readonly #sizes = new Map<string, number>();
+
+  constructor(options: StartsOptions) {
+    this.#options = options;
+  }
+
+  /** Before the member joins. Rejects for a topic that it names and that is not there. */
+  async prepare(context: LeadersContext): Promise<void> {
+    const { subscription, settings } = this.#options;
+    const topics = [...subscription.topics.keys()];
+    await partitionsOf(context, topics, settings.from);
+    if (settings.from !== "latest") return;
+    const request = { topics, allTopics: subscription.pattern !== "" };
+    const attemptMs = attemptTimeoutMsMax;
+    const asked = context.brokers.call(clientService.getMetadata, request, { attemptMs });
+    for (const { topicId, partitions } of (await abortable(asked, context.signal)).topics) {
+      this.#sizes.set(topicId, partitions.length);
+    }
+  }
+
+  /** Asks until nothing is left. A partition without a leader holds up no other. */
+  async find(context: LeadersContext, { left, onFound }: StartSearch): Promise<void> {
+    const { runtime, metadata, signal, wait } = context;
+    for (let attempt = 1; left().length > 0; attempt++) {
+      try {
+        await this.#ask(context, left(), onFound);
+      } catch (error) {
+        if (!mayPass(error)) throw error;
+        wait?.failed(error);
+      }
+      if (left().length === 0) return;
+      // The coordinator may know of a topic, or a partition, before this client does.
+      await pause(runtime, retryDelayMs(runtime.rng, attempt), signal);
+      await metadata.tryRefresh();
+    }
+  }
+
+  async #ask(
+    context: LeadersContext,
+    partitions: readonly GroupPartition[],
+    onFound: StartSearch["onFound"],
+  ): Promise<void> {
+    const { groupId, settings, subscription } = this.#options;
+    await partitionsOf(context, [...new Set(partitions.map(({ topic }) => topic))], "earliest");
+    const offsets = await fetchCommitted(context, groupId, partitions);
+    const committed = new Map(offsets.map((each) => [nameOf(each), each]));
+    const wanted = offsets.map((each) => ({
+      topic: each.topic,
+      partition: each.partition,
+      definition: subscription.topics.get(each.topic),
+      from: this.#startOf(each),
+    }));
+    await findStarts(context, wanted, {
+      stopAtEnd: settings.stopAtEnd,
+      onFound: (found) => {
+        const claims = found.flatMap((assigned) => {
+          const known = committed.get(nameOf(assigned));
+          return known?.topicId === assigned.topicId ? [new Claim(assigned, known.offset)] : [];
+        });
+        onFound(claims);
+      },
+    });
+  }
+
+  #startOf({ topicId, partition, offset }: GroupPartition & { offset: number }): StartPosition {
+    if (offset >= 0) return offset;
+    const { from } = this.#options.settings;
+    // All that a partition holds which is younger than the member came after "latest".
+    const isNew = from === "latest" && partition >= (this.#sizes.get(topicId) ?? 0);
+    return isNew || offset === offsetKinds.earliest ? "earliest" : from;
+  }
+}

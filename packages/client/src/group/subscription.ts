@@ -1,0 +1,38 @@
+import { definitionOf, isPartitionSource, topicNameOf } from "../consumer/start.ts";
+import { SordiniError } from "../errors.ts";
+import { groupTextLengthMax } from "../limits.ts";
+import type { Source } from "../types/consumer.ts";
+import type { TopicDefinition } from "../types/topic.ts";
+
+/** The topics that a member wants to read. */
+export class Subscription {
+  /** By name, with how they are decoded. */
+  readonly topics = new Map<string, TopicDefinition | undefined>();
+  /** As the coordinator takes it: RE2, for whole names. Empty: none. */
+  readonly pattern: string;
+  readonly #patterns: RegExp[] = [];
+
+  constructor(sources: readonly (Source | RegExp)[]) {
+    for (const source of sources) {
+      if (source instanceof RegExp) this.#patterns.push(source);
+      else if (!isPartitionSource(source))
+        this.topics.set(topicNameOf(source), definitionOf(source));
+      else {
+        const what = "a group chooses its members' partitions: name the topic, or leave out group";
+        throw new SordiniError("INVALID_REQUEST", what);
+      }
+    }
+    // A RegExp matches anywhere in a name, unless it is anchored.
+    this.pattern = this.#patterns
+      .map(({ source, ignoreCase }) => `.*(?${ignoreCase ? "i" : ""}:${source}).*`)
+      .join("|");
+    if (this.pattern.length > groupTextLengthMax) {
+      const what = `a pattern of ${this.pattern.length} characters is too long: name the topics`;
+      throw new SordiniError("INVALID_REGULAR_EXPRESSION", what);
+    }
+  }
+
+  includes(topic: string): boolean {
+    return this.topics.has(topic) || this.#patterns.some((pattern) => topic.search(pattern) >= 0);
+  }
+}

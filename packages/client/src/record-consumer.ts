@@ -1,0 +1,276 @@
+import { listOffsets, offsetKinds } from "./cluster/offsets.ts";
+import type { AssignedPartition } from "./consumer/assigned-partition.ts";
+import { BatchIteration, type IterationContext } from "./consumer/batch-iteration.ts";
+import { NamedPartitions } from "./consumer/named-partitions.ts";
+import type { FetchedRecord } from "./consumer/record.ts";
+import { RecordIteration } from "./consumer/record-iteration.ts";
+import { isPartitionSource } from "./consumer/start.ts";
+import { SordiniError } from "./errors.ts";
+import { groupLoop } from "./group/group-loop.ts";
+import { Membership, type MembershipOptions } from "./group/membership.ts";
+import { type GroupSettings, needsGroup } from "./group/settings.ts";
+import { fetchCommitted } from "./group/starts.ts";
+import { Subscription } from "./group/subscription.ts";
+import { closeTimeoutMsDefault } from "./limits.ts";
+import { checkArray, checkIterable, checkTypes, invalid, refuseUnknown, shown } from "./options.ts";
+import { DeadLetters } from "./run/dead-letters.ts";
+import { Runner } from "./run/runner.ts";
+import { runSettings } from "./run/settings.ts";
+import type {
+  ConsumedBatch,
+  Consumer,
+  ConsumerLag,
+  IterationOptions,
+  RecordsOf,
+  Source,
+  Sources,
+  StartPosition,
+} from "./types/consumer.ts";
+import type {
+  ConsumerOffset,
+  Handler,
+  MemberIdentity,
+  OffsetToCommit,
+  RunOptions,
+} from "./types/group.ts";
+import type { CloseOptions, Producer } from "./types/producer.ts";
+import type { Topic, TopicPartition } from "./types/topic.ts";
+import { abortable } from "./waiting.ts";
+
+export interface ConsumerContext extends Omit<IterationContext, "supply" | "signal" | "onEnd"> {
+  readonly group: GroupSettings | null;
+  /** For dead letters. */
+  readonly newProducer: () => Producer;
+  readonly onClosed: (consumer: RecordConsumer) => void;
+}
+
+interface Running {
+  readonly iteration: BatchIteration;
+  readonly membership: Membership | null;
+}
+
+/**
+ * See `Consumer`. The topics' definitions say what their serdes make of the bytes; the casts in
+ * here are where types begin to follow them.
+ */
+export class RecordConsumer implements Consumer {
+  readonly #context: ConsumerContext;
+  readonly #closing = new AbortController();
+  #running: Running | null = null;
+  readonly #onEnd = (): void => {
+    this.#running = null;
+  };
+
+  constructor(context: ConsumerContext) {
+    this.#context = context;
+  }
+
+  subscribe<const S extends Source | RegExp>(
+    sources: Sources<S>,
+    options: IterationOptions = {},
+  ): AsyncIterableIterator<RecordsOf<S>> {
+    const { iteration, membership } = this.#beginLoop(listOf(sources), options);
+    const records = new RecordIteration(iteration);
+    const loop: AsyncIterableIterator<unknown> =
+      membership === null
+        ? records
+        : groupLoop(membership, records, ({ offset }) => ({ offset, nextOffset: offset + 1 }));
+    return loop as AsyncIterableIterator<RecordsOf<S>>;
+  }
+
+  batches<const S extends Source | RegExp>(
+    sources: Sources<S>,
+    options: IterationOptions = {},
+  ): AsyncIterableIterator<ConsumedBatch<RecordsOf<S>>> {
+    const { iteration, membership } = this.#beginLoop(listOf(sources), options);
+    const loop: AsyncIterableIterator<unknown> =
+      membership === null
+        ? iteration
+        : groupLoop(membership, iteration, ({ firstOffset: offset, nextOffset }) => ({
+            offset,
+            nextOffset,
+          }));
+    return loop as AsyncIterableIterator<ConsumedBatch<RecordsOf<S>>>;
+  }
+
+  async run<const S extends Topic | RegExp>(
+    topics: Sources<S>,
+    handler: Handler<RecordsOf<S>>,
+    options: RunOptions = {},
+  ): Promise<void> {
+    const { runtime, settings, newProducer } = this.#context;
+    const group = this.#groupFor("run");
+    this.#refuseUnlessFree();
+    checkTypes({ handler: handler ?? null }, { handler: "function" });
+    const how = runSettings(options);
+    const subscription = new Subscription(listOf(topics));
+    const { deadLetter: topic, signal } = options;
+    if (topic !== undefined && subscription.includes(topic)) {
+      throw invalid(`deadLetter is "${topic}", which this consumer reads: name another topic`);
+    }
+    const deadLetters =
+      topic === undefined
+        ? null
+        : new DeadLetters({ topic, groupId: group.group, producer: newProducer() });
+    const { membership } = this.#join({ group, subscription, signal, isLoop: false });
+    await new Runner({
+      ...how,
+      runtime,
+      membership,
+      handler: handler as unknown as Handler<FetchedRecord>,
+      deadLetters,
+      backlogBytesMax: settings.fetchBytes,
+    }).run();
+  }
+
+  get assignment(): readonly TopicPartition[] {
+    const partitions = this.#running?.iteration.partitions ?? [];
+    return partitions.map(({ topic, partition }) => ({ topic, partition }));
+  }
+
+  get member(): MemberIdentity | undefined {
+    return this.#running?.membership?.member;
+  }
+
+  async commit(offsets?: readonly OffsetToCommit[]): Promise<void> {
+    this.#groupFor("commit");
+    const membership = this.#running?.membership;
+    if (membership) return membership.commit(offsets);
+    this.#closing.signal.throwIfAborted();
+    const what = "the consumer is no member at the moment: commit inside its loop, or in onRevoked";
+    throw new SordiniError("INVALID_REQUEST", what);
+  }
+
+  async committed(partitions = this.assignment): Promise<ConsumerOffset[]> {
+    const { group } = this.#groupFor("committed");
+    checkArray(partitions, "partitions");
+    if (partitions.length === 0) return [];
+    const offsets = await fetchCommitted(this.#context.offsets, group, partitions);
+    return offsets.map(({ topic, partition, offset, metadata }) => {
+      return { topic, partition, offset: offset < 0 ? null : offset, metadata };
+    });
+  }
+
+  async lag(): Promise<ConsumerLag[]> {
+    const asked = this.assignment.map((place) => ({ ...place, timestampMs: offsetKinds.latest }));
+    const ends = await listOffsets(this.#context.offsets, asked);
+    return ends.flatMap(({ topic, partition, offset }) => {
+      const position = this.position({ topic, partition });
+      return position === undefined
+        ? []
+        : { topic, partition, lag: Math.max(0, offset - position) };
+    });
+  }
+
+  async seek(target: TopicPartition & { readonly to: StartPosition }): Promise<void> {
+    const { topic, partition, to } = target;
+    const [iteration, assigned] = this.#assigned(target);
+    const asked = iteration.offsetOf({ topic, partition, from: to });
+    const offset = await abortable(asked, this.#closing.signal);
+    // Also while a member leaves: what it commits must not pass what it has gone back to.
+    if (iteration.find(target) === assigned) iteration.moveTo(assigned, offset);
+  }
+
+  pause(partitions: Iterable<TopicPartition>): void {
+    checkIterable(partitions, "partitions to pause");
+    for (const [iteration, assigned] of this.#stillAssigned(partitions)) {
+      iteration.pause(assigned, "program");
+    }
+    this.#running?.membership?.wake();
+  }
+
+  resume(partitions: Iterable<TopicPartition>): void {
+    checkIterable(partitions, "partitions to resume");
+    for (const [iteration, assigned] of this.#stillAssigned(partitions)) {
+      iteration.resume(assigned, "program");
+    }
+    this.#running?.membership?.wake();
+  }
+
+  position(place: TopicPartition): number | undefined {
+    const { iteration, membership } = this.#running ?? {};
+    if (membership?.isLoop === false) return membership.claims.find(place)?.offset;
+    return iteration?.find(place)?.position;
+  }
+
+  async close({ timeoutMs = closeTimeoutMsDefault }: CloseOptions = {}): Promise<void> {
+    this.#closing.abort(new SordiniError("CLIENT_CLOSED", "the consumer is closed"));
+    this.#running?.iteration.stop();
+    await this.#running?.membership?.leave(timeoutMs);
+    this.#context.onClosed(this);
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  #beginLoop(sources: readonly (Source | RegExp)[], options: IterationOptions): Running {
+    refuseUnknown(options, { what: "an iteration", known: ["signal"] });
+    this.#refuseUnlessFree();
+    const { group } = this.#context;
+    const { signal } = options;
+    if (group !== null) {
+      return this.#join({ group, subscription: new Subscription(sources), signal, isLoop: true });
+    }
+    if (!sources.every(isNamed)) throw needsGroup("a RegExp");
+    const supply = new NamedPartitions({ ...this.#context, sources });
+    const iteration = new BatchIteration({ ...this.#context, supply, signal, onEnd: this.#onEnd });
+    this.#running = { iteration, membership: null };
+    return this.#running;
+  }
+
+  #join(how: Pick<MembershipOptions, "group" | "subscription" | "signal" | "isLoop">) {
+    const membership = new Membership({ ...this.#context, ...how, onEnd: this.#onEnd });
+    const running = { iteration: membership.iteration, membership };
+    this.#running = running;
+    return running;
+  }
+
+  #refuseUnlessFree(): void {
+    this.#closing.signal.throwIfAborted();
+    if (this.#running === null) return;
+    const what = "the consumer's last iteration has not ended; use another consumer beside it";
+    throw new SordiniError("INVALID_REQUEST", what);
+  }
+
+  #groupFor(what: string): GroupSettings {
+    if (this.#context.group === null) throw needsGroup(what);
+    return this.#context.group;
+  }
+
+  /**
+   * A member may lose a partition at any time: a timer that resumes it must not end the program.
+   */
+  *#stillAssigned(places: Iterable<TopicPartition>) {
+    for (const place of places) {
+      const isGone = this.#context.group !== null && this.position(place) === undefined;
+      if (!isGone) yield this.#assigned(place);
+    }
+  }
+
+  #assigned(place: TopicPartition): readonly [BatchIteration, AssignedPartition] {
+    const iteration = this.#running?.iteration;
+    const assigned = iteration?.find(place);
+    if (iteration !== undefined && assigned !== undefined) return [iteration, assigned];
+    const { topic, partition } = place;
+    const what = `${topic}-${partition} is not being read by this consumer at the moment`;
+    throw new SordiniError("INVALID_REQUEST", what, { topic, partition });
+  }
+}
+
+function listOf(sources: Sources<Source | RegExp>): readonly (Source | RegExp)[] {
+  const list = [sources].flat();
+  if (list.length === 0)
+    throw new SordiniError("INVALID_REQUEST", "no topic is named to read from");
+  for (const source of list.filter(isNamed)) {
+    const topic = source && isPartitionSource(source) ? source.topic : source;
+    if (typeof topic === "string" || typeof topic?.name === "string") continue;
+    const shapes = '"orders", { name: "orders", key, value } or { topic: "orders", partition: 0 }';
+    throw invalid(`what to read is ${shapes}, or an array of such; not ${shown(source)}`);
+  }
+  return list;
+}
+
+function isNamed(source: Source | RegExp): source is Source {
+  return !(source instanceof RegExp);
+}

@@ -1,0 +1,97 @@
+import { Fifo } from "@sordini/base";
+import { type FetchedBatch, FetchedRecord } from "../consumer/record.ts";
+import type { Claim, Work } from "../group/claim.ts";
+import { openRecordsMax } from "../limits.ts";
+import type { RunSettings } from "./settings.ts";
+
+export interface Task {
+  readonly record: FetchedRecord;
+  readonly work: Work;
+  /** Tasks of one line run one after the other; null: it waits for nobody. */
+  readonly line: string | null;
+  readonly round: number;
+}
+
+/** The records of one partition that have arrived and wait for a handler, and whose turn it is. */
+export class Backlog {
+  readonly claim: Claim;
+  /** Of batches that have records left. */
+  bytes = 0;
+  readonly #orderBy: RunSettings["orderBy"];
+  readonly #batches = new Fifo<{ bytes: number; records: Iterator<FetchedRecord, undefined> }>();
+  /** Lines of which a task runs or is ready, with those that wait behind it. */
+  readonly #lines = new Map<string, Fifo<Task>>();
+  readonly #ready = new Fifo<Task>();
+  #round: number;
+
+  constructor(claim: Claim, orderBy: RunSettings["orderBy"]) {
+    this.claim = claim;
+    this.#orderBy = orderBy;
+    this.#round = claim.round;
+  }
+
+  get isEmpty(): boolean {
+    return this.#batches.length === 0 && this.claim.openCount === 0;
+  }
+
+  add(batch: FetchedBatch): void {
+    this.#forgetIfMoved();
+    this.#batches.push({ bytes: batch.unpackedBytes, records: batch[Symbol.iterator]() });
+    this.bytes += batch.unpackedBytes;
+  }
+
+  /** A task that may begin now. Throws CORRUPT_MESSAGE for a batch that cannot be read. */
+  take(): Task | null {
+    this.#forgetIfMoved();
+    for (let task = this.#ready.shift(); task !== undefined; task = this.#ready.shift()) {
+      if (task.round === this.#round) return task;
+      this.end(task);
+    }
+    const openMax = this.#orderBy === "partition" ? 1 : openRecordsMax;
+    while (this.claim.openCount < openMax) {
+      const task = this.#nextTask();
+      if (task === null || task.line === null) return task;
+      const waiting = this.#lines.get(task.line);
+      if (waiting === undefined) {
+        this.#lines.set(task.line, new Fifo());
+        return task;
+      }
+      waiting.push(task);
+    }
+    return null;
+  }
+
+  /** The next of its line may begin. */
+  end({ line }: Task): void {
+    if (line === null) return;
+    const next = this.#lines.get(line)?.shift();
+    if (next === undefined) this.#lines.delete(line);
+    else this.#ready.push(next);
+  }
+
+  #nextTask(): Task | null {
+    for (let batch = this.#batches.first; batch !== undefined; batch = this.#batches.first) {
+      const { value: record } = batch.records.next();
+      if (record !== undefined) {
+        const work = this.claim.open({ offset: record.offset, nextOffset: record.offset + 1 });
+        return { record, work, line: this.#lineOf(record), round: this.#round };
+      }
+      this.#batches.shift();
+      this.bytes -= batch.bytes;
+    }
+    return null;
+  }
+
+  #lineOf(record: FetchedRecord): string | null {
+    if (this.#orderBy === "partition") return "";
+    const { key } = FetchedRecord.bytesOf(record);
+    return key && Buffer.from(key.buffer, key.byteOffset, key.length).toString("latin1");
+  }
+
+  #forgetIfMoved(): void {
+    if (this.#round === this.claim.round) return;
+    this.#round = this.claim.round;
+    this.#batches.drain();
+    this.bytes = 0;
+  }
+}

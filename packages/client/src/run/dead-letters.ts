@@ -1,0 +1,61 @@
+import { inspect } from "node:util";
+import { FetchedRecord } from "../consumer/record.ts";
+import { SordiniError } from "../errors.ts";
+import { deadLetterTextLengthMax } from "../limits.ts";
+import type { Producer } from "../types/producer.ts";
+
+export interface DeadLettersOptions {
+  readonly topic: string;
+  readonly groupId: string;
+  readonly producer: Producer;
+}
+
+/** Where records go that cannot be processed, as they were, with headers that tell why. */
+export class DeadLetters {
+  readonly #options: DeadLettersOptions;
+
+  constructor(options: DeadLettersOptions) {
+    this.#options = options;
+  }
+
+  /** Rejects when the topic is missing: better at the start than at the first bad record. */
+  async check(signal: AbortSignal | undefined): Promise<void> {
+    const { producer, topic } = this.#options;
+    await this.#explained("cannot be used", producer.ready(topic, { signal }));
+  }
+
+  /** Resolves once the record is durable there. */
+  async send(
+    record: FetchedRecord,
+    { error, attempts }: { readonly error: unknown; readonly attempts: number },
+  ): Promise<void> {
+    const { producer, groupId: group } = this.#options;
+    const { topic, partition, offset, timestampMs: timestamp } = record;
+    const { name, message } = error instanceof Error ? error : new Error(inspect(error));
+    const facts = { topic, partition, offset, timestamp, group, attempts, error: name, message };
+    const added = Object.entries(facts).map(([fact, said]) => {
+      const text = String(said).slice(0, deadLetterTextLengthMax);
+      return [`sordini.dead-letter.${fact}`, text] as const;
+    });
+    const { key, value } = FetchedRecord.bytesOf(record);
+    const headers = [...record.headers, ...added];
+    const sent = producer.send(this.#options.topic, { key, value, headers });
+    await this.#explained(`did not take offset ${offset} of ${topic}-${partition}`, sent);
+  }
+
+  /** What is still under way is of records that are not committed, and will be read again. */
+  close(): Promise<void> {
+    return this.#options.producer.close({ timeoutMs: 0 });
+  }
+
+  async #explained(what: string, action: Promise<unknown>): Promise<void> {
+    const { topic } = this.#options;
+    try {
+      await action;
+    } catch (cause) {
+      if (!(cause instanceof SordiniError)) throw cause;
+      const message = `the dead-letter topic "${topic}" ${what}: ${cause.message}`;
+      throw new SordiniError(cause.code, message, { topic, cause });
+    }
+  }
+}

@@ -1,0 +1,168 @@
+import { Changes } from "../changes.ts";
+import type { FetchedBatch, FetchedRecord } from "../consumer/record.ts";
+import { SerializationError } from "../errors.ts";
+import type { Claim } from "../group/claim.ts";
+import type { Membership } from "../group/membership.ts";
+import { backlogShareMax } from "../limits.ts";
+import type { Runtime } from "../runtime/runtime.ts";
+import type { Handler } from "../types/group.ts";
+import { pause } from "../waiting.ts";
+import { Backlog, type Task } from "./backlog.ts";
+import type { DeadLetters } from "./dead-letters.ts";
+import type { RunSettings } from "./settings.ts";
+
+export interface RunnerOptions extends RunSettings {
+  readonly runtime: Runtime;
+  readonly membership: Membership;
+  readonly handler: Handler<FetchedRecord>;
+  readonly deadLetters: DeadLetters | null;
+  /** Of all backlogs together. */
+  readonly backlogBytesMax: number;
+}
+
+/**
+ * `consumer.run`. Batches are taken from the iteration only while a handler could be busy and is
+ * not, so that slow handlers slow the brokers' streams down. A partition whose backlog grows large
+ * meanwhile is paused: it must not fill the room that the others need.
+ */
+export class Runner {
+  readonly #options: RunnerOptions;
+  /** The one whose turn it is first. */
+  readonly #backlogs = new Map<Claim, Backlog>();
+  readonly #appetite = new Changes();
+  #isHungry = false;
+  #running = 0;
+
+  constructor(options: RunnerOptions) {
+    const { membership } = options;
+    this.#options = options;
+    membership.hasBacklog = () => [...this.#backlogs.values()].some(({ isEmpty }) => !isEmpty);
+    membership.iteration.listen((batch) => this.#add(batch));
+  }
+
+  /** See `Consumer.run`. */
+  async run(): Promise<void> {
+    const { membership, deadLetters } = this.#options;
+    try {
+      await membership.join(async (signal) => deadLetters?.check(signal));
+      await Promise.all([this.#fetch(), this.#dispatch()]);
+    } finally {
+      await membership.leave();
+      await deadLetters?.close();
+    }
+    membership.throwIfFailed();
+  }
+
+  async #fetch(): Promise<void> {
+    const { iteration } = this.#options.membership;
+    do await this.#appetite.until(() => this.#isHungry || iteration.isOver);
+    while ((await iteration.next()).done !== true);
+  }
+
+  #add(batch: FetchedBatch): void {
+    const { membership, orderBy } = this.#options;
+    const claim = membership.claims.find(batch);
+    if (claim === undefined) return;
+    const backlog = this.#backlogs.get(claim) ?? new Backlog(claim, orderBy);
+    this.#backlogs.set(claim, backlog);
+    backlog.add(batch);
+    this.#isHungry = false;
+    membership.changes.tell();
+  }
+
+  async #dispatch(): Promise<void> {
+    const { membership, concurrency } = this.#options;
+    while (!membership.iteration.isOver) {
+      const turn = membership.takeBreak();
+      if (turn !== null) {
+        await turn;
+        continue;
+      }
+      if (this.#running < concurrency && membership.mayHandOut) {
+        if (this.#beginTask()) continue;
+        this.#askForMore();
+      }
+      await membership.changes.next();
+    }
+    this.#appetite.tell();
+  }
+
+  /** False: none may begin. */
+  #beginTask(): boolean {
+    for (const [claim, backlog] of this.#backlogs) {
+      if (claim.isRevoked) this.#backlogs.delete(claim);
+      if (claim.isRevoked || claim.assigned.pauses.has("program")) continue;
+      const task = backlog.take();
+      if (task === null) continue;
+      this.#backlogs.delete(claim);
+      this.#backlogs.set(claim, backlog);
+      void this.#work(backlog, task);
+      return true;
+    }
+    return false;
+  }
+
+  #askForMore(): void {
+    const { membership, backlogBytesMax } = this.#options;
+    const { iteration } = membership;
+    const shareBytes = backlogBytesMax * backlogShareMax;
+    let heldBytes = 0;
+    for (const { claim, bytes } of this.#backlogs.values()) {
+      // The program may have paused them until it has read something else.
+      if (!claim.assigned.pauses.has("program")) heldBytes += bytes;
+      if (bytes > shareBytes) iteration.pause(claim.assigned, "backlog");
+      else if (bytes <= shareBytes / 2) iteration.resume(claim.assigned, "backlog");
+    }
+    this.#isHungry = heldBytes < backlogBytesMax;
+    this.#appetite.tell();
+    if (this.#running === 0) iteration.wake();
+  }
+
+  async #work(backlog: Backlog, task: Task): Promise<void> {
+    const { membership } = this.#options;
+    const { claim } = backlog;
+    this.#running += 1;
+    try {
+      if (await this.#process(task)) claim.finish(task.work);
+    } catch (error) {
+      membership.fail(error);
+    }
+    this.#running -= 1;
+    backlog.end(task);
+    membership.inHand.end(task.work);
+    membership.changes.tell();
+  }
+
+  /** False: the partition went before the record was finished; its next owner tries again. */
+  async #process({ record, work }: Task): Promise<boolean> {
+    const { membership, handler, attempts, deadLetters } = this.#options;
+    const { claim } = work;
+    for (let attempt = 1; !claim.isRevoked; attempt++) {
+      membership.inHand.begin(work);
+      try {
+        await handler(record, { attempt, signal: claim.released.signal });
+        return true;
+      } catch (error) {
+        membership.inHand.rest(work);
+        if (claim.isReleased) return false;
+        if (attempt >= attempts || error instanceof SerializationError) {
+          if (deadLetters === null) throw error;
+          await deadLetters.send(record, { error, attempts: attempt });
+          return true;
+        }
+      }
+      await this.#backOff(claim, attempt);
+    }
+    return false;
+  }
+
+  /** Until the next attempt may begin, or none will. */
+  async #backOff(claim: Claim, attempt: number): Promise<void> {
+    const { runtime, membership, backoffMsFirst, backoffMsMax } = this.#options;
+    const delayMs = Math.min(backoffMsFirst * 2 ** Math.min(attempt - 1, 53), backoffMsMax);
+    await pause(runtime, delayMs, claim.revoked.signal).catch((error: unknown) => {
+      if (!claim.isRevoked) throw error;
+    });
+    await membership.changes.until(() => claim.isRevoked || membership.mayHandOut);
+  }
+}

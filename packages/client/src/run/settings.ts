@@ -1,0 +1,24 @@
+import { backoffMsDefault } from "../limits.ts";
+import { checkNumbers, checkTypes, refuseUnknown } from "../options.ts";
+import type { RunOptions } from "../types/group.ts";
+
+export interface RunSettings extends Required<Pick<RunOptions, "concurrency" | "orderBy">> {
+  readonly attempts: number;
+  readonly backoffMsFirst: number;
+  readonly backoffMsMax: number;
+}
+
+/** With defaults. Throws INVALID_CONFIG. */
+export function runSettings(options: RunOptions): RunSettings {
+  const known = ["concurrency", "orderBy", "retry", "deadLetter", "signal"];
+  refuseUnknown(options, { what: "run", known });
+  checkTypes(options, { orderBy: ["partition", "key"], deadLetter: "string" });
+  const { concurrency = 1, orderBy = "partition", retry = { attempts: 1 } } = options;
+  refuseUnknown(retry, { what: "retry", known: ["attempts", "backoffMs"], required: ["attempts"] });
+  const { attempts, backoffMs = backoffMsDefault } = retry;
+  const [backoffMsFirst = Number.NaN, backoffMsMax = backoffMsFirst] = [backoffMs].flat();
+  checkNumbers({ concurrency, attempts }, { concurrency: 1, attempts: 1 });
+  checkNumbers({ backoffMs: backoffMsFirst }, { backoffMs: 0 });
+  checkNumbers({ backoffMs: backoffMsMax }, { backoffMs: backoffMsFirst });
+  return { concurrency, orderBy, attempts, backoffMsFirst, backoffMsMax };
+}

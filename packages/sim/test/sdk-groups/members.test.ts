@@ -1,0 +1,234 @@
+import { memberGraceMs } from "@sordini/broker";
+import { describe, expect, test } from "vitest";
+import { orders, place, scene } from "./scene.ts";
+
+describe("members", () => {
+  test(
+    "that come and go in good order process each record once",
+    scene(4, async (shop) => {
+      await shop.send(400);
+      const first = shop.reader({}, 5);
+      await shop.until(() => shop.seen.length >= 50);
+      const second = shop.reader({}, 5);
+      await shop.until(() => shop.seen.length >= 400);
+      await first.consumer.close();
+      expect(await shop.untilEachHas(4, second)).toBeLessThan(memberGraceMs);
+      await shop.send(4);
+      await shop.until(() => new Set(shop.seen).size === 404);
+      await second.consumer.close();
+      expect(shop.seen).toHaveLength(404);
+      expect(first.heard).toEqual(["assigned 4", "revoked 2", "revoked 2"]);
+      expect(await shop.committed()).toEqual([101, 101, 101, 101]);
+    }),
+  );
+
+  test(
+    "replace one that crashed after the grace, and skip nothing",
+    scene(2, async (shop) => {
+      const [dying, other] = [
+        shop.reader({ from: "latest" }, 10),
+        shop.reader({ from: "latest" }, 10),
+      ];
+      await shop.untilEachHas(1, dying, other);
+      await shop.send(40);
+      await shop.until(() => shop.seen.length >= 10);
+      shop.kill(dying);
+      expect(await shop.untilEachHas(2, other)).toBeLessThan(2 * memberGraceMs);
+      await shop.until(() => new Set(shop.seen).size === 40);
+    }),
+  );
+
+  test.each(["reset", "kill"] as const)(
+    "keep their partitions through a %s of their coordinator",
+    (fault) =>
+      scene(2, async (shop) => {
+        const member = shop.reader();
+        await shop.untilEachHas(2, member);
+        if (fault === "kill") shop.small.cluster.kill(shop.coordinator);
+        else shop.small.cluster.network.reset(member.process.nodeId, shop.coordinator.nodeId);
+        await shop.send(10);
+        await shop.process.sleep(3_000);
+        expect(member.heard).toEqual(["assigned 2"]);
+        expect(await shop.committed()).toEqual([5, 5]);
+      })(),
+  );
+
+  test(
+    "find the successor of a coordinator that is frozen",
+    scene(1, async (shop) => {
+      const member = shop.reader();
+      await shop.untilEachHas(1, member);
+      shop.coordinator.process?.pause();
+      await shop.process.sleep(5_000);
+      await shop.send(3);
+      await shop.until(() => shop.seen.length === 3);
+    }),
+  );
+
+  test(
+    "that were frozen hand out nothing of what they had fetched, and are told",
+    scene(1, async (shop) => {
+      await shop.send(20);
+      const frozen = shop.reader({}, 10);
+      await shop.until(() => shop.seen.length >= 2);
+      frozen.process.pause();
+      const other = shop.reader();
+      await shop.until(() => shop.seen.includes("19"));
+      await other.consumer.close();
+      const { length } = shop.seen;
+      frozen.process.resume();
+      await shop.until(() => frozen.heard.length === 3);
+      expect(frozen.heard).toEqual(["assigned 1", "lost 1", "assigned 1"]);
+      expect(shop.seen).toHaveLength(length + 1); // the one in hand
+      expect(await shop.committed()).toEqual([20]);
+    }),
+  );
+
+  test(
+    "with a name find their partitions again after a crash; two of one name are refused",
+    scene(2, async (shop) => {
+      const [named, other] = [shop.reader({ instanceId: "a" }), shop.reader()];
+      await shop.untilEachHas(1, named, other);
+      const before = { had: named.consumer.assignment, heard: [...other.heard] };
+      shop.kill(named);
+      const again = shop.reader({ instanceId: "a" });
+      await shop.untilEachHas(1, again);
+      expect({ had: again.consumer.assignment, heard: other.heard }).toEqual(before);
+      await expect(shop.reader({ instanceId: "a" }).ended).rejects.toMatchObject({
+        code: "UNRELEASED_INSTANCE_ID",
+      });
+    }),
+  );
+
+  test(
+    "read a topic that their pattern matches later from its first record",
+    scene(1, async (shop) => {
+      await shop.send(3);
+      const member = shop.service({ from: "latest" });
+      const next = member.consumer.subscribe(/^ORDER/i).next();
+      await shop.untilEachHas(1, member);
+      member.process.pause();
+      await shop.create("orders-eu");
+      await shop.sdk.producer().send("orders-eu", { value: "first" });
+      member.process.resume();
+      expect((await next).value).toMatchObject({ topic: "orders-eu", offset: 0 });
+    }),
+  );
+
+  test(
+    "take no offset of a deleted topic into the next one of its name",
+    scene(1, async (shop) => {
+      await shop.send(5);
+      const member = shop.reader({ autoCommitMs: 60_000 });
+      await shop.until(() => shop.seen.length === 5);
+      member.process.pause();
+      await shop.sdk.admin().deleteTopics([orders.name]);
+      await shop.create(orders.name);
+      await shop.send(7);
+      member.process.resume();
+      await shop.until(() => shop.seen.includes("11"));
+      expect(shop.seen).toHaveLength(12);
+    }),
+  );
+});
+
+describe("a member's loop", () => {
+  test(
+    "commits what it has finished, and not the record at which it throws",
+    scene(1, async (shop) => {
+      await shop.send(5);
+      const read = async () => {
+        for await (const { offset } of shop.service().consumer.subscribe(orders)) {
+          if (offset === 3) throw new Error("no");
+        }
+      };
+      await expect(read()).rejects.toThrow("no");
+      await shop.reader({ stopAtEnd: true }).ended;
+      expect(shop.seen).toEqual(["3", "4"]);
+    }),
+  );
+
+  test(
+    "finishes the batch in hand when its signal is aborted",
+    scene(1, async (shop) => {
+      await shop.send(100);
+      const stop = new AbortController();
+      const ends: number[] = [];
+      const read = async () => {
+        for await (const batch of shop
+          .service()
+          .consumer.batches(orders, { signal: stop.signal })) {
+          stop.abort(new Error("enough"));
+          ends.push(batch.nextOffset);
+        }
+      };
+      await expect(read()).rejects.toThrow("enough");
+      expect(await shop.committed()).toEqual(ends);
+    }),
+  );
+
+  test(
+    "commits by hand, and is told what cannot be committed",
+    scene(1, async (shop) => {
+      await shop.send(5);
+      const { consumer } = shop.service({ autoCommitMs: false });
+      const records = consumer.subscribe(orders);
+      await records.next();
+      expect(await consumer.lag()).toEqual([{ ...place(0), lag: 4 }]);
+      await consumer.commit();
+      expect(await shop.committed()).toEqual([1]);
+      const own = { ...place(0), offset: 2, metadata: "mine" };
+      await consumer.commit([own]);
+      await expect(consumer.commit([{ ...own, partition: 7 }])).rejects.toThrow(
+        "orders-7 is not assigned",
+      );
+      for (const metadata of ["x".repeat(5_000), "x".repeat(5_000_000)]) {
+        await expect(consumer.commit([{ ...own, metadata }])).rejects.toMatchObject({
+          code: "OFFSET_METADATA_TOO_LARGE",
+        });
+      }
+      for await (const { offset } of records) if (offset === 4) break;
+      expect(await consumer.committed([place(0)])).toEqual([own]);
+      await expect(consumer.commit()).rejects.toThrow("no member at the moment");
+    }),
+  );
+
+  test(
+    "begins where onAssigned seeks to, and commits a seek backwards",
+    scene(1, async (shop) => {
+      await shop.send(5);
+      const { consumer } = shop.service({
+        onAssigned: (): unknown => consumer.seek({ ...place(0), to: 3 }),
+      });
+      const records = consumer.subscribe(orders);
+      expect((await records.next()).value).toMatchObject({ offset: 3 });
+      await consumer.seek({ ...place(0), to: 1 });
+      await consumer.close();
+      expect(await shop.committed()).toEqual([1]);
+    }),
+  );
+
+  test(
+    "ends with what a hook throws",
+    scene(1, async (shop) => {
+      const onAssigned = () => Promise.reject(new Error("no database"));
+      await expect(shop.reader({ onAssigned }).ended).rejects.toThrow("no database");
+    }),
+  );
+
+  test(
+    "refuses what cannot be meant",
+    scene(1, async (shop) => {
+      expect(() => shop.service({ group: "" })).toThrow("group has 0 characters");
+      expect(() => shop.service({ group: "x".repeat(40_000) })).toThrow("it may have 1 to 10000");
+      expect(() => shop.sdk.consumer({ instanceId: "a" })).toThrow(
+        "instanceId needs a consumer group",
+      );
+      expect(() => shop.sdk.consumer().subscribe(/a/)).toThrow("a RegExp needs a consumer group");
+      const { consumer } = shop.service();
+      expect(() => consumer.subscribe(place(0))).toThrow("a group chooses");
+      expect(() => consumer.subscribe(new RegExp("a".repeat(10_000_000)))).toThrow("too long");
+      await expect(consumer.subscribe("nosuch").next()).rejects.toThrow("nosuch");
+    }),
+  );
+});

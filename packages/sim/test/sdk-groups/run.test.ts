@@ -1,0 +1,158 @@
+import { json } from "@sordini/client";
+import { describe, expect, test } from "vitest";
+import { type Order, orders, place, scene } from "./scene.ts";
+
+const never = new Promise<never>(() => {});
+
+describe("consumer.run", () => {
+  test.each([
+    { orderBy: "key", most: 4 },
+    { orderBy: "partition", most: 2 },
+  ] as const)(
+    "keeps the order of each $orderBy, with $most handlers at a time",
+    ({ orderBy, most }) =>
+      scene(2, async (shop) => {
+        await shop.send(200, (n) => `key ${n % 10}`);
+        const { consumer, process } = shop.service({ stopAtEnd: true });
+        const done: Order[] = [];
+        const running = { now: 0, most: 0 };
+        const handle = async (order: Order) => {
+          running.most = Math.max(running.most, ++running.now);
+          await process.sleep((order.offset * 7) % 11);
+          running.now -= 1;
+          done.push(order);
+        };
+        await consumer.run(orders, handle, { concurrency: 4, orderBy });
+        for (const line of Map.groupBy(done, (order) => order[orderBy]).values()) {
+          const offsets = line.map(({ offset }) => offset);
+          expect(offsets).toEqual(offsets.toSorted((a, b) => a - b));
+        }
+        expect([done.length, running.most]).toEqual([200, most]);
+        expect(await shop.committed()).toEqual([100, 100]);
+      })(),
+  );
+
+  test(
+    "commits no offset behind an unfinished record, and waits for it when closed",
+    scene(1, async (shop) => {
+      await shop.send(10);
+      const { consumer, process } = shop.service({ autoCommitMs: 10 });
+      const handle = ({ offset, value }: Order) =>
+        offset === 3 ? process.sleep(2_000) : shop.seen.push(value);
+      const ran = consumer.run(orders, handle, { concurrency: 2, orderBy: "key" });
+      await shop.until(() => shop.seen.length === 9);
+      await consumer.commit();
+      expect(await shop.committed()).toEqual([3]);
+      await Promise.all([consumer.close(), ran]);
+      expect(await shop.committed()).toEqual([10]);
+    }),
+  );
+
+  test(
+    "reads other partitions while one is stuck with more than there is room for",
+    scene(2, async (shop) => {
+      await shop.send(1_000);
+      const { consumer } = shop.service({ fetchBytes: 2_000, stopAtEnd: true });
+      const handle = async ({ partition, value }: Order) => {
+        if (partition === 0) await shop.until(() => shop.seen.includes("999"));
+        shop.seen.push(value);
+      };
+      await consumer.run(orders, handle, { concurrency: 2 });
+      expect([shop.seen.length, new Set(shop.seen).size]).toEqual([1_000, 1_000]);
+    }),
+  );
+
+  test(
+    "follows pause, resume and seek, also with records that have arrived",
+    scene(1, async (shop) => {
+      await shop.send(6);
+      const { consumer } = shop.service({ stopAtEnd: true });
+      const ran = consumer.run(orders, async ({ offset, value }) => {
+        shop.seen.push(value);
+        if (offset === 0) consumer.pause([place(0)]);
+        if (offset === 1) await consumer.seek({ ...place(0), to: 4 });
+      });
+      await shop.process.sleep(2_000);
+      expect(shop.seen).toEqual(["0"]);
+      consumer.resume([place(0)]);
+      await ran;
+      expect(shop.seen).toEqual(["0", "1", "4", "5"]);
+    }),
+  );
+
+  test(
+    "tries again after longer and longer pauses, then ends at that record",
+    scene(1, async (shop) => {
+      await shop.send(3);
+      const { consumer, process } = shop.service();
+      const times: number[] = [];
+      const handle = ({ offset }: Order) => {
+        if (offset === 1) throw new Error(`attempt ${times.push(process.monotonicMs())}`);
+      };
+      const retry = { attempts: 4, backoffMs: [100, 300] } as const;
+      await expect(consumer.run(orders, handle, { retry })).rejects.toThrow("attempt 4");
+      expect(times.map((ms) => Math.round(ms - (times[0] ?? 0)))).toEqual([0, 100, 300, 600]);
+      expect(await shop.committed()).toEqual([1]);
+    }),
+  );
+
+  test(
+    "sends what cannot be decoded to the dead-letter topic, which has to be there",
+    scene(1, async (shop) => {
+      await shop.sdk.producer().send(orders, { key: "k", value: "{", headers: { trace: "t" } });
+      const { consumer } = shop.service({ stopAtEnd: true });
+      const run = (deadLetter: string) =>
+        consumer.run({ ...orders, value: json() }, ({ value }) => value, {
+          deadLetter,
+          retry: { attempts: 3 },
+        });
+      await expect(run("orders")).rejects.toThrow("which this consumer reads");
+      await expect(run("dead")).rejects.toThrow('the dead-letter topic "dead" cannot be used');
+      await shop.create("dead");
+      await run("dead");
+      const letters = shop.sdk
+        .consumer({ from: "earliest" })
+        .subscribe({ ...orders, name: "dead" });
+      const { key, value, headers } = (await letters.next()).value as Order;
+      const facts = ["topic", "offset", "attempts", "error"].map((fact) =>
+        headers.get(`sordini.dead-letter.${fact}`),
+      );
+      expect([key, value, headers.get("trace")]).toEqual(["k", "{", "t"]);
+      expect(facts).toEqual(["orders", "0", "1", "SerializationError"]);
+      expect(await shop.committed()).toEqual([1]);
+    }),
+  );
+
+  test(
+    "tells of a handler that hangs, and then leaves its record to another member",
+    scene(1, async (shop) => {
+      await shop.send(2);
+      const told: string[] = [];
+      const stuck = shop.service({
+        maxProcessingMs: 4_000,
+        onWaiting: ({ message }) => told.push(message),
+      });
+      const ran = stuck.consumer.run(orders, ({ offset }, { signal }) => {
+        if (offset === 0) return null;
+        signal.addEventListener("abort", () => told.push("aborted"));
+        return never;
+      });
+      await expect(ran).rejects.toMatchObject({ code: "PROCESSING_TIMED_OUT", ...place(0) });
+      expect(told).toEqual([expect.stringContaining("offset 1 of orders-0"), "aborted"]);
+      expect(stuck.heard).toEqual(["assigned 1", "lost 1"]);
+      await shop.reader({ stopAtEnd: true }).ended;
+      expect(shop.seen).toEqual(["1"]);
+    }),
+  );
+
+  test(
+    "says so when a handler outlasts the time of a close",
+    scene(1, async (shop) => {
+      await shop.send(1);
+      const { consumer } = shop.service();
+      const ran = consumer.run(orders, () => consumer.close({ timeoutMs: 500 }).then(() => never));
+      await expect(ran).rejects.toThrow("did not end within 0.5 s");
+      expect(await shop.committed()).toEqual([0]);
+    }),
+  );
+});

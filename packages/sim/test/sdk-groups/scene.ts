@@ -1,0 +1,122 @@
+import { offsetsTopic, partitionOfGroup } from "@sordini/broker";
+import { type ConsumedRecord, type Consumer, type ConsumerOptions, string } from "@sordini/client";
+import { topicByName } from "@sordini/metadata";
+import { createSdk } from "../../src/workload/sdk-client.ts";
+import type { SimProcess } from "../../src/world/sim-process.ts";
+import { SmallCluster } from "../cluster/small-cluster.ts";
+
+export const orders = { name: "orders", key: string, value: string } as const;
+export type Order = ConsumedRecord<string, string>;
+const group = "billing";
+
+/** A member in a process of its own. */
+export interface Service {
+  readonly process: SimProcess;
+  readonly consumer: Consumer;
+  /** Hooks that were called, with how many partitions. */
+  readonly heard: string[];
+}
+
+/** The SDK's members and three real brokers, in virtual time. */
+export class Scene {
+  readonly small: SmallCluster;
+  readonly process: SimProcess;
+  readonly sdk: ReturnType<typeof createSdk>;
+  /** Values that were processed, by whomever. */
+  readonly seen: (string | null)[] = [];
+  readonly #partitions: number;
+  #sent = 0;
+
+  constructor(small: SmallCluster, partitions: number) {
+    this.small = small;
+    this.#partitions = partitions;
+    this.process = small.cluster.newClient();
+    this.sdk = createSdk(small.cluster, this.process);
+  }
+
+  async create(name: string, partitions = 1): Promise<void> {
+    const config = { "retention.ms": "-1", "retention.bytes": "-1" };
+    await this.sdk.admin().createTopics([{ name, partitions, replicationFactor: 3, config }]);
+  }
+
+  /** Numbers from 0 on, to the partitions in turn. */
+  async send(count: number, keyOf: (n: number) => string | null = () => null): Promise<void> {
+    const records = Array.from({ length: count }, () => {
+      const n = this.#sent++;
+      return { key: keyOf(n), value: `${n}`, partition: n % this.#partitions };
+    });
+    await using producer = this.sdk.producer({ batchBytes: 256 });
+    await producer.sendMany(orders, records);
+  }
+
+  service(options: ConsumerOptions = {}): Service {
+    const process = this.small.cluster.newClient();
+    const heard: string[] = [];
+    const consumer = createSdk(this.small.cluster, process).consumer({
+      group,
+      from: "earliest",
+      onAssigned: ({ length }) => heard.push(`assigned ${length}`),
+      onRevoked: ({ length }) => heard.push(`revoked ${length}`),
+      onLost: ({ length }) => heard.push(`lost ${length}`),
+      ...options,
+    });
+    return { process, consumer, heard };
+  }
+
+  /** A service whose loop takes `workMs` for each record. */
+  reader(options: ConsumerOptions = {}, workMs = 1): Service & { readonly ended: Promise<void> } {
+    const service = this.service(options);
+    const read = async (): Promise<void> => {
+      for await (const { value } of service.consumer.subscribe(orders)) {
+        await service.process.sleep(workMs);
+        this.seen.push(value);
+      }
+    };
+    return { ...service, ended: read() };
+  }
+
+  kill({ process }: Service): void {
+    process.kill();
+    this.small.cluster.network.ended(process, "reset");
+  }
+
+  get coordinator() {
+    const { cluster } = this.small;
+    const partitions = topicByName(cluster.image, offsetsTopic)?.partitions;
+    return cluster.node(partitions?.get(partitionOfGroup(group, partitions.size))?.leader ?? -1);
+  }
+
+  /** By partition. */
+  async committed(): Promise<(number | null)[]> {
+    const all = Array.from({ length: this.#partitions }, (_, partition) => place(partition));
+    return (await this.sdk.consumer({ group }).committed(all)).map(({ offset }) => offset);
+  }
+
+  /** Resolves to the virtual milliseconds that it took. */
+  async until(isSo: () => boolean): Promise<number> {
+    for (let ms = 0; ms < 20_000; ms += 5) {
+      if (isSo()) return ms;
+      await this.process.sleep(5);
+    }
+    throw new Error(`not so within 20 virtual seconds: ${isSo.toString()}`);
+  }
+
+  untilEachHas(count: number, ...services: readonly Service[]): Promise<number> {
+    return this.until(() => services.every(({ consumer }) => consumer.assignment.length === count));
+  }
+}
+
+export function place(partition: number) {
+  return { topic: orders.name, partition };
+}
+
+/** A test in which `orders` has so many partitions. */
+export function scene(partitions: number, play: (scene: Scene) => Promise<void>) {
+  return async (): Promise<void> => {
+    const small = await SmallCluster.started();
+    const made = new Scene(small, partitions);
+    let isOver = false;
+    const played = made.create(orders.name, partitions).then(() => play(made));
+    await Promise.all([played.finally(() => (isOver = true)), small.until(() => isOver)]);
+  };
+}
