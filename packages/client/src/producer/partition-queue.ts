@@ -136,11 +136,16 @@ export class PartitionQueue {
     return sinceMs === null ? null : { place, sinceMs, attempts, error };
   }
 
+  /** It is its leader's turn: to answer, or to grant credit. */
+  waits(): void {
+    this.#stuckSinceMs ??= this.#context.clock.monotonicMs();
+  }
+
   /** An attempt failed, whether or not anything of this queue was under way. */
   failed(error: SordiniError): void {
     this.failures++;
     this.lastError = error;
-    this.#stuckSinceMs ??= this.#context.clock.monotonicMs();
+    this.waits();
   }
 
   /** Puts the record into the open batch, which is returned. Throws MESSAGE_TOO_LARGE. */
@@ -179,7 +184,7 @@ export class PartitionQueue {
     for (const batch of batches) sizeBytes += this.#seal(batch);
     const run = { queue: this, batches, sizeBytes, refusal: null };
     this.#underWay.push(run);
-    this.#stuckSinceMs ??= this.#context.clock.monotonicMs();
+    this.waits();
     return run;
   }
 

@@ -6,7 +6,7 @@ import { senderTickMs, silentLeaderMs } from "../limits.ts";
 import type { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { retryDelayMs } from "../waiting.ts";
-import type { Stuck, Waits } from "../waits.ts";
+import type { Waits } from "../waits.ts";
 import { expireBatches } from "./expiry.ts";
 import type { PartitionQueue, Run } from "./partition-queue.ts";
 import { type AddressedRun, type ProduceResult, ProduceStream } from "./produce-stream.ts";
@@ -185,7 +185,7 @@ export class Sender {
     if (leader === undefined) return this.#backOff(queue, noLeader(queue), now);
     if (!queue.isNamed) return this.#awaitName(queue, now);
     const stream = this.#streamTo(leader, now);
-    if (stream === null || !stream.isReady) return;
+    if (stream === null || !stream.isReady) return queue.waits();
     const { requestBytes } = this.#options;
     const run = queue.takeRun(requestBytes);
     if (run === null) return; // being compressed
@@ -385,12 +385,11 @@ export class Sender {
       this.#settledOf(queue);
     }
     for (const stream of this.#streams.values()) this.#watch(stream, now);
-    this.#options.waits.tell(this.#stuck());
-    if (metadata.isOld) metadata.refreshSoon();
-  }
-
-  *#stuck(): Generator<Stuck> {
-    for (const { stuck } of this.#busy) if (stuck !== null) yield stuck;
+    const stuck = [...this.#busy].flatMap((queue) => queue.stuck ?? []);
+    this.#options.waits.tell(stuck);
+    // A leader that says nothing may be cut off while another one has taken over.
+    const isSilent = stuck.some(({ sinceMs }) => now - sinceMs > silentLeaderMs);
+    if (metadata.isOld || (isSilent && metadata.ageMs > silentLeaderMs)) metadata.refreshSoon();
   }
 
   #expire(queue: PartitionQueue): void {
@@ -398,15 +397,12 @@ export class Sender {
     expireBatches(queue, { now: this.#clock.monotonicMs(), deliveryTimeoutMs, topicTimeoutMs });
   }
 
-  /** A leader that says nothing may be cut off while another one has taken over. */
   #watch(stream: ProduceStream, now: number): void {
     const silentMs = now - (stream.oldestSentMs ?? now);
-    const { requestTimeoutMs, deliveryTimeoutMs, metadata } = this.#options;
+    const { requestTimeoutMs, deliveryTimeoutMs } = this.#options;
     // A broker answers within the request's own timeout; one that does not is not there.
     if (silentMs > Math.min(requestTimeoutMs, deliveryTimeoutMs) + silentLeaderMs) {
       this.#cancel(stream, `broker ${stream.leader.nodeId} has not answered for ${silentMs} ms`);
-    } else if (silentMs > silentLeaderMs && metadata.ageMs > silentLeaderMs) {
-      metadata.refreshSoon();
     }
   }
 

@@ -60,6 +60,7 @@ describe("members", () => {
       await shop.untilEachHas(1, member);
       shop.coordinator.process?.pause();
       await shop.process.sleep(5_000);
+      // It led the topic too, and never grants the new producer any credit.
       await shop.send(3);
       await shop.until(() => shop.seen.length === 3);
     }),
