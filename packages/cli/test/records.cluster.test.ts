@@ -42,6 +42,15 @@ describe("produce and consume", () => {
     }
   });
 
+  test("-g goes on behind the last record that was printed", async () => {
+    await run("topic", "create", "shared", "--partitions", "1");
+    await runWith("a\nb\nc\n", "produce", "shared");
+    const read = (...flags: string[]) => run("consume", "shared", "-g", "us", ...flags);
+    expect(await read("-n", "2")).toMatchObject({ exitCode: 0, stdout: "a\nb\n" });
+    expect(await read("--exit-at-end")).toMatchObject({ exitCode: 0, stdout: "c\n" });
+    expect(await read("--exit-at-end")).toMatchObject({ exitCode: 0, stdout: "" });
+  });
+
   test("-v names the place of every record, --from finds it again", async () => {
     const { stdout } = await runWith("a\nb\nc\n", "produce", "lines", "-v", "-p", "0");
     expect(stdout).toBe("0 0\n0 1\n0 2\n");

@@ -20,6 +20,7 @@ import { waitingUntil } from "../output/waiting.ts";
 import { interruptible } from "../signals.ts";
 
 interface Options extends RangeOptions {
+  readonly group?: string;
   readonly count?: number;
   readonly exitAtEnd?: boolean;
   readonly timeout?: number;
@@ -30,6 +31,7 @@ interface Options extends RangeOptions {
 
 const examples = [
   "sordini consume flights --from start --exit-at-end",
+  "sordini consume flights -g delays",
   "sordini consume flights --from -5 -k :",
   "sordini consume flights trains --from @-2h --until @-1h -f '%t %p %o %k %v\\n'",
   "sordini consume flights --from end -o jsonl | jq .value",
@@ -50,6 +52,7 @@ export function consume(context: Context): Command {
         .argParser(rangeStart(context.now))
         .default("earliest" satisfies StartPosition, "start"),
     )
+    .addOption(groupOption())
     .option("--until <place>", "end before this offset or @TIME", pastPosition(context))
     .option("-p, --partition <number>", "only this partition; repeatable", collected(partition))
     .option("-n, --count <number>", "end after this many records", wholeNumber(1))
@@ -64,11 +67,19 @@ export function consume(context: Context): Command {
     .addOption(outputOrPlace(context, command))
     .action(async (topics: readonly string[], options: Options) => {
       const write = writerOf(context, command);
+      if (
+        options.group !== undefined &&
+        typeof options.from === "object" &&
+        "last" in options.from
+      ) {
+        command.error("error: the last N records cannot be read in a group: leave out -g");
+      }
       await using client = await connect(context, command, { timeoutMs: options.timeout });
       const range = await findRange(client.admin(), topics, options);
       const givenUp = new AbortController();
       const timeoutMs = options.timeout ?? Number.POSITIVE_INFINITY;
       await using consumer = client.consumer({
+        group: options.group,
         from: range.from,
         stopAtEnd: options.exitAtEnd === true || options.until !== undefined,
         onWaiting: waitingUntil(context, { timeoutMs, givenUp }),
@@ -81,6 +92,13 @@ export function consume(context: Context): Command {
 }
 
 const partition = wholeNumber(0);
+
+function groupOption(): Option {
+  const help =
+    "share the partitions in this consumer group, and commit what is printed; " +
+    "--from counts only where the group has committed nothing";
+  return new Option("-g, --group <id>", help).conflicts(["partition", "until"]);
+}
 
 function pastPosition({ now }: Context) {
   return (text: string): StartPosition => {
@@ -139,13 +157,20 @@ async function printRecords(
   try {
     for await (const batch of consumer.batches(range.sources, { signal: stop })) {
       const limit = range.limitOf(batch);
-      count += await writeBatch(batch, { sink, write, limit, countMax: countMax - count });
+      const written = await writeBatch(batch, { sink, write, limit, countMax: countMax - count });
+      const place = { topic: batch.topic, partition: batch.partition };
+      count += written.count;
       sizeBytes += batch.sizeBytes;
       progress.update(() => `${counted(count, "record")}, ${inBytes(sizeBytes)}`);
-      if (count >= countMax) break;
+      if (count >= countMax) {
+        // A batch at which a loop ends is not committed by itself, nor is all of it printed.
+        const offset = written.nextOffset;
+        if (options.group !== undefined) await consumer.commit([{ ...place, offset }]);
+        break;
+      }
       if (batch.nextOffset < limit) continue;
       // The iteration ends when every partition is at its end.
-      await consumer.seek({ topic: batch.topic, partition: batch.partition, to: "latest" });
+      await consumer.seek({ ...place, to: "latest" });
     }
   } finally {
     progress.clear();
@@ -160,19 +185,21 @@ interface BatchWriting {
   readonly countMax: number;
 }
 
-/** Resolves to the number of records written, once the reader of the output has taken them. */
+/** Resolves to how much was written, once the reader of the output has taken it. */
 async function writeBatch(
   batch: ConsumedBatch,
   { sink, write, limit, countMax }: BatchWriting,
-): Promise<number> {
+): Promise<{ readonly count: number; readonly nextOffset: number }> {
   let count = 0;
+  let nextOffset = batch.firstOffset;
   for (const record of batch) {
     if (record.offset >= limit) break;
     write(record, sink);
     count++;
+    nextOffset = record.offset + 1;
     if (sink.isFull) await sink.flush();
     if (count >= countMax) break;
   }
   await sink.flush();
-  return count;
+  return { count, nextOffset };
 }
