@@ -1,6 +1,6 @@
 import { MalformedError } from "@sordini/base";
 import { compareText } from "@sordini/metadata";
-import { array, bytes, type DataOf, data, int32, string } from "@sordini/wire";
+import { array, bytes, type DataOf, data, int32, string } from "@sordini/wire/data";
 
 // What the members of a classic group of type "consumer" say to each other, by way of the
 // coordinator. It is theirs; it is read here to know of which topics a group is about, and to let

@@ -1,6 +1,6 @@
 import { assert } from "@sordini/base";
 import { PersistentMap } from "@sordini/metadata";
-import { zeroUuid } from "@sordini/wire";
+import { zeroUuid } from "@sordini/wire/data";
 import { replayConsumerGroup } from "./consumer/replay.ts";
 import type { ClassicGroup, CommittedOffset, GroupOffsets, Image } from "./image.ts";
 import type { CoordinatorRecord, RecordOf } from "./log/records.ts";

@@ -26,10 +26,12 @@ const tellingHook = `
   registerHooks({ load: (url, context, next) => (console.log(url), next(url, context)) });
 `;
 
-test("a start loads nothing of Kafka's listener, which comes with its first client", () => {
+test("a start loads neither Kafka's protocol nor RE2: they come with their first use", () => {
   const server = join(import.meta.dirname, "../bin/server.js"); // says how to use it, and ends
   const hook = `data:text/javascript,${encodeURIComponent(tellingHook)}`;
   const { stdout } = spawnSync(process.execPath, ["--import", hook, server], { encoding: "utf8" });
   expect(stdout).toContain("/server/src/broker-node.ts");
-  expect(stdout).not.toContain("/kafka-listener/");
+  for (const later of ["/kafka-listener/", "/wire/src/messages/", "/re2js/"]) {
+    expect(stdout).not.toContain(later);
+  }
 });

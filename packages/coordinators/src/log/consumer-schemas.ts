@@ -1,4 +1,4 @@
-import { array, bytes, data, int8, int32, string, struct, uuid } from "@sordini/wire";
+import { array, bytes, data, int8, int32, string, struct, uuid } from "@sordini/wire/data";
 
 // The records of groups whose coordinator assigns (KIP-848), as in Kafka's public definitions. Keys
 // name a group, and most a member of it.

@@ -1,5 +1,5 @@
 import { MalformedError } from "@sordini/base";
-import { type Data, type DataOf, versionOfData, zeroUuid } from "@sordini/wire";
+import { type Data, type DataOf, versionOfData, zeroUuid } from "@sordini/wire/data";
 import * as consumer from "./consumer-schemas.ts";
 import {
   groupMetadataKey,

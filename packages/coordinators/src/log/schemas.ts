@@ -1,4 +1,4 @@
-import { array, bytes, data, int32, int64, string, uuid } from "@sordini/wire";
+import { array, bytes, data, int32, int64, string, uuid } from "@sordini/wire/data";
 
 // The records of `__consumer_offsets`, field by field as in Kafka's public definitions, so that
 // tools that read the topic read ours. The version of a key says what kind of record it is.

@@ -1,6 +1,6 @@
 import { type Failure, failure, quoted } from "@sordini/base";
 import { topicByName } from "@sordini/metadata";
-import { zeroUuid } from "@sordini/wire";
+import { zeroUuid } from "@sordini/wire/data";
 import { checkGeneration, checkMember, renewSession } from "../classic/membership.ts";
 import type { CommitOffsets, CommitOffsetsReply, NewOffset } from "../commands.ts";
 import { checkReader } from "../consumer/check-reader.ts";

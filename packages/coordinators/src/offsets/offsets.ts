@@ -1,6 +1,6 @@
 import type { TopicId } from "@sordini/base";
 import { type Image as ClusterImage, compareText, topicByName } from "@sordini/metadata";
-import { zeroUuid } from "@sordini/wire";
+import { zeroUuid } from "@sordini/wire/data";
 import type { CommittedOffset, Image } from "../image.ts";
 
 export interface PartitionName {

@@ -1,6 +1,7 @@
+import { createRequire } from "node:module";
 import { failure, quoted } from "@sordini/base";
 import type { BrokerOptions } from "@sordini/broker";
-import { RE2JS } from "re2js";
+import type * as Re2 from "re2js";
 
 /** Characters of a pattern. */
 const patternLengthMax = 1_000;
@@ -11,7 +12,8 @@ const repeatsMax = 100;
 /** Patterns that are kept compiled: each rebalance of their groups matches anew. */
 const patternsKeptMax = 1_000;
 
-const compiled = new Map<string, RE2JS>();
+const require = createRequire(import.meta.url);
+const compiled = new Map<string, Re2.RE2JS>();
 
 /** Topics that fit a pattern of RE2's syntax, in a time that no pattern can make long. */
 export const matchTopics: BrokerOptions["matchTopics"] = (pattern, names) => {
@@ -28,7 +30,7 @@ export const matchTopics: BrokerOptions["matchTopics"] = (pattern, names) => {
   }
 };
 
-function compile(pattern: string): RE2JS {
+function compile(pattern: string): Re2.RE2JS {
   const [oldest] = compiled.keys();
   if (compiled.size >= patternsKeptMax && oldest !== undefined) compiled.delete(oldest);
   const counts = pattern.matchAll(/\{(?:\d*,)?(\d+)/g);
@@ -36,6 +38,7 @@ function compile(pattern: string): RE2JS {
   if (repeats > repeatsMax) {
     throw new Error(`it repeats ${repeats} times, and ${repeatsMax} may be`);
   }
+  const { RE2JS } = require("re2js") as typeof Re2; // on first use: most servers never need it
   const fits = RE2JS.compile(pattern);
   const size = fits.programSize();
   if (size > patternSizeMax) {
