@@ -2,7 +2,7 @@ import type { NodeId, TopicId } from "@sordini/base";
 import type { ConfigDelta, MetadataDelta, PartitionDelta, TopicDelta } from "./delta.ts";
 import { compareText, configResourceKey, configsOf, type Image, type TopicImage } from "./image.ts";
 import type { ConfigResource, MetadataRecord } from "./records.ts";
-import { replayAll, runsOf } from "./replay.ts";
+import { replayRun, runsOf } from "./replay.ts";
 
 /**
  * Replays one batch, and says what changed. It notes the names that the records mention and
@@ -16,7 +16,7 @@ export function applyBatch(
   let after = image;
   for (const run of runsOf(records)) {
     for (const record of run) touched.addRecord(after, record);
-    after = replayAll(after, run);
+    after = replayRun(after, run);
   }
   return { image: after, delta: compare({ before: image, after }, touched) };
 }

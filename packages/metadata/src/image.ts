@@ -115,12 +115,13 @@ export function isLive(broker: BrokerImage | undefined): boolean {
 
 /** Every partition with a replica on the broker, in order of topic id and partition. */
 export function replicasOn(image: Image, brokerId: NodeId): readonly PartitionState[] {
-  return [...(image.replicasByBroker.get(brokerId) ?? [])]
-    .sort((a, b) => compareText(a[0], b[0]))
-    .flatMap(([topicId, numbers]) => {
-      const partitions = image.topics.get(topicId)?.partitions;
-      return numbers.flatMap((partition) => partitions?.get(partition) ?? []);
-    });
+  const topics = [...(image.replicasByBroker.get(brokerId) ?? [])];
+  const states: PartitionState[] = [];
+  for (const [topicId, numbers] of topics.sort((a, b) => compareText(a[0], b[0]))) {
+    const { partitions } = image.topics.get(topicId) as TopicImage;
+    for (const partition of numbers) states.push(partitions.get(partition) as PartitionState);
+  }
+  return states;
 }
 
 /** The partitions that the broker leads, in order of topic id and partition. */

@@ -10,7 +10,7 @@ export const partitionsPerStepMax = 2_000;
  * Partitions that change in one plan where a broker comes or goes. The rest follows in plans of
  * their own, so that no node has to replay more in one turn of its event loop.
  */
-export const changesPerPlanMax = 2_000;
+export const changesPerPlanMax = 1_000;
 /** Leaders that one plan elects wherever it is needed, as in Kafka; here, too, the rest follows. */
 export const electionsPerPlanMax = 1_000;
 /** Names in one request that changes topics: each costs a look and a line of the answer (B23). */

@@ -1,5 +1,5 @@
-// A list that never changes and only grows at its end: `set` and `append` return a new list that
-// shares all pages but those that they touch. For what is numbered without gaps, as a topic's
+// A list that never changes and only grows at its end: `setAll` and `append` return a new list
+// that shares all pages but those that they touch. For what is numbered without gaps, as a topic's
 // partitions are: a PersistentMap of the same takes several times the memory and the time.
 
 export class PersistentList<V> {
@@ -25,12 +25,18 @@ export class PersistentList<V> {
     return this.get(index) !== undefined;
   }
 
-  /** With another value at an index that the list has; RangeError for any other index. */
-  set(index: number, value: V): PersistentList<V> {
-    if (!this.has(index)) throw new RangeError(`index ${index} of ${this.size}`);
-    const at = Math.floor(index / pageSize);
-    const page = (this.pages[at] as readonly V[]).with(index % pageSize, value);
-    return new PersistentList<V>(this.size, this.pages.with(at, page));
+  /** With other values at indexes that the list has; RangeError for any other index. */
+  setAll(changes: Iterable<readonly [number, V]>): PersistentList<V> {
+    const pages = [...this.pages];
+    for (const [index, value] of changes) {
+      if (!this.has(index)) throw new RangeError(`index ${index} of ${this.size}`);
+      const at = Math.floor(index / pageSize);
+      const shared = this.pages[at] as readonly V[];
+      const page = pages[at] === shared ? [...shared] : (pages[at] as V[]); // copied once
+      page[index % pageSize] = value;
+      pages[at] = page;
+    }
+    return new PersistentList<V>(this.size, pages);
   }
 
   append(values: readonly V[]): PersistentList<V> {
@@ -47,7 +53,9 @@ export class PersistentList<V> {
 
   /** In order. */
   values(): V[] {
-    return this.pages.flatMap((page) => page);
+    const values: V[] = [];
+    for (const page of this.pages) values.push(...page);
+    return values;
   }
 }
 

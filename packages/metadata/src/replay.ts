@@ -5,7 +5,6 @@ import {
   configResourceKey,
   configsOf,
   type Image,
-  partitionOf,
   type ReplicaIndex,
   type TopicImage,
 } from "./image.ts";
@@ -44,7 +43,7 @@ export function replay(image: Image, record: MetadataRecord): Image {
     case "partition":
       return replayPartitions(image, [record]);
     case "partitionChanged":
-      return replayPartitionChanged(image, record);
+      return replayPartitionChanges(image, [record]);
     case "topicRemoved":
       return replayTopicRemoved(image, record.topicId);
     case "configSet":
@@ -62,29 +61,34 @@ export function replay(image: Image, record: MetadataRecord): Image {
 /** As `replay` of one record after the other. */
 export function replayAll(image: Image, records: readonly MetadataRecord[]): Image {
   let after = image;
-  for (const run of runsOf(records)) {
-    const [first] = run;
-    if (first?.kind !== "partition") after = run.reduce(replay, after);
-    else after = replayPartitions(after, run as readonly PartitionRecord[]);
-  }
+  for (const run of runsOf(records)) after = replayRun(after, run);
   return after;
 }
 
-/** The records in order: new partitions of one topic together, every other record alone. */
+/** Replays one of `runsOf`. */
+export function replayRun(image: Image, run: readonly MetadataRecord[]): Image {
+  const first = run[0] as MetadataRecord;
+  if (first.kind === "partition") return replayPartitions(image, run as PartitionRecord[]);
+  if (first.kind !== "partitionChanged") return replay(image, first);
+  return replayPartitionChanges(image, run as PartitionChanged[]);
+}
+
+/** The records in order: new or changed partitions of one topic together, any other alone. */
 export function* runsOf(
   records: readonly MetadataRecord[],
 ): Generator<readonly MetadataRecord[], void> {
   for (let from = 0; from < records.length; ) {
     const first = records[from] as MetadataRecord;
     let to = from + 1;
-    if (first.kind === "partition") while (isSibling(records[to], first)) to++;
+    while (isSibling(records[to], first)) to++;
     yield records.slice(from, to);
     from = to;
   }
 }
 
-function isSibling(record: MetadataRecord | undefined, { topicId }: PartitionRecord): boolean {
-  return record?.kind === "partition" && record.topicId === topicId;
+function isSibling(record: MetadataRecord | undefined, first: MetadataRecord): boolean {
+  if (first.kind !== "partition" && first.kind !== "partitionChanged") return false;
+  return record?.kind === first.kind && record.topicId === first.topicId;
 }
 
 function replayBrokerRegistered(image: Image, record: BrokerRegistered): Image {
@@ -185,22 +189,32 @@ function stateOf(record: PartitionRecord, topicId: TopicId): PartitionState {
   return { topicId, partition, replicas, isr, leader, leaderEpoch, partitionEpoch };
 }
 
-function replayPartitionChanged(image: Image, record: PartitionChanged): Image {
-  const topic = topicWithId(image, record.topicId);
-  const before = partitionOf(image, record);
-  assert(before !== undefined, `partition ${record.partition} of ${topic.name} is unknown`);
-  assert(
-    record.partitionEpoch === before.partitionEpoch + 1,
-    `partition epoch ${record.partitionEpoch} after ${before.partitionEpoch} (I19)`,
-  );
-  assert(
-    record.leaderEpoch === before.leaderEpoch + (record.leader === before.leader ? 0 : 1),
-    `leader epoch ${record.leaderEpoch} after ${before.leaderEpoch}`,
-  );
+/** Changes within one topic, which is copied once: a broker that dies may change thousands. */
+function replayPartitionChanges(image: Image, records: readonly PartitionChanged[]): Image {
+  const topic = topicWithId(image, (records[0] as PartitionChanged).topicId);
+  const changed = new Map<number, PartitionState>();
+  for (const record of records) {
+    const { partition } = record;
+    const before = changed.get(partition) ?? topic.partitions.get(partition);
+    if (before === undefined) assert(false, `partition ${partition} of ${topic.name} is unknown`);
+    changed.set(partition, stateAfter(before, record));
+  }
+  const partitions = topic.partitions.setAll(changed);
+  return { ...image, topics: image.topics.set(topic.topicId, { ...topic, partitions }) };
+}
+
+function stateAfter(before: PartitionState, record: PartitionChanged): PartitionState {
+  const { topicId, partition, replicas } = before;
   const { isr, leader, leaderEpoch, partitionEpoch } = record;
-  const state = { ...before, isr, leader, leaderEpoch, partitionEpoch };
+  if (partitionEpoch !== before.partitionEpoch + 1) {
+    assert(false, `partition epoch ${partitionEpoch} after ${before.partitionEpoch} (I19)`);
+  }
+  if (leaderEpoch !== before.leaderEpoch + (leader === before.leader ? 0 : 1)) {
+    assert(false, `leader epoch ${leaderEpoch} after ${before.leaderEpoch}`);
+  }
+  const state = { topicId, partition, replicas, isr, leader, leaderEpoch, partitionEpoch };
   assertConsistent(state);
-  return withPartition(image, topic, state);
+  return state;
 }
 
 function topicWithId(image: Image, topicId: TopicId): TopicImage {
@@ -229,11 +243,6 @@ function whyInconsistent({ replicas, isr, leader }: PartitionState): string | nu
 
 function isFirstMention(replica: NodeId, index: number, replicas: readonly NodeId[]): boolean {
   return replicas.indexOf(replica) === index;
-}
-
-function withPartition(image: Image, topic: TopicImage, state: PartitionState): Image {
-  const partitions = topic.partitions.set(state.partition, state);
-  return { ...image, topics: image.topics.set(topic.topicId, { ...topic, partitions }) };
 }
 
 function replayTopicRemoved(image: Image, topicId: TopicId): Image {

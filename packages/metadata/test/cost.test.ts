@@ -6,6 +6,7 @@ import {
   type Command,
   emptyImage,
   type Image,
+  leadershipsOf,
   type MetadataRecord,
   type PartitionState,
   PersistentList,
@@ -228,6 +229,12 @@ describe("a broker with more partitions than one plan may change (B23)", () => {
     checkImage(back.image);
   });
 
+  test("loses its leaderships before its places in the ISRs of others", () => {
+    const { image } = planOnce(image12k, { kind: "fenceBroker", brokerId: 1, brokerEpoch: 1 });
+    const moved = leadershipsOf(image12k, 1).length - leadershipsOf(image, 1).length;
+    expect(moved).toBe(changesPerPlanMax);
+  });
+
   test("a clean restart registers only once everything has left the old process (I25)", () => {
     const command = { kind: "registerBroker", ...restartOf(1) } as const;
     const first = planOnce(image12k, command);
@@ -277,14 +284,14 @@ describe("the work of one turn of the event loop, with 12,000 partitions", () =>
       { kind: "electLeaders", election: "preferred", partitions: null },
     ],
   ])("%s looks at a bounded number of partitions", (_, before, command) => {
-    const looks = vi.spyOn(PersistentList.prototype, "set");
+    const looks = vi.spyOn(PersistentList.prototype, "setAll");
     try {
       const steps = planInSteps(before, command, contextWith(new Prng(1)));
       const counts: number[] = [];
       for (let isDone = false; !isDone; ) {
         looks.mockClear();
         isDone = steps.next().done === true;
-        counts.push(looks.mock.calls.length);
+        counts.push(sum(looks.mock.calls.map(([changes]) => [...changes].length)));
       }
       expect(counts.length).toBeGreaterThan(1);
       expect(Math.max(...counts)).toBeLessThanOrEqual(partitionsPerStepMax);

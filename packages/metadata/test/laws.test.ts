@@ -78,6 +78,7 @@ describe("laws, over random histories", () => {
           before,
           steps.flatMap((step) => step.records),
         );
+        expect(all.image).toEqual(steps.at(-1)?.after ?? before);
         expect(all.delta).toEqual(deltaBetween({ before, after: all.image }));
       }),
       runs,

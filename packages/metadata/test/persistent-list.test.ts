@@ -7,7 +7,7 @@ describe("PersistentList", () => {
 
   test("is an array, at every step, and earlier lists stay as they were", () => {
     fc.assert(
-      fc.property(parts, fc.nat(), (appends, seed) => {
+      fc.property(parts, fc.array(fc.nat()), (appends, seeds) => {
         let model: readonly number[] = [];
         let list = PersistentList.empty<number>();
         for (const values of appends) {
@@ -15,9 +15,9 @@ describe("PersistentList", () => {
           list = list.append(values);
           model = [...model, ...values];
           if (model.length > 0) {
-            const index = seed % model.length;
-            list = list.set(index, -1);
-            model = model.with(index, -1);
+            const changes = seeds.map((seed, i) => [seed % model.length, -1 - i] as const);
+            list = list.setAll(changes);
+            for (const [index, value] of changes) model = model.with(index, value);
           }
           expect(list.values()).toEqual(model);
           expect(list.size).toBe(model.length);
@@ -41,7 +41,9 @@ describe("PersistentList", () => {
 
   test("refuses to set what it does not have", () => {
     const list = empty.append([1, 2]);
-    for (const index of [2, 64, -1, 0.5]) expect(() => list.set(index, 0)).toThrow(RangeError);
+    for (const index of [2, 64, -1, 0.5]) {
+      expect(() => list.setAll([[index, 0]])).toThrow(RangeError);
+    }
   });
 });
 

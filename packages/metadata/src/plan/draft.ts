@@ -2,7 +2,7 @@ import type { Steps } from "@sordini/base";
 import type { CommandReply, Plan } from "../commands.ts";
 import type { Image } from "../image.ts";
 import { changesPerPlanMax, partitionsPerPlanMax, partitionsPerStepMax } from "../limits.ts";
-import type { MetadataRecord, PartitionRecord } from "../records.ts";
+import type { MetadataRecord, PartitionChanged, PartitionRecord } from "../records.ts";
 import { replay, replayAll } from "../replay.ts";
 
 /**
@@ -42,8 +42,8 @@ export class Draft {
     if (record.kind === "partition" || record.kind === "partitionChanged") this.#partitions++;
   }
 
-  /** Partitions of one topic, none of which is decided by the others. */
-  *addPartitions(records: readonly PartitionRecord[]): Steps<void> {
+  /** New or changed partitions, none of which is decided by the others. */
+  *addPartitions(records: readonly (PartitionRecord | PartitionChanged)[]): Steps<void> {
     for (let from = 0; from < records.length; from += partitionsPerStepMax) {
       if (from > 0) yield;
       const some = records.slice(from, from + partitionsPerStepMax);

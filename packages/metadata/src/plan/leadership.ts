@@ -91,23 +91,38 @@ export function handOver(draft: Draft, brokerId: NodeId): Steps<number> {
   });
 }
 
-/** Applies `decide` to each partition of the broker while there is room; counts those left over. */
+/**
+ * Applies `decide` to each partition of the broker while there is room; counts those left over.
+ * Where not all fit, new leaders go first: a partition whose leader is gone serves nobody, one that
+ * waits for a follower still serves its readers and acks=1.
+ */
 function* changeReplicas(
   draft: Draft,
   brokerId: NodeId,
   decide: (state: PartitionState) => Leadership | null,
 ): Steps<number> {
   const states = replicasOn(draft.image, brokerId);
-  let remaining = 0;
+  const all: Change[] = [];
   for (const [index, state] of states.entries()) {
     // Before the first ones, too: to find and order all that a large broker has takes as long.
     if (index % partitionsPerStepMax === 0 && states.length > partitionsPerStepMax) yield;
     const next = decide(state);
-    if (next === null) continue;
-    if (draft.changesLeft > 0) draft.add(partitionChanged(state, next));
-    else remaining++;
+    if (next !== null) all.push({ state, next });
   }
-  return remaining;
+  const room = draft.changesLeft;
+  const taken = all.length <= room ? all : leadersFirst(all).slice(0, room);
+  yield* draft.addPartitions(taken.map(({ state, next }) => partitionChanged(state, next)));
+  return all.length - taken.length;
+}
+
+interface Change {
+  readonly state: PartitionState;
+  readonly next: Leadership;
+}
+
+function leadersFirst(changes: readonly Change[]): readonly Change[] {
+  const isElection = ({ state, next }: Change): boolean => state.leader !== next.leader;
+  return [...changes.filter(isElection), ...changes.filter((change) => !isElection(change))];
 }
 
 function uncleanAllowed(image: Image, { topicId }: PartitionState, context: PlanContext): boolean {
