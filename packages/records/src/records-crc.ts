@@ -7,6 +7,9 @@ type CoveredFields = Pick<
   | ("producerId" | "producerEpoch" | "baseSequence" | "recordCount")
 >;
 
+/** One for all calls: a new buffer would cost more than all the rest. */
+const scratch = new ByteWriter(40);
+
 /**
  * CRC-32C of a batch's records alone, as they are packed. That of the batch also covers most of its
  * header, which is not the same each time that a producer sends records anew (kafkajs dates them by
@@ -14,7 +17,8 @@ type CoveredFields = Pick<
  * records: the batch's own CRC must be right.
  */
 export function recordsCrcOf(header: CoveredFields): number {
-  const covered = new ByteWriter(40)
+  scratch.reset();
+  const covered = scratch
     .int16(header.attributes)
     .int32(header.lastOffsetDelta)
     .int64(header.baseTimestamp)

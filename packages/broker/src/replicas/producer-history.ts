@@ -17,7 +17,7 @@ import {
 import {
   decodeProducers,
   encodeProducers,
-  type ProducerBatch,
+  type LoggedBatch,
   producerBytesMax,
   type ProducerSnapshot,
   ProducerTable,
@@ -167,7 +167,7 @@ export class ProducerHistory {
     this.#unkeptBytes += batch.sizeBytes + producerScanOverheadBytes;
     if (this.#table === null) return;
     const before = this.#table.size;
-    this.#table.replay({ ...producerBatch(batch), baseOffset });
+    this.#table.replay(producerBatch(batch, baseOffset));
     this.#census.changed(this, this.#table.size - before);
   }
 
@@ -233,7 +233,7 @@ export class ProducerHistory {
       if (offset < log.logStart) continue;
       for (const run of runs) {
         for (const { header } of iterateBatches(run)) {
-          table.replay({ ...producerBatch(header), baseOffset: header.baseOffset });
+          table.replay(producerBatch(header));
           this.#unkeptBytes += header.sizeBytes + producerScanOverheadBytes;
         }
       }
@@ -246,15 +246,16 @@ export class ProducerHistory {
 /** Of no batch that comes in: what a cleaner has left of one cannot be compared with its retry. */
 const compactedCodec = -1;
 
-function producerBatch(header: BatchHeader): ProducerBatch {
+function producerBatch(header: BatchHeader, baseOffset = header.baseOffset): LoggedBatch {
   const { producerId, producerEpoch, baseSequence, lastOffsetDelta, compression } = header;
   return {
-    ...{ producerId, producerEpoch, baseSequence, lastOffsetDelta },
+    producerId,
+    producerEpoch,
+    baseSequence,
+    lastOffsetDelta,
+    baseOffset,
     codec: isCompacted(header) ? compactedCodec : codecNumber(compression),
-    /** Computed where it is asked for: a check seldom needs it. */
-    get recordsCrc() {
-      return producerId === -1 ? 0 : recordsCrcOf(header);
-    },
+    recordsCrc: producerId === -1 ? 0 : recordsCrcOf(header),
   };
 }
 
