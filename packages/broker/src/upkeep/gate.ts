@@ -1,7 +1,9 @@
+import { Fifo } from "@sordini/base";
+
 /** Lets so many in at once; the others wait in order. */
 export class Gate {
   #free: number;
-  readonly #waiting: (() => void)[] = [];
+  readonly #waiting = new Fifo<() => void>();
 
   constructor(atOnceMax: number) {
     this.#free = atOnceMax;

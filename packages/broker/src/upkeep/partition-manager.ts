@@ -8,7 +8,6 @@ import {
   type LogSink,
   type Millis,
   type NodeId,
-  partitionKey,
   type Timers,
 } from "@sordini/base";
 import {
@@ -74,9 +73,9 @@ export class PartitionManager {
   readonly #brokers = new Map<NodeId, BrokerFacts>();
   readonly #configs: TopicConfigCache;
   /** Partitions of which something may have changed. */
-  readonly #changed: TurnQueue<PartitionRef>;
+  readonly #changed: TurnQueue;
   /** Partitions led here that have followers on brokers which came or went. */
-  readonly #shaken: TurnQueue<PartitionRef>;
+  readonly #shaken: TurnQueue;
   #isRegistered = false;
   #stopped = false;
   #strays: "unknown" | "due" | "done" = "unknown";
@@ -106,7 +105,7 @@ export class PartitionManager {
       for (const topic of delta.topics) this.#applyTopic(topic);
       if (delta.configs.length > 0) this.#applyConfigs(delta.configs, image);
     } else if (this.#checkRegistered(image)) {
-      for (const state of replicasOn(image, this.#options.nodeId)) this.#hasChanged(state);
+      for (const state of replicasOn(image, this.#options.nodeId)) this.#changed.add(state);
     }
     this.#options.receivers.onBrokers(delta.brokers);
     this.#options.senders.onBrokers(delta.brokers);
@@ -197,7 +196,7 @@ export class PartitionManager {
         for (const partition of numbers) {
           const ref = { topicId, partition };
           const isLed = ledOf(this.#options.partitions.get(ref)) !== null;
-          if (isLed) this.#shaken.add(partitionKey(topicId, partition), ref);
+          if (isLed) this.#shaken.add(ref);
         }
       }
     }
@@ -205,14 +204,10 @@ export class PartitionManager {
 
   #applyTopic({ change, topicId, partitions }: TopicDelta): void {
     if (change === "deleted") {
-      for (const { ref } of this.#options.partitions.ofTopic(topicId)) this.#hasChanged(ref);
+      for (const { ref } of this.#options.partitions.ofTopic(topicId)) this.#changed.add(ref);
       return;
     }
-    for (const { partition } of partitions) this.#hasChanged({ topicId, partition });
-  }
-
-  #hasChanged({ topicId, partition }: PartitionRef): void {
-    this.#changed.add(partitionKey(topicId, partition), { topicId, partition });
+    for (const { partition } of partitions) this.#changed.add({ topicId, partition });
   }
 
   /** Brings the partition to what the newest image says, however often that changed meanwhile. */

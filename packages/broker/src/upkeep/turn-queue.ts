@@ -1,23 +1,26 @@
-import type { Timers } from "@sordini/base";
+import { Fifo, type Timers, type TopicId } from "@sordini/base";
+import type { PartitionRef } from "@sordini/metadata";
 
 /**
- * Work on many things in turns: so much of it in one turn of the event loop, the rest in the next
- * ones, so that heartbeats and requests come in between. What is added again while it waits is
+ * Work on many partitions in turns: so much of it in one turn of the event loop, the rest in the
+ * next ones, so that heartbeats and requests come in between. What is added again while it waits is
  * worked on once: the work goes by what is so then, not by what was so when it was added.
  */
-export class TurnQueue<T> {
+export class TurnQueue {
   readonly #timers: Timers;
   readonly #perTurnMax: number;
-  readonly #work: (item: T) => void;
+  readonly #work: (ref: PartitionRef) => void;
   readonly #onEmpty: () => void;
-  readonly #waiting = new Map<string, T>();
+  readonly #waiting = new Fifo<PartitionRef>();
+  /** The same by topic: thousands are added in one turn, and a text as the key of each is slow. */
+  readonly #numbers = new Map<TopicId, Set<number>>();
   #leftThisTurn: number;
   #isDue = false;
 
   constructor(options: {
     readonly timers: Timers;
     readonly perTurnMax: number;
-    readonly work: (item: T) => void;
+    readonly work: (ref: PartitionRef) => void;
     /** Called in a later turn than the one in which the queue was filled. */
     readonly onEmpty?: () => void;
   }) {
@@ -29,16 +32,21 @@ export class TurnQueue<T> {
   }
 
   get isEmpty(): boolean {
-    return this.#waiting.size === 0;
+    return this.#waiting.length === 0;
   }
 
   /** Does it at once while this turn has room, and nothing waits before it. */
-  add(key: string, item: T): void {
+  add(ref: PartitionRef): void {
     this.#startTurn();
     if (this.isEmpty && this.#leftThisTurn > 0) {
       this.#leftThisTurn -= 1;
-      this.#work(item);
-    } else this.#waiting.set(key, item);
+      this.#work(ref);
+      return;
+    }
+    const numbers = this.#numbers.get(ref.topicId) ?? new Set();
+    if (numbers.has(ref.partition)) return;
+    this.#numbers.set(ref.topicId, numbers.add(ref.partition));
+    this.#waiting.push(ref);
   }
 
   #startTurn(): void {
@@ -52,11 +60,13 @@ export class TurnQueue<T> {
   }
 
   #run(): void {
-    for (const [key, item] of this.#waiting) {
-      if (this.#leftThisTurn === 0) break;
+    while (this.#leftThisTurn > 0 && !this.isEmpty) {
       this.#leftThisTurn -= 1;
-      this.#waiting.delete(key);
-      this.#work(item);
+      const ref = this.#waiting.shift() as PartitionRef;
+      const numbers = this.#numbers.get(ref.topicId) as Set<number>;
+      numbers.delete(ref.partition);
+      if (numbers.size === 0) this.#numbers.delete(ref.topicId);
+      this.#work(ref);
     }
     if (this.isEmpty) this.#onEmpty();
     else this.#startTurn();
