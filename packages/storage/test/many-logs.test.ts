@@ -48,6 +48,36 @@ test("a log that is made again in the place of another one is in the next checkp
   expect(again.directory.get(logId(1))?.logEnd).toBe(1);
 });
 
+test("the journal's sync does not wait for the writes to segments", async () => {
+  const files = memoryFiles();
+  const opened = await openOn(files, { limits });
+  const logs = [await createLog(opened, logId(1)), await createLog(opened, logId(2))];
+  const appendToAll = (): Promise<void> => {
+    for (const log of logs) appendMany(log, 1);
+    return opened.directory.flush();
+  };
+  await appendToAll(); // makes their files
+  const kinds: string[] = [];
+  files.onOperation = ({ kind }) => void kinds.push(kind);
+  await appendToAll();
+  expect(kinds).toEqual(["write", "sync", "write", "write"]);
+});
+
+test("recovery makes the folder of an empty log only where it is missing", async () => {
+  const files = memoryFiles();
+  const opened = await openOn(files, { limits });
+  for (let i = 0; i < 3; i++) await createLog(opened, logId(i));
+  const afterKill = files.kill();
+  const missing = `/data/${logId(1).topicId}-1`;
+  await afterKill.remove(missing);
+  const made: string[] = [];
+  afterKill.onOperation = ({ kind, path }) => {
+    if (kind === "makeDirectory") made.push(path);
+  };
+  await openOn(afterKill, { limits });
+  expect(ofLogs(made)).toEqual([missing]);
+});
+
 /** Files and folders of logs have a longer path than those of the directory. */
 function ofLogs(paths: readonly string[]): string[] {
   return paths.filter((path) => /^\/data\/[\w-]{22}-\d+/.test(path));

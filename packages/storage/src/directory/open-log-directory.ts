@@ -133,7 +133,8 @@ async function openLocked(
 
   const cache = new FileCache(ports.files, limits.openFilesMax);
   const fileCount = limits.journalFileCount;
-  const context = { ...ports, directory, cache };
+  const folders = new Set(entries.filter((each) => each.isDirectory).map(({ name }) => name));
+  const context = { ...ports, directory, cache, folders };
   const recovered = await recoverLogs({ context, limits }, entries);
   const { logs, wasClean } = recovered;
   const meta = { ...owner, lostTrack: recovered.damage ?? owner.lostTrack };
@@ -299,7 +300,7 @@ function logIdsOf(entries: readonly DirectoryEntry[]): LogId[] {
  * After a clean shutdown nothing is scanned; but files that are gone or were cut are noticed (F16).
  */
 async function checkSizes(context: RecoveryContext, state: LogState): Promise<LogState> {
-  if (state.damage !== null) return state;
+  if (state.damage !== null || state.segments.length === 0) return state;
   const path = `${context.directory}/${logDirectoryName(state.id)}`;
   const sizes = new Map<string, number>();
   for (const { name, sizeBytes } of await context.files.list(path)) {

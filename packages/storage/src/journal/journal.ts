@@ -122,7 +122,9 @@ export class Journal {
     const { buffers, sizeBytes } = encodeGroup({ salt: this.#options.salt, number }, entries);
     const current = this.#ring[this.#current] as JournalFile;
     const { file } = current;
-    await file.write([...buffers, ...this.#growth(sizeBytes)], this.#position);
+    const writing = file.write([...buffers, ...this.#growth(sizeBytes)], this.#position);
+    // To await a write that is done would put the caller's writes to segments before the sync.
+    if (writing instanceof Promise) await writing;
     current.lastGroup = number;
     await file.sync();
     this.#lastNumber = number;

@@ -42,6 +42,8 @@ export class Segment implements CommittedSegment {
   /** Nothing is appended any more. */
   isSealed = false;
   isIndexStored = false;
+  /** Kept: the file cache is asked by it for every write. */
+  #path: string | undefined;
   #identity: number;
   /** Covers the segment's end; its beginning may have to be fetched first (completeIndex). */
   #index: SparseIndex;
@@ -75,7 +77,8 @@ export class Segment implements CommittedSegment {
   }
 
   get path(): string {
-    return this.#pathOf("log");
+    this.#path ??= this.#pathOf("log");
+    return this.#path;
   }
 
   /** The file as far as it is written. */

@@ -16,6 +16,8 @@ import { SegmentFiles } from "./segment-files.ts";
 export interface RecoveryContext extends StoragePorts {
   readonly directory: string;
   readonly cache: FileCache;
+  /** The names of the folders that were found in the directory. */
+  readonly folders: ReadonlySet<string>;
 }
 
 /** A log as recovery leaves it. */
@@ -53,7 +55,9 @@ export async function recoverLog(
   budget: RestBudget,
 ): Promise<RecoveredLog> {
   if (plan.state.damage !== null) return wholly(plan.state);
-  const path = `${context.directory}/${logDirectoryName(plan.id)}`;
+  const name = logDirectoryName(plan.id);
+  const path = `${context.directory}/${name}`;
+  if (!context.folders.has(name)) await context.files.makeDirectory(path);
   const segments = await SegmentFiles.find(context, path, plan.state);
   const recovery = new LogRecovery(context, { plan, segments, budget });
   try {

@@ -43,8 +43,7 @@ export class SegmentFiles {
   }
 
   /**
-   * Those in the folder at `path`, which is made if it is not there. Below the end of `synced` only
-   * what it names is the log's.
+   * Those in the folder at `path`. Below the end of `synced` only what it names is the log's.
    */
   static async find(
     context: { readonly files: Files; readonly cache: FileCache },
@@ -57,7 +56,6 @@ export class SegmentFiles {
     const wasReplaced = synced.segments.some(({ generation }) => generation > 0);
     const segments = new SegmentFiles(context, path);
     const entries = await context.files.list(path);
-    if (entries.length === 0) await context.files.makeDirectory(path);
     for (const { name, sizeBytes } of entries) {
       const parsed = parseSegmentName(name);
       if (parsed === undefined) continue;
