@@ -20,6 +20,13 @@ export const metadataRoundMs = 1_000;
 /** Pause before the same thing is tried again: this at first, growing up to the other. */
 export const retryDelayMsMin = 10;
 export const retryDelayMsMax = 100;
+/**
+ * Partitions that are asked about again, for each millisecond of the pause before: to ask about
+ * thousands at once and again would keep brokers from the very work that is waited for.
+ */
+export const partitionsAskedAgainPerMs = 40;
+/** The longest of such pauses. */
+export const wideRetryDelayMsMax = 500;
 /** A partition that is stuck for this long is worth a word (`onWaiting`) ... */
 export const waitingAfterMs = 1_000;
 /** ... and another one after this. */

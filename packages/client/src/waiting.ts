@@ -1,5 +1,10 @@
 import type { Rng, Timer } from "@sordini/base";
-import { retryDelayMsMax, retryDelayMsMin } from "./limits.ts";
+import {
+  partitionsAskedAgainPerMs,
+  retryDelayMsMax,
+  retryDelayMsMin,
+  wideRetryDelayMsMax,
+} from "./limits.ts";
 import type { Runtime } from "./runtime/runtime.ts";
 
 // Small helpers for waiting: deadlines, pauses between attempts, AbortSignal.
@@ -14,6 +19,11 @@ type WithTimers = Pick<Runtime, "timers">;
 export function retryDelayMs(rng: Rng, attempt: number): number {
   const delay = Math.min(retryDelayMsMin * 1.5 ** Math.min(attempt - 1, 10), retryDelayMsMax);
   return delay * (0.75 + rng.uint32() / 2 ** 34);
+}
+
+/** The least pause before a question about so many partitions is asked again; 0 for a few. */
+export function wideRetryDelayMs(partitionCount: number): number {
+  return Math.min(Math.floor(partitionCount / partitionsAskedAgainPerMs), wideRetryDelayMsMax);
 }
 
 /** For messages. */

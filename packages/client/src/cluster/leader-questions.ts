@@ -3,7 +3,7 @@ import { errorOf, SordiniError } from "../errors.ts";
 import { partitionsPerRequestMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { pause, retryDelayMs } from "../waiting.ts";
+import { pause, retryDelayMs, wideRetryDelayMs } from "../waiting.ts";
 import type { Wait } from "../waits.ts";
 import { type Address, addressText } from "../runtime/address.ts";
 import type { Brokers } from "./brokers.ts";
@@ -70,7 +70,8 @@ export async function askLeaders<Question extends TopicPartition, Result extends
         break;
       }
       wait?.failed(lastError);
-      await pause(runtime, retryDelayMs(rng, attempt - 1), signal);
+      const delayMs = Math.max(retryDelayMs(rng, attempt - 1), wideRetryDelayMs(open.length));
+      await pause(runtime, delayMs, signal);
       lastError = await metadata.tryRefresh();
     }
     if (wait !== undefined) wait.places = placesOf(open);

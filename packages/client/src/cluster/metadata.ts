@@ -4,7 +4,7 @@ import { errorOf, SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax, lagMsMax, metadataRoundMs, namesPerRequestMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { PartitionDescription } from "../types/admin.ts";
-import { abortable, pause, retryDelayMs, within } from "../waiting.ts";
+import { abortable, pause, retryDelayMs, wideRetryDelayMs, within } from "../waiting.ts";
 import type { Address } from "../runtime/address.ts";
 import type { OnFailed } from "./attempts.ts";
 import type { Brokers } from "./brokers.ts";
@@ -68,6 +68,8 @@ export class Metadata {
   #addresses = new Map<number, Address>();
   #refreshing: Promise<void> | null = null;
   #refreshedMs = Number.NEGATIVE_INFINITY;
+  /** After the last answer, by its size. */
+  #restMs = 0;
   readonly #searches = new Set<TopicSearch>();
   /** What the last attempt to ask has met; null when it was answered. */
   lastError: SordiniError | null = null;
@@ -181,8 +183,12 @@ export class Metadata {
     await this.#refreshing?.catch(() => {});
   }
 
-  /** A refresh for whoever does not wait for it: when it fails, its next user asks again. */
+  /**
+   * A refresh for whoever does not wait for it. When it fails, or is left out since a large answer
+   * has only just come, its next user asks again.
+   */
   refreshSoon(): void {
+    if (this.ageMs < this.#restMs) return;
     this.refresh().catch(() => {});
   }
 
@@ -261,6 +267,8 @@ export class Metadata {
       this.#take(await this.#brokers.call(clientService.getMetadata, request, options));
       return [];
     });
+    const sizes = names.map((name) => this.#topics.get(name)?.partitions.length ?? 0);
+    this.#restMs = wideRetryDelayMs(sizes.reduce((sum, size) => sum + size, 0));
     this.#refreshedMs = this.#runtime.clock.monotonicMs();
     this.#changed();
   }

@@ -1,5 +1,5 @@
 import { errorCode } from "@sordini/base";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import type { Brokers } from "../../src/cluster/brokers.ts";
 import { Metadata } from "../../src/cluster/metadata.ts";
 import { systemRuntime } from "../../src/runtime/system-runtime.ts";
@@ -101,4 +101,25 @@ test("after a denial a later topic of the name is believed, and no earlier one",
   expect(await knownAfter([...denied, { metadataOffset: 10, topicId: "first" }])).toBeUndefined();
   const later = await knownAfter([...denied, { metadataOffset: 40, topicId: "third" }]);
   expect(later?.topicId).toBe("third");
+});
+
+test.each([
+  { count: 3, afterMs: 0, isAsked: true },
+  { count: 10_000, afterMs: 100, isAsked: false },
+  { count: 10_000, afterMs: 250, isAsked: true },
+])("$count partitions are asked for again after $afterMs ms: $isAsked", async (row) => {
+  const partitions = Array.from({ length: row.count }, (_, partition) => ({ partition }));
+  const topics = [{ name: "t", topicId: "id", partitions, errorCode: 0 }];
+  const call = vi.fn(async () => ({ brokers: [], topics, metadataOffset: 1 }));
+  const runtime = systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 });
+  let nowMs = 0;
+  const metadata = new Metadata({
+    brokers: { call, learn: () => {} } as unknown as Brokers,
+    runtime: { ...runtime, clock: { monotonicMs: () => nowMs, wallMs: () => 0 } },
+    maxAgeMs: 1_000,
+  });
+  await metadata.lookUp("t", { topicTimeoutMs: 10_000, timeoutMs: 10_000 });
+  nowMs += row.afterMs;
+  metadata.refreshSoon();
+  expect(call).toHaveBeenCalledTimes(row.isAsked ? 2 : 1);
 });
