@@ -1,6 +1,7 @@
 import type { Socket } from "node:net";
-import { RareLines } from "@sordini/base";
+import { RareLines, type Timer } from "@sordini/base";
 import type { GrpcServer } from "@sordini/grpc-listener";
+import { systemTimers } from "../ports/time.ts";
 import { speechOf } from "./first-bytes.ts";
 import { readIntoFixedBuffer } from "./fixed-buffer.ts";
 import type { Serve } from "./front-door.ts";
@@ -30,7 +31,7 @@ export function serveBoth({ grpc, kafka }: ClientServers, reception: Reception):
         socket.once("readable", look);
         return;
       }
-      clearTimeout(silence);
+      silence.cancel();
       if (speech === "http2") {
         socket.unshift(first);
         grpc.serve(socket, onIdle);
@@ -46,10 +47,9 @@ export function serveBoth({ grpc, kafka }: ClientServers, reception: Reception):
   };
 }
 
-function closeAfter(socket: Socket, idleMsMax: number): NodeJS.Timeout | undefined {
-  if (idleMsMax === Number.POSITIVE_INFINITY) return undefined;
-  const timer = setTimeout(() => socket.destroy(), idleMsMax);
-  socket.once("close", () => clearTimeout(timer));
+function closeAfter(socket: Socket, idleMsMax: number): Timer {
+  const timer = systemTimers.after(idleMsMax, () => socket.destroy());
+  socket.once("close", () => timer.cancel());
   return timer;
 }
 
