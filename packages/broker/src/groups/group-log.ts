@@ -196,8 +196,8 @@ export class GroupLog implements ReplicatedLog<Image>, ReplicaObserver {
   }
 
   #unreadable(error: unknown): void {
+    const { message } = this.#led.whyUnreadable(error); // first: it throws a broken invariant
     if (this.#isOver) return;
-    const { message } = this.#led.whyUnreadable(error);
     this.#isOver = true;
     this.#fail();
     this.#options.onUnreadable(failure("COORDINATOR_NOT_AVAILABLE", message));
