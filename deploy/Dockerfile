@@ -47,6 +47,7 @@ EXPOSE 9092 9093
 # first statement on; until then, for some 40 ms, only `docker run --init` helps.
 STOPSIGNAL SIGTERM
 CMD ["node", "--external-memory-accounted-in-global-limit", "--initial-old-space-size=128", \
+  "--max-semi-space-size=16", \
   "/opt/sordini/lib/server.js", "--config", "/mnt/shared/config/server.properties"]
 HEALTHCHECK --interval=2s --timeout=5s --start-period=30s --retries=5 \
   CMD ["sordini", "health", "--config", "/mnt/shared/config/server.properties"]

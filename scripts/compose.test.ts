@@ -138,7 +138,7 @@ test("the image runs as nobody special, hears signals, and keeps data in a volum
   expect(image.user).toBe("1000:1000");
   expect(image.stopSignal).toBe("SIGTERM");
   // At once: a process that replaces itself to get them hears nothing meanwhile.
-  expect(image.command.slice(0, 3)).toEqual(["node", ...serverNodeFlags]);
+  expect(image.command.slice(0, 1 + serverNodeFlags.length)).toEqual(["node", ...serverNodeFlags]);
   expect(image.volumes).toEqual(["/var/lib/kafka/data"]);
   expect(image.ports).toEqual([9092, 9093]);
   const settings = image.command.slice(-2);

@@ -7,10 +7,15 @@ const needsTuning = Number.parseInt(process.versions.node) >= 24;
  * How Node should be started for a server. Node 24 answers every 64 MB of new Buffers with a full
  * collection of the heap (nodejs/node 61967, 63863), ten a second under load. Counted with the rest
  * of the heap, and with a first limit that leaves them room, they cost 40 % less CPU a byte, for
- * some 80 MB of memory under load and none when idle (docs/non-obvious.md).
+ * some 80 MB of memory under load and none when idle (docs/non-obvious.md). The young generation
+ * is held to the size that it has in Node 22: one burst would grow it by 100 MB, which then stay.
  */
 export const serverNodeFlags: readonly string[] = needsTuning
-  ? ["--external-memory-accounted-in-global-limit", "--initial-old-space-size=128"]
+  ? [
+      "--external-memory-accounted-in-global-limit",
+      "--initial-old-space-size=128",
+      "--max-semi-space-size=16",
+    ]
   : [];
 
 /** For a process that was started without the flags: sets the one that still works then. */
