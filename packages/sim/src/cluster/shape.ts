@@ -41,7 +41,7 @@ export interface Shape {
   readonly sdks: number;
   /** Another one uses a topic that is deleted and created again meanwhile. */
   readonly recurs: boolean;
-  /** Consumer groups. */
+  /** Consumer groups; the second is of the SDK's members. */
   readonly groups: number;
   /** Mean pause of a producer between two batches. */
   readonly thinkMs: Millis;

@@ -61,6 +61,10 @@ import latestOffsetUncommitted from "./planted/latest-offset-uncommitted.ts";
 import leaderCountsUnsynced from "./planted/leader-counts-unsynced.ts";
 import logStartForgotten from "./planted/log-start-forgotten.ts";
 import logStartToldBeforeDurable from "./planted/log-start-told-before-durable.ts";
+import memberCommitsPastUnfinished from "./planted/member-commits-past-unfinished.ts";
+import memberCommitsRecordInHand from "./planted/member-commits-record-in-hand.ts";
+import memberGivesUpBusyPartition from "./planted/member-gives-up-busy-partition.ts";
+import memberIgnoresCommittedOffset from "./planted/member-ignores-committed-offset.ts";
 import minIsrIgnored from "./planted/min-isr-ignored.ts";
 import newLeaderTrustsLogEnd from "./planted/new-leader-trusts-log-end.ts";
 import packedBatchBeyondTheLimit from "./planted/packed-batch-beyond-the-limit.ts";
@@ -230,6 +234,10 @@ export const mutants: readonly Mutant[] = [
   consumerKeepsOldOffset,
   refusedBatchesOvertaken,
   halvedBatchOvertaken,
+  memberCommitsPastUnfinished,
+  memberCommitsRecordInHand,
+  memberGivesUpBusyPartition,
+  memberIgnoresCommittedOffset,
   compressionTypeIgnored,
   consumerGivesOutStaleBatches,
   groupStaleGenerationAccepted,

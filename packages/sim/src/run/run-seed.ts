@@ -159,7 +159,10 @@ class Run {
       const { thinkMs } = shape;
       return new SdkLoad({ ...load, cluster: this.#cluster, name: `sdk ${i}`, thinkMs });
     });
-    this.#groups = new GroupLoads(this.#cluster, this.#excuses.isUnavailable);
+    this.#groups = new GroupLoads(this.#cluster, {
+      isLost: this.#excuses.isUnavailable,
+      logStartOf: (ref) => this.#replication.logStartOf(ref),
+    });
     const { thinkMs } = shape;
     this.#recurring = shape.recurs
       ? new RecurringLoad({ ...load, cluster: this.#cluster, thinkMs })

@@ -9,6 +9,7 @@ import { ClassicMember } from "./classic-member.ts";
 import { ConsumerMember } from "./consumer-member.ts";
 import { LagWatcher } from "./lag-watcher.ts";
 import type { GroupMember, GroupRecord } from "./member.ts";
+import { type PartitionTruth, SdkGroup } from "./sdk-group.ts";
 
 /** Members of a group speak one protocol, or some of them each. */
 const mixtures = [
@@ -88,14 +89,15 @@ class GroupLoad {
   }
 }
 
-/** All groups of a run. `isLost`: what was kept of a group went with a disk. */
+/** All groups of a run. */
 export class GroupLoads {
-  readonly #groups: readonly GroupLoad[];
+  readonly #groups: readonly (GroupLoad | SdkGroup)[];
   readonly #isLost: (state: PartitionState) => boolean;
 
-  constructor(cluster: SimCluster, isLost: (state: PartitionState) => boolean) {
-    this.#isLost = isLost;
+  constructor(cluster: SimCluster, truth: PartitionTruth) {
+    this.#isLost = truth.isLost;
     this.#groups = Array.from({ length: cluster.shape.groups }, (_, i) => {
+      if (i === 1) return new SdkGroup(cluster, truth);
       const groupId = `group-${i}`;
       return new GroupLoad(cluster, groupId, new Chance(cluster.world.stream(groupId)));
     });
@@ -122,7 +124,7 @@ export class GroupLoads {
     for (const group of this.#kept) group.judge();
   }
 
-  get #kept(): readonly GroupLoad[] {
+  get #kept(): readonly (GroupLoad | SdkGroup)[] {
     return this.#groups.filter(
       ({ partition }) => partition === undefined || !this.#isLost(partition),
     );

@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "member-gives-up-busy-partition",
+  what: "A member gives a partition up without waiting for the record in hand.",
+  breaks: ["I39"],
+  edits: [
+    {
+      file: "packages/client/src/group/claims.ts",
+      fragment: "await inHand.without(",
+      replacement: "void inHand.without(",
+    },
+  ],
+} satisfies Mutant;

@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "member-ignores-committed-offset",
+  what: "A member begins at `from`, wherever its group is.",
+  breaks: ["I41"],
+  edits: [
+    {
+      file: "packages/client/src/group/starts.ts",
+      fragment: "if (offset >= 0) return offset;",
+      replacement: "",
+    },
+  ],
+} satisfies Mutant;

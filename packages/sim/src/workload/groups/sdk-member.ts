@@ -1,0 +1,126 @@
+import {
+  type ConsumedRecord,
+  type Consumer,
+  SordiniError,
+  type TopicPartition,
+} from "@sordini/client";
+import type { Chance } from "../../chance.ts";
+import type { Processing, Tenure } from "../../checkers/groups/processing.ts";
+import type { SimCluster } from "../../cluster/sim-cluster.ts";
+import type { SimProcess } from "../../world/sim-process.ts";
+import { createSdk } from "../sdk-client.ts";
+import { lastingTopic } from "../topics.ts";
+
+export interface SdkMemberOptions {
+  readonly cluster: SimCluster;
+  readonly groupId: string;
+  readonly chance: Chance;
+  readonly processingOf: (partition: number) => Processing;
+  readonly logStartOf: (partition: number) => number;
+}
+
+/** One process of a service in a group: a loop, or handlers side by side. */
+export class SdkMember {
+  readonly process: SimProcess;
+  readonly consumer: Consumer;
+  hasEnded = false;
+  readonly #options: SdkMemberOptions;
+  readonly #tenures = new Map<number, Tenure & { busy: number }>();
+  readonly #stop = new AbortController();
+
+  constructor(options: SdkMemberOptions) {
+    const { cluster, groupId, chance } = options;
+    this.#options = options;
+    this.process = cluster.newClient();
+    this.consumer = createSdk(cluster, this.process, { requestTimeoutMs: 2_000 }).consumer({
+      group: groupId,
+      from: "earliest",
+      autoCommitMs: chance.pick([30, 300, 1_000]),
+      fetchBytes: chance.pick([1_000, 1 << 20]),
+      onAssigned: (partitions) => this.#onAssigned(partitions),
+      onRevoked: (partitions) => this.#onRevoked(partitions),
+      onLost: () => cluster.counts.add("SDK members that lost their partitions"),
+    });
+    void this.#serve();
+  }
+
+  /** As after SIGTERM. */
+  stop(): void {
+    this.process.run(() => this.#stop.abort(new SordiniError("CLIENT_CLOSED", "stopped")));
+  }
+
+  kill(): void {
+    const { cluster, chance } = this.#options;
+    this.hasEnded = true;
+    this.process.kill();
+    cluster.network.ended(this.process, chance.pick(["reset", "silent"] as const));
+  }
+
+  async #serve(): Promise<void> {
+    const { cluster, chance } = this.#options;
+    const { signal } = this.#stop;
+    try {
+      if (chance.isHit(0.5)) await this.#loop();
+      else {
+        const how = { concurrency: 3, orderBy: chance.pick(["key", "partition"] as const), signal };
+        await this.consumer.run(lastingTopic, (record) => this.#work(record), how);
+      }
+    } catch (error) {
+      const mayBe = error === signal.reason || (error instanceof SordiniError && error.retriable);
+      if (!mayBe) cluster.world.fail(error);
+    }
+    this.kill();
+  }
+
+  async #loop(): Promise<void> {
+    const { chance, processingOf } = this.#options;
+    for await (const record of this.consumer.subscribe(lastingTopic, {
+      signal: this.#stop.signal,
+    })) {
+      const { partition, offset } = record;
+      const tenure = this.#tenureOf(partition);
+      await this.#work(record);
+      if (!chance.isHit(0.02)) continue;
+      const acknowledged = processingOf(partition).committing(tenure, offset + 1);
+      await this.consumer.commit().then(acknowledged, (error: SordiniError) => {
+        if (error.code !== "FENCED_MEMBER_EPOCH") throw error;
+      });
+    }
+  }
+
+  async #work({ partition, offset }: ConsumedRecord): Promise<void> {
+    const { cluster, chance, processingOf } = this.#options;
+    const tenure = this.#tenureOf(partition);
+    tenure.busy += 1;
+    if (chance.isHit(0.02)) await this.process.sleep(chance.within(0, 200));
+    tenure.busy -= 1;
+    processingOf(partition).finished(offset);
+    cluster.counts.add("records processed by SDK members");
+  }
+
+  #onAssigned(partitions: readonly TopicPartition[]): void {
+    const { processingOf, logStartOf } = this.#options;
+    const epoch = this.consumer.member?.epoch ?? 0;
+    for (const place of partitions) {
+      const { partition } = place;
+      const tenure = { name: `member ${this.process.nodeId}`, epoch, busy: 0 };
+      const offset = this.consumer.position(place) ?? 0;
+      this.#tenures.set(partition, tenure);
+      processingOf(partition).assigned(tenure, { offset, logStart: logStartOf(partition) });
+    }
+  }
+
+  #onRevoked(partitions: readonly TopicPartition[]): void {
+    for (const { partition } of partitions) {
+      const { name, busy } = this.#tenureOf(partition);
+      if (busy > 0) this.#options.processingOf(partition).revokedTooEarly(name);
+      this.#tenures.delete(partition);
+    }
+  }
+
+  #tenureOf(partition: number) {
+    const tenure = this.#tenures.get(partition);
+    if (tenure !== undefined) return tenure;
+    throw new Error(`I39: member ${this.process.nodeId} does not have partition ${partition}`);
+  }
+}
