@@ -3,7 +3,7 @@ import { topicByName, type TopicImage } from "@sordini/metadata";
 import { FileError } from "@sordini/storage";
 import { expect, test } from "vitest";
 import { callFrom } from "./client.ts";
-import { partitionOfGroup } from "../src/index.ts";
+import { type MemberSession, memberTakeOverGraceMs, partitionOfGroup } from "../src/index.ts";
 import { TestCluster } from "./cluster.ts";
 import { rot } from "./rot.ts";
 import { commitOf, GroupClient, GroupMember } from "./group-member.ts";
@@ -271,4 +271,26 @@ test("a consumer group hears of new partitions, and of topics that fit its patte
   await cluster.topic("flutes", { replicas: [1, 2, 3] });
   await cluster.time.advance(100);
   expect((await beat())?.toSorted()).toEqual([1, 3]);
+});
+
+test("a member with a stream that died together with its coordinator is not waited for", async () => {
+  const { cluster, client } = await startWithGroup();
+  const { groupId } = client;
+  const groups = async () => cluster.broker(await outcome(cluster, client.find())).groups;
+  const events = { onNews: () => {}, onEnded: () => {} };
+  const opened = (await groups()).openSession({ groupId, memberId: "" }, events);
+  const session = (await outcome(cluster, opened)) as MemberSession;
+  for (const memberId of [session.memberId, "polls"]) {
+    const joined = client.ask({
+      kind: "consumerHeartbeat",
+      ...{ groupId, memberId, memberEpoch: 0, instanceId: null, rackId: null, owned: [] },
+      ...{ subscribedTopicNames: ["flights"], subscribedTopicRegex: null, serverAssignor: null },
+      rebalanceTimeoutMs: 60_000,
+    });
+    expect(await outcome(cluster, joined)).toMatchObject({ memberId });
+  }
+  cluster.killAndFence(client.coordinator);
+  await cluster.time.advance(memberTakeOverGraceMs + 1_000);
+  const described = (await groups()).describeConsumerGroups([groupId], callFrom("test"));
+  expect(await outcome(cluster, described)).toMatchObject([{ members: [{ memberId: "polls" }] }]);
 });

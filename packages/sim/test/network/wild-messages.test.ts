@@ -1,8 +1,10 @@
 import type { Timers } from "@sordini/base";
+import { anonymous } from "@sordini/broker";
 import {
   clientHandlers,
   controllerHandlers,
   DataPath,
+  groupHandlers,
   raftHandlers,
   replicationHandlers,
 } from "@sordini/grpc-listener";
@@ -10,6 +12,7 @@ import { topicByName } from "@sordini/metadata";
 import {
   clientService,
   controllerService,
+  groupService,
   type Handlers,
   type Method,
   raftService,
@@ -257,6 +260,41 @@ describe("whatever arrives on a stream ends no node", () => {
       runs,
     );
   });
+});
+
+test("whatever members of groups say, one thing after the other, ends no node", async () => {
+  const caller = { address: "nobody", listener: listenerName, clientId: "", principal: anonymous };
+  const asked = small.cluster.brokerAt(1)?.groups.coordinatorOf("g", { caller, timeoutMs: 2_000 });
+  await small.pass(2_000);
+  const node = small.cluster.node((await asked) as number);
+  const { session } = groupHandlers(node.broker as never, listenerName);
+  const text = fc.constantFrom("", "", "", "a", "(", lastingTopic, "\ud800", "x".repeat(40_000));
+  const memberEpoch = fc.oneof(fc.constantFrom(-1, 0), small32);
+  const heartbeat = fc.record({
+    ...{ memberEpoch, rebalanceTimeoutMs: small32, topicPattern: text },
+    topics: fc.array(text, { maxLength: 2 }),
+    owned: fc.array(fc.record({ topicId, partitions: fc.array(small32) }), { maxLength: 1 }),
+  });
+  const offsets = fc.array(fc.record({ ...place, offset: number, metadata: text }), {
+    maxLength: 2,
+  });
+  const message = fc.oneof(
+    fc.record({ heartbeat }),
+    fc.record({ commit: fc.record({ memberEpoch, offsets }) }),
+  );
+  const hellos = fc.record({ groupId: fc.constant("g"), memberId: text, instanceId: text });
+  const sent = streams(groupService.session, message);
+  const said = fc.asyncProperty(hellos, sent, async (hello, messages) => {
+    const wire = new Wire(groupService.session);
+    session(wire.stream as never);
+    for (const each of [groupService.session.requestSerialize({ hello }), ...messages]) {
+      node.process?.run(() => wire.receive(each));
+      await small.pass(10);
+    }
+    wire.fire("cancelled");
+  });
+  await fc.assert(said, { numRuns: 200 });
+  expect(node.isRunning).toBe(true);
 });
 
 function client() {
