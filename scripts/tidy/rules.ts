@@ -45,7 +45,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   rpc: { purity: "edge", imports: [] },
   "grpc-listener": {
     purity: "edge",
-    imports: ["base", "rpc", "broker", "controller", "configs", "metadata"],
+    imports: ["base", "rpc", "broker", "controller", "configs", "metadata", "coordinators"],
   },
   "kafka-listener": {
     purity: "edge",

@@ -115,6 +115,8 @@ export interface MetadataView {
   partitionsOf(topic: TopicState): readonly PartitionDescription[];
   topic(name: string): TopicDescription | Failure;
   topicById(topicId: TopicId): TopicDescription | Failure;
+  /** Undefined where there is no such topic. */
+  topicName(topicId: TopicId): string | undefined;
   /**
    * Every setting in force and where it comes from; of the cluster those that are set there. A
    * broker answers for no other one.

@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from "commander";
-import type { Acks, StartPosition } from "@sordini/client";
+import type { Acks, StartPosition, TopicPartition } from "@sordini/client";
 import { unescaped } from "./escapes.ts";
 
 // Parsers of single arguments. Each throws InvalidArgumentError with what would be right; commander
@@ -57,6 +57,28 @@ export function keySeparator(text: string): string {
   throw new InvalidArgumentError("Expected at least one character, for instance -k :");
 }
 
+/** A parser of one of `choices`, in any case. */
+export function oneOf<const T extends string>(choices: readonly T[]) {
+  return (text: string): T => {
+    const choice = choices.find((each) => each.toLowerCase() === text.toLowerCase());
+    if (choice !== undefined) return choice;
+    throw new InvalidArgumentError(`Expected one of ${choices.join(", ")}.`);
+  };
+}
+
+export type TopicsOrPartitions = readonly (string | TopicPartition)[];
+
+/** `orders` or `orders:0,2`, as Kafka's tools take it; may be given several times. */
+export function topicsOrPartitions(
+  text: string,
+  previous: TopicsOrPartitions = [],
+): TopicsOrPartitions {
+  const [, topic, numbers] = /^([^:,]+)(?::(\d{1,9}(?:,\d{1,9})*))?$/.exec(text) ?? [];
+  if (topic === undefined) throw new InvalidArgumentError("Expected TOPIC or TOPIC:0,1,2.");
+  const partitions = numbers?.split(",").map((each) => ({ topic, partition: Number(each) }));
+  return [...previous, ...(partitions ?? [topic])];
+}
+
 /** `key=value`, for instance a topic's setting. The value may be empty and may hold more `=`. */
 export function setting(text: string): readonly [key: string, value: string] {
   const equals = text.indexOf("=");
@@ -76,8 +98,8 @@ export function acknowledgements(text: string): Acks {
 /** `start`, `end`, an offset, or `@` and a time: ISO 8601, seconds or ms since 1970, or `-1h`. */
 export function startPosition(now: () => number): (text: string) => StartPosition {
   return (text) => {
-    if (text === "start") return "earliest";
-    if (text === "end") return "latest";
+    if (text === "start" || text === "earliest") return "earliest";
+    if (text === "end" || text === "latest") return "latest";
     if (text.startsWith("@")) return { timestampMs: timeOf(text.slice(1), now) };
     if (/^\d+$/.test(text) && Number.isSafeInteger(Number(text))) return Number(text);
     throw new InvalidArgumentError(

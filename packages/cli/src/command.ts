@@ -3,6 +3,7 @@ import type { Admin, ClientApi } from "@sordini/client";
 import { bootstrapAddresses, duration } from "./arguments.ts";
 import type { Context } from "./context.ts";
 import { waitingLines } from "./output/waiting.ts";
+import { type WatchOptions, watch, withWatch } from "./watch.ts";
 
 const defaultBootstrap = "127.0.0.1:9092";
 
@@ -38,6 +39,14 @@ export function adminCommand(
 ): Command {
   const help = "give up when there is no answer by then (default: 30s)";
   return clusterCommand(name, about).option("--timeout <time>", help, duration);
+}
+
+/** An admin command that shows something that changes: it takes `--watch`. */
+export function watchableCommand(
+  name: string,
+  about: { readonly summary: string; readonly examples: readonly string[] },
+): Command {
+  return withWatch(adminCommand(name, about));
 }
 
 /**
@@ -88,7 +97,7 @@ function checkedEnvironment(addresses: string, command: Command): string {
   }
 }
 
-/** Runs `action` with an admin client, and closes it afterwards. */
+/** Runs `action` with an admin client, with `--watch` repeatedly, and closes it afterwards. */
 export async function withAdmin(
   context: Context,
   command: Command,
@@ -96,5 +105,7 @@ export async function withAdmin(
 ): Promise<void> {
   const { timeout: timeoutMs } = command.opts<{ readonly timeout?: number }>();
   await using client = await connect(context, command, { timeoutMs });
-  await action(client.admin());
+  const admin = client.admin();
+  const options = command.opts<WatchOptions>();
+  await (options.watch === true ? watch(context, options, () => action(admin)) : action(admin));
 }

@@ -35,10 +35,19 @@ export function explain(error: unknown, { debug }: { readonly debug: boolean }):
     // Commander has printed its message, or the help that was asked for.
     return { exitCode: error.exitCode === 0 ? exitCodes.ok : exitCodes.usage, text: null };
   }
-  const lines = partsOf(error).map((part) => `sordini: ${oneLine(messageOf(part))}`);
+  const lines = partsOf(error).map(
+    (part) => `sordini: ${oneLine(placeOf(part) + messageOf(part))}`,
+  );
   const text = [...new Set(lines)].join("\n");
   const stack = debug && error instanceof Error ? `\n${error.stack ?? ""}` : "";
   return { exitCode: exitCodes.error, text: text + stack };
+}
+
+/** Whether the same command may succeed later. */
+export function mayPass(error: unknown): boolean {
+  return partsOf(error).every(
+    (part) => part instanceof Error && isSdkError(part) && part.retriable,
+  );
 }
 
 /** Each item that failed gets a line of its own. */
@@ -46,6 +55,15 @@ function partsOf(error: unknown): readonly unknown[] {
   if (error instanceof AggregateError) return error.errors;
   const items = error instanceof Error && isSdkError(error) ? error.items : undefined;
   return items?.flatMap((item) => item.error ?? []) ?? [error];
+}
+
+/** Brokers do not always name the partition of which they speak. */
+function placeOf(error: unknown): string {
+  if (!(error instanceof Error && isSdkError(error))) return "";
+  const { topic, partition, message } = error;
+  if (topic === undefined || partition === undefined) return "";
+  const isNamed = message.includes(`"${topic}"`) || message.includes(`${topic}-${partition}`);
+  return isNamed ? "" : `${topic}-${partition}: `;
 }
 
 /** The sentence for a person, without the command's name in front. */
@@ -84,6 +102,8 @@ const hints: ReadonlyMap<string, string> = new Map([
   ["INVALID_REPLICATION_FACTOR", "`sordini cluster info` shows the brokers"],
   ["NETWORK_EXCEPTION", "set -b HOST:PORT or SORDINI_BOOTSTRAP; `sordini dev` starts a cluster"],
   ["OFFSET_OUT_OF_RANGE", "`sordini offsets TOPIC` shows what there is"],
+  ["GROUP_ID_NOT_FOUND", "`sordini group list` shows what there is"],
+  ["NON_EMPTY_GROUP", "`sordini group describe GROUP` shows them"],
   ["NOT_ENOUGH_REPLICAS", "`sordini topic describe TOPIC` shows who is in sync"],
 ]);
 

@@ -3,12 +3,20 @@ import { Command } from "commander";
 import { withBootstrap, withDebug } from "./command.ts";
 import { clusterInfo } from "./commands/cluster-info.ts";
 import { clusterFinalize } from "./commands/cluster-finalize.ts";
+import { clusterElectLeaders } from "./commands/cluster-elect-leaders.ts";
+import { clusterLogDirs } from "./commands/cluster-log-dirs.ts";
 import { clusterUnregister } from "./commands/cluster-unregister.ts";
 import { configDelete } from "./commands/config-delete.ts";
 import { configDescribe } from "./commands/config-describe.ts";
 import { configSet } from "./commands/config-set.ts";
 import { consume } from "./commands/consume.ts";
 import { dev } from "./commands/dev.ts";
+import { groupDelete } from "./commands/group-delete.ts";
+import { groupDeleteOffsets } from "./commands/group-delete-offsets.ts";
+import { groupDescribe } from "./commands/group-describe.ts";
+import { groupLag } from "./commands/group-lag.ts";
+import { groupList } from "./commands/group-list.ts";
+import { groupReset } from "./commands/group-reset.ts";
 import { health } from "./commands/health.ts";
 import { help } from "./commands/help.ts";
 import { logDump } from "./commands/log-dump.ts";
@@ -53,6 +61,16 @@ export function createProgram(context: Context): Command {
       ]),
     )
     .addCommand(
+      noun("group", "Look at consumer groups and their lag, and move their offsets.", [
+        groupList(context),
+        groupDescribe(context),
+        groupLag(context),
+        groupReset(context),
+        groupDeleteOffsets(context),
+        groupDelete(context),
+      ]),
+    )
+    .addCommand(
       noun("config", "Look at settings, and change them while brokers run.", [
         configDescribe(context),
         configSet(context),
@@ -60,8 +78,10 @@ export function createProgram(context: Context): Command {
       ]),
     )
     .addCommand(
-      noun("cluster", "Look at the brokers, and forget those that are gone.", [
+      noun("cluster", "Look at brokers and their disks, elect leaders, forget a broker.", [
         clusterInfo(context),
+        clusterLogDirs(context),
+        clusterElectLeaders(context),
         clusterUnregister(context),
         clusterFinalize(context),
       ]),

@@ -45,6 +45,12 @@ export class SordiniError extends Error {
     this.partition = facts.partition;
     this.items = facts.items;
   }
+
+  /** For JSON logs, which would otherwise lack the message. */
+  toJSON(): object {
+    const { name, code, message, retriable, topic, partition, items } = this;
+    return { name, code, message, retriable, topic, partition, items };
+  }
 }
 
 function isOwnCode(code: ErrorCode): code is OwnCode {

@@ -12,6 +12,7 @@ export type * from "./types/admin.ts";
 export type * from "./types/client.ts";
 export type * from "./types/consumer.ts";
 export type * from "./types/group.ts";
+export type * from "./types/group-admin.ts";
 export type * from "./types/producer.ts";
 export type * from "./types/topic.ts";
 export type * from "./types/waiting.ts";

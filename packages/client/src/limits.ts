@@ -41,6 +41,10 @@ export const namesPerRequestMax = 2_000;
 export const partitionsPerRequestMax = 5_000;
 /** Topics with their settings, and resources, in one request. */
 export const changesPerRequestMax = 500;
+/** Groups that one admin call asks their coordinators about at the same time. */
+export const groupsAtOnceMax = 16;
+/** Committed offsets that one request changes: with the longest topic names, 300 kB. */
+export const groupOffsetsPerRequestMax = 1_000;
 /** Items of an admin call that the message of its error names; `items` has all of them. */
 export const itemsInMessageMax = 5;
 /** How long a created topic is waited for until every partition of it has a leader. */

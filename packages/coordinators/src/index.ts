@@ -18,6 +18,7 @@ export * from "./limits.ts";
 export * from "./log/records.ts";
 export * from "./offsets/offsets.ts";
 export { plan } from "./plan.ts";
+export { noSuchGroup, notEmpty } from "./refusals.ts";
 export * from "./replay.ts";
 export * from "./roster.ts";
 export * from "./settings.ts";

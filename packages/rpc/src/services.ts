@@ -181,6 +181,33 @@ export const adminService = {
     req: admin.RemoveQuorumVoterRequest,
     res: admin.RemoveQuorumVoterResponse,
   }),
+  describeLogDirs: adminMethod("DescribeLogDirs", {
+    req: admin.DescribeLogDirsRequest,
+    res: admin.DescribeLogDirsResponse,
+  }),
+  listGroups: adminMethod("ListGroups", {
+    req: admin.ListGroupsRequest,
+    res: admin.ListGroupsResponse,
+    bounds: { 1: { ...partitions, areIntegers: true } },
+  }),
+  describeGroup: adminMethod("DescribeGroup", {
+    req: admin.DescribeGroupRequest,
+    res: admin.DescribeGroupResponse,
+  }),
+  deleteGroup: adminMethod("DeleteGroup", {
+    req: admin.DeleteGroupRequest,
+    res: admin.DeleteGroupResponse,
+  }),
+  alterGroupOffsets: adminMethod("AlterGroupOffsets", {
+    req: admin.AlterGroupOffsetsRequest,
+    res: admin.AlterGroupOffsetsResponse,
+    bounds: { 2: partitions },
+  }),
+  deleteGroupOffsets: adminMethod("DeleteGroupOffsets", {
+    req: admin.DeleteGroupOffsetsRequest,
+    res: admin.DeleteGroupOffsetsResponse,
+    bounds: { 2: partitions },
+  }),
 } as const;
 
 /**

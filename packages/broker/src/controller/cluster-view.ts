@@ -115,6 +115,10 @@ export class ClusterView implements MetadataView {
     return this.#unknownTopicId(topicId);
   }
 
+  topicName(topicId: TopicId): string | undefined {
+    return this.image.topics.get(topicId)?.name;
+  }
+
   configsOf(resource: ConfigResource): readonly DescribedConfig[] | Failure {
     const { type, name } = resource;
     const { brokerId, staticConfigs } = this.#configs;

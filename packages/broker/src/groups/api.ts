@@ -56,8 +56,11 @@ export interface GroupsApi {
     asked: readonly OffsetsAsked[],
     call: Call,
   ): Promise<readonly (readonly FetchedOffset[] | Failure)[]>;
-  /** All groups that this broker coordinates, of both kinds, in order of id. */
-  list(call: Call): Promise<readonly ListedGroup[] | Failure>;
+  /**
+   * Groups of both kinds, in order of id: those that are kept in these partitions of
+   * `__consumer_offsets`; by default all that this broker coordinates.
+   */
+  list(call: Call, partitions?: readonly number[]): Promise<readonly ListedGroup[] | Failure>;
   /** In the order of `groupIds`. Of a group that does not exist the state is "Dead". */
   describe(
     groupIds: readonly string[],

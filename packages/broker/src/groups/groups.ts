@@ -189,10 +189,15 @@ export class Groups implements GroupsApi {
     return Promise.all(answers);
   }
 
-  async list(call: Call): Promise<readonly ListedGroup[] | Failure> {
-    const asked = [...this.#coordinators.values()].map((each) =>
-      this.#inTime(each.state({ isNewest: false }), call),
-    );
+  async list(
+    call: Call,
+    partitions: readonly number[] = [...this.#coordinators.keys()],
+  ): Promise<readonly ListedGroup[] | Failure> {
+    const asked = partitions.map(async (partition) => {
+      const state = this.#coordinators.get(partition)?.state({ isNewest: false });
+      if (state !== undefined) return this.#inTime(state, call);
+      return failure("NOT_COORDINATOR", `this broker does not lead ${offsetsTopic}-${partition}`);
+    });
     const groups: ListedGroup[] = [];
     for (const state of await Promise.all(asked)) {
       if (isFailure<CoordinatorState>(state)) return state;

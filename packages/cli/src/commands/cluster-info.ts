@@ -1,6 +1,6 @@
 import type { Command } from "commander";
 import type { BrokerDescription } from "@sordini/client";
-import { adminCommand, withAdmin } from "../command.ts";
+import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { type OutputFormat, outputOption, printObject } from "../output/listing.ts";
 import { type Column, formatTable } from "../output/table.ts";
@@ -16,7 +16,7 @@ const columns: readonly Column<BrokerDescription>[] = [
 
 /** `sordini cluster info` */
 export function clusterInfo(context: Context): Command {
-  return adminCommand("info", {
+  return watchableCommand("info", {
     summary: "Show the cluster, its active controller and its brokers.",
     examples: ["sordini cluster info", "sordini cluster info -o json | jq .controllerId"],
   })

@@ -1,6 +1,6 @@
 import type { Command } from "commander";
 import type { ListedOffset } from "@sordini/client";
-import { adminCommand, withAdmin } from "../command.ts";
+import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { type OutputFormat, outputOption, printListing } from "../output/listing.ts";
 import type { Column } from "../output/table.ts";
@@ -23,7 +23,7 @@ const columns: readonly Column<PartitionOffsets>[] = [
 
 /** `sordini offsets TOPIC` */
 export function offsets(context: Context): Command {
-  return adminCommand("offsets", {
+  return watchableCommand("offsets", {
     summary: "Show where each partition of a topic starts and ends.",
     examples: [
       "sordini offsets flights",

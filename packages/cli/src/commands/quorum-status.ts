@@ -1,6 +1,6 @@
 import type { Command } from "commander";
 import type { QuorumDescription, QuorumReplica } from "@sordini/client";
-import { adminCommand, withAdmin } from "../command.ts";
+import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { type OutputFormat, outputOption, printObject } from "../output/listing.ts";
 import { type Column, formatTable } from "../output/table.ts";
@@ -14,6 +14,7 @@ interface Row extends QuorumReplica {
 const columns: readonly Column<Row>[] = [
   { title: "NODE", value: ({ nodeId }) => nodeId, align: "right" },
   { title: "ROLE", value: ({ role }) => role },
+  { title: "STATE", value: (row) => (isDown(row) ? "down" : "up") },
   { title: "LOG-END", value: ({ logEndOffset }) => logEndOffset, align: "right" },
   { title: "LAG", value: ({ lag }) => lag, align: "right" },
   { title: "CONTACT-MS", value: ({ lastContactMs }) => lastContactMs, align: "right" },
@@ -23,8 +24,8 @@ const columns: readonly Column<Row>[] = [
 
 /** `sordini quorum status`, or `describe` as Kafka's tool calls it */
 export function quorumStatus(context: Context): Command {
-  return adminCommand("status", {
-    summary: "Show the Raft quorum: leader, epoch, and how far each voter is behind.",
+  return watchableCommand("status", {
+    summary: "Show the Raft quorum: who leads, who is down, and how far each is behind.",
     examples: ["sordini quorum status", "sordini quorum status -o json | jq .leaderId"],
   })
     .alias("describe")
@@ -34,12 +35,29 @@ export function quorumStatus(context: Context): Command {
         const quorum = await admin.describeQuorum();
         const { leaderId, leaderEpoch, highWatermark } = quorum;
         const heading = `leader ${leaderId}, epoch ${leaderEpoch}, high watermark ${highWatermark}`;
+        const down = quorum.voters.filter(isDown).map(({ nodeId }) => nodeId);
+        const top = heading + warningOf(down, quorum.voters.length);
         await printObject(context, output, {
-          object: quorum,
-          text: () => `${heading}\n\n${formatTable(columns, rowsOf(quorum), context.stdout)}`,
+          object: { ...quorum, down },
+          text: () => `${top}\n\n${formatTable(columns, rowsOf(quorum), context.stdout)}`,
         });
       });
     });
+}
+
+/** After this long the leader's own log says that it misses a voter. */
+const silentMsMax = 1_000;
+
+/** A new leader counts the time from its election, and knows no log end until it is answered. */
+function isDown({ lastContactMs, logEndOffset }: QuorumReplica): boolean {
+  return lastContactMs === null || lastContactMs > silentMsMax || logEndOffset === 0;
+}
+
+function warningOf(down: readonly number[], voterCount: number): string {
+  if (down.length === 0) return "";
+  const majority = Math.floor(voterCount / 2) + 1;
+  const up = `${voterCount - down.length} of ${voterCount} voters are up, ${majority} are needed`;
+  return `\ndown: ${down.map((nodeId) => `node ${nodeId}`).join(", ")}; ${up}`;
 }
 
 function rowsOf({ leaderId, voters, observers }: QuorumDescription): Row[] {

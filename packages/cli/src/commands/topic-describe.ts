@@ -1,6 +1,6 @@
 import type { Command } from "commander";
 import type { ConfigEntry, PartitionDescription, TopicDescription } from "@sordini/client";
-import { adminCommand, withAdmin } from "../command.ts";
+import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context, Terminal } from "../context.ts";
 import { counted } from "../output/amounts.ts";
 import { type OutputFormat, outputOption, printObject } from "../output/listing.ts";
@@ -22,7 +22,7 @@ const configColumns: readonly Column<ConfigEntry>[] = [
 
 /** `sordini topic describe NAME` */
 export function topicDescribe(context: Context): Command {
-  return adminCommand("describe", {
+  return watchableCommand("describe", {
     summary: "Show a topic's partitions, leaders, replicas and settings.",
     examples: [
       "sordini topic describe flights",

@@ -23,7 +23,7 @@ export function formatTable<T>(
 ): string {
   const rows = Array.from(items, (item) => columns.map(({ value }) => cell(value(item))));
   const widths = columns.map(({ title }, index) =>
-    Math.max(title.length, ...rows.map((row) => displayLength(row[index] ?? ""))),
+    rows.reduce((width, row) => Math.max(width, displayLength(row[index] ?? "")), title.length),
   );
   const line = (cells: readonly string[]): string =>
     cells

@@ -130,16 +130,19 @@ test("sordini quorum status shows how far each voter is behind", async () => {
     voters: [
       { ...voter, nodeId: 1, logEndOffset: 41 },
       { ...voter, nodeId: 2, logEndOffset: 38, lastContactMs: 12, lastCaughtUpMs: null },
+      { ...voter, nodeId: 3, logEndOffset: 30, lastContactMs: 9000 },
     ],
     observers: [],
   });
   const { stdout } = await runWith({ describeQuorum }, "quorum", "status");
   expect(stdout.split("\n")).toEqual([
     "leader 1, epoch 3, high watermark 40",
+    "down: node 3; 2 of 3 voters are up, 2 are needed",
     "",
-    "NODE  ROLE      LOG-END  LAG  CONTACT-MS  CAUGHT-UP-MS  DIRECTORY",
-    "   1  leader         41    0           0             0  d",
-    "   2  follower       38    3          12             -  d",
+    "NODE  ROLE      STATE  LOG-END  LAG  CONTACT-MS  CAUGHT-UP-MS  DIRECTORY",
+    "   1  leader    up          41    0           0             0  d",
+    "   2  follower  up          38    3          12             -  d",
+    "   3  follower  down        30   11        9000             0  d",
     "",
   ]);
 });

@@ -22,6 +22,7 @@ import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type {
   Admin,
+  BrokerLogDirs,
   ChangeOptions,
   ClusterDescription,
   ConfigChange,
@@ -38,6 +39,15 @@ import type {
   TopicDescription,
   TopicListing,
 } from "../types/admin.ts";
+import type {
+  GroupDescription,
+  GroupFilter,
+  GroupLag,
+  GroupListing,
+  GroupOffset,
+  GroupReset,
+  ResetOffset,
+} from "../types/group-admin.ts";
 import type { OnWaiting } from "../types/waiting.ts";
 import type { StartPosition } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
@@ -46,8 +56,14 @@ import { pause, retryDelayMs } from "../waiting.ts";
 import { Wait, Waits } from "../waits.ts";
 import { deleteRecords } from "./delete-records.ts";
 import { describeConfigs } from "./describe-configs.ts";
+import { describeLogDirs } from "./describe-log-dirs.ts";
+import { deleteGroupOffsets, describeLag, isCommitted, storedOffsets } from "./group-offsets.ts";
+import { deleteGroup, describeGroup, eachGroup, listGroups } from "./groups.ts";
 import { askEach, type Outcome, throwIfFailed, valuesOf } from "./items.ts";
+import { placesOf, toPlace } from "./places.ts";
+import { resetOffsets } from "./reset-offsets.ts";
 import {
+  brokerIn,
   isTrialOnly,
   resourceName,
   resourceOutcome,
@@ -57,7 +73,6 @@ import {
   toGrowth,
   toListing,
   toNewTopic,
-  toPlace,
   topicOutcome,
   toReplica,
 } from "./translate.ts";
@@ -262,7 +277,6 @@ export class ClusterAdmin implements Admin {
     sources: readonly (string | TopicPartition)[],
     at: StartPosition | "maxTimestamp",
   ): Promise<ListedOffset[]> {
-    checkArray(sources, "topics and partitions");
     const timestampMs = timestampOf(at);
     if (timestampMs === undefined) {
       throw new SordiniError(
@@ -270,11 +284,9 @@ export class ClusterAdmin implements Admin {
         'offsets are listed at a time, "earliest", "latest" or "maxTimestamp", not at an offset',
       );
     }
-    const found = await this.#waiting(async (wait) => {
-      const listed = sources.map((source) => this.#partitionsOf(source, wait));
-      const places = (await Promise.all(listed)).flat();
-      const asked = places.map((place) => ({ ...place, timestampMs }));
-      return listOffsets({ ...this.#context.leaders, wait }, asked);
+    const found = await this.#asking(async (context) => {
+      const asked = (await placesOf(context, sources)).map((place) => ({ ...place, timestampMs }));
+      return listOffsets(context, asked);
     });
     return found.map(({ topic, partition, offset, timestampMs: time, leaderEpoch }) => ({
       topic,
@@ -286,7 +298,50 @@ export class ClusterAdmin implements Admin {
   }
 
   deleteRecords(deletions: readonly RecordDeletion[]): Promise<DeletedRecords[]> {
-    return this.#waiting((wait) => deleteRecords({ ...this.#context.leaders, wait }, deletions));
+    return this.#asking((context) => deleteRecords(context, deletions));
+  }
+
+  async describeLogDirs(nodeIds?: readonly number[]): Promise<BrokerLogDirs[]> {
+    if (nodeIds !== undefined) checkArray(nodeIds, "brokers");
+    const cluster = await this.describeCluster();
+    const asked = nodeIds?.map((nodeId) => brokerIn(cluster, nodeId)) ?? cluster.brokers;
+    return Promise.all(asked.map((broker) => describeLogDirs(this.#context.brokers, broker)));
+  }
+
+  listGroups(filter: GroupFilter = {}): Promise<GroupListing[]> {
+    return this.#asking((context) => listGroups(context, filter));
+  }
+
+  describeGroups(groups: readonly string[]): Promise<GroupDescription[]> {
+    return this.#asking((context) => eachGroup(context, groups, describeGroup));
+  }
+
+  describeGroupLag(groups: readonly string[]): Promise<GroupLag[]> {
+    return this.#asking((context) => eachGroup(context, groups, describeLag));
+  }
+
+  async listGroupOffsets(group: string): Promise<GroupOffset[]> {
+    return (await this.#asking((context) => storedOffsets(context, group))).filter(isCommitted);
+  }
+
+  async resetGroupOffsets(
+    group: string,
+    reset: GroupReset,
+    options: ChangeOptions = {},
+  ): Promise<ResetOffset[]> {
+    const validateOnly = isTrialOnly(options);
+    return this.#asking((context) => resetOffsets(context, group, { reset, validateOnly }));
+  }
+
+  deleteGroupOffsets(
+    group: string,
+    topics: readonly (string | TopicPartition)[],
+  ): Promise<TopicPartition[]> {
+    return this.#asking((context) => deleteGroupOffsets(context, group, topics));
+  }
+
+  async deleteGroups(groups: readonly string[]): Promise<void> {
+    await this.#asking((context) => eachGroup(context, groups, deleteGroup));
   }
 
   /** Connections belong to the client; there is nothing to be ended here. */
@@ -316,13 +371,9 @@ export class ClusterAdmin implements Admin {
     return this.#waits.during(wait, call(wait));
   }
 
-  async #partitionsOf(source: string | TopicPartition, wait: Wait): Promise<TopicPartition[]> {
-    if (typeof source !== "string") return [toPlace(source)];
-    const { metadata, leaders } = this.#context;
-    const { topicTimeoutMs } = leaders;
-    const search = { topicTimeoutMs, timeoutMs: this.#timeoutMs, wait };
-    const { partitions } = await metadata.lookUp(source, search);
-    return partitions.map(({ partition }) => ({ topic: source, partition }));
+  /** For what leaders and coordinators answer. */
+  #asking<T>(call: (context: LeadersContext) => Promise<T>): Promise<T> {
+    return this.#waiting((wait) => call({ ...this.#context.leaders, wait }));
   }
 
   /**

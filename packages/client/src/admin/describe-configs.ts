@@ -1,11 +1,10 @@
 import { adminService, type ReceivedResponseOf } from "@sordini/rpc";
 import type { Brokers } from "../cluster/brokers.ts";
 import { inChunks } from "../cluster/chunks.ts";
-import { SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax, changesPerRequestMax } from "../limits.ts";
 import type { ClusterDescription, ConfigResource, DescribedConfig } from "../types/admin.ts";
 import { type Outcome, settled, valuesOf } from "./items.ts";
-import { checkResource, resourceName, resourceOutcome, toResource } from "./translate.ts";
+import { brokerIn, checkResource, resourceName, resourceOutcome, toResource } from "./translate.ts";
 
 type Described = ReceivedResponseOf<typeof adminService.describeConfigs>["resources"][number];
 
@@ -44,13 +43,7 @@ async function describeBrokers(
   if (resources.length === 0) return [];
   const cluster = await describeCluster();
   const describe = async ({ type, name }: ConfigResource): Promise<Described> => {
-    const place = cluster.brokers.find(({ nodeId }) => String(nodeId) === name);
-    if (place === undefined) {
-      const ids = cluster.brokers.map(({ nodeId }) => nodeId).join(", ");
-      const what = `there is no broker ${JSON.stringify(name)}, only ${ids}`;
-      throw new SordiniError("BROKER_ID_NOT_REGISTERED", what);
-    }
-    const { host, port } = place;
+    const { host, port } = brokerIn(cluster, name);
     const { describeConfigs: method } = adminService;
     const call = { method, request: { resources: [{ type, name }] }, ms: attemptTimeoutMsMax };
     const [described] = (await brokers.callAt({ host, port }, call)).resources;

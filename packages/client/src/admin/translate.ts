@@ -1,9 +1,11 @@
 import type { adminService, clientService, ReceivedResponseOf } from "@sordini/rpc";
+import { SordiniError } from "../errors.ts";
 import { checkArray, checkTypes, refuseUnknown } from "../options.ts";
 import type {
   Admin,
   BrokerDescription,
   ChangeOptions,
+  ClusterDescription,
   ConfigChange,
   ConfigResource,
   NewTopic,
@@ -12,7 +14,6 @@ import type {
   TopicDescription,
   TopicListing,
 } from "../types/admin.ts";
-import type { TopicPartition } from "../types/topic.ts";
 import { type Answer, type Outcome, outcomeOf } from "./items.ts";
 
 // Between the messages of proto/ and the shapes of types/admin.ts.
@@ -110,6 +111,15 @@ export function toBroker(broker: Cluster["brokers"][number]): BrokerDescription 
   return { nodeId, host, port, rack: rack === "" ? null : rack, fenced, partitions, leaders };
 }
 
+/** Throws BROKER_ID_NOT_REGISTERED. */
+export function brokerIn({ brokers }: ClusterDescription, id: number | string): BrokerDescription {
+  const broker = brokers.find(({ nodeId }) => String(nodeId) === String(id));
+  if (broker !== undefined) return broker;
+  const ids = brokers.map(({ nodeId }) => nodeId).join(", ");
+  const what = `there is no broker ${JSON.stringify(id)}, only ${ids}`;
+  throw new SordiniError("BROKER_ID_NOT_REGISTERED", what);
+}
+
 export function toReplica(replica: Quorum["voters"][number]): QuorumReplica {
   const { nodeId, directoryId, logEndOffset, lastContactMs, lastCaughtUpMs } = replica;
   return {
@@ -147,13 +157,4 @@ export function resourceOutcome<A extends Answer & { readonly resource: Resource
 export function checkResource(resource: ConfigResource): void {
   refuseUnknown(resource, { what: "a resource", known: ["type", "name"], required: ["type"] });
   checkTypes(resource, { type: ["topic", "broker", "cluster"], name: "string" });
-}
-
-/** Topic and partition alone, checked: results of other calls, which have more, may be passed. */
-export function toPlace({ topic, partition }: TopicPartition): TopicPartition {
-  const place = { topic, partition };
-  const known = Object.keys(place);
-  refuseUnknown(place, { what: "a partition", known, required: known });
-  checkTypes(place, { topic: "string", partition: "int32" });
-  return place;
 }

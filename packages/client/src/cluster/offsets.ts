@@ -1,6 +1,7 @@
 import { clientService, type ReceivedResponseOf } from "@sordini/rpc";
 import { SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax } from "../limits.ts";
+import { shown } from "../options.ts";
 import type { StartPosition } from "../types/consumer.ts";
 import { askLeaders, type LeadersContext, type Survey } from "./leader-questions.ts";
 
@@ -30,6 +31,7 @@ export function timestampOf(position: StartPosition | "maxTimestamp"): number | 
   if (kind !== undefined) return kind;
   if (typeof position === "number") return undefined;
   if (typeof position !== "object" || position === null) throw noPosition(position);
+  if (!("timestampMs" in position || "getTime" in position)) throw noPosition(position);
   const timestampMs = "timestampMs" in position ? position.timestampMs : position.getTime();
   if (Number.isSafeInteger(timestampMs) && timestampMs >= 0) return timestampMs;
   throw new SordiniError(
@@ -40,7 +42,7 @@ export function timestampOf(position: StartPosition | "maxTimestamp"): number | 
 
 /** For programs without types: a bigint, say. */
 function noPosition(position: unknown): SordiniError {
-  const what = `${String(position)} is no position: give "earliest", "latest", a number`;
+  const what = `${shown(position)} is no position: give "earliest", "latest", a number`;
   return new SordiniError("INVALID_REQUEST", `${what}, a Date or { timestampMs }`);
 }
 

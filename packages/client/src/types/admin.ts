@@ -1,6 +1,15 @@
 import type { SordiniError } from "../errors.ts";
 import type { TopicPartition } from "./topic.ts";
 import type { StartPosition } from "./consumer.ts";
+import type {
+  GroupDescription,
+  GroupFilter,
+  GroupLag,
+  GroupListing,
+  GroupOffset,
+  GroupReset,
+  ResetOffset,
+} from "./group-admin.ts";
 
 // Java's verbs and semantics. Results come in the order of the request. Items succeed or fail one
 // by one: if any fails, the call rejects with the code of the first, and `items` of that error
@@ -160,6 +169,22 @@ export interface DeletedRecords extends TopicPartition {
   readonly error: SordiniError | null;
 }
 
+export interface BrokerLogDirs {
+  readonly nodeId: number;
+  /** Empty when there is an `error`. */
+  readonly logDirs: readonly LogDirDescription[];
+  /** Why the broker did not answer. */
+  readonly error: SordiniError | null;
+}
+
+export interface LogDirDescription {
+  readonly path: string;
+  /** False: its disk is full, or has failed. */
+  readonly online: boolean;
+  /** In order of topic and partition. */
+  readonly replicas: readonly (TopicPartition & { readonly sizeBytes: number })[];
+}
+
 export interface ChangeOptions {
   /** Check everything, change nothing. */
   readonly validateOnly?: boolean;
@@ -221,5 +246,35 @@ export interface Admin extends AsyncDisposable {
    * either. Each deletion has its own result.
    */
   deleteRecords(deletions: readonly RecordDeletion[]): Promise<DeletedRecords[]>;
+  /** What these brokers, by default all, keep on their disks. Each has its own result. */
+  describeLogDirs(nodeIds?: readonly number[]): Promise<BrokerLogDirs[]>;
+
+  /** In order of name. Never a part only: it rejects if a coordinator does not answer in time. */
+  listGroups(filter?: GroupFilter): Promise<GroupListing[]>;
+  /** Members and their partitions, of either protocol. Rejects with GROUP_ID_NOT_FOUND. */
+  describeGroups(groups: readonly string[]): Promise<GroupDescription[]>;
+  /** As `describeGroups`, and how far each group is behind in each of its partitions. */
+  describeGroupLag(groups: readonly string[]): Promise<GroupLag[]>;
+  /** What a group has committed, in order of topic and partition; nothing for an unknown group. */
+  listGroupOffsets(group: string): Promise<GroupOffset[]>;
+  /**
+   * Sets where a group goes on, and creates it if need be; `validateOnly` is a dry run. Rejects,
+   * with nothing changed, with NON_EMPTY_GROUP while it has members and with OFFSET_OUT_OF_RANGE.
+   */
+  resetGroupOffsets(
+    group: string,
+    reset: GroupReset,
+    options?: ChangeOptions,
+  ): Promise<ResetOffset[]>;
+  /**
+   * Deletes committed offsets, and resolves to the partitions that had one. Rejects with
+   * GROUP_SUBSCRIBED_TO_TOPIC while a member subscribes to the topic (KIP-496).
+   */
+  deleteGroupOffsets(
+    group: string,
+    topics: readonly (string | TopicPartition)[],
+  ): Promise<TopicPartition[]>;
+  /** Deletes groups with their offsets. NON_EMPTY_GROUP while one has members. */
+  deleteGroups(groups: readonly string[]): Promise<void>;
   close(): Promise<void>;
 }

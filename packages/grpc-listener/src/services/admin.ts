@@ -29,6 +29,8 @@ import { requestTimeoutMsDefault, requestTimeoutMsMax } from "../limits.ts";
 import { callersBy } from "./callers.ts";
 import { describeClusterHandler } from "./describe-cluster.ts";
 import { describeConfigsHandler } from "./describe-configs.ts";
+import { describeLogDirsHandler } from "./describe-log-dirs.ts";
+import { groupAdminHandlers } from "./group-admin.ts";
 
 export interface CommandCall {
   readonly timeoutMs: Millis;
@@ -122,6 +124,8 @@ export function brokerAdminHandlers(
     ),
     describeCluster: describeClusterHandler(broker, listener),
     describeConfigs: describeConfigsHandler(broker),
+    describeLogDirs: describeLogDirsHandler(broker),
+    ...groupAdminHandlers(broker, listener),
     describeQuorum: describeQuorumHandler((call) => broker.describeQuorum(callOf(call))),
     ...quorumChangeHandlers((change, call) => broker.changeQuorum(change, callOf(call))),
   };

@@ -6460,6 +6460,1486 @@ export namespace sordini {
                 /** Shape of a QuorumVoter. */
                 type $Shape = sordini.admin.v1.QuorumVoter.$Properties;
             }
+
+            /**
+             * Properties of a DescribeLogDirsRequest.
+             * @deprecated Use sordini.admin.v1.DescribeLogDirsRequest.$Properties instead.
+             */
+            interface IDescribeLogDirsRequest extends sordini.admin.v1.DescribeLogDirsRequest.$Properties {
+            }
+
+            /** Represents a DescribeLogDirsRequest. */
+            class DescribeLogDirsRequest {
+
+                /**
+                 * Constructs a new DescribeLogDirsRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.admin.v1.DescribeLogDirsRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /**
+                 * Creates a new DescribeLogDirsRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DescribeLogDirsRequest instance
+                 */
+                static create(properties: sordini.admin.v1.DescribeLogDirsRequest.$Shape): sordini.admin.v1.DescribeLogDirsRequest & sordini.admin.v1.DescribeLogDirsRequest.$Shape;
+                static create(properties?: sordini.admin.v1.DescribeLogDirsRequest.$Properties): sordini.admin.v1.DescribeLogDirsRequest;
+
+                /**
+                 * Encodes the specified DescribeLogDirsRequest message. Does not implicitly {@link sordini.admin.v1.DescribeLogDirsRequest.verify|verify} messages.
+                 * @param message DescribeLogDirsRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.admin.v1.DescribeLogDirsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DescribeLogDirsRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.admin.v1.DescribeLogDirsRequest & sordini.admin.v1.DescribeLogDirsRequest.$Shape} DescribeLogDirsRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.admin.v1.DescribeLogDirsRequest & sordini.admin.v1.DescribeLogDirsRequest.$Shape;
+            }
+
+            namespace DescribeLogDirsRequest {
+
+                /** Properties of a DescribeLogDirsRequest. */
+                interface $Properties {
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DescribeLogDirsRequest. */
+                type $Shape = sordini.admin.v1.DescribeLogDirsRequest.$Properties;
+            }
+
+            /**
+             * Properties of a DescribeLogDirsResponse.
+             * @deprecated Use sordini.admin.v1.DescribeLogDirsResponse.$Properties instead.
+             */
+            interface IDescribeLogDirsResponse extends sordini.admin.v1.DescribeLogDirsResponse.$Properties {
+            }
+
+            /** Represents a DescribeLogDirsResponse. */
+            class DescribeLogDirsResponse {
+
+                /**
+                 * Constructs a new DescribeLogDirsResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.admin.v1.DescribeLogDirsResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DescribeLogDirsResponse logDirs. */
+                logDirs: sordini.admin.v1.LogDir.$Properties[];
+
+                /**
+                 * Creates a new DescribeLogDirsResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DescribeLogDirsResponse instance
+                 */
+                static create(properties: sordini.admin.v1.DescribeLogDirsResponse.$Shape): sordini.admin.v1.DescribeLogDirsResponse & sordini.admin.v1.DescribeLogDirsResponse.$Shape;
+                static create(properties?: sordini.admin.v1.DescribeLogDirsResponse.$Properties): sordini.admin.v1.DescribeLogDirsResponse;
+
+                /**
+                 * Encodes the specified DescribeLogDirsResponse message. Does not implicitly {@link sordini.admin.v1.DescribeLogDirsResponse.verify|verify} messages.
+                 * @param message DescribeLogDirsResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.admin.v1.DescribeLogDirsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DescribeLogDirsResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.admin.v1.DescribeLogDirsResponse & sordini.admin.v1.DescribeLogDirsResponse.$Shape} DescribeLogDirsResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.admin.v1.DescribeLogDirsResponse & sordini.admin.v1.DescribeLogDirsResponse.$Shape;
+            }
+
+            namespace DescribeLogDirsResponse {
+
+                /** Properties of a DescribeLogDirsResponse. */
+                interface $Properties {
+
+                    /** DescribeLogDirsResponse logDirs */
+                    logDirs?: (sordini.admin.v1.LogDir.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DescribeLogDirsResponse. */
+                type $Shape = sordini.admin.v1.DescribeLogDirsResponse.$Properties;
+            }
+
+            /**
+             * Properties of a LogDir.
+             * @deprecated Use sordini.admin.v1.LogDir.$Properties instead.
+             */
+            interface ILogDir extends sordini.admin.v1.LogDir.$Properties {
+            }
+
+            /** Represents a LogDir. */
+            class LogDir {
+
+                /**
+                 * Constructs a new LogDir.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.admin.v1.LogDir.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** LogDir path. */
+                path: string;
+
+                /** LogDir online. */
+                online: boolean;
+
+                /** LogDir replicas. */
+                replicas: sordini.admin.v1.LogDirReplica.$Properties[];
+
+                /**
+                 * Creates a new LogDir instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns LogDir instance
+                 */
+                static create(properties: sordini.admin.v1.LogDir.$Shape): sordini.admin.v1.LogDir & sordini.admin.v1.LogDir.$Shape;
+                static create(properties?: sordini.admin.v1.LogDir.$Properties): sordini.admin.v1.LogDir;
+
+                /**
+                 * Encodes the specified LogDir message. Does not implicitly {@link sordini.admin.v1.LogDir.verify|verify} messages.
+                 * @param message LogDir message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.admin.v1.LogDir.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a LogDir message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.admin.v1.LogDir & sordini.admin.v1.LogDir.$Shape} LogDir
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.admin.v1.LogDir & sordini.admin.v1.LogDir.$Shape;
+            }
+
+            namespace LogDir {
+
+                /** Properties of a LogDir. */
+                interface $Properties {
+
+                    /** LogDir path */
+                    path?: (string|null);
+
+                    /** LogDir online */
+                    online?: (boolean|null);
+
+                    /** LogDir replicas */
+                    replicas?: (sordini.admin.v1.LogDirReplica.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a LogDir. */
+                type $Shape = sordini.admin.v1.LogDir.$Properties;
+            }
+
+            /**
+             * Properties of a LogDirReplica.
+             * @deprecated Use sordini.admin.v1.LogDirReplica.$Properties instead.
+             */
+            interface ILogDirReplica extends sordini.admin.v1.LogDirReplica.$Properties {
+            }
+
+            /** Represents a LogDirReplica. */
+            class LogDirReplica {
+
+                /**
+                 * Constructs a new LogDirReplica.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.admin.v1.LogDirReplica.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** LogDirReplica topic. */
+                topic: string;
+
+                /** LogDirReplica partition. */
+                partition: number;
+
+                /** LogDirReplica sizeBytes. */
+                sizeBytes: number;
+
+                /**
+                 * Creates a new LogDirReplica instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns LogDirReplica instance
+                 */
+                static create(properties: sordini.admin.v1.LogDirReplica.$Shape): sordini.admin.v1.LogDirReplica & sordini.admin.v1.LogDirReplica.$Shape;
+                static create(properties?: sordini.admin.v1.LogDirReplica.$Properties): sordini.admin.v1.LogDirReplica;
+
+                /**
+                 * Encodes the specified LogDirReplica message. Does not implicitly {@link sordini.admin.v1.LogDirReplica.verify|verify} messages.
+                 * @param message LogDirReplica message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.admin.v1.LogDirReplica.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a LogDirReplica message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.admin.v1.LogDirReplica & sordini.admin.v1.LogDirReplica.$Shape} LogDirReplica
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.admin.v1.LogDirReplica & sordini.admin.v1.LogDirReplica.$Shape;
+            }
+
+            namespace LogDirReplica {
+
+                /** Properties of a LogDirReplica. */
+                interface $Properties {
+
+                    /** LogDirReplica topic */
+                    topic?: (string|null);
+
+                    /** LogDirReplica partition */
+                    partition?: (number|null);
+
+                    /** LogDirReplica sizeBytes */
+                    sizeBytes?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a LogDirReplica. */
+                type $Shape = sordini.admin.v1.LogDirReplica.$Properties;
+            }
+
+            /**
+             * Properties of a ListGroupsRequest.
+             * @deprecated Use sordini.admin.v1.ListGroupsRequest.$Properties instead.
+             */
+            interface IListGroupsRequest extends sordini.admin.v1.ListGroupsRequest.$Properties {
+            }
+
+            /** Represents a ListGroupsRequest. */
+            class ListGroupsRequest {
+
+                /**
+                 * Constructs a new ListGroupsRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.admin.v1.ListGroupsRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ListGroupsRequest partitions. */
+                partitions: number[];
+
+                /**
+                 * Creates a new ListGroupsRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ListGroupsRequest instance
+                 */
+                static create(properties: sordini.admin.v1.ListGroupsRequest.$Shape): sordini.admin.v1.ListGroupsRequest & sordini.admin.v1.ListGroupsRequest.$Shape;
+                static create(properties?: sordini.admin.v1.ListGroupsRequest.$Properties): sordini.admin.v1.ListGroupsRequest;
+
+                /**
+                 * Encodes the specified ListGroupsRequest message. Does not implicitly {@link sordini.admin.v1.ListGroupsRequest.verify|verify} messages.
+                 * @param message ListGroupsRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.admin.v1.ListGroupsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ListGroupsRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.admin.v1.ListGroupsRequest & sordini.admin.v1.ListGroupsRequest.$Shape} ListGroupsRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.admin.v1.ListGroupsRequest & sordini.admin.v1.ListGroupsRequest.$Shape;
+            }
+
+            namespace ListGroupsRequest {
+
+                /** Properties of a ListGroupsRequest. */
+                interface $Properties {
+
+                    /** ListGroupsRequest partitions */
+                    partitions?: (number[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ListGroupsRequest. */
+                type $Shape = sordini.admin.v1.ListGroupsRequest.$Properties;
+            }
+
+            /**
+             * Properties of a ListGroupsResponse.
+             * @deprecated Use sordini.admin.v1.ListGroupsResponse.$Properties instead.
+             */
+            interface IListGroupsResponse extends sordini.admin.v1.ListGroupsResponse.$Properties {
+            }
+
+            /** Represents a ListGroupsResponse. */
+            class ListGroupsResponse {
+
+                /**
+                 * Constructs a new ListGroupsResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.admin.v1.ListGroupsResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ListGroupsResponse partitions. */
+                partitions: sordini.admin.v1.PartitionGroups.$Properties[];
+
+                /**
+                 * Creates a new ListGroupsResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ListGroupsResponse instance
+                 */
+                static create(properties: sordini.admin.v1.ListGroupsResponse.$Shape): sordini.admin.v1.ListGroupsResponse & sordini.admin.v1.ListGroupsResponse.$Shape;
+                static create(properties?: sordini.admin.v1.ListGroupsResponse.$Properties): sordini.admin.v1.ListGroupsResponse;
+
+                /**
+                 * Encodes the specified ListGroupsResponse message. Does not implicitly {@link sordini.admin.v1.ListGroupsResponse.verify|verify} messages.
+                 * @param message ListGroupsResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.admin.v1.ListGroupsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ListGroupsResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.admin.v1.ListGroupsResponse & sordini.admin.v1.ListGroupsResponse.$Shape} ListGroupsResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.admin.v1.ListGroupsResponse & sordini.admin.v1.ListGroupsResponse.$Shape;
+            }
+
+            namespace ListGroupsResponse {
+
+                /** Properties of a ListGroupsResponse. */
+                interface $Properties {
+
+                    /** ListGroupsResponse partitions */
+                    partitions?: (sordini.admin.v1.PartitionGroups.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ListGroupsResponse. */
+                type $Shape = sordini.admin.v1.ListGroupsResponse.$Properties;
+            }
+
+            /**
+             * Properties of a PartitionGroups.
+             * @deprecated Use sordini.admin.v1.PartitionGroups.$Properties instead.
+             */
+            interface IPartitionGroups extends sordini.admin.v1.PartitionGroups.$Properties {
+            }
+
+            /** Represents a PartitionGroups. */
+            class PartitionGroups {
+
+                /**
+                 * Constructs a new PartitionGroups.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.admin.v1.PartitionGroups.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** PartitionGroups errorCode. */
+                errorCode: number;
+
+                /** PartitionGroups errorMessage. */
+                errorMessage: string;
+
+                /** PartitionGroups groups. */
+                groups: sordini.admin.v1.ListedGroup.$Properties[];
+
+                /**
+                 * Creates a new PartitionGroups instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns PartitionGroups instance
+                 */
+                static create(properties: sordini.admin.v1.PartitionGroups.$Shape): sordini.admin.v1.PartitionGroups & sordini.admin.v1.PartitionGroups.$Shape;
+                static create(properties?: sordini.admin.v1.PartitionGroups.$Properties): sordini.admin.v1.PartitionGroups;
+
+                /**
+                 * Encodes the specified PartitionGroups message. Does not implicitly {@link sordini.admin.v1.PartitionGroups.verify|verify} messages.
+                 * @param message PartitionGroups message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.admin.v1.PartitionGroups.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a PartitionGroups message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.admin.v1.PartitionGroups & sordini.admin.v1.PartitionGroups.$Shape} PartitionGroups
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.admin.v1.PartitionGroups & sordini.admin.v1.PartitionGroups.$Shape;
+            }
+
+            namespace PartitionGroups {
+
+                /** Properties of a PartitionGroups. */
+                interface $Properties {
+
+                    /** PartitionGroups errorCode */
+                    errorCode?: (number|null);
+
+                    /** PartitionGroups errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** PartitionGroups groups */
+                    groups?: (sordini.admin.v1.ListedGroup.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a PartitionGroups. */
+                type $Shape = sordini.admin.v1.PartitionGroups.$Properties;
+            }
+
+            /**
+             * Properties of a ListedGroup.
+             * @deprecated Use sordini.admin.v1.ListedGroup.$Properties instead.
+             */
+            interface IListedGroup extends sordini.admin.v1.ListedGroup.$Properties {
+            }
+
+            /** Represents a ListedGroup. */
+            class ListedGroup {
+
+                /**
+                 * Constructs a new ListedGroup.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.admin.v1.ListedGroup.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ListedGroup groupId. */
+                groupId: string;
+
+                /** ListedGroup type. */
+                type: string;
+
+                /** ListedGroup state. */
+                state: string;
+
+                /** ListedGroup protocolType. */
+                protocolType: string;
+
+                /**
+                 * Creates a new ListedGroup instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ListedGroup instance
+                 */
+                static create(properties: sordini.admin.v1.ListedGroup.$Shape): sordini.admin.v1.ListedGroup & sordini.admin.v1.ListedGroup.$Shape;
+                static create(properties?: sordini.admin.v1.ListedGroup.$Properties): sordini.admin.v1.ListedGroup;
+
+                /**
+                 * Encodes the specified ListedGroup message. Does not implicitly {@link sordini.admin.v1.ListedGroup.verify|verify} messages.
+                 * @param message ListedGroup message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.admin.v1.ListedGroup.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ListedGroup message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.admin.v1.ListedGroup & sordini.admin.v1.ListedGroup.$Shape} ListedGroup
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.admin.v1.ListedGroup & sordini.admin.v1.ListedGroup.$Shape;
+            }
+
+            namespace ListedGroup {
+
+                /** Properties of a ListedGroup. */
+                interface $Properties {
+
+                    /** ListedGroup groupId */
+                    groupId?: (string|null);
+
+                    /** ListedGroup type */
+                    type?: (string|null);
+
+                    /** ListedGroup state */
+                    state?: (string|null);
+
+                    /** ListedGroup protocolType */
+                    protocolType?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ListedGroup. */
+                type $Shape = sordini.admin.v1.ListedGroup.$Properties;
+            }
+
+            /**
+             * Properties of a DescribeGroupRequest.
+             * @deprecated Use sordini.admin.v1.DescribeGroupRequest.$Properties instead.
+             */
+            interface IDescribeGroupRequest extends sordini.admin.v1.DescribeGroupRequest.$Properties {
+            }
+
+            /** Represents a DescribeGroupRequest. */
+            class DescribeGroupRequest {
+
+                /**
+                 * Constructs a new DescribeGroupRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.admin.v1.DescribeGroupRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DescribeGroupRequest groupId. */
+                groupId: string;
+
+                /**
+                 * Creates a new DescribeGroupRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DescribeGroupRequest instance
+                 */
+                static create(properties: sordini.admin.v1.DescribeGroupRequest.$Shape): sordini.admin.v1.DescribeGroupRequest & sordini.admin.v1.DescribeGroupRequest.$Shape;
+                static create(properties?: sordini.admin.v1.DescribeGroupRequest.$Properties): sordini.admin.v1.DescribeGroupRequest;
+
+                /**
+                 * Encodes the specified DescribeGroupRequest message. Does not implicitly {@link sordini.admin.v1.DescribeGroupRequest.verify|verify} messages.
+                 * @param message DescribeGroupRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.admin.v1.DescribeGroupRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DescribeGroupRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.admin.v1.DescribeGroupRequest & sordini.admin.v1.DescribeGroupRequest.$Shape} DescribeGroupRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.admin.v1.DescribeGroupRequest & sordini.admin.v1.DescribeGroupRequest.$Shape;
+            }
+
+            namespace DescribeGroupRequest {
+
+                /** Properties of a DescribeGroupRequest. */
+                interface $Properties {
+
+                    /** DescribeGroupRequest groupId */
+                    groupId?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DescribeGroupRequest. */
+                type $Shape = sordini.admin.v1.DescribeGroupRequest.$Properties;
+            }
+
+            /**
+             * Properties of a DescribeGroupResponse.
+             * @deprecated Use sordini.admin.v1.DescribeGroupResponse.$Properties instead.
+             */
+            interface IDescribeGroupResponse extends sordini.admin.v1.DescribeGroupResponse.$Properties {
+            }
+
+            /** Represents a DescribeGroupResponse. */
+            class DescribeGroupResponse {
+
+                /**
+                 * Constructs a new DescribeGroupResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.admin.v1.DescribeGroupResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DescribeGroupResponse errorCode. */
+                errorCode: number;
+
+                /** DescribeGroupResponse errorMessage. */
+                errorMessage: string;
+
+                /** DescribeGroupResponse type. */
+                type: string;
+
+                /** DescribeGroupResponse state. */
+                state: string;
+
+                /** DescribeGroupResponse protocolType. */
+                protocolType: string;
+
+                /** DescribeGroupResponse assignor. */
+                assignor: string;
+
+                /** DescribeGroupResponse members. */
+                members: sordini.admin.v1.GroupMember.$Properties[];
+
+                /**
+                 * Creates a new DescribeGroupResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DescribeGroupResponse instance
+                 */
+                static create(properties: sordini.admin.v1.DescribeGroupResponse.$Shape): sordini.admin.v1.DescribeGroupResponse & sordini.admin.v1.DescribeGroupResponse.$Shape;
+                static create(properties?: sordini.admin.v1.DescribeGroupResponse.$Properties): sordini.admin.v1.DescribeGroupResponse;
+
+                /**
+                 * Encodes the specified DescribeGroupResponse message. Does not implicitly {@link sordini.admin.v1.DescribeGroupResponse.verify|verify} messages.
+                 * @param message DescribeGroupResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.admin.v1.DescribeGroupResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DescribeGroupResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.admin.v1.DescribeGroupResponse & sordini.admin.v1.DescribeGroupResponse.$Shape} DescribeGroupResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.admin.v1.DescribeGroupResponse & sordini.admin.v1.DescribeGroupResponse.$Shape;
+            }
+
+            namespace DescribeGroupResponse {
+
+                /** Properties of a DescribeGroupResponse. */
+                interface $Properties {
+
+                    /** DescribeGroupResponse errorCode */
+                    errorCode?: (number|null);
+
+                    /** DescribeGroupResponse errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** DescribeGroupResponse type */
+                    type?: (string|null);
+
+                    /** DescribeGroupResponse state */
+                    state?: (string|null);
+
+                    /** DescribeGroupResponse protocolType */
+                    protocolType?: (string|null);
+
+                    /** DescribeGroupResponse assignor */
+                    assignor?: (string|null);
+
+                    /** DescribeGroupResponse members */
+                    members?: (sordini.admin.v1.GroupMember.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DescribeGroupResponse. */
+                type $Shape = sordini.admin.v1.DescribeGroupResponse.$Properties;
+            }
+
+            /**
+             * Properties of a GroupMember.
+             * @deprecated Use sordini.admin.v1.GroupMember.$Properties instead.
+             */
+            interface IGroupMember extends sordini.admin.v1.GroupMember.$Properties {
+            }
+
+            /** Represents a GroupMember. */
+            class GroupMember {
+
+                /**
+                 * Constructs a new GroupMember.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.admin.v1.GroupMember.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** GroupMember memberId. */
+                memberId: string;
+
+                /** GroupMember instanceId. */
+                instanceId: string;
+
+                /** GroupMember clientId. */
+                clientId: string;
+
+                /** GroupMember host. */
+                host: string;
+
+                /** GroupMember assignment. */
+                assignment: sordini.admin.v1.AssignedTopic.$Properties[];
+
+                /** GroupMember targetAssignment. */
+                targetAssignment: sordini.admin.v1.AssignedTopic.$Properties[];
+
+                /**
+                 * Creates a new GroupMember instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns GroupMember instance
+                 */
+                static create(properties: sordini.admin.v1.GroupMember.$Shape): sordini.admin.v1.GroupMember & sordini.admin.v1.GroupMember.$Shape;
+                static create(properties?: sordini.admin.v1.GroupMember.$Properties): sordini.admin.v1.GroupMember;
+
+                /**
+                 * Encodes the specified GroupMember message. Does not implicitly {@link sordini.admin.v1.GroupMember.verify|verify} messages.
+                 * @param message GroupMember message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.admin.v1.GroupMember.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a GroupMember message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.admin.v1.GroupMember & sordini.admin.v1.GroupMember.$Shape} GroupMember
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.admin.v1.GroupMember & sordini.admin.v1.GroupMember.$Shape;
+            }
+
+            namespace GroupMember {
+
+                /** Properties of a GroupMember. */
+                interface $Properties {
+
+                    /** GroupMember memberId */
+                    memberId?: (string|null);
+
+                    /** GroupMember instanceId */
+                    instanceId?: (string|null);
+
+                    /** GroupMember clientId */
+                    clientId?: (string|null);
+
+                    /** GroupMember host */
+                    host?: (string|null);
+
+                    /** GroupMember assignment */
+                    assignment?: (sordini.admin.v1.AssignedTopic.$Properties[]|null);
+
+                    /** GroupMember targetAssignment */
+                    targetAssignment?: (sordini.admin.v1.AssignedTopic.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a GroupMember. */
+                type $Shape = sordini.admin.v1.GroupMember.$Properties;
+            }
+
+            /**
+             * Properties of an AssignedTopic.
+             * @deprecated Use sordini.admin.v1.AssignedTopic.$Properties instead.
+             */
+            interface IAssignedTopic extends sordini.admin.v1.AssignedTopic.$Properties {
+            }
+
+            /** Represents an AssignedTopic. */
+            class AssignedTopic {
+
+                /**
+                 * Constructs a new AssignedTopic.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.admin.v1.AssignedTopic.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AssignedTopic topic. */
+                topic: string;
+
+                /** AssignedTopic partitions. */
+                partitions: number[];
+
+                /**
+                 * Creates a new AssignedTopic instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AssignedTopic instance
+                 */
+                static create(properties: sordini.admin.v1.AssignedTopic.$Shape): sordini.admin.v1.AssignedTopic & sordini.admin.v1.AssignedTopic.$Shape;
+                static create(properties?: sordini.admin.v1.AssignedTopic.$Properties): sordini.admin.v1.AssignedTopic;
+
+                /**
+                 * Encodes the specified AssignedTopic message. Does not implicitly {@link sordini.admin.v1.AssignedTopic.verify|verify} messages.
+                 * @param message AssignedTopic message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.admin.v1.AssignedTopic.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AssignedTopic message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.admin.v1.AssignedTopic & sordini.admin.v1.AssignedTopic.$Shape} AssignedTopic
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.admin.v1.AssignedTopic & sordini.admin.v1.AssignedTopic.$Shape;
+            }
+
+            namespace AssignedTopic {
+
+                /** Properties of an AssignedTopic. */
+                interface $Properties {
+
+                    /** AssignedTopic topic */
+                    topic?: (string|null);
+
+                    /** AssignedTopic partitions */
+                    partitions?: (number[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AssignedTopic. */
+                type $Shape = sordini.admin.v1.AssignedTopic.$Properties;
+            }
+
+            /**
+             * Properties of a DeleteGroupRequest.
+             * @deprecated Use sordini.admin.v1.DeleteGroupRequest.$Properties instead.
+             */
+            interface IDeleteGroupRequest extends sordini.admin.v1.DeleteGroupRequest.$Properties {
+            }
+
+            /** Represents a DeleteGroupRequest. */
+            class DeleteGroupRequest {
+
+                /**
+                 * Constructs a new DeleteGroupRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.admin.v1.DeleteGroupRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DeleteGroupRequest groupId. */
+                groupId: string;
+
+                /**
+                 * Creates a new DeleteGroupRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DeleteGroupRequest instance
+                 */
+                static create(properties: sordini.admin.v1.DeleteGroupRequest.$Shape): sordini.admin.v1.DeleteGroupRequest & sordini.admin.v1.DeleteGroupRequest.$Shape;
+                static create(properties?: sordini.admin.v1.DeleteGroupRequest.$Properties): sordini.admin.v1.DeleteGroupRequest;
+
+                /**
+                 * Encodes the specified DeleteGroupRequest message. Does not implicitly {@link sordini.admin.v1.DeleteGroupRequest.verify|verify} messages.
+                 * @param message DeleteGroupRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.admin.v1.DeleteGroupRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DeleteGroupRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.admin.v1.DeleteGroupRequest & sordini.admin.v1.DeleteGroupRequest.$Shape} DeleteGroupRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.admin.v1.DeleteGroupRequest & sordini.admin.v1.DeleteGroupRequest.$Shape;
+            }
+
+            namespace DeleteGroupRequest {
+
+                /** Properties of a DeleteGroupRequest. */
+                interface $Properties {
+
+                    /** DeleteGroupRequest groupId */
+                    groupId?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DeleteGroupRequest. */
+                type $Shape = sordini.admin.v1.DeleteGroupRequest.$Properties;
+            }
+
+            /**
+             * Properties of a DeleteGroupResponse.
+             * @deprecated Use sordini.admin.v1.DeleteGroupResponse.$Properties instead.
+             */
+            interface IDeleteGroupResponse extends sordini.admin.v1.DeleteGroupResponse.$Properties {
+            }
+
+            /** Represents a DeleteGroupResponse. */
+            class DeleteGroupResponse {
+
+                /**
+                 * Constructs a new DeleteGroupResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.admin.v1.DeleteGroupResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DeleteGroupResponse errorCode. */
+                errorCode: number;
+
+                /** DeleteGroupResponse errorMessage. */
+                errorMessage: string;
+
+                /**
+                 * Creates a new DeleteGroupResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DeleteGroupResponse instance
+                 */
+                static create(properties: sordini.admin.v1.DeleteGroupResponse.$Shape): sordini.admin.v1.DeleteGroupResponse & sordini.admin.v1.DeleteGroupResponse.$Shape;
+                static create(properties?: sordini.admin.v1.DeleteGroupResponse.$Properties): sordini.admin.v1.DeleteGroupResponse;
+
+                /**
+                 * Encodes the specified DeleteGroupResponse message. Does not implicitly {@link sordini.admin.v1.DeleteGroupResponse.verify|verify} messages.
+                 * @param message DeleteGroupResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.admin.v1.DeleteGroupResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DeleteGroupResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.admin.v1.DeleteGroupResponse & sordini.admin.v1.DeleteGroupResponse.$Shape} DeleteGroupResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.admin.v1.DeleteGroupResponse & sordini.admin.v1.DeleteGroupResponse.$Shape;
+            }
+
+            namespace DeleteGroupResponse {
+
+                /** Properties of a DeleteGroupResponse. */
+                interface $Properties {
+
+                    /** DeleteGroupResponse errorCode */
+                    errorCode?: (number|null);
+
+                    /** DeleteGroupResponse errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DeleteGroupResponse. */
+                type $Shape = sordini.admin.v1.DeleteGroupResponse.$Properties;
+            }
+
+            /**
+             * Properties of an AlterGroupOffsetsRequest.
+             * @deprecated Use sordini.admin.v1.AlterGroupOffsetsRequest.$Properties instead.
+             */
+            interface IAlterGroupOffsetsRequest extends sordini.admin.v1.AlterGroupOffsetsRequest.$Properties {
+            }
+
+            /** Represents an AlterGroupOffsetsRequest. */
+            class AlterGroupOffsetsRequest {
+
+                /**
+                 * Constructs a new AlterGroupOffsetsRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.admin.v1.AlterGroupOffsetsRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AlterGroupOffsetsRequest groupId. */
+                groupId: string;
+
+                /** AlterGroupOffsetsRequest offsets. */
+                offsets: sordini.admin.v1.GroupOffset.$Properties[];
+
+                /**
+                 * Creates a new AlterGroupOffsetsRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AlterGroupOffsetsRequest instance
+                 */
+                static create(properties: sordini.admin.v1.AlterGroupOffsetsRequest.$Shape): sordini.admin.v1.AlterGroupOffsetsRequest & sordini.admin.v1.AlterGroupOffsetsRequest.$Shape;
+                static create(properties?: sordini.admin.v1.AlterGroupOffsetsRequest.$Properties): sordini.admin.v1.AlterGroupOffsetsRequest;
+
+                /**
+                 * Encodes the specified AlterGroupOffsetsRequest message. Does not implicitly {@link sordini.admin.v1.AlterGroupOffsetsRequest.verify|verify} messages.
+                 * @param message AlterGroupOffsetsRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.admin.v1.AlterGroupOffsetsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AlterGroupOffsetsRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.admin.v1.AlterGroupOffsetsRequest & sordini.admin.v1.AlterGroupOffsetsRequest.$Shape} AlterGroupOffsetsRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.admin.v1.AlterGroupOffsetsRequest & sordini.admin.v1.AlterGroupOffsetsRequest.$Shape;
+            }
+
+            namespace AlterGroupOffsetsRequest {
+
+                /** Properties of an AlterGroupOffsetsRequest. */
+                interface $Properties {
+
+                    /** AlterGroupOffsetsRequest groupId */
+                    groupId?: (string|null);
+
+                    /** AlterGroupOffsetsRequest offsets */
+                    offsets?: (sordini.admin.v1.GroupOffset.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AlterGroupOffsetsRequest. */
+                type $Shape = sordini.admin.v1.AlterGroupOffsetsRequest.$Properties;
+            }
+
+            /**
+             * Properties of a GroupOffset.
+             * @deprecated Use sordini.admin.v1.GroupOffset.$Properties instead.
+             */
+            interface IGroupOffset extends sordini.admin.v1.GroupOffset.$Properties {
+            }
+
+            /** Represents a GroupOffset. */
+            class GroupOffset {
+
+                /**
+                 * Constructs a new GroupOffset.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.admin.v1.GroupOffset.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** GroupOffset topic. */
+                topic: string;
+
+                /** GroupOffset partition. */
+                partition: number;
+
+                /** GroupOffset offset. */
+                offset: number;
+
+                /**
+                 * Creates a new GroupOffset instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns GroupOffset instance
+                 */
+                static create(properties: sordini.admin.v1.GroupOffset.$Shape): sordini.admin.v1.GroupOffset & sordini.admin.v1.GroupOffset.$Shape;
+                static create(properties?: sordini.admin.v1.GroupOffset.$Properties): sordini.admin.v1.GroupOffset;
+
+                /**
+                 * Encodes the specified GroupOffset message. Does not implicitly {@link sordini.admin.v1.GroupOffset.verify|verify} messages.
+                 * @param message GroupOffset message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.admin.v1.GroupOffset.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a GroupOffset message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.admin.v1.GroupOffset & sordini.admin.v1.GroupOffset.$Shape} GroupOffset
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.admin.v1.GroupOffset & sordini.admin.v1.GroupOffset.$Shape;
+            }
+
+            namespace GroupOffset {
+
+                /** Properties of a GroupOffset. */
+                interface $Properties {
+
+                    /** GroupOffset topic */
+                    topic?: (string|null);
+
+                    /** GroupOffset partition */
+                    partition?: (number|null);
+
+                    /** GroupOffset offset */
+                    offset?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a GroupOffset. */
+                type $Shape = sordini.admin.v1.GroupOffset.$Properties;
+            }
+
+            /**
+             * Properties of an AlterGroupOffsetsResponse.
+             * @deprecated Use sordini.admin.v1.AlterGroupOffsetsResponse.$Properties instead.
+             */
+            interface IAlterGroupOffsetsResponse extends sordini.admin.v1.AlterGroupOffsetsResponse.$Properties {
+            }
+
+            /** Represents an AlterGroupOffsetsResponse. */
+            class AlterGroupOffsetsResponse {
+
+                /**
+                 * Constructs a new AlterGroupOffsetsResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.admin.v1.AlterGroupOffsetsResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AlterGroupOffsetsResponse errorCode. */
+                errorCode: number;
+
+                /** AlterGroupOffsetsResponse errorMessage. */
+                errorMessage: string;
+
+                /** AlterGroupOffsetsResponse results. */
+                results: sordini.admin.v1.GroupOffsetResult.$Properties[];
+
+                /**
+                 * Creates a new AlterGroupOffsetsResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AlterGroupOffsetsResponse instance
+                 */
+                static create(properties: sordini.admin.v1.AlterGroupOffsetsResponse.$Shape): sordini.admin.v1.AlterGroupOffsetsResponse & sordini.admin.v1.AlterGroupOffsetsResponse.$Shape;
+                static create(properties?: sordini.admin.v1.AlterGroupOffsetsResponse.$Properties): sordini.admin.v1.AlterGroupOffsetsResponse;
+
+                /**
+                 * Encodes the specified AlterGroupOffsetsResponse message. Does not implicitly {@link sordini.admin.v1.AlterGroupOffsetsResponse.verify|verify} messages.
+                 * @param message AlterGroupOffsetsResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.admin.v1.AlterGroupOffsetsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AlterGroupOffsetsResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.admin.v1.AlterGroupOffsetsResponse & sordini.admin.v1.AlterGroupOffsetsResponse.$Shape} AlterGroupOffsetsResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.admin.v1.AlterGroupOffsetsResponse & sordini.admin.v1.AlterGroupOffsetsResponse.$Shape;
+            }
+
+            namespace AlterGroupOffsetsResponse {
+
+                /** Properties of an AlterGroupOffsetsResponse. */
+                interface $Properties {
+
+                    /** AlterGroupOffsetsResponse errorCode */
+                    errorCode?: (number|null);
+
+                    /** AlterGroupOffsetsResponse errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** AlterGroupOffsetsResponse results */
+                    results?: (sordini.admin.v1.GroupOffsetResult.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AlterGroupOffsetsResponse. */
+                type $Shape = sordini.admin.v1.AlterGroupOffsetsResponse.$Properties;
+            }
+
+            /**
+             * Properties of a DeleteGroupOffsetsRequest.
+             * @deprecated Use sordini.admin.v1.DeleteGroupOffsetsRequest.$Properties instead.
+             */
+            interface IDeleteGroupOffsetsRequest extends sordini.admin.v1.DeleteGroupOffsetsRequest.$Properties {
+            }
+
+            /** Represents a DeleteGroupOffsetsRequest. */
+            class DeleteGroupOffsetsRequest {
+
+                /**
+                 * Constructs a new DeleteGroupOffsetsRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.admin.v1.DeleteGroupOffsetsRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DeleteGroupOffsetsRequest groupId. */
+                groupId: string;
+
+                /** DeleteGroupOffsetsRequest partitions. */
+                partitions: sordini.admin.v1.TopicPartition.$Properties[];
+
+                /**
+                 * Creates a new DeleteGroupOffsetsRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DeleteGroupOffsetsRequest instance
+                 */
+                static create(properties: sordini.admin.v1.DeleteGroupOffsetsRequest.$Shape): sordini.admin.v1.DeleteGroupOffsetsRequest & sordini.admin.v1.DeleteGroupOffsetsRequest.$Shape;
+                static create(properties?: sordini.admin.v1.DeleteGroupOffsetsRequest.$Properties): sordini.admin.v1.DeleteGroupOffsetsRequest;
+
+                /**
+                 * Encodes the specified DeleteGroupOffsetsRequest message. Does not implicitly {@link sordini.admin.v1.DeleteGroupOffsetsRequest.verify|verify} messages.
+                 * @param message DeleteGroupOffsetsRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.admin.v1.DeleteGroupOffsetsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DeleteGroupOffsetsRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.admin.v1.DeleteGroupOffsetsRequest & sordini.admin.v1.DeleteGroupOffsetsRequest.$Shape} DeleteGroupOffsetsRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.admin.v1.DeleteGroupOffsetsRequest & sordini.admin.v1.DeleteGroupOffsetsRequest.$Shape;
+            }
+
+            namespace DeleteGroupOffsetsRequest {
+
+                /** Properties of a DeleteGroupOffsetsRequest. */
+                interface $Properties {
+
+                    /** DeleteGroupOffsetsRequest groupId */
+                    groupId?: (string|null);
+
+                    /** DeleteGroupOffsetsRequest partitions */
+                    partitions?: (sordini.admin.v1.TopicPartition.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DeleteGroupOffsetsRequest. */
+                type $Shape = sordini.admin.v1.DeleteGroupOffsetsRequest.$Properties;
+            }
+
+            /**
+             * Properties of a DeleteGroupOffsetsResponse.
+             * @deprecated Use sordini.admin.v1.DeleteGroupOffsetsResponse.$Properties instead.
+             */
+            interface IDeleteGroupOffsetsResponse extends sordini.admin.v1.DeleteGroupOffsetsResponse.$Properties {
+            }
+
+            /** Represents a DeleteGroupOffsetsResponse. */
+            class DeleteGroupOffsetsResponse {
+
+                /**
+                 * Constructs a new DeleteGroupOffsetsResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.admin.v1.DeleteGroupOffsetsResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DeleteGroupOffsetsResponse errorCode. */
+                errorCode: number;
+
+                /** DeleteGroupOffsetsResponse errorMessage. */
+                errorMessage: string;
+
+                /** DeleteGroupOffsetsResponse results. */
+                results: sordini.admin.v1.GroupOffsetResult.$Properties[];
+
+                /**
+                 * Creates a new DeleteGroupOffsetsResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DeleteGroupOffsetsResponse instance
+                 */
+                static create(properties: sordini.admin.v1.DeleteGroupOffsetsResponse.$Shape): sordini.admin.v1.DeleteGroupOffsetsResponse & sordini.admin.v1.DeleteGroupOffsetsResponse.$Shape;
+                static create(properties?: sordini.admin.v1.DeleteGroupOffsetsResponse.$Properties): sordini.admin.v1.DeleteGroupOffsetsResponse;
+
+                /**
+                 * Encodes the specified DeleteGroupOffsetsResponse message. Does not implicitly {@link sordini.admin.v1.DeleteGroupOffsetsResponse.verify|verify} messages.
+                 * @param message DeleteGroupOffsetsResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.admin.v1.DeleteGroupOffsetsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DeleteGroupOffsetsResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.admin.v1.DeleteGroupOffsetsResponse & sordini.admin.v1.DeleteGroupOffsetsResponse.$Shape} DeleteGroupOffsetsResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.admin.v1.DeleteGroupOffsetsResponse & sordini.admin.v1.DeleteGroupOffsetsResponse.$Shape;
+            }
+
+            namespace DeleteGroupOffsetsResponse {
+
+                /** Properties of a DeleteGroupOffsetsResponse. */
+                interface $Properties {
+
+                    /** DeleteGroupOffsetsResponse errorCode */
+                    errorCode?: (number|null);
+
+                    /** DeleteGroupOffsetsResponse errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** DeleteGroupOffsetsResponse results */
+                    results?: (sordini.admin.v1.GroupOffsetResult.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DeleteGroupOffsetsResponse. */
+                type $Shape = sordini.admin.v1.DeleteGroupOffsetsResponse.$Properties;
+            }
+
+            /**
+             * Properties of a GroupOffsetResult.
+             * @deprecated Use sordini.admin.v1.GroupOffsetResult.$Properties instead.
+             */
+            interface IGroupOffsetResult extends sordini.admin.v1.GroupOffsetResult.$Properties {
+            }
+
+            /** Represents a GroupOffsetResult. */
+            class GroupOffsetResult {
+
+                /**
+                 * Constructs a new GroupOffsetResult.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.admin.v1.GroupOffsetResult.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** GroupOffsetResult errorCode. */
+                errorCode: number;
+
+                /** GroupOffsetResult errorMessage. */
+                errorMessage: string;
+
+                /**
+                 * Creates a new GroupOffsetResult instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns GroupOffsetResult instance
+                 */
+                static create(properties: sordini.admin.v1.GroupOffsetResult.$Shape): sordini.admin.v1.GroupOffsetResult & sordini.admin.v1.GroupOffsetResult.$Shape;
+                static create(properties?: sordini.admin.v1.GroupOffsetResult.$Properties): sordini.admin.v1.GroupOffsetResult;
+
+                /**
+                 * Encodes the specified GroupOffsetResult message. Does not implicitly {@link sordini.admin.v1.GroupOffsetResult.verify|verify} messages.
+                 * @param message GroupOffsetResult message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.admin.v1.GroupOffsetResult.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a GroupOffsetResult message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.admin.v1.GroupOffsetResult & sordini.admin.v1.GroupOffsetResult.$Shape} GroupOffsetResult
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.admin.v1.GroupOffsetResult & sordini.admin.v1.GroupOffsetResult.$Shape;
+            }
+
+            namespace GroupOffsetResult {
+
+                /** Properties of a GroupOffsetResult. */
+                interface $Properties {
+
+                    /** GroupOffsetResult errorCode */
+                    errorCode?: (number|null);
+
+                    /** GroupOffsetResult errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a GroupOffsetResult. */
+                type $Shape = sordini.admin.v1.GroupOffsetResult.$Properties;
+            }
         }
     }
 

@@ -261,6 +261,7 @@ export class ScriptedBrokers {
       partitionsOf: () => describe().partitions,
       topic: (name) => (name === "t" ? describe() : unknown(name)),
       topicById: (id) => (id === topicId ? describe() : unknown(id)),
+      topicName: (id) => (id === topicId ? "t" : undefined),
       configsOf: ({ name }) => unknown(name),
       setting: (key) => serverConfigValue(emptyImage, key, { staticConfigs: new Map() }),
       endpointOf: (nodeId) => ({ host: "broker", port: nodeId }),

@@ -207,6 +207,7 @@ const sender = fc.oneof(
 );
 const leaderEpoch = fc.oneof(fc.constant(-1), int32);
 const place = { topicId, partition: fc.oneof(fc.constant(0), int32), leaderEpoch };
+const groupOffset = fc.record({ topic: name, partition: place.partition, offset: int64 });
 const state = () => topicByName(small.cluster.image, lastingTopic)?.partitions.get(0);
 const isrChange = fc.record({
   ...place,
@@ -248,6 +249,12 @@ describe("whatever is asked of a node, it answers", () => {
       {
         ...adminCalls,
         describeCluster: nothing,
+        describeLogDirs: nothing,
+        listGroups: fc.record({ partitions: few(place.partition) }),
+        describeGroup: fc.record({ groupId: name }),
+        deleteGroup: fc.record({ groupId: name }),
+        alterGroupOffsets: fc.record({ groupId: name, offsets: few(groupOffset) }),
+        deleteGroupOffsets: fc.record({ groupId: name, partitions: few(groupOffset) }),
         describeConfigs: fc.record({ resources: few(resource) }),
       },
     );

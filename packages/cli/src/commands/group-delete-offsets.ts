@@ -1,0 +1,38 @@
+import type { Command } from "commander";
+import { type TopicsOrPartitions, topicsOrPartitions } from "../arguments.ts";
+import { adminCommand, withAdmin } from "../command.ts";
+import type { Context } from "../context.ts";
+import { UserError } from "../errors.ts";
+import { write } from "../output/byte-sink.ts";
+import { printEach } from "../output/items.ts";
+
+/** `sordini group delete-offsets GROUP --topic TOPIC` */
+export function groupDeleteOffsets(context: Context): Command {
+  return adminCommand("delete-offsets", {
+    summary: "Delete a group's committed offsets in topics that no member subscribes to.",
+    examples: [
+      "sordini group delete-offsets billing --topic refunds",
+      "sordini group delete-offsets billing --topic orders:0,2",
+    ],
+  })
+    .argument("<group>")
+    .requiredOption("--topic <topic>", "TOPIC or TOPIC:0,1,2; repeatable", topicsOrPartitions)
+    .action(async (group: string, options: { topic: TopicsOrPartitions }, command: Command) => {
+      await withAdmin(context, command, async (admin) => {
+        const deletion = admin.deleteGroupOffsets(group, options.topic);
+        await printEach(deletion, async (deleted) => {
+          for (const place of deleted) {
+            await write(context.stdout, `deleted the offset of ${nameOf(place)}\n`);
+          }
+        });
+        const found = new Set((await deletion).flatMap((place) => [place.topic, nameOf(place)]));
+        const missing = options.topic.map(nameOf).filter((name) => !found.has(name));
+        if (missing.length === 0) return;
+        throw new UserError(`group ${group} has no committed offset in ${missing.join(", ")}`);
+      });
+    });
+}
+
+function nameOf(named: TopicsOrPartitions[number]): string {
+  return typeof named === "string" ? named : `${named.topic}-${named.partition}`;
+}

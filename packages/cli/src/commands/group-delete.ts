@@ -1,0 +1,19 @@
+import type { Command } from "commander";
+import { adminCommand, withAdmin } from "../command.ts";
+import type { Context } from "../context.ts";
+import { printDone } from "../output/items.ts";
+
+/** `sordini group delete GROUP...` */
+export function groupDelete(context: Context): Command {
+  return adminCommand("delete", {
+    summary: "Delete groups that have no members, with their committed offsets.",
+    examples: ["sordini group delete billing", "sordini group delete old-1 old-2"],
+  })
+    .argument("<groups...>")
+    .action(async (names: readonly string[], _: object, command: Command) => {
+      await withAdmin(context, command, async (admin) => {
+        const line = (name: string): string => `deleted group ${name}`;
+        await printDone(context, admin.deleteGroups(names), { names, line });
+      });
+    });
+}

@@ -1,0 +1,81 @@
+import type { Command } from "commander";
+import type {
+  GroupLag,
+  GroupPartitionLag,
+  MemberDescription,
+  TopicPartition,
+} from "@sordini/client";
+import { watchableCommand, withAdmin } from "../command.ts";
+import type { Context, Terminal } from "../context.ts";
+import { oneLine } from "../errors.ts";
+import { counted } from "../output/amounts.ts";
+import { throwFailed } from "../output/items.ts";
+import { type OutputFormat, outputOption, printObject } from "../output/listing.ts";
+import { lagColumns } from "../output/partition-columns.ts";
+import { type Column, formatTable } from "../output/table.ts";
+
+/** `sordini group describe GROUP` */
+export function groupDescribe(context: Context): Command {
+  return watchableCommand("describe", {
+    summary: "Show a group's members, their partitions, and the lag of each.",
+    examples: ["sordini group describe billing", "sordini group describe billing --watch"],
+  })
+    .argument("<group>")
+    .addOption(outputOption())
+    .action(async (name: string, { output }: { output: OutputFormat }, command: Command) => {
+      await withAdmin(context, command, async (admin) => {
+        for (const group of await admin.describeGroupLag([name])) {
+          const text = (): string => describe(group, context.stdout);
+          await printObject(context, output, { object: group, text });
+          throwFailed(group.partitions);
+        }
+      });
+    });
+}
+
+function describe(described: GroupLag, stdout: Terminal): string {
+  const { group, state, type, assignor, members, partitions } = described;
+  const facts = [
+    state,
+    `type ${type}`,
+    ...(assignor === null ? [] : [`assignor ${assignor}`]),
+    counted(members.length, "member"),
+    `lag ${totalLag(partitions)}`,
+  ];
+  return [
+    `${oneLine(`group ${group}: ${facts.join(", ")}`)}\n`,
+    ...(members.length === 0 ? [] : [formatTable(memberColumns(described), members, stdout)]),
+    ...(partitions.length === 0 ? [] : [formatTable(lagColumns, partitions, stdout)]),
+  ].join("\n");
+}
+
+function memberColumns({ state, partitions }: GroupLag): Column<MemberDescription>[] {
+  const owned = Map.groupBy(partitions, ({ memberId }) => memberId);
+  const target: Column<MemberDescription> = {
+    title: "TARGET",
+    value: ({ targetAssignment }) => assignmentText(targetAssignment),
+  };
+  return [
+    { title: "MEMBER", value: ({ memberId }) => memberId },
+    { title: "INSTANCE", value: ({ instanceId }) => instanceId },
+    { title: "CLIENT", value: ({ clientId }) => clientId },
+    { title: "HOST", value: ({ host }) => host },
+    { title: "LAG", value: ({ memberId }) => totalLag(owned.get(memberId) ?? []), align: "right" },
+    { title: "ASSIGNMENT", value: ({ assignment }) => assignmentText(assignment) },
+    ...(state === "Reconciling" ? [target] : []),
+  ];
+}
+
+/** `12+` where a partition that may have records has no known lag: that must not look like none. */
+function totalLag(partitions: readonly GroupPartitionLag[]): string {
+  const total = partitions.reduce((sum, { lag }) => sum + (lag ?? 0), 0);
+  const isPartial = partitions.some(({ lag, endOffset }) => lag === null && endOffset !== 0);
+  return isPartial ? `${total}+` : `${total}`;
+}
+
+/** `orders:0,2;refunds:1` */
+function assignmentText(assignment: readonly TopicPartition[]): string {
+  return [...Map.groupBy(assignment, ({ topic }) => topic)]
+    .map(([topic, places]) => `${topic}:${places.map(({ partition }) => partition).join(",")}`)
+    .join(";");
+}

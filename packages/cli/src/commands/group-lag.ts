@@ -1,0 +1,39 @@
+import type { Command } from "commander";
+import type { GroupPartitionLag } from "@sordini/client";
+import { watchableCommand, withAdmin } from "../command.ts";
+import type { Context } from "../context.ts";
+import { printEach, throwFailed } from "../output/items.ts";
+import { type OutputFormat, outputOption, printListing } from "../output/listing.ts";
+import { lagColumns } from "../output/partition-columns.ts";
+import type { Column } from "../output/table.ts";
+
+const columns: readonly Column<GroupPartitionLag & { readonly group: string }>[] = [
+  { title: "GROUP", value: ({ group }) => group },
+  ...lagColumns,
+];
+
+/** `sordini group lag [GROUP...]` */
+export function groupLag(context: Context): Command {
+  return watchableCommand("lag", {
+    summary: "Show committed offset, end and lag of each partition that groups read.",
+    examples: [
+      "sordini group lag --watch",
+      "sordini group lag billing -o json | jq 'map(.lag) | add'",
+    ],
+  })
+    .argument("[groups...]", "default: all")
+    .addOption(outputOption())
+    .action(async (named: string[], { output }: { output: OutputFormat }, command: Command) => {
+      await withAdmin(context, command, async (admin) => {
+        const names =
+          named.length > 0 ? named : (await admin.listGroups()).map(({ group }) => group);
+        await printEach(admin.describeGroupLag(names), async (groups) => {
+          const items = groups.flatMap(({ group, partitions }) =>
+            partitions.map((partition) => ({ group, ...partition })),
+          );
+          await printListing(context, output, { items, columns });
+          throwFailed(items);
+        });
+      });
+    });
+}

@@ -1,0 +1,80 @@
+import { readFile } from "node:fs/promises";
+import { text as readText } from "node:stream/consumers";
+import { type Command, InvalidArgumentError, Option } from "commander";
+import type { GroupReset, ResetOffset, StartPosition } from "@sordini/client";
+import { startPosition, type TopicsOrPartitions, topicsOrPartitions } from "../arguments.ts";
+import { adminCommand, withAdmin } from "../command.ts";
+import type { Context } from "../context.ts";
+import { parseOffsets } from "../offsets-file.ts";
+import { printEach } from "../output/items.ts";
+import { type OutputFormat, outputOption, printListing } from "../output/listing.ts";
+import { placeColumns } from "../output/partition-columns.ts";
+import type { Column } from "../output/table.ts";
+
+interface Options {
+  readonly to?: StartPosition;
+  readonly shiftBy?: number;
+  readonly fromFile?: string;
+  readonly topic?: TopicsOrPartitions;
+  readonly dryRun?: boolean;
+  readonly output: OutputFormat;
+}
+
+const columns: readonly Column<ResetOffset>[] = [
+  ...placeColumns,
+  { title: "OLD", value: ({ previousOffset }) => previousOffset, align: "right" },
+  { title: "NEW", value: ({ offset }) => offset, align: "right" },
+  { title: "NEW-LAG", value: ({ offset, endOffset }) => endOffset - offset, align: "right" },
+];
+
+/** `sordini group reset GROUP` */
+export function groupReset(context: Context): Command {
+  const shiftBy = new Option("--shift-by <count>", "forward, or with -N back, within the log");
+  const fromFile = new Option(
+    "--from-file <file>",
+    "TOPIC,PARTITION,OFFSET lines, or what `group lag -o json` prints; - is stdin",
+  );
+  return adminCommand("reset", {
+    summary: "Set where a group goes on reading. Its members must be stopped.",
+    examples: [
+      "sordini group reset billing --to earliest --dry-run",
+      "sordini group reset billing --topic orders --to @-1h",
+      "sordini group reset billing --topic orders:2 --shift-by 1",
+      "sordini group lag billing -o json | sordini group reset billing-v2 --from-file -",
+    ],
+  })
+    .argument("<group>")
+    .option("--to <place>", "earliest, latest, an offset, or @TIME", startPosition(context.now))
+    .addOption(shiftBy.argParser(signedNumber).conflicts("to"))
+    .addOption(fromFile.conflicts(["to", "shiftBy", "topic"]))
+    .option(
+      "--topic <topic>",
+      "TOPIC or TOPIC:0,1,2; repeatable (default: wherever the group has committed)",
+      topicsOrPartitions,
+    )
+    .option("--dry-run", "show old and new offsets, change nothing")
+    .addOption(outputOption())
+    .action(async (group: string, { dryRun = false, output }: Options, command: Command) => {
+      const reset = await resetOf(context, command);
+      const heading = `${dryRun ? "would reset" : "reset"} group ${group}`;
+      await withAdmin(context, command, async (admin) => {
+        await printEach(admin.resetGroupOffsets(group, reset, { validateOnly: dryRun }), (items) =>
+          printListing(context, output, { items, columns, heading }),
+        );
+      });
+    });
+}
+
+function signedNumber(text: string): number {
+  if (/^[+-]?\d{1,15}$/.test(text)) return Number(text);
+  throw new InvalidArgumentError("Expected a whole number such as 10 or -10.");
+}
+
+async function resetOf(context: Context, command: Command): Promise<GroupReset> {
+  const { to, shiftBy, fromFile: file, topic: topics } = command.opts<Options>();
+  if (to !== undefined) return { to, topics };
+  if (shiftBy !== undefined) return { to: { shiftBy }, topics };
+  if (file === undefined) command.error("error: give --to, --shift-by or --from-file");
+  const text = await (file === "-" ? readText(context.stdin) : readFile(file, "utf8"));
+  return { offsets: parseOffsets(text, { file: file === "-" ? "stdin" : file }) };
+}

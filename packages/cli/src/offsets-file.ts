@@ -1,0 +1,41 @@
+import type { TopicPartition } from "@sordini/client";
+import { UserError } from "./errors.ts";
+
+type GivenOffset = TopicPartition & { readonly offset: number };
+
+/**
+ * Reads `topic,partition,offset` lines, which `kafka-consumer-groups.sh --export` writes, or what
+ * `sordini group lag -o json` prints. Throws UserError that names the file and the line.
+ */
+export function parseOffsets(text: string, { file }: { readonly file: string }): GivenOffset[] {
+  try {
+    const offsets = text.trimStart().startsWith("[") ? parseJson(text) : parseCsv(text);
+    if (offsets.length === 0) throw new SyntaxError("it holds no offset");
+    return offsets;
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    throw new UserError(`${file}: ${error.message}`);
+  }
+}
+
+function parseCsv(text: string): GivenOffset[] {
+  return text.split("\n").flatMap((line, index) => {
+    if (line.trim() === "") return [];
+    const [, topic, partition, offset] = /^"?([\w.-]+)"?, *(\d+), *(\d+)$/.exec(line.trim()) ?? [];
+    if (topic === undefined) {
+      throw new SyntaxError(`line ${index + 1} is not TOPIC,PARTITION,OFFSET, as in orders,0,1200`);
+    }
+    return [{ topic, partition: Number(partition), offset: Number(offset) }];
+  });
+}
+
+function parseJson(text: string): GivenOffset[] {
+  return (JSON.parse(text) as (Record<string, unknown> | null)[]).flatMap((item, index) => {
+    const { topic, partition, offset } = item ?? {};
+    if (offset === null) return []; // assigned, and nothing committed yet
+    if (typeof topic === "string" && typeof partition === "number" && typeof offset === "number") {
+      return [{ topic, partition, offset }];
+    }
+    throw new SyntaxError(`item ${index + 1} is not like {"topic":"a","partition":0,"offset":12}`);
+  });
+}

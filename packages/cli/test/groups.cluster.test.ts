@@ -1,0 +1,257 @@
+import { EventEmitter } from "node:events";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { Consumer as NextConsumer } from "@platformatic/kafka";
+import { type Admin, Client } from "@sordini/client";
+import { type Cluster, startCluster } from "@sordini/testing";
+import kafkajs from "kafkajs";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { Recorder, runAt, type World } from "./support/console.ts";
+
+// Administration through command line, SDK and gRPC, of groups whose members are Kafka's clients.
+
+let cluster: Cluster;
+let client: Client;
+let admin: Admin;
+let kafka: kafkajs.Kafka;
+const patiently = { timeout: 30_000 };
+
+/** Both partitions of `orders` hold the offsets 2 to 9; offset N is of day N of January 2026. */
+beforeAll(async () => {
+  const settings = { "offsets.topic.num.partitions": "6", "log.retention.ms": "-1" };
+  cluster = await startCluster({ brokers: 3, settings });
+  client = new Client({ bootstrap: cluster.bootstrap });
+  admin = client.admin();
+  kafka = new kafkajs.Kafka({
+    brokers: cluster.bootstrap.split(","),
+    logLevel: kafkajs.logLevel.NOTHING,
+  });
+  await admin.createTopics([
+    { name: "orders", partitions: 2 },
+    { name: "refunds", assignments: [{ partition: 0, replicas: [3, 1, 2] }] },
+    { name: "lonely", assignments: [{ partition: 0, replicas: [3] }] },
+  ]);
+  for (const partition of [0, 1]) {
+    const records = Array.from({ length: 10 }, (_, day) => {
+      return { partition, value: "x", timestampMs: Date.UTC(2026, 0, day) };
+    });
+    await client.producer().sendMany("orders", records);
+    await admin.deleteRecords([{ topic: "orders", partition, beforeOffset: 2 }]);
+  }
+});
+
+afterAll(async () => {
+  await client?.close();
+  await cluster?.close();
+});
+
+const run = (line: string, world?: World) => runAt(cluster.bootstrap, line, world);
+
+/** The lines of a command that succeeds, with single spaces and without random ids. */
+async function shown(line: string, world?: World): Promise<string[]> {
+  const { stdout, stderr, exitCode } = await run(line, world);
+  expect([stderr, exitCode]).toEqual(["", 0]);
+  const lines = stdout
+    .replaceAll(/kafkajs-\S+/g, "ID")
+    .trimEnd()
+    .split("\n");
+  return lines.map((each) => each.trim().replaceAll(/ +/g, " "));
+}
+
+async function refused(line: string, message: string, world?: World): Promise<string> {
+  const { stdout, stderr, exitCode } = await run(line, world);
+  expect(stderr).toContain(message);
+  expect(exitCode).toBe(1);
+  return stdout;
+}
+
+async function offsetsOf(group: string): Promise<number[]> {
+  return (await admin.listGroupOffsets(group)).map(({ offset }) => offset);
+}
+
+/** A kafkajs member that reads `orders` and commits nothing by itself. */
+async function member(groupId: string) {
+  const consumer = kafka.consumer({ groupId, heartbeatInterval: 100, maxWaitTimeInMs: 100 });
+  const seen: string[] = [];
+  await consumer.connect();
+  await consumer.subscribe({ topic: "orders" });
+  await consumer.run({
+    autoCommit: false,
+    eachMessage: async ({ partition, message }) => void seen.push(`${partition}@${message.offset}`),
+  });
+  return { consumer, seen, [Symbol.asyncDispose]: () => consumer.disconnect() };
+}
+
+test("a new cluster has no groups", async () => {
+  expect(await shown("group list")).toEqual(["GROUP STATE TYPE PROTOCOL"]);
+  expect(await shown("group lag -o json")).toEqual(["[]"]);
+  await refused("group describe nosuch", 'there is no group "nosuch" (`sordini group list`');
+});
+
+test("classic members begin where their group was reset to, and show their lag", async () => {
+  await shown("group reset billing --topic orders --to 9");
+  await using first = await member("billing");
+  await expect.poll(() => first.seen.toSorted(), patiently).toEqual(["0@9", "1@9"]);
+  await first.consumer.commitOffsets([{ topic: "orders", partition: 0, offset: "0" }]);
+  expect(await shown("group describe billing")).toEqual([
+    "group billing: Stable, type classic, assignor RoundRobinAssigner, 1 member, lag 9",
+    "",
+    "MEMBER INSTANCE CLIENT HOST LAG ASSIGNMENT",
+    "ID - kafkajs 127.0.0.1 9 orders:0,1",
+    "",
+    "TOPIC PARTITION COMMITTED END LAG MEMBER",
+    "orders 0 0 10 8 ID", // two are deleted
+    "orders 1 9 10 1 ID",
+  ]);
+  expect(await shown("group list --state stable")).toContain("billing Stable classic consumer");
+  expect(await admin.listGroups({ states: ["Empty"] })).toEqual([]);
+  await using _second = await member("billing");
+  const [group] = await admin.describeGroups(["billing"]);
+  expect(group?.members.map(({ assignment }) => assignment.length)).toEqual([1, 1]);
+});
+
+test("what members use is neither reset nor deleted", async () => {
+  await shown("group reset busy --topic orders --topic refunds --to earliest");
+  {
+    await using _ = await member("busy");
+    const who = 'group "busy" has members, "kafkajs" at 127.0.0.1: stop them first';
+    await refused("group reset busy --to latest", who);
+    await refused("group reset busy --to latest --dry-run", who);
+    await refused("group delete busy", "has members");
+    const both = "group delete-offsets busy --topic orders --topic refunds";
+    expect(await refused(both, 'reads topic "orders"')).toBe("deleted the offset of refunds-0\n");
+    expect(await offsetsOf("busy")).toEqual([2, 2]);
+  }
+  await refused("group delete-offsets busy --topic orders:1,7", "no committed offset in orders-7");
+  expect(await refused("group lag nosuch busy", "nosuch")).toMatch(/\nbusy +orders +0 +2 .*\n$/);
+  expect(await refused("group delete nosuch busy", "nosuch")).toBe("deleted group busy\n");
+  expect(await offsetsOf("busy")).toEqual([]);
+});
+
+test("a group of the consumer protocol is shown the same way", async ({ onTestFinished }) => {
+  const consumer = new NextConsumer({
+    ...{ clientId: "next", groupId: "modern", groupProtocol: "consumer" },
+    bootstrapBrokers: cluster.bootstrap.split(","),
+  });
+  onTestFinished(() => consumer.close(true));
+  await consumer.consume({ topics: ["orders"], autocommit: false, maxWaitTime: 100 });
+  const described = async () => (await run("group describe modern")).stdout;
+  await expect.poll(described, patiently).toMatch(/ next +127.0.0.1 +0\+ +orders:0,1\n/);
+  expect(await described()).toContain("Stable, type consumer, assignor uniform, 1 member, lag 0+");
+  expect((await shown("group list --type consumer")).slice(1)).toEqual([
+    "modern Stable consumer consumer",
+  ]);
+  await refused("group reset modern --topic orders --to latest", "has members");
+});
+
+describe("a reset from the offsets 5 and 7", () => {
+  const prepare = () =>
+    shown("group reset g --from-file -", { stdin: ['orders,0,5\r\n"orders",1,7\n'] });
+
+  test.each([
+    ["--to earliest", [2, 2]],
+    ["--to latest", [10, 10]],
+    ["--to @2026-01-03T12:00Z", [4, 4]],
+    ["--to @2026-06-01", [10, 10]],
+    ["--to 3 --topic orders:1", [5, 3]],
+    ["--shift-by -4", [2, 3]],
+    ["--shift-by 4", [9, 10]],
+  ])("%s", async (options, [first = 0, second = 0]) => {
+    await prepare();
+    const [heading, ...table] = await shown(`group reset g ${options} --dry-run`);
+    expect(heading).toBe("would reset group g");
+    expect(table).toContain(`orders 1 7 ${second} ${10 - second}`);
+    expect(await offsetsOf("g")).toEqual([5, 7]);
+    expect(await shown(`group reset g ${options}`)).toEqual(["reset group g", ...table]);
+    expect(await offsetsOf("g")).toEqual([first, second]);
+  });
+
+  test.each([
+    ["g --to 1", "", "orders-0 can be reset to 2 through 10, not to 1"],
+    ["g --to latest --topic orders:0,9", "", 'topic "orders" has no partition 9'],
+    ["g --shift-by 1 --topic orders --topic refunds", "", "refunds-0 has no committed offset"],
+    ["g --from-file -", "orders,0,3\norders,1,11", "not to 11"],
+    ["g --from-file -", "orders,0,3\norders,0,4", "orders-0 is named twice"],
+    ["g --from-file -", "orders,0,3\norders 1 3", "stdin: line 2 is not TOPIC,PARTITION,OFFSET"],
+    ["g --from-file -", "[null]", "stdin: item 1 is not like"],
+    ["g --from-file -", "", "stdin: it holds no offset"],
+    ["g --from-file no/such", "", "no/such: no such file"],
+    ["nosuch --to latest", "", "has no committed offsets: name the topics"],
+    [" --to latest --topic orders", "", "the group's name is empty"],
+  ])("%s %j changes nothing", async (options, stdin, message) => {
+    await prepare();
+    expect(await refused(`group reset ${options}`, message, { stdin: [stdin] })).toBe("");
+    expect(await offsetsOf("g")).toEqual([5, 7]);
+  });
+
+  test("is saved by group lag, and given to another group", async () => {
+    await prepare();
+    const file = join(cluster.folder, "offsets.json");
+    writeFileSync(file, (await run("group lag g -o json")).stdout);
+    await shown(`group reset copy --from-file ${file}`);
+    expect(await offsetsOf("copy")).toEqual([5, 7]);
+  });
+
+  test("is seen by --watch, which ends at Ctrl-C", async () => {
+    await prepare();
+    const [stdout, signals] = [new Recorder(), new EventEmitter()];
+    const watching = run("group describe g --watch --interval 20ms", { stdout, signals });
+    await expect.poll(() => stdout.text, patiently).toContain("lag 8\n");
+    await admin.resetGroupOffsets("g", { to: "latest" });
+    await expect.poll(() => stdout.text, patiently).toContain("lag 0\n");
+    signals.emit("SIGINT", "SIGINT");
+    expect(await watching).toMatchObject({ exitCode: 130, stderr: "" });
+  });
+});
+
+test("log directories are shown with what a topic takes of them", async () => {
+  const [, ...rows] = await shown("cluster log-dirs --topic orders");
+  expect(rows.join("\n")).toMatch(/^(\d online 2 [1-9]\d+ \S+data\n?){3}$/);
+  expect(await shown("cluster log-dirs --broker 3 --replicas")).toContain(
+    `3 online lonely 0 0 ${cluster.node(3).dataDirectory}`,
+  );
+  await refused("cluster log-dirs --broker 9", "there is no broker 9, only 1, 2, 3");
+});
+
+describe("when a node is killed", () => {
+  /** One in each partition of `__consumer_offsets`. */
+  const names = ["0", "1", "2", "3", "4", "5"];
+
+  beforeAll(async () => {
+    const reset = { to: "earliest", topics: ["lonely", "orders"] } as const;
+    for (const name of names) await admin.resetGroupOffsets(name, reset);
+    await cluster.node(3).kill();
+  });
+
+  test("no group is missing from the list, not even at once", async () => {
+    const [listed, described] = await Promise.all([
+      admin.listGroups(),
+      admin.describeGroups(names),
+    ]);
+    expect(listed.map(({ group }) => group)).toEqual(expect.arrayContaining(names));
+    expect(described).toHaveLength(names.length);
+  });
+
+  test("a partition without a leader does not hide the lag of the others", async () => {
+    await using hasty = new Client({ bootstrap: cluster.bootstrap, requestTimeoutMs: 1_000 });
+    const partitions = async () => (await hasty.admin().describeGroupLag(["0"]))[0]?.partitions;
+    const unled = { topic: "lonely", lag: null, error: { code: "LEADER_NOT_AVAILABLE" } };
+    await expect.poll(partitions, patiently).toMatchObject([unled, { lag: 8 }, { lag: 8 }]);
+  });
+
+  test("quorum status and log-dirs say so", async () => {
+    await expect
+      .poll(() => shown("quorum status"), patiently)
+      .toContain("down: node 3; 2 of 3 voters are up, 2 are needed");
+    expect((await refused("cluster log-dirs", "may be down")).match(/online/g)).toHaveLength(2);
+  });
+
+  test("it is elected again once it is back", async () => {
+    const elect = "cluster elect-leaders --topic refunds";
+    await refused(elect, "refunds-0: broker 3, the preferred leader, is not in sync");
+    await cluster.node(3).start();
+    await expect.poll(() => shown(elect), patiently).toEqual(["refunds-0: broker 3 leads"]);
+    expect(await shown(`${elect}:0 --unclean`)).toEqual(["no election is needed"]);
+    expect((await run("cluster elect-leaders --unclean")).exitCode).toBe(2);
+  });
+});

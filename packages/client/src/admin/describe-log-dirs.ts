@@ -1,0 +1,25 @@
+import { adminService } from "@sordini/rpc";
+import type { Brokers } from "../cluster/brokers.ts";
+import { attemptTimeoutMsMax } from "../limits.ts";
+import type { BrokerDescription, BrokerLogDirs } from "../types/admin.ts";
+import { settled } from "./items.ts";
+import { inOrder } from "./places.ts";
+
+/** Asks once: that a broker is down is part of the answer. */
+export async function describeLogDirs(
+  brokers: Brokers,
+  { nodeId, host, port }: BrokerDescription,
+): Promise<BrokerLogDirs> {
+  const ms = Math.min(5 * attemptTimeoutMsMax, brokers.requestTimeoutMs);
+  const call = { method: adminService.describeLogDirs, request: {}, ms };
+  const answer = await settled(`broker ${nodeId}`, brokers.callAtLeader({ host, port }, call));
+  if (answer.error !== null) return { nodeId, logDirs: [], error: answer.error };
+  const logDirs = answer.value.logDirs.map(({ path, online, replicas }) => ({
+    path,
+    online,
+    replicas: inOrder(replicas).map(({ topic, partition, sizeBytes }) => {
+      return { topic, partition, sizeBytes };
+    }),
+  }));
+  return { nodeId, logDirs, error: null };
+}

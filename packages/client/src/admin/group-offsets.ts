@@ -1,0 +1,117 @@
+import { adminService, groupService } from "@sordini/rpc";
+import { askCoordinator } from "../cluster/coordinators.ts";
+import type { LeadersContext } from "../cluster/leader-questions.ts";
+import { type FoundOffset, listOffsets, offsetKinds } from "../cluster/offsets.ts";
+import { SordiniError } from "../errors.ts";
+import { groupOffsetsPerRequestMax } from "../limits.ts";
+import { checkArray } from "../options.ts";
+import type { GroupLag, GroupOffset } from "../types/group-admin.ts";
+import type { TopicPartition } from "../types/topic.ts";
+import { checkGroup, describeGroup } from "./groups.ts";
+import { type Answer, askEach, outcomeOf, valuesOf } from "./items.ts";
+import { byPlace, inOrder, placeName, toPlace } from "./places.ts";
+
+/** All that is stored: kafkajs also commits -2 and -1, for "earliest" and "latest". */
+export async function storedOffsets(
+  context: LeadersContext,
+  groupId: string,
+): Promise<GroupOffset[]> {
+  checkGroup(groupId);
+  const { offsets } = await askCoordinator(context, groupService.fetchOffsets, { groupId });
+  return offsets.map(({ topic, partition, offset, metadata }) => {
+    return { topic, partition, offset, metadata };
+  });
+}
+
+export function isCommitted({ offset }: GroupOffset): boolean {
+  return offset >= 0;
+}
+
+/** Offsets are read before ends, so that a group that keeps up is never ahead of them. */
+export async function describeLag(context: LeadersContext, group: string): Promise<GroupLag> {
+  const [description, stored] = await Promise.all([
+    describeGroup(context, group),
+    storedOffsets(context, group),
+  ]);
+  const assigned = description.members.flatMap(({ memberId, assignment }) =>
+    assignment.map((place) => ({ ...place, memberId })),
+  );
+  const [owners, committed] = [byPlace(assigned), byPlace(stored.filter(isCommitted))];
+  const places = inOrder([...assigned, ...stored].map(toPlace));
+  const bounds = await findBounds(context, places);
+  const partitions = places.map((place, index) => {
+    const offset = committed.get(placeName(place))?.offset ?? null;
+    const memberId = owners.get(placeName(place))?.memberId ?? null;
+    const log = bounds[index] as Bounds | SordiniError;
+    if (log instanceof SordiniError) {
+      return { ...place, offset, endOffset: null, lag: null, memberId, error: log };
+    }
+    const lag = offset === null ? null : log.end - clamped(offset, log);
+    return { ...place, offset, endOffset: log.end, lag, memberId, error: null };
+  });
+  return { ...description, partitions };
+}
+
+/** A partition's log start offset and high watermark. */
+export interface Bounds {
+  readonly start: number;
+  readonly end: number;
+}
+
+export function clamped(offset: number, { start, end }: Bounds): number {
+  return Math.min(Math.max(offset, start), end);
+}
+
+/** In the order of `places`. */
+export async function findBounds(
+  context: LeadersContext,
+  places: readonly TopicPartition[],
+): Promise<(Bounds | SordiniError)[]> {
+  const { metadata } = context;
+  const isNew = ({ topic, partition }: TopicPartition): boolean =>
+    partition >= (metadata.topic(topic)?.partitions.length ?? Number.POSITIVE_INFINITY);
+  // A group may read partitions that were added since this client last looked.
+  if (places.some(isNew)) await metadata.tryRefresh();
+  const at = (timestampMs: number) => {
+    const questions = places.map(({ topic, partition }) => ({ topic, partition, timestampMs }));
+    return listOffsets(context, questions, (_, error) => error);
+  };
+  const [starts, ends] = await Promise.all([at(offsetKinds.earliest), at(offsetKinds.latest)]);
+  return starts.map((start, index) => {
+    const end = ends[index] as FoundOffset | SordiniError;
+    if (start instanceof SordiniError) return start;
+    return end instanceof SordiniError ? end : { start: start.offset, end: end.offset };
+  });
+}
+
+/** See `Admin.deleteGroupOffsets`. */
+export async function deleteGroupOffsets(
+  context: LeadersContext,
+  groupId: string,
+  sources: readonly (string | TopicPartition)[],
+): Promise<TopicPartition[]> {
+  checkArray(sources, "topics and partitions");
+  const topics = new Set(sources.filter((source) => typeof source === "string"));
+  const places = byPlace(sources.filter((source) => typeof source !== "string").map(toPlace));
+  const stored = await storedOffsets(context, groupId);
+  const named = stored.filter((each) => topics.has(each.topic) || places.has(placeName(each)));
+  return changeOffsets(named.map(toPlace), (partitions) =>
+    askCoordinator(context, adminService.deleteGroupOffsets, { groupId, partitions }),
+  );
+}
+
+/** Sends `changes` in requests that brokers take, and resolves to them. Rejects as `valuesOf`. */
+export async function changeOffsets<Change extends TopicPartition>(
+  changes: readonly Change[],
+  send: (chunk: Change[]) => Promise<{ readonly results: readonly Answer[] }>,
+): Promise<Change[]> {
+  const items = { countMax: groupOffsetsPerRequestMax, nameOf: placeName };
+  const outcomes = await askEach(changes, items, async (chunk) => {
+    const { results } = await send(chunk);
+    return chunk.map((change, index) => {
+      const { errorCode, errorMessage } = results[index] as Answer;
+      return outcomeOf(placeName(change), { errorCode, errorMessage, change }, toPlace(change));
+    });
+  });
+  return valuesOf(outcomes, ({ change }) => change);
+}

@@ -1,0 +1,138 @@
+import { adminService, clientService } from "@sordini/rpc";
+import { inChunks } from "../cluster/chunks.ts";
+import { askCoordinator } from "../cluster/coordinators.ts";
+import { askLeaders, type LeadersContext } from "../cluster/leader-questions.ts";
+import { SordiniError } from "../errors.ts";
+import { attemptTimeoutMsMax, coordinatorCallMs, groupsAtOnceMax } from "../limits.ts";
+import { checkArray, checkTypes, refuseUnknown, shown } from "../options.ts";
+import type {
+  GroupDescription,
+  GroupFilter,
+  GroupListing,
+  GroupState,
+  GroupType,
+} from "../types/group-admin.ts";
+import type { TopicPartition } from "../types/topic.ts";
+import { settled, valuesOf } from "./items.ts";
+import { inOrder } from "./places.ts";
+
+const offsetsTopic = "__consumer_offsets";
+const groupTypes: readonly GroupType[] = ["classic", "consumer"];
+const groupStates: readonly GroupState[] = [
+  "Empty",
+  "Stable",
+  "PreparingRebalance",
+  "CompletingRebalance",
+  "Reconciling",
+];
+
+/**
+ * Asks for each partition of `__consumer_offsets`. Kafka's clients ask each broker for whatever it
+ * has, and so miss the groups that are between two coordinators.
+ */
+export async function listGroups(
+  context: LeadersContext,
+  filter: GroupFilter,
+): Promise<GroupListing[]> {
+  const isWanted = matcherOf(filter);
+  const listed = await askLeaders(context, await offsetsPartitions(context), {
+    send: async (address, asks) => {
+      const request = { partitions: asks.map(({ question }) => question.partition) };
+      const call = { method: adminService.listGroups, request, ms: coordinatorCallMs };
+      const { partitions } = await context.brokers.callAtLeader(address, call);
+      return partitions.map(({ errorCode, errorMessage, groups }) => {
+        return { errorCode, errorMessage, groups, currentLeader: null };
+      });
+    },
+    answerOf: (_, { groups }) => groups.map((each) => toListing(each.groupId, each)),
+    refused: (_, error) => {
+      throw error;
+    },
+  });
+  return listed
+    .flat()
+    .filter(isWanted)
+    .sort((a, b) => (a.group < b.group ? -1 : 1));
+}
+
+function matcherOf(filter: GroupFilter) {
+  refuseUnknown(filter, { what: "a filter of groups", known: ["states", "types"] });
+  const { states = [], types = [] } = filter;
+  checkArray(states, "states");
+  checkArray(types, "types");
+  for (const state of states) checkTypes({ state }, { state: groupStates });
+  for (const type of types) checkTypes({ type }, { type: groupTypes });
+  return ({ state, type }: GroupListing): boolean =>
+    (states.length === 0 || states.includes(state)) && (types.length === 0 || types.includes(type));
+}
+
+/** None until the first group creates the topic. */
+async function offsetsPartitions({ brokers, wait }: LeadersContext): Promise<TopicPartition[]> {
+  const options = { attemptMs: attemptTimeoutMsMax, onFailed: wait?.failed.bind(wait) };
+  const request = { topics: [offsetsTopic] };
+  const [topic] = (await brokers.call(clientService.getMetadata, request, options)).topics;
+  return (topic?.partitions ?? []).map(({ partition }) => ({ topic: offsetsTopic, partition }));
+}
+
+function toListing(
+  group: string,
+  { type, state, protocolType }: Readonly<Record<"type" | "state" | "protocolType", string>>,
+): GroupListing {
+  return {
+    group,
+    type: type as GroupType,
+    state: state as GroupState,
+    protocolType: protocolType || null,
+  };
+}
+
+/** Rejects with GROUP_ID_NOT_FOUND. */
+export async function describeGroup(
+  context: LeadersContext,
+  group: string,
+): Promise<GroupDescription> {
+  const answer = await askCoordinator(context, adminService.describeGroup, { groupId: group });
+  const members = answer.members.map((member) => ({
+    memberId: member.memberId,
+    instanceId: member.instanceId || null,
+    clientId: member.clientId,
+    host: member.host,
+    assignment: toAssignment(member.assignment),
+    targetAssignment: toAssignment(member.targetAssignment),
+  }));
+  return { ...toListing(group, answer), assignor: answer.assignor || null, members };
+}
+
+function toAssignment(
+  topics: readonly { readonly topic: string; readonly partitions: readonly number[] }[],
+): TopicPartition[] {
+  return inOrder(
+    topics.flatMap(({ topic, partitions }) =>
+      partitions.map((partition) => ({ topic, partition })),
+    ),
+  );
+}
+
+export async function deleteGroup(context: LeadersContext, groupId: string): Promise<void> {
+  await askCoordinator(context, adminService.deleteGroup, { groupId });
+}
+
+/** Calls `ask` for each group, some at a time. Rejects as `valuesOf` does. */
+export async function eachGroup<Value>(
+  context: LeadersContext,
+  groups: readonly string[],
+  ask: (context: LeadersContext, group: string) => Promise<Value>,
+): Promise<Value[]> {
+  checkArray(groups, "groups");
+  for (const group of groups) checkGroup(group);
+  const outcomes = await inChunks(groups, groupsAtOnceMax, (chunk) =>
+    Promise.all(chunk.map((group) => settled(group, ask(context, group)))),
+  );
+  return valuesOf(outcomes, (value) => value);
+}
+
+/** The empty name passes: old Kafka clients commit under it, and it can be listed and deleted. */
+export function checkGroup(group: unknown): void {
+  if (typeof group === "string") return;
+  throw new SordiniError("INVALID_GROUP_ID", `a group is given by its name, not ${shown(group)}`);
+}

@@ -1,0 +1,23 @@
+import type { BrokerApi } from "@sordini/broker";
+import type { adminService, UnaryHandler } from "@sordini/rpc";
+import { inTurns } from "./wide-answers.ts";
+
+/** Which replicas lie where on this broker's disks. Logs of deleted topics are left out. */
+export function describeLogDirsHandler(
+  broker: BrokerApi,
+): UnaryHandler<typeof adminService.describeLogDirs> {
+  return (_, origin) => {
+    const directories = broker.describeDirectories();
+    const entries = directories.reduce((sum, { logs }) => sum + logs.length, 0);
+    return inTurns({ wide: broker.wide, caller: origin.getPeer(), entries }, async () => ({
+      logDirs: directories.map(({ path, isOnline, logs }) => ({
+        path,
+        online: isOnline,
+        replicas: logs.flatMap(({ topicId, partition, sizeBytes }) => {
+          const topic = broker.metadata.topicName(topicId);
+          return topic === undefined ? [] : [{ topic, partition, sizeBytes }];
+        }),
+      })),
+    }));
+  };
+}
