@@ -1,9 +1,10 @@
 import { randomBytes } from "node:crypto";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type FolderLock, lockFolder } from "@sordini/server/folder-lock";
 import type { Door, DoorPlace } from "./door.ts";
+import { Leftovers } from "./leftovers.ts";
 import { NodeProcess } from "./node-process.ts";
 import { freePorts } from "./ports.ts";
 
@@ -36,10 +37,12 @@ export interface ClusterOptions {
  * ```ts
  * await using cluster = await startCluster({ brokers: 3 });
  * ```
+ * A cluster that is not closed keeps no program alive, and goes with it however it ends.
  * Throws when a node ends before it serves, with its last log lines.
  */
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
   const cluster = await createCluster(options);
+  for (const node of cluster.nodes) node.unref();
   try {
     await Promise.all(cluster.nodes.map((node) => node.start()));
   } catch (error) {
@@ -60,10 +63,24 @@ export class FolderInUseError extends Error {
  */
 export async function createCluster(options: ClusterOptions = {}): Promise<Cluster> {
   refuseNonsense(options);
-  const count = options.brokers ?? 3;
   const folder = options.dataDirectory ?? mkdtempSync(join(tmpdir(), "sordini-cluster-"));
   mkdirSync(folder, { recursive: true });
   const lock = lockOrThrow(folder);
+  const leftovers = new Leftovers(options.dataDirectory === undefined ? folder : null);
+  const release = (): void => {
+    lock.release();
+    leftovers.remove();
+  };
+  try {
+    return new Cluster({ folder, release, ...(await configure(folder, options, leftovers)) });
+  } catch (error) {
+    release();
+    throw error;
+  }
+}
+
+async function configure(folder: string, options: ClusterOptions, leftovers: Leftovers) {
+  const count = options.brokers ?? 3;
   const places = await choosePlaces(count, options);
   const clusterId = chooseClusterId(folder);
   const voters = places.map(({ nodeId, outside }) => `${nodeId}@127.0.0.1:${outside.CONTROLLER}`);
@@ -93,13 +110,14 @@ export async function createCluster(options: ClusterOptions = {}): Promise<Clust
     return new NodeProcess({
       ...{ nodeId: place.nodeId, configFile, doors: doorsOf(place, options) },
       launcher: options.launcher ?? [],
+      onSpawn: (child) => leftovers.add(child),
       logFile: join(nodeFolder, "server.log"),
       dataDirectory: settings["log.dirs"] as string,
       onLogLine: options.onLogLine && ((line) => options.onLogLine?.(place.nodeId, line)),
     });
   });
   const bootstrap = places.map(({ outside }) => `127.0.0.1:${outside.PLAINTEXT}`).join(",");
-  return new Cluster({ folder, bootstrap, nodes, keep: options.dataDirectory !== undefined, lock });
+  return { bootstrap, nodes };
 }
 
 const knownOptions: Readonly<Record<keyof ClusterOptions, true>> = {
@@ -186,8 +204,8 @@ interface ClusterParts {
   readonly folder: string;
   readonly bootstrap: string;
   readonly nodes: readonly NodeProcess[];
-  readonly keep: boolean;
-  readonly lock: FolderLock;
+  /** Unlocks the folder, and removes a temporary one. */
+  readonly release: () => void;
 }
 
 /** Real server processes; `nodes` can be killed and started one by one. */
@@ -197,15 +215,13 @@ export class Cluster implements AsyncDisposable {
   /** For `new Client({ bootstrap })`. */
   readonly bootstrap: string;
   readonly nodes: readonly NodeProcess[];
-  readonly #keep: boolean;
-  readonly #lock: FolderLock;
+  readonly #release: () => void;
 
-  constructor({ folder, bootstrap, nodes, keep, lock }: ClusterParts) {
+  constructor({ folder, bootstrap, nodes, release }: ClusterParts) {
     this.folder = folder;
     this.bootstrap = bootstrap;
     this.nodes = nodes;
-    this.#keep = keep;
-    this.#lock = lock;
+    this.#release = release;
   }
 
   node(nodeId: number): NodeProcess {
@@ -222,8 +238,7 @@ export class Cluster implements AsyncDisposable {
   /** Ends every process at once; removes the folder unless it was given. */
   async close(): Promise<void> {
     await Promise.all(this.nodes.map((node) => node.kill()));
-    this.#lock.release();
-    if (!this.#keep) rmSync(this.folder, { recursive: true, force: true });
+    this.#release();
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

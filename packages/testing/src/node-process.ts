@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { createWriteStream } from "node:fs";
+import type { Socket } from "node:net";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { serverNodeFlags } from "@sordini/server/node-flags";
@@ -18,6 +19,8 @@ export interface NodeProcessOptions {
   readonly doors: readonly Door[];
   /** Words before the command that starts it. */
   readonly launcher: readonly string[];
+  /** Called with each process that is started. */
+  readonly onSpawn: (child: ChildProcess) => void;
   /** Called with each line that the process logs, as it stands in the file. */
   readonly onLogLine?: ((line: string) => void) | undefined;
 }
@@ -38,6 +41,8 @@ export class NodeProcess {
   readonly #doors: readonly Door[];
   readonly #launcher: readonly string[];
   readonly #onLogLine: (line: string) => void;
+  readonly #onSpawn: (child: ChildProcess) => void;
+  #holdsProgram = true;
   #child: ChildProcess | null = null;
   #exited: Promise<number | null> = Promise.resolve(null);
   #ending: Ending | null = null;
@@ -49,6 +54,7 @@ export class NodeProcess {
     this.logFile = logFile;
     this.dataDirectory = dataDirectory;
     this.#doors = doors;
+    this.#onSpawn = options.onSpawn;
     this.#launcher = options.launcher;
     this.#onLogLine = onLogLine ?? (() => undefined);
   }
@@ -78,6 +84,7 @@ export class NodeProcess {
       stdio: ["pipe", "pipe", "pipe"],
     });
     this.#child = child;
+    this.#onSpawn(child);
     this.#ending = null;
     const lastWords: string[] = [];
     const log = createWriteStream(this.logFile, { flags: "a" });
@@ -108,16 +115,24 @@ export class NodeProcess {
     await Promise.race([served, ended]);
     // it may end later: that is `stop`, `kill` or the caller's concern
     ended.catch(() => undefined);
+    if (!this.#holdsProgram && !child.killed) this.#handles("unref");
+  }
+
+  /** From its next start on, the node keeps this program alive only while it starts or stops. */
+  unref(): void {
+    this.#holdsProgram = false;
   }
 
   /** SIGTERM, a controlled shutdown; resolves to the exit code. */
   stop(): Promise<number | null> {
+    this.#handles("ref");
     this.#child?.kill("SIGTERM");
     return this.#exited;
   }
 
   /** SIGKILL; resolves once the process is gone. */
   async kill(): Promise<void> {
+    this.#handles("ref");
     this.#child?.kill("SIGKILL");
     await this.#exited;
   }
@@ -125,5 +140,11 @@ export class NodeProcess {
   /** Sends any other signal, for instance SIGSTOP. */
   signal(signal: NodeJS.Signals): void {
     this.#child?.kill(signal);
+  }
+
+  #handles(change: "ref" | "unref"): void {
+    const child = this.#child;
+    if (child === null) return;
+    for (const handle of [child, child.stdout as Socket, child.stderr as Socket]) handle[change]();
   }
 }
