@@ -18,7 +18,7 @@ export function checkConfig(
   const type = configTypeOf(owner, key);
   if (type === undefined) return whyUnknown(owner, key);
   if (value === null) return null;
-  const checked = type.check(value);
+  const checked = (type.checkChange ?? type.check)(value);
   if ("value" in checked) return null;
   return failure("INVALID_CONFIG", `${key}=${bounded(value)} ${checked.wrong}`);
 }

@@ -9,6 +9,8 @@ export interface ConfigType<T> {
   /** For the manual: what may stand there. */
   readonly allowed: string;
   readonly check: (text: string) => Checked<T>;
+  /** Where a change while servers run is held to more than a file, or what is stored already. */
+  readonly checkChange?: (text: string) => Checked<T>;
 }
 
 /** Java's Long.MAX_VALUE, the usual way to say "never"; as a number it is safely "very large". */
@@ -38,18 +40,25 @@ export function integer(
   };
 }
 
-/** A bound of which every negative number says that there is none; its value is then -1. */
+/**
+ * A bound, or -1 for none. Kafka takes every negative number for -1, and its files must keep
+ * working; in a change, -5 is a slip that would lift the bound in silence.
+ */
 export function boundOrNone({ min }: { readonly min: number }): ConfigType<number> {
   const { check, allowed } = integer("long", { min });
+  const checkChange = (text: string): Checked<number> => {
+    const checked = text.trim() === "-1" ? { value: -1 } : check(text);
+    if ("value" in checked) return checked;
+    return { wrong: checked.wrong.replace("is not", "is not -1 (no limit) or") };
+  };
   return {
     type: "long",
     allowed: `-1 (no limit) or ${allowed}`,
     check(text) {
       const isNegative = /^\s*-\d{1,19}\s*$/.test(text) && -BigInt(text) <= longMax + 1n;
-      const checked = isNegative ? { value: -1 } : check(text);
-      if ("value" in checked) return checked;
-      return { wrong: checked.wrong.replace("is not", "is not -1 (no limit) or") };
+      return isNegative ? { value: -1 } : checkChange(text);
     },
+    checkChange,
   };
 }
 

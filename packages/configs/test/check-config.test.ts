@@ -4,6 +4,7 @@ import { checkConfig } from "../src/index.ts";
 describe("checking a setting", () => {
   test.each([
     ["retention.ms", "-2", "retention.ms=-2 is not an integer >= -1"],
+    ["retention.bytes", "-5", "retention.bytes=-5 is not -1 (no limit) or an integer >= 0"],
     ["retention.ms", "1.5", "retention.ms=1.5 is not an integer >= -1"],
     ["retention.ms", "", "retention.ms= is not an integer >= -1"],
     ["retention.ms", "9223372036854775808", "is not an integer >= -1, at most 9223372036854775807"],
@@ -33,7 +34,7 @@ describe("checking a setting", () => {
     ["preallocate", " True"],
     ["retention.ms", "0"],
     ["retention.ms", "9223372036854775807"],
-    ["retention.bytes", "-5"],
+    ["retention.bytes", "-1"],
     ["min.cleanable.dirty.ratio", "0.5"],
     ["leader.replication.throttled.replicas", "*"],
   ])("accepts %s=%s", (key, value) => expect(checkConfig("topic", { key, value })).toBeNull());
@@ -42,7 +43,10 @@ describe("checking a setting", () => {
     expect(checkConfig("broker", { key: "log.retention.ms", value: "0" })?.message).toBe(
       "log.retention.ms=0 is not -1 (no limit) or an integer >= 1",
     );
-    expect(checkConfig("cluster", { key: "log.retention.ms", value: "-7" })).toBeNull();
+    expect(checkConfig("cluster", { key: "log.retention.ms", value: "-1" })).toBeNull();
+    expect(checkConfig("cluster", { key: "log.retention.ms", value: "-5" })?.message).toBe(
+      "log.retention.ms=-5 is not -1 (no limit) or an integer >= 1",
+    );
   });
 
   test("giants are refused before anything is made of them, a message included (B23)", () => {
