@@ -30,6 +30,10 @@ if (import.meta.main) process.exitCode = await main(process.argv.slice(2));
 
 /** Runs the services until SIGINT or SIGTERM. Resolves to the exit code. */
 export async function main(commandLine: readonly string[]): Promise<number> {
+  if (commandLine.includes("--help")) {
+    process.stdout.write("Usage: node scripts/compose-as-processes.ts [--file COMPOSE_FILE]\n");
+    return 0;
+  }
   const folder = mkdtempSync(join(tmpdir(), "sordini-compose-"));
   const stop = new AbortController();
   const stopRequested = new Promise<void>((resolve) => {

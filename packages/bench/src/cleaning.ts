@@ -3,7 +3,6 @@
 // long somebody waited meanwhile who wrote to the same log directory.
 
 import fs from "node:fs/promises";
-import os from "node:os";
 import path from "node:path";
 import { monitorEventLoopDelay } from "node:perf_hooks";
 import { setTimeout } from "node:timers/promises";
@@ -11,14 +10,21 @@ import { isFailure, Prng, randomUuid } from "@sordini/base";
 import { tuneProcess } from "@sordini/server";
 import type { LogDirectory, PartitionLog } from "@sordini/storage";
 import { configWith, openDirectory } from "./bench-directory.ts";
+import { diskArguments } from "./disk-arguments.ts";
 import { KeyedBatches, Neighbour } from "./keyed-writers.ts";
 import { rounded } from "./latency.ts";
+
+const usage = `Usage: npm run bench:cleaning -- [directory] [MiB]
+
+Compacts a log of that size (default: 1024) beside a writer, and prints a JSON line a case: MB/s
+cleaned, memory, and the writer's latency. Works in a folder of its own inside the directory
+(default: the system's temporary one), and removes it.
+`;
+const { folder, totalBytes } = diskArguments(usage, { mebibytes: 1024 });
 
 tuneProcess();
 
 const mebibyte = 1 << 20;
-const [, , folder = os.tmpdir(), size = "1024"] = process.argv;
-const totalBytes = Number(size) * mebibyte;
 const keyCount = 100_000;
 const compaction = {
   dirtyRatioMin: 0.5,
@@ -73,7 +79,7 @@ async function measure(valueBytes: number, directory: string): Promise<object> {
   if (beside.result === null) throw new Error("nothing was cleaned");
   const { keyCount: keys, mapBytes } = beside.result;
   return {
-    name: `clean ${size} MiB of ${valueBytes} B over ${keyCount} keys`,
+    name: `clean ${totalBytes / mebibyte} MiB of ${valueBytes} B over ${keyCount} keys`,
     mbPerS: Math.round(sizeBefore / 1e6 / seconds),
     seconds: rounded(seconds),
     cpuS: rounded((cpu.user + cpu.system) / 1e6),

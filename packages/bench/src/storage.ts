@@ -4,13 +4,20 @@
 // it.
 
 import fs from "node:fs/promises";
-import os from "node:os";
 import path from "node:path";
 import { isFailure, Prng, randomUuid } from "@sordini/base";
 import { BatchBuilder, stampBatch } from "@sordini/records";
 import { systemCrc32c, tuneProcess } from "@sordini/server";
 import type { LogConfig, LogDirectory, PartitionLog } from "@sordini/storage";
 import { configWith, openDirectory } from "./bench-directory.ts";
+import { diskArguments } from "./disk-arguments.ts";
+
+const { folder } = diskArguments(`Usage: npm run bench:storage -- [directory]
+
+Appends up to 1 GiB to a log directory, with few and many partitions, with and without fsync, and
+prints a JSON line a case: MB/s until all is durable, and CPU seconds per GB. Works in a folder
+of its own inside the directory (default: the system's temporary one), and removes it.
+`);
 
 tuneProcess();
 
@@ -36,7 +43,7 @@ const cases: readonly Case[] = [
   })),
 );
 
-const root = await fs.mkdtemp(path.join(process.argv[2] ?? os.tmpdir(), "sordini-bench-"));
+const root = await fs.mkdtemp(path.join(folder, "sordini-bench-"));
 try {
   for (const [index, each] of cases.entries()) {
     const directory = path.join(root, String(index));

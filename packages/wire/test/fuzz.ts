@@ -152,7 +152,9 @@ function countValues(value: unknown): number {
   return Object.values(value).reduce<number>((sum, inner) => sum + countValues(inner), 1);
 }
 
-if (import.meta.main) {
+if (import.meta.main && process.argv.includes("--help")) {
+  process.stdout.write("Usage: npm run fuzz -- [--runs 100000] [--seed N]\n");
+} else if (import.meta.main) {
   const { values } = parseArgs({
     options: {
       runs: { type: "string", default: "100000" },
