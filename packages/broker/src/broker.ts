@@ -184,6 +184,11 @@ export class Broker implements BrokerApi {
     return this.#session?.fenced ?? true;
   }
 
+  /** Paths of the log directories whose disk is full or has failed. */
+  get offlineDirectories(): string[] {
+    return this.#logs?.offlinePaths ?? [];
+  }
+
   /** Opens and recovers the log directories, then registers. The first failure to open, or null. */
   async start(): Promise<Failure | null> {
     const { config, peers, clock, timers, rng, log, ...listeners } = this.#options;

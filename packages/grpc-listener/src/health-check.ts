@@ -23,6 +23,10 @@ export async function checkHealth(
     const found = await identify(endpoint, timeoutMs);
     const stranger = differenceOf(expected, found);
     if (stranger !== null) return `${address} is ${stranger}: another server has the port`;
+    if (found.offlineLogDirs.length > 0) {
+      const paths = found.offlineLogDirs.join(", ");
+      return `${address} cannot write to ${paths}: the disk is full or has failed; see its log`;
+    }
     const { check: method } = healthService;
     const { status } = await callOnce(endpoint, { method, request: { service: "" }, timeoutMs });
     return status === SERVING ? null : `${address} does not serve yet`;

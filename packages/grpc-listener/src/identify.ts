@@ -14,13 +14,17 @@ export interface NodeIdentity {
 }
 
 /** Asks who answers at `endpoint`. Rejects with grpc-js's ServiceError when nobody does. */
-export async function identify(endpoint: Endpoint, timeoutMs: number): Promise<NodeIdentity> {
+export async function identify(
+  endpoint: Endpoint,
+  timeoutMs: number,
+): Promise<NodeIdentity & { readonly offlineLogDirs: readonly string[] }> {
   const { identify: method } = nodeService;
   const answer = await callOnce(endpoint, { method, request: {}, timeoutMs });
-  const { nodeId, clusterId, role } = answer;
+  const { nodeId, clusterId, role, offlineLogDirs } = answer;
   return {
     nodeId,
     clusterId: clusterId === "" ? null : clusterId,
     role: role === "controller" ? role : "broker",
+    offlineLogDirs,
   };
 }

@@ -158,7 +158,9 @@ function addServices(
   },
 ): void {
   server.add(healthService, health.handlers());
-  server.add(nodeService, nodeHandlers({ nodeId: config.nodeId, clusterId, role: "broker" }));
+  const identity = { nodeId: config.nodeId, clusterId, role: "broker" } as const;
+  const offline = (): string[] => broker.offlineDirectories;
+  server.add(nodeService, nodeHandlers(identity, offline));
   if (name !== config.ownListener?.name) {
     server.add(clientService, clientHandlers(broker, name));
     server.add(groupService, groupHandlers(broker, name));

@@ -11,9 +11,9 @@ import { storedCluster } from "./stored-cluster.ts";
 
 /**
  * Asks the server that runs with these settings on this machine whether it is the node that they
- * name, and does its work: a broker that is unfenced, a controller that listens. Nobody has to
- * repeat the ports of the settings in a health check. Resolves to null, or to a sentence that says
- * what is wrong; never rejects for what a user can mend.
+ * name, and does its work: a broker that is unfenced and can write to its disks, a controller that
+ * listens. Nobody has to repeat the ports of the settings in a health check. Resolves to null, or
+ * to a sentence that says what is wrong; never rejects for what a user can mend.
  */
 export async function askHealth(sources: ConfigSources, timeoutMs: number): Promise<string | null> {
   try {

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { Client } from "@sordini/client";
 import { createCluster } from "@sordini/testing";
 import { afterAll, expect, test } from "vitest";
+import { askHealth } from "../src/health.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "sordini-room-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -52,10 +53,15 @@ test("a server whose disk was full starts anew by itself once there is room", as
   writeFileSync(filler, "");
   const waiting = producer.send("t", { value: "meanwhile" });
   await expect.poll(() => facts, { timeout: 60_000 }).toContain("waits until the disk has room");
+  const configFile = join(cluster.folder, "node-1", "server.properties");
+  const health = () => askHealth({ configFile, environment: {}, overrides: [] }, 30_000);
+  expect(await health()).toContain(`cannot write to ${node.dataDirectory}: the disk is full`);
+  expect(await client.admin().describeLogDirs()).toMatchObject([{ logDirs: [{ online: false }] }]);
   rmSync(filler);
   await waiting;
   await expect.poll(() => facts).toContain("starts anew");
   expect(node.pid).toBe(pid);
+  await expect.poll(health, { timeout: 60_000 }).toBeNull();
 
   await producer.send("t", { value: "after" });
   const consumer = client.consumer({ from: "earliest", stopAtEnd: true });

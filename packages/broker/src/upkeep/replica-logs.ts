@@ -66,6 +66,10 @@ export class ReplicaLogs {
     }));
   }
 
+  get offlinePaths(): string[] {
+    return this.#directories.filter(({ online }) => !online).map(({ path }) => path);
+  }
+
   get directoryIds(): readonly DirectoryId[] {
     return this.#directories.map(({ directoryId }) => directoryId);
   }

@@ -10496,6 +10496,9 @@ export namespace sordini {
                 /** IdentifyResponse role. */
                 role: string;
 
+                /** IdentifyResponse offlineLogDirs. */
+                offlineLogDirs: string[];
+
                 /**
                  * Creates a new IdentifyResponse instance using the specified properties.
                  * @param [properties] Properties to set
@@ -10536,6 +10539,9 @@ export namespace sordini {
 
                     /** IdentifyResponse role */
                     role?: (string|null);
+
+                    /** IdentifyResponse offlineLogDirs */
+                    offlineLogDirs?: (string[]|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

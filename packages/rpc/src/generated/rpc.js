@@ -15144,6 +15144,7 @@ export const sordini = $root.sordini = (() => {
             v1.IdentifyResponse = (function() {
 
                 const IdentifyResponse = function (properties) {
+                    this.offlineLogDirs = [];
                     if (properties)
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
@@ -15153,6 +15154,7 @@ export const sordini = $root.sordini = (() => {
                 IdentifyResponse.prototype.nodeId = 0;
                 IdentifyResponse.prototype.clusterId = "";
                 IdentifyResponse.prototype.role = "";
+                IdentifyResponse.prototype.offlineLogDirs = $util.emptyArray;
 
                 IdentifyResponse.create = function(properties) {
                     return new IdentifyResponse(properties);
@@ -15171,6 +15173,9 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(18).string(message.clusterId);
                     if (message.role != null && $Object.hasOwnProperty.call(message, "role") && message.role !== "")
                         writer.uint32(26).string(message.role);
+                    if (message.offlineLogDirs != null && message.offlineLogDirs.length)
+                        for (let i = 0; i < message.offlineLogDirs.length; ++i)
+                            writer.uint32(34).string(message.offlineLogDirs[i]);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -15229,6 +15234,14 @@ export const sordini = $root.sordini = (() => {
                                     message.role = value;
                                 else
                                     delete message.role;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.offlineLogDirs && message.offlineLogDirs.length))
+                                    message.offlineLogDirs = [];
+                                message.offlineLogDirs.push(reader.stringVerify());
                                 continue;
                             }
                         }
