@@ -273,7 +273,7 @@ test("a consumer group hears of new partitions, and of topics that fit its patte
   expect((await beat())?.toSorted()).toEqual([1, 3]);
 });
 
-test("a member with a stream that died together with its coordinator is not waited for", async () => {
+test("a member with a stream that died with its coordinator is not waited for", async () => {
   const { cluster, client } = await startWithGroup();
   const { groupId } = client;
   const groups = async () => cluster.broker(await outcome(cluster, client.find())).groups;

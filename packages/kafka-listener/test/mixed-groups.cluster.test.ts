@@ -24,7 +24,12 @@ afterAll(() => cluster.close());
 async function openClassic(groupId: string, onValue: (value: string) => void) {
   const brokers = cluster.bootstrap.split(",");
   const kafka = new Kafka({ clientId: "classic", brokers, logLevel: logLevel.NOTHING });
-  const consumer = kafka.consumer({ groupId, sessionTimeout: 10_000, heartbeatInterval: 500 });
+  const consumer = kafka.consumer({
+    groupId,
+    sessionTimeout: 10_000,
+    heartbeatInterval: 500,
+    maxWaitTimeInMs: 200,
+  });
   let partitions: readonly number[] = [];
   consumer.on(consumer.events.GROUP_JOIN, ({ payload }) => {
     partitions = payload.memberAssignment[topic] ?? [];
@@ -69,4 +74,20 @@ test("kafkajs shares its group with a member whose broker assigns, and leaves it
   await classic.close();
   await expect.poll(() => renewed.partitions().length).toBe(4);
   await renewed.close();
+});
+
+test("kafkajs shares its group with the SDK, and gets everything back", async () => {
+  await using client = new Client({ bootstrap: cluster.bootstrap });
+  const consumer = client.consumer({ group: "arrivals" });
+  const lookingAhead = consumer.run(/(?=f)/, () => {});
+  await expect(lookingAhead).rejects.toMatchObject({ code: "INVALID_REGULAR_EXPRESSION" });
+  const ran = consumer.run(/^fli/, () => {});
+  await expect.poll(() => consumer.assignment.length).toBe(4);
+  const classic = await openClassic("arrivals", () => {});
+  await expect
+    .poll(() => [classic.partitions().length, consumer.assignment.length])
+    .toEqual([2, 2]);
+  await Promise.all([consumer.close(), ran]);
+  await expect.poll(() => classic.partitions().length).toBe(4);
+  await classic.close();
 });

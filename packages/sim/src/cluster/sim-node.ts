@@ -1,6 +1,7 @@
 import {
   crc32c,
   type Failure,
+  failure,
   isFailure,
   type LogSink,
   type NodeId,
@@ -253,9 +254,7 @@ export class SimNode implements NodeView {
         pushesInFlightMax: shape.pushesInFlightMax,
       }),
       rng: this.#rng("broker"),
-      matchTopics: (pattern, names) => {
-        return names.filter((name) => new RegExp(`^(?:${pattern})$`, "u").test(name));
-      },
+      matchTopics,
       onRoom: (why) => this.#died(process, new RoomAgainError(why)),
       onReplaced: (why) => this.#died(process, new ReplacedError(why)),
       ...ports,
@@ -322,4 +321,14 @@ export class ReplacedError extends Error {
 /** A full log directory has room again; starting anew is what the server does then. */
 export class RoomAgainError extends Error {
   override readonly name = "RoomAgainError";
+}
+
+/** As the server's, with JavaScript's own engine. */
+function matchTopics(pattern: string, names: readonly string[]): readonly string[] | Failure {
+  try {
+    const whole = new RegExp(`^(?:${pattern})$`, "u");
+    return names.filter((name) => whole.test(name));
+  } catch (error) {
+    return failure("INVALID_REGULAR_EXPRESSION", (error as Error).message);
+  }
 }

@@ -8,6 +8,11 @@ export interface Tenure {
   readonly epoch: number;
 }
 
+interface Place {
+  readonly offset: Offset;
+  readonly logStart: Offset;
+}
+
 /**
  * What programs that share one partition by the SDK can see of its promises: a record is skipped by
  * nobody (NoRecordSkipped), an acknowledged commit holds (I41), and whoever has a successor commits
@@ -30,17 +35,17 @@ export class Processing {
     this.#finished.add(offset);
   }
 
-  /** The first record that is there and that nobody has finished. */
-  firstUnfinished(logStart: Offset): Offset {
+  /** The group goes on at `offset`, or would: all before it must be finished, or deleted. */
+  reached({ offset, logStart }: Place): void {
     this.#through = Math.max(this.#through, logStart);
     while (this.#finished.delete(this.#through)) this.#through += 1;
-    return this.#through;
+    if (offset <= this.#through) return;
+    this.#found("NoRecordSkipped", `the group is at ${offset}, and ${this.#through} is unfinished`);
   }
 
-  assigned(tenure: Tenure, at: { readonly offset: Offset; readonly logStart: Offset }): void {
+  assigned(tenure: Tenure, at: Place): void {
     const what = `${tenure.name} begins at ${at.offset} in epoch ${tenure.epoch}`;
-    const unfinished = this.firstUnfinished(at.logStart);
-    if (at.offset > unfinished) this.#found("NoRecordSkipped", `${what}, behind ${unfinished}`);
+    this.reached(at);
     if (tenure.epoch > this.#committed.epoch && at.offset < this.#committed.offset) {
       this.#found("I41", `${what}, and ${this.#committed.offset} was committed`);
     }

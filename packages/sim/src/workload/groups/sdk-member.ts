@@ -27,10 +27,13 @@ export class SdkMember {
   readonly #options: SdkMemberOptions;
   readonly #tenures = new Map<number, Tenure & { busy: number }>();
   readonly #stop = new AbortController();
+  /** Of records that take long. */
+  readonly #slowShare: number;
 
   constructor(options: SdkMemberOptions) {
     const { cluster, groupId, chance } = options;
     this.#options = options;
+    this.#slowShare = chance.pick([0.02, 0.3]);
     this.process = cluster.newClient();
     this.consumer = createSdk(cluster, this.process, { requestTimeoutMs: 2_000 }).consumer({
       group: groupId,
@@ -92,10 +95,20 @@ export class SdkMember {
     const { cluster, chance, processingOf } = this.#options;
     const tenure = this.#tenureOf(partition);
     tenure.busy += 1;
-    if (chance.isHit(0.02)) await this.process.sleep(chance.within(0, 200));
+    if (chance.isHit(this.#slowShare)) await this.#dawdle(partition);
     tenure.busy -= 1;
     processingOf(partition).finished(offset);
     cluster.counts.add("records processed by SDK members");
+  }
+
+  /** Whatever is committed meanwhile must not pass the record in hand. */
+  async #dawdle(partition: number): Promise<void> {
+    const { chance, processingOf, logStartOf } = this.#options;
+    await this.process.sleep(chance.within(0, 300));
+    if (!chance.isHit(0.3)) return;
+    const [committed] = await this.consumer.committed([{ topic: lastingTopic, partition }]);
+    const offset = committed?.offset ?? 0;
+    processingOf(partition).reached({ offset, logStart: logStartOf(partition) });
   }
 
   #onAssigned(partitions: readonly TopicPartition[]): void {
