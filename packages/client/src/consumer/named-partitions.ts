@@ -33,12 +33,13 @@ export class NamedPartitions implements PartitionSupply {
 
   async start(iteration: BatchIteration): Promise<void> {
     const { sources, settings } = this.#context;
-    const { stopAtEnd } = settings;
+    const { stopAtEnd, outOfRange } = settings;
     try {
       await iteration.asking(async (context) => {
         const wanted = await partitionsOf(context, sources, settings.from);
         await findStarts(context, wanted, {
           stopAtEnd,
+          outOfRange,
           onFound: (partitions, left) => {
             this.#hasBegun = true;
             this.#sought = left;

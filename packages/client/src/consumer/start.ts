@@ -9,7 +9,7 @@ import {
 } from "../cluster/offsets.ts";
 import { SordiniError } from "../errors.ts";
 import { freshMetadataMs, startTogetherMs } from "../limits.ts";
-import { refuseUnknown } from "../options.ts";
+import { type ConsumerSettings, refuseUnknown } from "../options.ts";
 import type { PartitionSource, Source, StartPosition } from "../types/consumer.ts";
 import type { Topic, TopicDefinition, TopicPartition } from "../types/topic.ts";
 import { AssignedPartition } from "./assigned-partition.ts";
@@ -32,8 +32,7 @@ export async function partitionsOf(
   return wanted.flat();
 }
 
-export interface StartOptions {
-  readonly stopAtEnd: boolean;
+export interface StartOptions extends Pick<ConsumerSettings, "stopAtEnd" | "outOfRange"> {
   /** Called with partitions as soon as it is known where they begin, and with those left. */
   readonly onFound: (partitions: AssignedPartition[], left: readonly Wanted[]) => void;
 }
@@ -47,7 +46,7 @@ export interface StartOptions {
 export async function findStarts(
   context: LeadersContext,
   wanted: readonly Wanted[],
-  { stopAtEnd, onFound }: StartOptions,
+  { stopAtEnd, outOfRange, onFound }: StartOptions,
 ): Promise<void> {
   const { clock } = context.runtime;
   const togetherUntilMs = clock.monotonicMs() + startTogetherMs;
@@ -61,7 +60,13 @@ export async function findStarts(
       const start = startIn(context, { place, search, found });
       const end = stopAtEnd ? found.get(search.end as OffsetQuestion) : undefined;
       const endOffset = end?.offset ?? Number.POSITIVE_INFINITY;
-      return new AssignedPartition(place, { ...start, definition: place.definition, endOffset });
+      const assigned = new AssignedPartition(place, {
+        ...start,
+        definition: place.definition,
+        endOffset,
+      });
+      if (search.start === null && start.offset > endOffset) bringBack(assigned, outOfRange);
+      return assigned;
     });
     const left = open.map(({ place }) => place);
     if (partitions.length > 0 || left.length === 0) onFound(partitions, left);
@@ -72,6 +77,18 @@ export async function findStarts(
     return !stopAtEnd && open.length < wanted.length;
   });
   begin(all);
+}
+
+/**
+ * An offset beyond the promised end is never fetched, so no broker says that it is out of range.
+ */
+function bringBack(assigned: AssignedPartition, outOfRange: StartOptions["outOfRange"]): void {
+  const { topic, partition, position, endOffset } = assigned;
+  if (outOfRange === "error") {
+    const what = `${topic}-${partition} ends at offset ${endOffset}, before ${position}`;
+    throw new SordiniError("OFFSET_OUT_OF_RANGE", what, assigned);
+  }
+  assigned.moveTo(outOfRange === "earliest" ? 0 : endOffset);
 }
 
 /**

@@ -49,6 +49,7 @@ export class Claim implements GroupPartition {
     this.assigned = assigned;
     this.#offset = assigned.position;
     this.#committed = { offset: committed, round: 0 };
+    if (this.#offset < committed) this.moveTo(this.#offset); // it was out of range
     // Each handler may listen, and Node warns of a leak at the eleventh.
     setMaxListeners(0, this.revoked.signal, this.released.signal);
   }

@@ -94,6 +94,7 @@ export class Starts {
     }));
     await findStarts(context, wanted, {
       stopAtEnd: settings.stopAtEnd,
+      outOfRange: settings.outOfRange,
       onFound: (found) => {
         const claims = found.flatMap((assigned) => {
           const known = committed.get(nameOf(assigned));

@@ -233,3 +233,14 @@ describe("a member's loop", () => {
     }),
   );
 });
+
+test(
+  "an offset beyond the end is out of range also for who stops at the end",
+  scene(1, async (shop) => {
+    await shop.send(2);
+    const beyond = { from: 99, stopAtEnd: true };
+    await expect(shop.sdk.consumer(beyond).subscribe(orders).next()).rejects.toThrow("before 99");
+    await shop.reader(beyond).ended;
+    expect(shop.seen).toEqual(["0", "1"]);
+  }),
+);
