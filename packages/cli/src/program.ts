@@ -6,6 +6,7 @@ import { clusterFinalize } from "./commands/cluster-finalize.ts";
 import { clusterElectLeaders } from "./commands/cluster-elect-leaders.ts";
 import { clusterLogDirs } from "./commands/cluster-log-dirs.ts";
 import { clusterUnregister } from "./commands/cluster-unregister.ts";
+import { clusterWait } from "./commands/cluster-wait.ts";
 import { configDelete } from "./commands/config-delete.ts";
 import { configDescribe } from "./commands/config-describe.ts";
 import { configSet } from "./commands/config-set.ts";
@@ -82,6 +83,7 @@ export function createProgram(context: Context): Command {
         clusterInfo(context),
         clusterLogDirs(context),
         clusterElectLeaders(context),
+        clusterWait(context),
         clusterUnregister(context),
         clusterFinalize(context),
       ]),

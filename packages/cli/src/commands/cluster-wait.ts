@@ -1,0 +1,68 @@
+import { setTimeout } from "node:timers/promises";
+import type { Command } from "commander";
+import type { Admin } from "@sordini/client";
+import { wholeNumber } from "../arguments.ts";
+import { adminCommand, withAdmin } from "../command.ts";
+import type { Context } from "../context.ts";
+import { UserError } from "../errors.ts";
+import { counted } from "../output/amounts.ts";
+import { write } from "../output/byte-sink.ts";
+
+interface Options {
+  readonly brokers?: number;
+  readonly timeout?: number;
+}
+
+const timeoutMsDefault = 30_000;
+/** Between two looks: short at first, since most waits are. */
+const pauseMsMin = 50;
+const pauseMsMax = 1_000;
+
+/** `sordini cluster wait` */
+export function clusterWait(context: Context): Command {
+  return adminCommand("wait", {
+    summary:
+      "Wait until every broker is active and every replica is in sync.\n" +
+      "Then the next broker may be stopped. Exit code 1 if that is not so by --timeout.",
+    examples: ["sordini cluster wait --timeout 10m", "sordini cluster wait --brokers 3"],
+  })
+    .option("--brokers <count>", "also wait until this many have registered", wholeNumber(1))
+    .action(async ({ brokers = 1, timeout = timeoutMsDefault }: Options, command: Command) => {
+      const deadline = AbortSignal.timeout(timeout);
+      await withAdmin(context, command, async (admin) => {
+        let told = "";
+        for (let pauseMs = pauseMsMin; ; pauseMs = Math.min(2 * pauseMs, pauseMsMax)) {
+          const { isReady, state } = await look(admin, brokers);
+          if (isReady) return write(context.stdout, `${state}\n`);
+          if (deadline.aborted) throw new UserError(`${state}: --timeout waits longer`);
+          if (pauseMs === pauseMsMax && state !== told) {
+            context.stderr.write(`sordini: waiting: ${state}\n`);
+            told = state;
+          }
+          await setTimeout(pauseMs);
+        }
+      });
+    });
+}
+
+async function look(admin: Admin, wanted: number): Promise<{ isReady: boolean; state: string }> {
+  const notYet = (state: string) => ({ isReady: false, state });
+  const { brokers, controllerId } = await admin.describeCluster();
+  // Without a controller nobody is fenced, so the dead would look active and in sync.
+  if (controllerId === null) return notYet("there is no active controller");
+  if (brokers.length < wanted) return notYet(`${brokers.length} of ${wanted} brokers registered`);
+  const fenced = brokers.find((broker) => broker.fenced);
+  if (fenced !== undefined) return notYet(`broker ${fenced.nodeId} is fenced`);
+
+  const topics = await admin.describeTopics((await admin.listTopics()).map(({ name }) => name));
+  const behind = topics.flatMap(({ name, partitions }) =>
+    partitions
+      .filter(({ leader, isr, replicas }) => leader === null || isr.length < replicas.length)
+      .map(({ partition }) => `${name}-${partition}`),
+  );
+  if (behind.length > 0) {
+    return notYet(`${counted(behind.length, "partition")} not in sync, such as ${behind[0]}`);
+  }
+  const state = `${counted(brokers.length, "broker")} active, all replicas in sync`;
+  return { isReady: true, state };
+}

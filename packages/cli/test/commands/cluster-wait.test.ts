@@ -1,0 +1,54 @@
+import type { Admin } from "@sordini/client";
+import { expect, test } from "vitest";
+import { runIn } from "../support/console.ts";
+import { FakeClient } from "../support/fake-client.ts";
+
+interface State {
+  readonly controllerId: number | null;
+  readonly registered: readonly number[];
+  readonly fenced: readonly number[];
+  readonly leader: number | null;
+  readonly isr: readonly number[];
+}
+
+const well: State = { controllerId: 1, registered: [1, 2], fenced: [], leader: 1, isr: [1, 2] };
+
+/** The cluster goes through `states`, one at each look, and stays in the last. */
+function wait(states: State[], timeout: string) {
+  let state = well;
+  const topic = { name: "orders", topicId: "id" };
+  const admin: Partial<Admin> = {
+    describeCluster: async () => {
+      state = states.shift() ?? state;
+      const brokers = state.registered.map((nodeId) => ({
+        ...{ nodeId, host: "localhost", port: 9092, rack: null, partitions: 1, leaders: 0 },
+        fenced: state.fenced.includes(nodeId),
+      }));
+      return { clusterId: "id", controllerId: state.controllerId, metadataVersion: 1, brokers };
+    },
+    listTopics: async () => [{ ...topic, partitions: 1, replicationFactor: 2 }],
+    describeTopics: async () => [
+      { ...topic, partitions: [{ ...state, partition: 0, leaderEpoch: 0, replicas: [1, 2] }] },
+    ],
+  };
+  const words = ["cluster", "wait", "--brokers", "2", "--timeout", timeout];
+  return runIn({ client: new FakeClient({ admin }) }, words);
+}
+
+test("ends once the last replica has caught up", async () => {
+  const states = [{ ...well, fenced: [2] }, { ...well, isr: [1] }, well];
+  const stdout = "2 brokers active, all replicas in sync\n";
+  expect(await wait(states, "30s")).toMatchObject({ exitCode: 0, stdout });
+  expect(states).toEqual([]);
+});
+
+test.each([
+  [{ controllerId: null }, "there is no active controller"],
+  [{ registered: [1] }, "1 of 2 brokers registered"],
+  [{ fenced: [2] }, "broker 2 is fenced"],
+  [{ isr: [1] }, "1 partition not in sync, such as orders-0"],
+  [{ leader: null }, "1 partition not in sync, such as orders-0"],
+])("gives up at its timeout, and says why: %j", async (trouble, why) => {
+  const stderr = expect.stringContaining(why);
+  expect(await wait([{ ...well, ...trouble }], "1ms")).toMatchObject({ exitCode: 1, stderr });
+});
