@@ -6,12 +6,12 @@ export interface Airport {
 }
 
 /**
- * Everything that the worker knows, with the offsets that it stands for: saved together, so that
- * after a crash no flight is counted twice and none is left out.
+ * The totals of one partition, with the offset that they stand for: saved together, so that after a
+ * crash or a rebalance no flight is counted twice and none is left out.
  */
 export interface State {
-  /** By partition: the offset of the next record to read. */
-  readonly offsets: Record<string, number>;
+  /** Offset of the next record to count. */
+  nextOffset: number;
   readonly airports: Record<string, Airport>;
   /** Records that are no flights. */
   skipped: number;
@@ -24,11 +24,12 @@ export interface Flight {
 
 /** Other programs may write to the topic, too. */
 export function isFlight(value: Partial<Flight> | null): value is Flight {
-  return typeof value?.origin === "string" && Number.isFinite(value.delay);
+  if (typeof value?.origin !== "string") return false;
+  return /^[A-Z]{3}$/.test(value.origin) && Number.isFinite(value.delay);
 }
 
 export function emptyState(): State {
-  return { offsets: {}, airports: {}, skipped: 0 };
+  return { nextOffset: 0, airports: {}, skipped: 0 };
 }
 
 export function count({ airports }: State, { origin, delay }: Flight): void {
@@ -37,9 +38,15 @@ export function count({ airports }: State, { origin, delay }: Flight): void {
   airports[origin].delay += delay;
 }
 
-/** Average delay in minutes by airport, in alphabetical order. */
-export function averagesOf({ airports, skipped }: State) {
-  const rows = Object.entries(airports).sort(([a], [b]) => (a < b ? -1 : 1));
+/** Average delay in minutes by airport, in alphabetical order, over all these partitions. */
+export function averagesOf(states: readonly State[]) {
+  const totals = new Map<string, Airport>();
+  for (const [code, airport] of states.flatMap(({ airports }) => Object.entries(airports))) {
+    const { flights = 0, delay = 0 } = totals.get(code) ?? {};
+    totals.set(code, { flights: flights + airport.flights, delay: delay + airport.delay });
+  }
+  const rows = [...totals].sort(([a], [b]) => (a < b ? -1 : 1));
+  const skipped = states.reduce((sum, state) => sum + state.skipped, 0);
   const flights = rows.reduce((sum, [, airport]) => sum + airport.flights, 0);
   const averages = rows.map(([code, airport]) => {
     const averageDelay = Math.round((airport.delay / airport.flights) * 100) / 100;

@@ -1,25 +1,56 @@
-// Reads all flights, keeps the average delay of each airport, and serves it on GET /.
+// A member of a consumer group: keeps the average delay of each airport in its partitions, and
+// serves them on GET /.
 
+import { mkdirSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import { join } from "node:path";
 import { Client, type ConsumedRecord, json, SerializationError } from "@sordini/client";
-import { averagesOf, count, type Flight, isFlight } from "./averages.ts";
+import { averagesOf, count, type Flight, isFlight, type State } from "./averages.ts";
 import { loadState, saveState } from "./state-file.ts";
 
 const bootstrap = process.env.SORDINI_BOOTSTRAP ?? "127.0.0.1:9092";
 const port = Number(process.env.PORT ?? 8081);
-const statePath = process.env.STATE_FILE ?? "worker-state.json";
+const stateDirectory = process.env.STATE_DIR ?? ".sordini/worker";
 const saveEveryMs = 1000;
 
 const flights = { name: "flights", value: json<Flight>() } as const;
 
-const state = loadState(statePath);
-await using client = new Client({ bootstrap, clientId: "worker" });
-const consumer = client.consumer();
+/** The partitions that the group has assigned to this worker. */
+const states = new Map<number, State>();
+const pathOf = (partition: number) => join(stateDirectory, `flights-${partition}.json`);
+mkdirSync(stateDirectory, { recursive: true });
+
+await using client = new Client({
+  bootstrap,
+  clientId: "worker",
+  onWaiting: ({ message }) => console.warn(message),
+});
+const consumer = client.consumer({
+  group: "averages",
+  from: "earliest",
+  async onAssigned(partitions) {
+    for (const { topic, partition } of partitions) {
+      const state = loadState(pathOf(partition));
+      states.set(partition, state);
+      // The saved offset matches the saved totals. The group's committed offset may not.
+      await consumer.seek({ topic, partition, to: state.nextOffset });
+    }
+  },
+  onRevoked(partitions) {
+    save();
+    for (const { partition } of partitions) states.delete(partition);
+  },
+  onLost(partitions) {
+    for (const { partition } of partitions) states.delete(partition);
+  },
+});
 
 const server = createServer((_request, response) => {
   response.writeHead(200, { "content-type": "application/json" });
-  response.end(`${JSON.stringify(averagesOf(state), null, 2)}\n`);
+  const partitions = [...states.keys()].sort((a, b) => a - b);
+  const body = { partitions, ...averagesOf([...states.values()]) };
+  response.end(`${JSON.stringify(body, null, 2)}\n`);
 });
 server.once("error", (error) => {
   console.error(`worker: ${error.message}; PORT names another port`);
@@ -29,33 +60,25 @@ server.listen(port, () => {
   console.log(`worker listens on port ${(server.address() as AddressInfo).port}`);
 });
 
-// A timer runs between two batches, never within one: offsets and averages always agree.
-const saving = setInterval(() => saveState(statePath, state), saveEveryMs);
+const saving = setInterval(save, saveEveryMs);
 process.once("SIGTERM", () => void consumer.close());
 process.once("SIGINT", () => void consumer.close());
 
 try {
-  for await (const batch of consumer.batches(await sources())) {
-    for (const record of batch) countRecord(record);
-    state.offsets[batch.partition] = batch.nextOffset;
-  }
+  await consumer.run(flights, countRecord);
 } finally {
   clearInterval(saving);
-  saveState(statePath, state);
   server.close();
 }
 
-/** Each partition from where the state ends. */
-async function sources() {
-  const [topic] = await client.admin().describeTopics([flights.name]);
-  return (topic?.partitions ?? []).map(({ partition }) => ({
-    topic: flights,
-    partition,
-    from: state.offsets[partition] ?? ("earliest" as const),
-  }));
+function save(): void {
+  for (const [partition, state] of states) saveState(pathOf(partition), state);
 }
 
+/** Synchronous, so that no save can come between a change of the totals and that of the offset. */
 function countRecord(record: ConsumedRecord<Uint8Array, Flight>): void {
+  const state = states.get(record.partition);
+  if (state === undefined) throw new Error(`partition ${record.partition} is not assigned`);
   try {
     if (isFlight(record.value)) count(state, record.value);
     else state.skipped++;
@@ -64,4 +87,5 @@ function countRecord(record: ConsumedRecord<Uint8Array, Flight>): void {
     if (!(error instanceof SerializationError)) throw error;
     state.skipped++;
   }
+  state.nextOffset = record.offset + 1;
 }

@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import * as fs from "node:fs";
 import { emptyState, type State } from "./averages.ts";
 
@@ -14,7 +15,8 @@ export function loadState(path: string): State {
 
 /** Replaces the file as a whole: a crash leaves the old state or the new one, never a mixture. */
 export function saveState(path: string, state: State): void {
-  const temporary = `${path}.new`;
+  // A name of its own: a worker that has lost the partition, and does not know yet, may save too.
+  const temporary = `${path}.${randomUUID()}.new`;
   const file = fs.openSync(temporary, "w");
   fs.writeFileSync(file, JSON.stringify(state));
   fs.fsyncSync(file);

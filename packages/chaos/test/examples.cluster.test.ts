@@ -11,6 +11,7 @@ const callers = 3;
 const pollOptions = { timeout: 20_000, interval: 20 };
 
 interface Averages {
+  readonly partitions: readonly number[];
   readonly flights: number;
   readonly airports: Readonly<Record<string, { flights: number; averageDelay: number }>>;
 }
@@ -64,11 +65,11 @@ test("what was answered with 202 is counted, though a broker and the worker die"
   await admin.createTopics([{ name: "flights", partitions: 3, replicationFactor: 3 }]);
   const environment = {
     SORDINI_BOOTSTRAP: cluster.bootstrap,
-    STATE_FILE: join(folder, "state.json"),
+    STATE_DIR: folder,
   };
   await using service = await ExampleProcess.start("http-producer", environment);
   let worker = await ExampleProcess.start("worker", environment);
-  const averages = async () => (await (await fetch(worker.url)).json()) as Averages;
+  const averages = async (of = worker) => (await (await fetch(of.url)).json()) as Averages;
 
   const sending = new Callers();
   const sent = sending.sendAll(service);
@@ -93,10 +94,19 @@ test("what was answered with 202 is counted, though a broker and the worker die"
     flights.filter((flight) => airports[flight.origin]?.averageDelay !== flight.delay),
   ).toEqual([]);
 
-  // It goes on where it stopped: what it knew is there before it has read anything.
+  // A second worker takes some partitions, then all. With the records deleted, the totals can only
+  // come from what the first one has saved.
+  const everything = { topic: "flights", beforeOffset: "latest" } as const;
+  const deleted = await admin.deleteRecords(
+    [0, 1, 2].map((partition) => ({ ...everything, partition })),
+  );
+  expect(deleted.map(({ error }) => error)).toEqual([null, null, null]);
+  await using second = await ExampleProcess.start("worker", environment);
+  await expect.poll(async () => (await averages(second)).partitions, pollOptions).toHaveLength(1);
+  expect((await averages()).flights + (await averages(second)).flights).toBe(stored);
   expect(await worker.stop()).toBe(0);
-  worker = await ExampleProcess.start("worker", environment);
-  expect((await averages()).flights).toBe(stored);
+  worker = second;
+  await expect.poll(async () => (await averages()).flights, pollOptions).toBe(stored);
   expect(await post(service, JSON.stringify(flightOf(0)))).toMatchObject({ status: 202 });
   await expect.poll(async () => (await averages()).flights, pollOptions).toBe(stored + 1);
 
