@@ -25,7 +25,10 @@ export default defineConfig({
       {
         test: {
           name: "cluster",
-          include: ["{packages,examples}/*/test/**/*.cluster.test.ts"],
+          include: [
+            "{packages,examples}/*/test/**/*.cluster.test.ts",
+            "scripts/docs/*.cluster.test.ts",
+          ],
           testTimeout: 120_000,
           hookTimeout: 120_000,
           expect: { poll: { timeout: 60_000 } },

@@ -11,97 +11,95 @@ import {
   type TopicConfigDefinition,
   topicConfigs,
 } from "@sordini/configs";
+import { code, generatedNote, prose } from "./docs/markdown.ts";
 
-const intro = `<!-- Generated from packages/configs by \`npm run gen\`; not edited by hand. -->
+const intro = `# Configuration
 
-# Configuration
+${generatedNote("packages/configs")}
+Settings have Kafka's names, and mostly Kafka's defaults. Those that Kafka does not have begin with
+\`sordini.\`. A server takes them from these sources; later ones win:
 
-Settings have Kafka's names, and mostly Kafka's defaults; what Kafka does not have begins with
-\`sordini.\`.
+1. The file given to \`sordini server --config\`.
+2. The environment: \`KAFKA_NUM_PARTITIONS\` is \`num.partitions\`, and \`SORDINI_LOG_LEVEL\` is
+   \`sordini.log.level\`.
+3. \`--override key=value\`.
+4. \`sordini config set\`, which takes effect at once and survives restarts.
 
-A server reads \`server.properties\`, then the environment (\`KAFKA_NUM_PARTITIONS\` is
-\`num.partitions\`, \`SORDINI_LOG_LEVEL\` is \`sordini.log.level\`), then
-\`--override key=value\`; the later wins. Some settings can be changed while servers run, and take
-effect at once: *all* for all brokers alike, *each* for all or for one of them. What was set so is
-kept by the controllers, and wins over what a server has read.
-
-\`\`\`console
-sordini config describe --broker 1 --all
-sordini config set log.retention.ms=86400000
-sordini config set --topic flights retention.ms=-1
-sordini config delete --topic flights retention.ms
+\`\`\`sh
+npx sordini topic create audit --config retention.ms=86400000
+npx sordini config set --topic audit retention.ms=-1
+npx sordini config describe --broker 1 --all
 \`\`\`
 `;
 
 const topicIntro = `## Topics
 
-Without a value of its own, a topic has that of its brokers, whose name is in the last column.
+A topic without a value of its own uses the broker setting.
 `;
 
 const withoutEffect = `### Without an effect
 
-Kafka's other settings of topics are taken, checked, kept and described, and change nothing:
+These Kafka topic settings are validated and stored, but change nothing:
 `;
 
 const serverIntro = `## Servers
 
-What brokers set for topics that say nothing themselves stands above.
+A change needs a restart, unless the setting is marked as dynamic.
 `;
 
 export function configurationPage(): string {
   const brokerKeys = new Set([...topicConfigs.values()].map(({ brokerKey }) => brokerKey));
   const own = [...serverConfigs.values()].filter(({ key }) => !brokerKeys.has(key));
   const effective = [...topicConfigs].filter(([key]) => key in effectiveConfigs);
-  const topicTitles = ["Setting", "Default", "What it does", "Allowed", "Of a broker"];
-  const serverTitles = ["Setting", "Default", "What it does", "Allowed", "While it runs"];
   return [
     intro,
     topicIntro,
-    table(topicTitles, effective.map(topicRow)),
+    ...effective.map(topicSection),
     withoutEffect,
     `${Object.keys(acceptedConfigs)
       .toSorted()
       .map((key) => `\`${key}\``)
       .join(", ")}.\n`,
     serverIntro,
-    table(serverTitles, own.map(serverRow)),
+    ...own.map(serverSection),
   ].join("\n");
 }
 
-function topicRow([key, definition]: readonly [string, TopicConfigDefinition]): readonly string[] {
+function topicSection([key, definition]: readonly [string, TopicConfigDefinition]): string {
   const { type, defaultValue, doc, brokerKey } = definition;
   const others = serverConfigs.get(brokerKey)?.aliases ?? [];
-  return [
-    ...[`\`${key}\``, code(defaultValue), doc, allowedOf(type)],
-    [brokerKey, ...others.map((alias) => alias.key)].map(code).join(", "),
-  ];
+  return section(key, doc, {
+    Default: code(defaultValue),
+    Allowed: allowedOf(type),
+    "Broker setting": [brokerKey, ...others.map((alias) => alias.key)].map(code).join(", "),
+  });
 }
 
-const changes = { "read-only": "", "cluster-wide": "all", "per-broker": "each" } as const;
+const changes = {
+  "read-only": "",
+  "cluster-wide": "for the whole cluster",
+  "per-broker": "for the whole cluster or one broker",
+} as const;
 
-function serverRow({
-  key,
-  type,
-  fallback,
-  doc,
-  aliases = [],
-  update,
-}: ConfigDefinition): readonly string[] {
-  const names = [key, ...aliases.map((alias) => alias.key)].map(code).join(", ");
-  return [names, code(fallback ?? ""), doc, allowedOf(type), changes[update]];
+function serverSection(definition: ConfigDefinition): string {
+  const { key, type, fallback, doc, aliases = [], update } = definition;
+  return section(key, doc, {
+    Default: code(fallback ?? ""),
+    Allowed: allowedOf(type),
+    "Also named": aliases.map((alias) => code(alias.key)).join(", "),
+    Dynamic: changes[update],
+  });
+}
+
+/** A heading for each setting, so that search and links lead to it. Empty facts are left out. */
+function section(key: string, doc: string, facts: Readonly<Record<string, string>>): string {
+  const known = Object.entries(facts).filter(([, value]) => value !== "");
+  const line = known.map(([name, value]) => `**${name}:** ${value}`).join(" · ");
+  return `### ${key}\n\n${prose(doc)}\n\n${line}\n`;
 }
 
 function allowedOf({ type, allowed }: ConfigType<unknown>): string {
   return allowed === "any text" ? type : allowed;
-}
-
-function code(text: string): string {
-  return text === "" ? "" : `\`${text}\``;
-}
-
-function table(titles: readonly string[], rows: readonly (readonly string[])[]): string {
-  const line = (cells: readonly string[]) => `| ${cells.join(" | ")} |\n`;
-  return line(titles) + line(titles.map(() => "---")) + rows.map(line).join("");
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

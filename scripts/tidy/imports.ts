@@ -241,8 +241,11 @@ export function rootToolsAreUsed(repository: Repository): string[] {
     ...Object.values(repository.root.manifest.scripts ?? {}),
     ...repository.root.files.map(({ text }) => text),
   ].join("\n");
+  // Code blocks of the documentation are run by a test.
+  const pages = [...repository.texts].filter(([path]) => path.startsWith("docs/"));
   const isUsed = (name: string): boolean =>
     imported.has(name) ||
+    pages.some(([, text]) => text.includes(` from "${name}";`)) ||
     rules.ambientTypes.includes(name) ||
     (name in rules.commandTools && commands.includes(rules.commandTools[name] ?? ""));
   return Object.keys(repository.root.manifest.devDependencies ?? {})

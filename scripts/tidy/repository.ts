@@ -83,7 +83,7 @@ function packageAt(
   };
 }
 
-const foreignFolders = new Set([".git", ".sordini", "node_modules", "dist", "coverage"]);
+const foreignFolders = new Set([".git", ".sordini", ".venv", "node_modules", "dist", "coverage"]);
 const textFile = /\.([cm]?[jt]s|json|md|proto|ya?ml|sh|txt)$|^(\.ci\/run|LICENSE)$/;
 
 /** Reads the repository at `root` from the disk. */

@@ -1,2 +1,3 @@
-export type { Context } from "./context.ts";
+export { type Context, processContext } from "./context.ts";
+export { createProgram } from "./program.ts";
 export { run } from "./run.ts";

@@ -1,5 +1,6 @@
 // `npm run compat`: Kafka's own clients, unmodified, against three real brokers.
 
+import { spawnSync } from "node:child_process";
 import { parseArgs } from "node:util";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { MissingRuntimeError } from "./client-port.ts";
@@ -29,7 +30,13 @@ const { values } = parseArgs({
   },
 });
 if (values.help) process.stdout.write(help);
-else process.exitCode = await main();
+else process.exitCode = Math.max(await main(), runDocumentation());
+
+/** A full run includes the documentation's code blocks: some need Python or containers. */
+function runDocumentation(): number {
+  if (Object.keys(values).length > 0) return 0;
+  return spawnSync("npm", ["run", "docs:examples"], { stdio: "inherit" }).status ?? 1;
+}
 
 async function main(): Promise<number> {
   const { client: only, check = "" } = values;

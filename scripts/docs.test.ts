@@ -1,0 +1,111 @@
+// What can be checked of README and docs/ without a cluster. See scripts/docs/README.md.
+
+import { existsSync, readFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, posix } from "node:path";
+import { describe, expect, test, vi } from "vitest";
+import { cliPage, unknownWordsIn } from "./docs/cli-reference.ts";
+import { errorsPage } from "./docs/error-reference.ts";
+import { computedMessages, messagesIn, serverSources } from "./docs/log-messages.ts";
+import { isForUsers, parsePage, readPage, readPages, root } from "./docs/pages.ts";
+import { sections } from "./docs/sidebar.ts";
+import { Terminal } from "./docs/terminal.ts";
+import { testCommand, walkthroughsOf } from "./docs/walkthrough.ts";
+
+vi.setConfig({ testTimeout: 60_000 });
+
+const pages = readPages();
+const userPages = pages.filter(isForUsers);
+const sitePaths = userPages.map(({ path }) => path).filter((path) => path !== "README.md");
+const read = (path: string): string => readFileSync(join(root, path), "utf8");
+
+test("links lead to files and headings that exist, and those of the site stay in it", () => {
+  const leadsSomewhere = (from: string, link: string): boolean => {
+    const [file = "", anchor] = link.split("#");
+    const target = file === "" ? from : posix.join(posix.dirname(from), file);
+    const isInSite = sitePaths.includes(target) || target.startsWith("docs/images/");
+    if (!existsSync(join(root, target)) || (sitePaths.includes(from) && !isInSite)) return false;
+    if (anchor === undefined) return true;
+    return (pages.find(({ path }) => path === target) ?? readPage(target)).anchors.includes(anchor);
+  };
+  const broken = pages.flatMap(({ path, links }) =>
+    links
+      .filter((link) => !/^https?:/.test(link) && !leadsSomewhere(path, link))
+      .map((link) => `${path}: ${link}`),
+  );
+  expect(broken).toEqual([]);
+});
+
+test("scripts/docs/sidebar.ts lists every page of the site", () => {
+  const listed = Object.values(sections).flatMap((section) => Object.values(section));
+  expect(listed.map((path) => `docs/${path}.md`).toSorted()).toEqual(sitePaths);
+});
+
+test("the references are what `npm run gen` writes", () => {
+  expect(read("docs/reference/cli.md")).toBe(cliPage());
+  expect(read("docs/reference/errors.md")).toBe(errorsPage());
+});
+
+test("commands, options, scripts and paths that are mentioned in the text exist", () => {
+  expect(unknownWordsIn("sordini topic list --no | npx sordini nope")).toEqual(["--no", "nope"]);
+  const { scripts } = JSON.parse(read("package.json")) as { scripts: object };
+  const unknownIn = (text: string): string[] => [
+    ...unknownWordsIn(text),
+    ...(text.match(/(?<=npm run )[\w:-]+/g) ?? []).filter((name) => !(name in scripts)),
+    ...(text.match(/^(?:packages|examples|deploy|docs)\/[\w./-]+$/g) ?? []).filter(
+      (path) => !existsSync(join(root, path)),
+    ),
+  ];
+  const unknown = userPages.flatMap(({ path, inlineCode }) =>
+    inlineCode.flatMap((text) => unknownIn(text).map((word) => `${path}: ${word} in ${text}`)),
+  );
+  expect(unknown).toEqual([]);
+});
+
+describe("docs/operations/log-messages.md", () => {
+  const sources = serverSources();
+
+  test("has a row for each warning and error that a server logs, and no other", () => {
+    const logged = new Set([...sources].flatMap(([path, source]) => messagesIn(path, source)));
+    const rows = read("docs/operations/log-messages.md").match(/(?<=^\| `)[^`]+/gm) ?? [];
+    expect(rows.toSorted()).toEqual([...logged].toSorted());
+  });
+
+  test("quotes computed messages as the sources have them", () => {
+    const all = [...sources.values()].join("\n");
+    const messages = Object.values(computedMessages).flat();
+    const parts = messages.flatMap((message) => message.split("..."));
+    expect(parts.filter((part) => !all.includes(part.trim()))).toEqual([]);
+  });
+
+  test("cannot be bypassed by a message that is computed", () => {
+    expect(() => messagesIn("new.ts", "log.warn(error.message);")).toThrow("computedMessages");
+  });
+});
+
+describe("code blocks", () => {
+  test("each is a step of a walkthrough; the test command is run by continuous integration", () => {
+    expect(walkthroughsOf(pages).length).toBeGreaterThan(0);
+    expect(read(".ci/run")).toContain(testCommand);
+  });
+
+  test.each([
+    [["js\nrun()"], "first line names it"],
+    [["js\n// a.js\nrun()"], "no later block uses a.js"],
+    [["text\nhello"], "has to follow an sh block"],
+    [["sh needs=luck\ntrue"], "is none of"],
+    [["sh\n: npm install -D sordini"], "not on the npm registry"],
+    [["sh\nfalse | cat\necho fine"], "a command failed"],
+    [["sh\nfalse && true\necho fine"], "a command failed"],
+    [["sh\necho 12", "text\n1"], 'did not print "1"'],
+    [["sh\necho a; echo b", "text\nb\na"], 'did not print "a"'],
+    [["sh background\nfalse", "text\nready"], 'did not print "ready"'],
+  ])("%j fails: %s", async (blocks, message) => {
+    const page = parsePage("a.md", blocks.map((block) => `~~~${block}\n~~~\n`).join(""));
+    const options = { folder: tmpdir(), environment: process.env, timeoutMs: 30_000 };
+    await using terminal = new Terminal(options);
+    await expect(async () => {
+      for (const step of walkthroughsOf([page])[0]?.steps ?? []) await terminal.run(step);
+    }).rejects.toThrow(message);
+  });
+});

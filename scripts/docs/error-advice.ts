@@ -1,0 +1,241 @@
+import type { ErrorCode } from "@sordini/client";
+
+type Advice = readonly [meaning: string, whatToDo: string];
+
+const handled = "Nothing: clients handle it.";
+const internal = "Nothing: nodes handle it among themselves.";
+const rejoins = "The client rejoins. If it repeats, look for slow or blocking handlers.";
+const correct = "Correct what the message names.";
+
+/** The compiler keeps this complete: a new error code needs an entry. */
+export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> = {
+  UNKNOWN_SERVER_ERROR: [
+    "The broker failed in a way that has no code of its own.",
+    "Read the message and the broker's log.",
+  ],
+  OFFSET_OUT_OF_RANGE: [
+    "The offset was deleted, or lies beyond the end of the partition.",
+    "Check `sordini offsets`. Set `outOfRange` (SDK) or `auto.offset.reset` to continue.",
+  ],
+  CORRUPT_MESSAGE: [
+    "A batch has a wrong checksum or is malformed.",
+    "If it repeats, check the client, the network and the broker's log.",
+  ],
+  UNKNOWN_TOPIC_OR_PARTITION: [
+    "The topic or partition does not exist.",
+    "Check `sordini topic list`. The SDK never creates topics implicitly.",
+  ],
+  LEADER_NOT_AVAILABLE: [
+    "The partition has no leader.",
+    "If it lasts, start a broker that `sordini topic describe` lists in the ISR.",
+  ],
+  NOT_LEADER_OR_FOLLOWER: ["Leadership has moved to another broker.", handled],
+  REQUEST_TIMED_OUT: [
+    "No answer came in time. The request may or may not have taken effect.",
+    "Check `sordini cluster info`. Sending a record again yourself may duplicate it.",
+  ],
+  BROKER_NOT_AVAILABLE: ["The broker is down or stopping.", "Check `sordini cluster info`."],
+  REPLICA_NOT_AVAILABLE: ["This broker cannot serve its replica at the moment.", handled],
+  MESSAGE_TOO_LARGE: [
+    "A batch exceeds `max.message.bytes`, or the SDK's limit of 32 MiB.",
+    "Raise the topic's limit, compress, or split the record.",
+  ],
+  OFFSET_METADATA_TOO_LARGE: [
+    "The metadata of a committed offset is too long.",
+    "Shorten it, or raise `offset.metadata.max.bytes`.",
+  ],
+  NETWORK_EXCEPTION: [
+    "No broker was reachable, or a connection broke.",
+    "Check the bootstrap list, and that the client can reach `advertised.listeners`.",
+  ],
+  COORDINATOR_LOAD_IN_PROGRESS: ["The coordinator is still loading its state.", handled],
+  COORDINATOR_NOT_AVAILABLE: [
+    "The group has no coordinator. Normal while the first group starts.",
+    "If it lasts, check that `offsets.topic.replication.factor` brokers are running.",
+  ],
+  NOT_COORDINATOR: ["Another broker coordinates the group now.", handled],
+  INVALID_TOPIC_EXCEPTION: [
+    "The topic name is illegal, collides with another, or is internal.",
+    "Use up to 249 letters, digits, `.`, `_` and `-`.",
+  ],
+  RECORD_LIST_TOO_LARGE: [
+    "The records do not fit into one log segment.",
+    "Send smaller batches, or raise `segment.bytes`.",
+  ],
+  NOT_ENOUGH_REPLICAS: [
+    "Fewer than `min.insync.replicas` are in sync. Nothing was written.",
+    "Bring the missing brokers back.",
+  ],
+  NOT_ENOUGH_REPLICAS_AFTER_APPEND: [
+    "The ISR became too small after the write. It may still commit.",
+    "Bring the missing brokers back. Idempotent producers retry safely.",
+  ],
+  INVALID_REQUIRED_ACKS: ["`acks` has an unknown value.", "Use `all` (-1), 1 or 0."],
+  ILLEGAL_GENERATION: ["The group has rebalanced since this member joined.", rejoins],
+  INCONSISTENT_GROUP_PROTOCOL: [
+    "The member shares no protocol or assignor with its group.",
+    "Give all members a common assignor, or use another group id.",
+  ],
+  INVALID_GROUP_ID: ["The group id is missing or invalid.", "Set a non-empty group id."],
+  UNKNOWN_MEMBER_ID: ["The member is not in the group, usually after a session timeout.", rejoins],
+  INVALID_SESSION_TIMEOUT: [
+    "The session timeout is outside the broker's limits.",
+    "See `group.min.session.timeout.ms` and `group.max.session.timeout.ms`.",
+  ],
+  REBALANCE_IN_PROGRESS: ["The group is reassigning its partitions.", handled],
+  INVALID_COMMIT_OFFSET_SIZE: [
+    "An offset commit is too large to store.",
+    "Commit fewer partitions at once, or less metadata.",
+  ],
+  CLUSTER_AUTHORIZATION_FAILED: [
+    "The caller was not accepted as a node of this cluster.",
+    "Check the node's id, cluster id and listeners.",
+  ],
+  INVALID_TIMESTAMP: [
+    "A record's timestamp is outside what the topic accepts.",
+    "Check the producer's clock, and that it sends milliseconds.",
+  ],
+  UNSUPPORTED_VERSION: [
+    "The feature is missing, or not enabled yet.",
+    "See [what is missing](../migrate/from-kafka.md#what-is-missing), or finalize your upgrade.",
+  ],
+  TOPIC_ALREADY_EXISTS: ["A topic of that name exists.", "Use it, or choose another name."],
+  INVALID_PARTITIONS: [
+    "The partition count is invalid.",
+    "Use at least 1. A topic's count can only grow.",
+  ],
+  INVALID_REPLICATION_FACTOR: [
+    "The replication factor is below 1, or there are too few brokers.",
+    "Lower it, or start more brokers.",
+  ],
+  INVALID_REPLICA_ASSIGNMENT: [
+    "A manual assignment has unknown, repeated or missing brokers.",
+    "Correct it, or let the cluster place the replicas.",
+  ],
+  INVALID_CONFIG: ["A setting or option is unknown, or has an illegal value.", correct],
+  NOT_CONTROLLER: [
+    "No active controller was reached.",
+    "If it lasts, check that a majority of controllers is running.",
+  ],
+  INVALID_REQUEST: ["The request is malformed or contradicts itself.", correct],
+  POLICY_VIOLATION: [
+    "The request exceeds a limit, or is not allowed.",
+    "The message names the rule. Split large requests.",
+  ],
+  OUT_OF_ORDER_SEQUENCE_NUMBER: [
+    "An idempotent producer skipped or reused a sequence number.",
+    "Create a new producer. With kafkajs, await each `send` before the next.",
+  ],
+  DUPLICATE_SEQUENCE_NUMBER: ["The batch is already stored.", "Treat it as success."],
+  INVALID_PRODUCER_EPOCH: [
+    "The producer id is in use with a newer epoch.",
+    "Create a new producer if the client does not recover.",
+  ],
+  KAFKA_STORAGE_ERROR: [
+    "The broker's disk is full or has failed, or the log is damaged.",
+    "See [Disk failures](../operations/disk-failures.md).",
+  ],
+  UNKNOWN_PRODUCER_ID: [
+    "The partition does not know this idempotent producer.",
+    "Create a new producer if the client does not recover.",
+  ],
+  NON_EMPTY_GROUP: ["The group still has members.", "Stop its consumers first."],
+  GROUP_ID_NOT_FOUND: [
+    "The group does not exist, or uses the other group protocol.",
+    "Check the group id.",
+  ],
+  FETCH_SESSION_ID_NOT_FOUND: ["The broker has dropped the fetch session.", handled],
+  INVALID_FETCH_SESSION_EPOCH: ["Client and broker disagree about a fetch session.", handled],
+  FENCED_LEADER_EPOCH: ["The client's metadata is older than the broker's.", handled],
+  UNKNOWN_LEADER_EPOCH: ["The client's metadata is newer than the broker's.", handled],
+  UNSUPPORTED_COMPRESSION_TYPE: [
+    "The codec is unknown, or too new for the client.",
+    "Upgrade the client, or use another codec.",
+  ],
+  STALE_BROKER_EPOCH: ["A broker used an outdated registration.", internal],
+  OFFSET_NOT_AVAILABLE: ["A new leader does not know the high watermark yet.", handled],
+  MEMBER_ID_REQUIRED: ["A normal step in joining a group.", handled],
+  PREFERRED_LEADER_NOT_AVAILABLE: [
+    "The preferred replica is down or out of sync.",
+    "Wait until it is back in the ISR.",
+  ],
+  GROUP_MAX_SIZE_REACHED: [
+    "The group is full.",
+    "Raise `group.max.size` or `group.consumer.max.size`.",
+  ],
+  FENCED_INSTANCE_ID: [
+    "Another consumer has taken over this static instance id.",
+    "Give each consumer its own instance id.",
+  ],
+  ELIGIBLE_LEADERS_NOT_AVAILABLE: [
+    "No replica that could lead is running.",
+    "Start a broker that holds the partition.",
+  ],
+  ELECTION_NOT_NEEDED: ["The partition already has the requested leader.", "Treat it as success."],
+  GROUP_SUBSCRIBED_TO_TOPIC: [
+    "Offsets cannot be deleted while the group reads the topic.",
+    "Stop its consumers first.",
+  ],
+  INVALID_RECORD: [
+    "A record was rejected, or the SDK could not serialize or parse it.",
+    "Check the value against its schema. Compacted topics require keys.",
+  ],
+  UNSTABLE_OFFSET_COMMIT: ["An offset commit is still pending.", handled],
+  THROTTLING_QUOTA_EXCEEDED: [
+    "Too many requests are in progress.",
+    "Retry later, with less concurrency.",
+  ],
+  DUPLICATE_BROKER_REGISTRATION: [
+    "Another broker is registered with this `node.id`.",
+    "Give each node its own id, or see [Disk failures](../operations/disk-failures.md).",
+  ],
+  BROKER_ID_NOT_REGISTERED: ["No broker has this id.", "Check `sordini cluster info`."],
+  INCONSISTENT_TOPIC_ID: ["The topic was deleted and created again.", handled],
+  INCONSISTENT_CLUSTER_ID: [
+    "The node or its data belongs to another cluster.",
+    "Check `log.dirs`, `cluster.id` and `controller.quorum.voters`.",
+  ],
+  UNKNOWN_TOPIC_ID: [
+    "The topic was deleted, or this broker does not know it yet.",
+    "If it lasts, check `sordini topic list`.",
+  ],
+  FETCH_SESSION_TOPIC_ID_ERROR: ["A fetch session mixed topic names and ids.", handled],
+  INELIGIBLE_REPLICA: ["A fenced or stopping broker was proposed for the ISR.", internal],
+  NEW_LEADER_ELECTED: ["An ISR change also changed the leader.", internal],
+  FENCED_MEMBER_EPOCH: ["The member has lost its partitions.", rejoins],
+  UNRELEASED_INSTANCE_ID: [
+    "Another member still holds this static instance id.",
+    "Stop that member, or wait for its session to expire.",
+  ],
+  UNSUPPORTED_ASSIGNOR: ["The broker has no such assignor.", "Use `uniform` or `range`."],
+  STALE_MEMBER_EPOCH: ["A commit overlapped with a change of the assignment.", handled],
+  INVALID_UPDATE_VERSION: [
+    "`metadata.version` cannot be set to this level, or an ISR change was outdated.",
+    "Upgrade and start every node before you finalize. Levels never go down.",
+  ],
+  MISMATCHED_ENDPOINT_TYPE: [
+    "A request for controllers was sent to a broker.",
+    "Use `--bootstrap-server`, not `--bootstrap-controller`.",
+  ],
+  DUPLICATE_VOTER: [
+    "A voter with this node id exists.",
+    "After replacing its disk, run `sordini quorum remove` first.",
+  ],
+  VOTER_NOT_FOUND: ["No voter has this node id and directory.", "Check `sordini quorum status`."],
+  INVALID_REGULAR_EXPRESSION: [
+    "The subscription pattern is invalid or too expensive.",
+    "Correct or simplify it.",
+  ],
+  CLIENT_CLOSED: [
+    "The client, producer or consumer was closed.",
+    "Await your calls before `close()`, or before an `await using` scope ends.",
+  ],
+  PROCESSING_TIMED_OUT: [
+    "A record took longer than `maxProcessingMs`. The consumer has left its group.",
+    "Give the handler's calls timeouts, or raise the limit.",
+  ],
+  CLIENT_FAULT: [
+    "An unexpected exception ended this producer or consumer.",
+    "Create a new one, and report the error's `cause` as a bug.",
+  ],
+};

@@ -1,0 +1,32 @@
+// docs/reference/errors.md: numbers and retriability from the code, words from error-advice.ts.
+
+import { errorCode } from "@sordini/base";
+import { type ErrorCode, SordiniError } from "@sordini/client";
+import { errorAdvice } from "./error-advice.ts";
+import { code, generatedNote, table } from "./markdown.ts";
+
+const intro = `# Errors
+
+Sordini uses Kafka's error names and numbers. In the SDK, an error is a \`SordiniError\` whose
+\`code\` is one of these names. Read its \`message\` first: it names the topic, limit or address.
+
+**Retriable** means that the same request may succeed later. Clients retry those errors themselves,
+so you normally see one only after a timeout. See also
+[errors in the SDK](../sdk/guide.md#timeouts-and-errors) and the servers'
+[log messages](../operations/log-messages.md).
+`;
+
+export function errorsPage(): string {
+  const rows = Object.entries(errorAdvice)
+    .toSorted(([a], [b]) => (a < b ? -1 : 1))
+    .map(([name, advice]) => [`${code(name)} (${factsOf(name as ErrorCode)})`, ...advice]);
+  const titles = ["Error", "Meaning", "What to do"];
+  return [intro, generatedNote("scripts/docs/error-advice.ts"), table(titles, rows)].join("\n");
+}
+
+function factsOf(name: ErrorCode): string {
+  const isSdkOnly =
+    name === "CLIENT_CLOSED" || name === "CLIENT_FAULT" || name === "PROCESSING_TIMED_OUT";
+  const number = isSdkOnly ? "SDK only" : errorCode(name);
+  return new SordiniError(name, "").retriable ? `${number}, retriable` : String(number);
+}

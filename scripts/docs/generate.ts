@@ -1,0 +1,10 @@
+// Part of `npm run gen`; scripts/docs.test.ts fails when these pages are out of date.
+
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { cliPage } from "./cli-reference.ts";
+import { errorsPage } from "./error-reference.ts";
+import { root } from "./pages.ts";
+
+writeFileSync(join(root, "docs/reference/cli.md"), cliPage());
+writeFileSync(join(root, "docs/reference/errors.md"), errorsPage());

@@ -1,0 +1,72 @@
+// The Markdown of README and docs/ as values: code blocks, links and anchors.
+
+import { globSync, readFileSync } from "node:fs";
+import { join, matchesGlob, posix } from "node:path";
+import Slugger from "github-slugger";
+import { fromMarkdown } from "mdast-util-from-markdown";
+import { toString } from "mdast-util-to-string";
+import { visit } from "unist-util-visit";
+
+export const root = join(import.meta.dirname, "..", "..");
+
+/** Globs below docs/ of what is written for contributors, and is no part of the site. */
+export const contributorPages = ["adr/**", "invariants.md", "known-bugs.md", "non-obvious.md"];
+
+export interface Block {
+  /** `docs/index.md:12` */
+  readonly place: string;
+  readonly language: string;
+  /** The words after the language: `background` has the value "", `needs=python` has "python". */
+  readonly tags: ReadonlyMap<string, string>;
+  readonly text: string;
+}
+
+export interface Page {
+  /** From the repository's root. */
+  readonly path: string;
+  readonly text: string;
+  readonly blocks: readonly Block[];
+  readonly inlineCode: readonly string[];
+  /** Targets of links and images, as written. */
+  readonly links: readonly string[];
+  readonly anchors: readonly string[];
+  /** The page named by `<!-- continues: PAGE -->`, whose examples have to run first. */
+  readonly continues: string | null;
+}
+
+/** README.md and everything in docs/, sorted by path. */
+export function readPages(): Page[] {
+  return globSync(["README.md", "docs/**/*.md"], { cwd: root }).toSorted().map(readPage);
+}
+
+export function readPage(path: string): Page {
+  return parsePage(path, readFileSync(join(root, path), "utf8"));
+}
+
+export function parsePage(path: string, text: string): Page {
+  const blocks: Block[] = [];
+  const inlineCode: string[] = [];
+  const links: string[] = [];
+  const anchors: string[] = [];
+  const slugger = new Slugger();
+  visit(fromMarkdown(text), (node) => {
+    if ("url" in node) links.push(node.url);
+    if (node.type === "heading") anchors.push(slugger.slug(toString(node)));
+    if (node.type === "inlineCode") inlineCode.push(node.value);
+    if (node.type !== "code") return;
+    const words = (node.meta ?? "").matchAll(/([^\s=]+)=?(\S*)/g);
+    blocks.push({
+      place: `${path}:${node.position?.start.line}`,
+      language: node.lang ?? "",
+      tags: new Map([...words].map(([, name = "", value = ""]) => [name, value])),
+      text: node.value,
+    });
+  });
+  const earlier = /<!-- continues: (\S+) -->/.exec(text)?.[1];
+  const continues = earlier === undefined ? null : posix.join(posix.dirname(path), earlier);
+  return { path, text, blocks, inlineCode, links, anchors, continues };
+}
+
+export function isForUsers({ path }: Page): boolean {
+  return !contributorPages.some((glob) => matchesGlob(path, `docs/${glob}`));
+}

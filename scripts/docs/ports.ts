@@ -1,0 +1,41 @@
+// Pages name the ports that a reader has. A test must not use these: they may be a real cluster's.
+
+import { randomInt } from "node:crypto";
+import { createServer } from "node:net";
+
+/** Clients' ports of `sordini dev` first; then controllers, replication, and docker-compose.yml. */
+const documented = [9092, 9093, 9094, 9192, 9193, 9194, 9292, 9293, 9294, 29092, 39092, 49092];
+
+/** Below the ports that kernels hand out, so that none is taken while a page restarts its node. */
+const range = { from: 10_000, to: 29_000 };
+
+let nextPort = randomInt(range.from, (range.from + range.to) / 2);
+
+/** The first of as many consecutive free ports as the pages name. */
+export async function findPorts(): Promise<number> {
+  while (nextPort < range.to) {
+    const first = nextPort;
+    nextPort += documented.length;
+    const free = await Promise.all(documented.map((_, index) => isFree(first + index)));
+    if (free.every(Boolean)) return first;
+  }
+  throw new Error(`no ${documented.length} consecutive ports are free below ${range.to}`);
+}
+
+function isFree(port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const server = createServer().once("error", () => resolve(false));
+    server.listen(port, "127.0.0.1", () => server.close(() => resolve(true)));
+  });
+}
+
+/** `text` with the ports from `first` on in place of the documented ones. */
+export function withPorts(text: string, first: number): string {
+  return text
+    .replaceAll(/(?<=(?:127\.0\.0\.1|localhost):)\d+/g, (port) => {
+      const index = documented.indexOf(Number(port));
+      if (index < 0) throw new Error(`port ${port} is not listed in scripts/docs/ports.ts`);
+      return String(first + index);
+    })
+    .replaceAll(/^(npx )?sordini dev\b/gm, `$& --port ${first}`);
+}

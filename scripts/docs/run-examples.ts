@@ -1,0 +1,35 @@
+// `npm run docs:examples [-- PART-OF-A-PATH...]`: every code block of README and docs, including
+// those that install packages, run Python or start containers. `npm run compat` ends with this.
+
+import { spawnSync } from "node:child_process";
+import { startCluster } from "@sordini/testing";
+import { follow, needsOf } from "./follow.ts";
+import { readPages } from "./pages.ts";
+import { findPorts } from "./ports.ts";
+import { probes, walkthroughsOf } from "./walkthrough.ts";
+
+const all = walkthroughsOf(readPages());
+const parts = process.argv.slice(2);
+const chosen = all.filter(({ name }) => parts.length === 0 || parts.some((p) => name.includes(p)));
+if (chosen.length === 0) {
+  console.error(`Name a part of one of these:\n${all.map(({ name }) => name).join("\n")}`);
+  process.exit(2);
+}
+
+const sharedPort = await findPorts();
+await using _cluster = await startCluster({ brokers: 3, port: sharedPort });
+for (const { name, steps } of chosen) {
+  const unmet = needsOf(steps).filter((need) => {
+    return spawnSync("bash", ["-c", probes[need] ?? "false"]).status !== 0;
+  });
+  for (const need of unmet) console.log(`SKIPPED in ${name}: the blocks that need ${need}`);
+  const possible = steps.filter((step) => !needsOf([step]).some((need) => unmet.includes(need)));
+  if (possible.every(({ kind }) => kind === "file")) continue;
+  try {
+    await follow(possible, { sharedPort, timeoutMs: 600_000 });
+    console.log(`passed: ${name}, ${possible.length} of ${steps.length} steps`);
+  } catch (error) {
+    console.log(`FAILED: ${name}`, error);
+    process.exitCode = 1;
+  }
+}
