@@ -76,6 +76,17 @@ describe.each(both)("%s", (_, assign) => {
     fc.assert(law, { numRuns: 100 });
   });
 
+  test("gives members that join one by one the partitions of their racks", () => {
+    const topic = { partitions: 6, racksOf: (partition: number) => [`r${partition % 3}`] };
+    let targets: Targets = new Map();
+    for (const length of [1, 2, 3]) {
+      const input = inputOf({ topics: [6], members: Array.from({ length }, () => ["0"]) }, targets);
+      targets = assign({ ...input, topics: new Map([["0", topic]]) });
+    }
+    const shown = [...targets.values()].map((target) => target.get("0")?.join());
+    expect(shown).toEqual(["0,3", "1,4", "2,5"]);
+  });
+
   test("leaves everything where it is when nothing changes", () => {
     const law = fc.property(group, (same) => {
       const before = assign(inputOf(same));
@@ -117,23 +128,10 @@ describe("uniform", () => {
 });
 
 test("range gives the same numbers of topics that are alike to one member", () => {
-  const targets = range(
-    inputOf({
-      topics: [5, 5],
-      members: [
-        ["0", "1"],
-        ["0", "1"],
-      ],
-    }),
-  );
-  expect([...targets.values()].map((target) => [...target.values()])).toEqual([
-    [
-      [0, 1, 2],
-      [0, 1, 2],
-    ],
-    [
-      [3, 4],
-      [3, 4],
-    ],
-  ]);
+  const input = inputOf({ topics: [5, 5], members: [all, all] });
+  const shown = (targets: Targets) =>
+    [...targets.values()].map((target) => [...target.values()].join(" "));
+  const members = input.members.map((member) => ({ ...member, rack: null }));
+  expect(shown(range({ ...input, members }))).toEqual(["0,1,2 0,1,2", "3,4 3,4"]);
+  expect(shown(range(input))).toEqual(["0,2,3 0,2,3", "1,4 1,4"]);
 });

@@ -31,7 +31,9 @@ export function uniform({ members, topics }: AssignorInput): Targets {
   }
   for (let hasMoved = true; hasMoved; ) {
     hasMoved = false;
-    for (const [topicId, ofTopic] of readers) if (level(ofTopic, topicId)) hasMoved = true;
+    for (const [topicId, topic] of topics) {
+      if (level(readers.get(topicId) ?? [], topicId, topic)) hasMoved = true;
+    }
   }
   return new Map(shares.map(({ member, partitions }) => [member.memberId, finished(partitions)]));
 }
@@ -104,14 +106,18 @@ function give(share: Share, topicId: TopicId, partition: number): void {
 }
 
 /** Moves partitions of one topic from the largest shares to the smallest. True: some moved. */
-function level(readers: readonly Share[], topicId: TopicId): boolean {
+function level(readers: readonly Share[], topicId: TopicId, topic: AssignorTopic): boolean {
   const small = readers.toSorted((a, b) => a.size - b.size);
   const large = small.filter((share) => heldBy(share, topicId).length > 0).reverse();
+  // Once for each giver: members join one at a time, so that mostly there is one taker.
+  const sorted = new Set<Share>();
   let [to, from, moves] = [0, 0, 0];
   for (;;) {
     const [taker, giver] = [small[to], large[from]];
     if (taker === undefined || giver === undefined || giver.size - taker.size < 2) return moves > 0;
     const held = heldBy(giver, topicId);
+    if (!sorted.has(giver)) sortByGain(held, topic, { giver, taker });
+    sorted.add(giver);
     give(taker, topicId, held.pop() as number);
     giver.size -= 1;
     moves += 1;
@@ -120,6 +126,19 @@ function level(readers: readonly Share[], topicId: TopicId): boolean {
     if (held.length === 0) large.splice(from, 1);
     from = held.length > 0 && giver.size < (large[from + 1]?.size ?? 0) ? from + 1 : 0;
   }
+}
+
+/** Last come the partitions that have a replica in the taker's rack, and none in the giver's. */
+function sortByGain(
+  held: number[],
+  topic: AssignorTopic,
+  { giver, taker }: { readonly giver: Share; readonly taker: Share },
+): void {
+  if (giver.member.rack === taker.member.rack) return;
+  const near = ({ member: { rack } }: Share, partition: number): number =>
+    rack !== null && topic.racksOf(partition).includes(rack) ? 1 : 0;
+  const gains = new Map(held.map((each) => [each, near(taker, each) - near(giver, each)]));
+  held.sort((a, b) => (gains.get(a) as number) - (gains.get(b) as number));
 }
 
 function heldBy({ partitions }: Share, topicId: TopicId): number[] {
