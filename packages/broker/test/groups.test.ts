@@ -294,3 +294,47 @@ test("a member with a stream that died with its coordinator is not waited for", 
   const described = (await groups()).describeConsumerGroups([groupId], callFrom("test"));
   expect(await outcome(cluster, described)).toMatchObject([{ members: [{ memberId: "polls" }] }]);
 });
+
+function configure(cluster: TestCluster, key: string, value: number): Promise<void> {
+  const changes = [{ resource: { type: "cluster", name: "" } as const, key, value: `${value}` }];
+  const altered = cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  expect(altered.results.filter((result) => "error" in result)).toEqual([]);
+  return cluster.time.advance(100);
+}
+
+function joining(groupId: string, topics: readonly string[]) {
+  return {
+    ...{ groupId, memberId: "me", memberEpoch: 0, instanceId: null, rackId: null },
+    ...{ serverAssignor: null, rebalanceTimeoutMs: 10_000, subscribedTopicRegex: null },
+    kind: "consumerHeartbeat",
+    subscribedTopicNames: topics,
+    owned: [],
+  } as const;
+}
+
+test("a member whose session ends while its assignment commits is not given it", async () => {
+  const { cluster, client } = await startWithGroup();
+  await configure(cluster, "group.consumer.session.timeout.ms", 100);
+  expect(await outcome(cluster, client.commit("flights", 7))).toBeNull();
+  const stall = client.sleep(300);
+  for (const disk of cluster.disks.values()) {
+    disk.onOperation = ({ kind }) => (kind === "sync" ? stall : undefined);
+  }
+  const reply = client.at(client.coordinator, joining("readers", ["flights"]));
+  expect(await outcome(cluster, reply)).toMatchObject({ error: "UNKNOWN_MEMBER_ID" });
+});
+
+test("all coordinators of a broker share one bound on the memory of members", async () => {
+  const cluster = await TestCluster.start([1]);
+  await configure(cluster, "offsets.topic.replication.factor", 1);
+  await configure(cluster, "group.consumer.session.timeout.ms", 2_000);
+  await configure(cluster, "sordini.group.members.max.bytes", 1 << 20);
+  const topics = Array.from({ length: 50 }, (_, i) => `${i}`.padEnd(5_000, "x"));
+  const client = new GroupClient(cluster, "a");
+  await outcome(cluster, client.find());
+  const join = (groupId: string) => outcome(cluster, client.at(1, joining(groupId, topics)));
+  expect(await join("a")).toMatchObject({ memberEpoch: 1 });
+  expect(await join("b")).toMatchObject({ error: "COORDINATOR_NOT_AVAILABLE" });
+  await cluster.time.advance(3_000);
+  expect(await join("b")).toMatchObject({ memberEpoch: 1 });
+});

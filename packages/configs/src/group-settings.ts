@@ -32,6 +32,12 @@ export const groupSettings = {
     type: integer("int", { min: 1 }),
     doc: "Members that a consumer group may have.",
   }),
+  "sordini.group.members.max.bytes": define("268435456", {
+    type: integer("long", { min: 1024 * 1024 }),
+    doc:
+      "Memory of one broker for the members of all groups that it coordinates, with their " +
+      "subscriptions. Beyond three quarters of it new members have to wait.",
+  }),
   "offset.metadata.max.bytes": define("4096", {
     type: integer("int", { min: 0 }),
     doc: "Characters that a consumer may keep with an offset.",

@@ -43,6 +43,8 @@ export interface PlanContext {
   /** Which topics there are. */
   readonly cluster: ClusterImage;
   readonly matchTopics: MatchTopics;
+  /** The sum of `memberBytesOf` over all groups that this broker coordinates. */
+  readonly memberBytes: number;
 }
 
 /**

@@ -46,6 +46,8 @@ export interface ClassicGroup {
   readonly settledAt: Millis;
   /** In order of id. */
   readonly members: ReadonlyMap<string, ClassicMember>;
+  /** Index: the sum of the members' footprints. */
+  readonly memberBytes: number;
 }
 
 /** Of one generation. */

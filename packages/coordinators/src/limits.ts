@@ -12,3 +12,14 @@ export const promisedIdsMax = 10_000;
 export const newMemberWaitMsMax = 300_000;
 /** Offsets that one plan takes back: about a tenth of a megabyte. The rest follows in others. */
 export const offsetsPerPlanMax = 1_000;
+/** Protocols that one member may name: clients know a handful, and each join compares them all. */
+export const protocolsMax = 64;
+/** Characters of a client id, or of an instance id, with which a new member id begins. */
+export const memberIdPrefixLengthMax = 255;
+/**
+ * A classic group waits at least so long for its members, whatever they say: in no time nobody can
+ * join or sync, and the group would call them together again and again.
+ */
+export const rebalanceTimeoutMsMin = 1_000;
+/** Of the memory for members, what newcomers may fill: the rest lets present groups rebalance. */
+export const newcomersShareMax = 0.75;

@@ -7,6 +7,7 @@ import { planSyncGroup } from "./classic/sync-group.ts";
 import type { GroupCommand, GroupReply } from "./commands.ts";
 import { planConsumerHeartbeat, withMemberId } from "./consumer/heartbeat.ts";
 import { Draft, type Plan, type PlanContext } from "./draft.ts";
+import { checkRoom } from "./member-bytes.ts";
 import { downgrade, isClassicAgain } from "./migration/downgrade.ts";
 import {
   planHeartbeatInMixedGroup,
@@ -33,7 +34,9 @@ export function plan(state: CoordinatorState, command: GroupCommand, context: Pl
   if (consumerGroup !== undefined && consumerGroup.members !== before) {
     if (isClassicAgain(consumerGroup)) downgrade(draft, consumerGroup);
   }
-  return draft.plan(reply);
+  const planned = draft.plan(reply);
+  const refused = checkRoom(command, { before: state, after: planned.state }, context);
+  return refused === null ? planned : new Draft(state, command.groupId, context).plan(refused);
 }
 
 function decide(draft: Draft, command: GroupCommand): GroupReply | null {

@@ -1,7 +1,7 @@
-import { assert } from "@sordini/base";
 import { PersistentMap } from "@sordini/metadata";
 import { zeroUuid } from "@sordini/wire/data";
 import { replayConsumerGroup } from "./consumer/replay.ts";
+import { footprintOf } from "./footprint.ts";
 import type { ClassicGroup, CommittedOffset, GroupOffsets, Image } from "./image.ts";
 import type { CoordinatorRecord, RecordOf } from "./log/records.ts";
 
@@ -36,7 +36,8 @@ function replayOffsetCommit(image: Image, { key, value }: RecordOf<"offsetCommit
 }
 
 function committedOffsetOf(value: NonNullable<RecordOf<"offsetCommit">["value"]>): CommittedOffset {
-  const { offset, leaderEpoch, metadata, commitTimestamp, expireTimestamp, topicId } = value;
+  const { offset, leaderEpoch, metadata, commitTimestamp, topicId } = value;
+  const expireTimestamp = Math.max(value.expireTimestamp, value.taggedExpireTimestamp);
   return {
     offset,
     leaderEpoch,
@@ -49,8 +50,7 @@ function committedOffsetOf(value: NonNullable<RecordOf<"offsetCommit">["value"]>
 
 function replayGroupMetadata(image: Image, { key, value }: RecordOf<"groupMetadata">): Image {
   if (value === null) return { ...image, groups: image.groups.delete(key.group) };
-  const before = image.groups.get(key.group)?.generation ?? 0;
-  assert(value.generation >= before, `generation ${value.generation} after ${before} (I40)`);
+  // The generation may go back: the group began anew, and compaction took the tombstone in between.
   return { ...image, groups: image.groups.set(key.group, classicGroupOf(value)) };
 }
 
@@ -73,5 +73,6 @@ function classicGroupOf(value: NonNullable<RecordOf<"groupMetadata">["value"]>):
     leader,
     settledAt: currentStateTimestamp,
     members: new Map(members.map((member) => [member.memberId, member])),
+    memberBytes: members.reduce((sum, member) => sum + footprintOf(member), 0),
   };
 }

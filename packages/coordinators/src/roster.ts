@@ -1,6 +1,8 @@
 import type { Millis } from "@sordini/base";
 import { PersistentMap } from "@sordini/metadata";
 import type { CallId, Protocol } from "./commands.ts";
+import { footprintOf } from "./footprint.ts";
+import { rebalanceTimeoutMsMin } from "./limits.ts";
 
 // Who is in a group at this moment. The image says of whom a generation consists; between two
 // generations members come and go, and that is nobody's business but the coordinator's.
@@ -13,6 +15,8 @@ export interface Roster {
   readonly instances: PersistentMap<string, string>;
   /** Index: how many members know a protocol. */
   readonly supporters: ReadonlyMap<string, number>;
+  /** Index: the sum of the members' footprints. */
+  readonly memberBytes: number;
   /** Ids that were given out and not used yet, and until when they are kept (KIP-394). */
   readonly promised: PersistentMap<string, Millis>;
   /** Null: all members have their part of the present generation. */
@@ -86,15 +90,16 @@ export const emptyRoster: Roster = {
   members: PersistentMap.empty(),
   instances: PersistentMap.empty(),
   supporters: new Map(),
+  memberBytes: 0,
   promised: PersistentMap.empty(),
   round: null,
   sessions: noSessions,
   wakeAt: Number.POSITIVE_INFINITY,
 };
 
-/** What a request says is gone with its frame: a copy of what is kept. */
+/** What a request says is gone with its frame: a copy, which `slice` of a Buffer is not. */
 export function copied(protocols: readonly Protocol[]): readonly Protocol[] {
-  return protocols.map(({ name, metadata }) => ({ name, metadata: metadata.slice() }));
+  return protocols.map(({ name, metadata }) => ({ name, metadata: new Uint8Array(metadata) }));
 }
 
 /** Adds the member, or replaces what is known of it. */
@@ -107,6 +112,7 @@ export function withMember(roster: Roster, member: RosterMember): Roster {
     members: members.set(memberId, member),
     instances: instanceId === null ? instances : instances.set(instanceId, memberId),
     supporters: counted(before ? counted(supporters, before, -1) : supporters, member, 1),
+    memberBytes: roster.memberBytes + footprintOf(member) - footprintOf(before),
     promised: promised.delete(memberId),
     wakeAt: Math.min(wakeAt, deadline),
   };
@@ -123,6 +129,7 @@ export function withoutMember(roster: Roster, memberId: string): Roster {
     members: members.delete(memberId),
     instances: instanceId === null ? instances : instances.delete(instanceId),
     supporters: counted(supporters, member, -1),
+    memberBytes: roster.memberBytes - footprintOf(member),
     round: round === null ? null : leftBy(round, memberId),
   };
 }
@@ -177,5 +184,7 @@ export function isWaiting({ round }: Roster, memberId: string): boolean {
 
 /** How long the slowest member may take to come to a rebalance. */
 export function rebalanceTimeoutMs({ members }: Roster): Millis {
-  return members.values().reduce((longest, each) => Math.max(longest, each.rebalanceTimeoutMs), 0);
+  return members
+    .values()
+    .reduce((longest, each) => Math.max(longest, each.rebalanceTimeoutMs), rebalanceTimeoutMsMin);
 }

@@ -12,6 +12,8 @@ export interface GroupSettings {
   readonly consumerHeartbeatIntervalMs: Millis;
   /** Members of a consumer group. */
   readonly consumerGroupSizeMax: number;
+  /** Memory for the members of all groups of one broker. */
+  readonly memberBytesMax: number;
   /** How long the offsets of a group are kept after its last member has left. */
   readonly offsetsRetentionMs: Millis;
   readonly offsetsRetentionCheckIntervalMs: Millis;
@@ -27,6 +29,7 @@ export const defaultSettings: GroupSettings = {
   consumerSessionTimeoutMs: 45_000, // group.consumer.session.timeout.ms
   consumerHeartbeatIntervalMs: 5_000, // group.consumer.heartbeat.interval.ms
   consumerGroupSizeMax: 0x7fff_ffff, // group.consumer.max.size
+  memberBytesMax: 256 * 1024 * 1024, // sordini.group.members.max.bytes
   offsetsRetentionMs: 7 * 86_400_000, // offsets.retention.minutes
   offsetsRetentionCheckIntervalMs: 600_000, // offsets.retention.check.interval.ms
   offsetMetadataLengthMax: 4_096, // offset.metadata.max.bytes

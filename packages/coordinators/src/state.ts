@@ -19,6 +19,15 @@ export interface CoordinatorState {
 
 export const emptyState: CoordinatorState = { image: emptyImage, rosters: PersistentMap.empty() };
 
+/** Whether the group counts it among its members at this moment, whichever protocol it speaks. */
+export function isMember(
+  { image, rosters }: CoordinatorState,
+  { groupId, memberId }: { readonly groupId: string; readonly memberId: string },
+): boolean {
+  const keepers = [rosters.get(groupId), image.consumerGroups.get(groupId)];
+  return keepers.some((keeper) => keeper?.members.has(memberId) === true);
+}
+
 /** As Kafka names them. */
 export type GroupState =
   | "Empty"

@@ -11,6 +11,7 @@ import {
   type GroupReply,
   type GroupSettings,
   type KeyAndValue,
+  memberBytesOf,
   type Plan,
   type PlanContext,
   plan,
@@ -50,7 +51,9 @@ export class Coordinator {
   get context(): PlanContext {
     const { now, settings, cluster } = this;
     const wallMs = now + 86_400_000;
-    return { now, wallMs, rng: this.#rng, settings, cluster, matchTopics };
+    const groupIds = this.state.rosters.keys();
+    const memberBytes = groupIds.reduce((sum, id) => sum + memberBytesOf(this.state, id), 0);
+    return { now, wallMs, rng: this.#rng, settings, cluster, matchTopics, memberBytes };
   }
 
   /** With `commits` false the records of the plan are lost, and everybody is told so. */

@@ -21,6 +21,7 @@ const context = {
   settings: defaultSettings,
   cluster: smallCluster,
   matchTopics,
+  memberBytes: 0,
 };
 
 function stateWith({ groups, members }: { groups: number; members: number }) {

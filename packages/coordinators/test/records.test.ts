@@ -19,11 +19,14 @@ const offsetCommit: fc.Arbitrary<RecordOf<"offsetCommit">> = fc.record({
         metadata: text,
         commitTimestamp: fc.maxSafeNat(),
         expireTimestamp: fc.constantFrom(-1, 5),
+        taggedExpireTimestamp: fc.constantFrom(-1, 6),
         topicId: fc.constantFrom(zeroUuid, "dG9waWMtb25lLi4uLi4uLg"),
       })
       // No version has both: only old clients say when an offset expires.
       .map((value) =>
-        value.expireTimestamp === -1 ? value : { ...value, leaderEpoch: -1, topicId: zeroUuid },
+        value.expireTimestamp === -1
+          ? value
+          : { ...value, leaderEpoch: -1, topicId: zeroUuid, taggedExpireTimestamp: -1 },
       ),
   ),
 });
@@ -150,6 +153,7 @@ const known: [name: string, record: CoordinatorRecord, hex: readonly [string, st
         metadata: "m",
         commitTimestamp: 1,
         expireTimestamp: -1,
+        taggedExpireTimestamp: -1,
         topicId: zeroUuid,
       },
     },
@@ -166,6 +170,7 @@ const known: [name: string, record: CoordinatorRecord, hex: readonly [string, st
         metadata: "m",
         commitTimestamp: 1,
         expireTimestamp: -1,
+        taggedExpireTimestamp: -1,
         topicId: "_____________________w",
       },
     },

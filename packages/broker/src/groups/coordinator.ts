@@ -17,12 +17,14 @@ import {
   type GroupReply,
   groupsSubscribedTo,
   type Image,
+  memberBytesOf,
   offsetsOfGoneTopics,
   plan as planGroup,
   type Plan,
   type PlanContext,
   replay,
   takeOver,
+  unlessOvertaken,
 } from "@sordini/coordinators";
 import { type Answer, type Decision, Pipeline } from "@sordini/pipeline";
 import type { DeadlineWheel } from "../callers/deadlines.ts";
@@ -31,6 +33,7 @@ import type { Led } from "../replicas/led.ts";
 import { Alarms } from "./alarms.ts";
 import type { MemberName, MemberSession, MemberEvents } from "./api.ts";
 import { GroupLog, type GroupLogOptions } from "./group-log.ts";
+import type { MemberMemory } from "./member-memory.ts";
 import { MemberSessions } from "./member-sessions.ts";
 import type { OpenCall } from "./open-call.ts";
 
@@ -39,6 +42,7 @@ export interface CoordinatorHost extends Pick<GroupLogOptions, "encode" | "isInT
   readonly timers: Timers;
   readonly wheel: DeadlineWheel;
   readonly log: LogSink;
+  readonly memory: MemberMemory;
   /** What there is besides the groups at this moment. */
   readonly context: () => PlanContext;
   readonly onLoaded: () => void;
@@ -73,7 +77,9 @@ export class Coordinator {
   /** What the log says once all that is under way has committed. */
   #planned = emptyState.image;
   /** Joins and syncs: they may wait for other members. */
-  readonly #open = new Map<CallId, OpenCall>();
+  readonly #open = new Map<CallId, { readonly call: OpenCall; readonly command: GroupCommand }>();
+  /** By group, what is counted for it in the memory of the broker. */
+  readonly #memberBytes = new Map<string, number>();
   /** Why it can coordinate nothing. */
   #trouble: Failure | null = null;
 
@@ -124,21 +130,22 @@ export class Coordinator {
     this.#trouble = why;
     this.#pipeline?.stop();
     this.#alarms.clear();
+    for (const groupId of this.#memberBytes.keys()) this.#count(groupId, 0);
     this.#sessions.stop(why);
     const open = [...this.#open.values()];
     this.#open.clear();
-    for (const call of open) call.answer(why);
+    for (const { call } of open) call.answer(why);
   }
 
   /** Answers once the command has committed, or when a later one wakes the caller. */
   async submit(command: GroupCommand, call: OpenCall): Promise<void> {
     const refused = this.#whyNot ?? (this.#pipeline?.isFull === true ? tooMuch(this.#led) : null);
     if (refused !== null) return call.answer(refused);
-    if (mayWait(command)) this.#open.set(call.id, call);
+    if (mayWait(command)) this.#open.set(call.id, { call, command });
     const reply = await this.#complete(command);
     if (reply === null) return call.keepOpen();
     this.#open.delete(call.id);
-    call.answer(reply);
+    call.answer(unlessOvertaken(this.#latest, command, reply));
   }
 
   openSession(member: MemberName, events: MemberEvents): MemberSession | Failure {
@@ -166,6 +173,17 @@ export class Coordinator {
     if (this.#pipeline !== null) void this.#forgetGoneTopics();
   }
 
+  /** As the last plan has left it. */
+  get #latest(): CoordinatorState {
+    return { image: this.#planned, rosters: this.#rosters };
+  }
+
+  #count(groupId: string, bytes: number): void {
+    this.#host.memory.add(bytes - (this.#memberBytes.get(groupId) ?? 0));
+    if (bytes === 0) this.#memberBytes.delete(groupId);
+    else this.#memberBytes.set(groupId, bytes);
+  }
+
   get #whyNot(): Failure | null {
     return this.#trouble ?? (this.#pipeline === null ? loading(this.#led) : null);
   }
@@ -187,7 +205,10 @@ export class Coordinator {
       },
       timers,
     });
-    for (const [groupId, { wakeAt }] of rosters) this.#alarms.set(groupId, wakeAt);
+    for (const [groupId, { wakeAt }] of rosters) {
+      this.#alarms.set(groupId, wakeAt);
+      this.#count(groupId, memberBytesOf(this.#latest, groupId));
+    }
     this.#sessions.takeOver();
     void this.#forgetGoneTopics();
   }
@@ -202,6 +223,7 @@ export class Coordinator {
     }
     this.#planned = plan.state.image;
     this.#alarms.set(command.groupId, plan.wakeAt);
+    this.#count(command.groupId, memberBytesOf(plan.state, command.groupId));
     return { changes: plan.records, reply: null, state: plan.state.image };
   }
 
@@ -222,7 +244,8 @@ export class Coordinator {
     const { plan } = question;
     if (plan === null) return lost;
     for (const { call, reply } of plan.woken) {
-      this.#open.get(call)?.answer(lost ?? reply);
+      const open = this.#open.get(call);
+      open?.call.answer(lost ?? unlessOvertaken(this.#latest, open.command, reply));
       this.#open.delete(call);
     }
     // The image has gone back, and the roster has not.

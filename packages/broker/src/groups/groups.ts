@@ -48,6 +48,7 @@ import type {
 } from "./api.ts";
 import { Conditions } from "./conditions.ts";
 import { Coordinator, type CoordinatorHost } from "./coordinator.ts";
+import { MemberMemory } from "./member-memory.ts";
 import { sessionMemberPrefix } from "./member-sessions.ts";
 import { OffsetsTopic, offsetsTopic, type OffsetsTopicOptions } from "./offsets-topic.ts";
 import { OpenCall } from "./open-call.ts";
@@ -86,8 +87,10 @@ export class Groups implements GroupsApi {
     this.#loading = new Conditions(options.wheel);
     const settings = new SettingsInForce(view);
     const batches = new RecordBatches({ clock, crc32c });
+    const memory = new MemberMemory(options.log, () => settings.current.memberBytesMax);
     this.#host = {
       ...options,
+      memory,
       encode: (records) => batches.encode(records),
       context: () => ({
         now: clock.monotonicMs(),
@@ -96,6 +99,7 @@ export class Groups implements GroupsApi {
         settings: settings.current,
         cluster: view.image,
         matchTopics,
+        memberBytes: memory.bytes,
       }),
     };
   }
@@ -178,11 +182,11 @@ export class Groups implements GroupsApi {
     asked: readonly OffsetsAsked[],
     call: Call,
   ): Promise<readonly (readonly FetchedOffset[] | Failure)[]> {
-    const { image: cluster } = this.#options.view;
     const answers = asked.map(async ({ groupId, partitions, reader }) => {
       const state = await this.#stateOf(groupId, { ...call, isNewest: true });
       if (isFailure<CoordinatorState>(state)) return state;
       const { image } = state;
+      const { image: cluster } = this.#options.view; // not older than the offsets
       const stranger = reader === null ? null : checkReader(image, groupId, reader);
       return stranger ?? fetchOffsets({ image, cluster }, groupId, partitions);
     });

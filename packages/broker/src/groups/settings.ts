@@ -30,6 +30,7 @@ function groupSettingsOf(view: ClusterView): GroupSettings {
     consumerSessionTimeoutMs: view.setting("group.consumer.session.timeout.ms"),
     consumerHeartbeatIntervalMs: view.setting("group.consumer.heartbeat.interval.ms"),
     consumerGroupSizeMax: view.setting("group.consumer.max.size"),
+    memberBytesMax: view.setting("sordini.group.members.max.bytes"),
     offsetsRetentionMs: view.setting("offsets.retention.minutes") * 60_000,
     offsetsRetentionCheckIntervalMs: view.setting("offsets.retention.check.interval.ms"),
     offsetMetadataLengthMax: view.setting("offset.metadata.max.bytes"),

@@ -18,6 +18,8 @@ export interface GenerationChange {
 /** Writes down how the group stands. */
 export function writeGeneration(draft: Draft, change: GenerationChange): void {
   const { protocolType, generation, protocol, leader, isSettled } = change;
+  const before = draft.group?.generation ?? 0;
+  assert(generation >= before, `generation ${generation} after ${before} (I40)`);
   const members = change.members.toSorted((a, b) => compareText(a.memberId, b.memberId));
   draft.add({
     kind: "groupMetadata",

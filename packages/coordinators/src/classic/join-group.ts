@@ -1,7 +1,13 @@
 import { type Failure, failure, quoted, randomUuid } from "@sordini/base";
 import type { JoinGroup, JoinGroupReply, MemberIdRequired, Protocol } from "../commands.ts";
 import type { Draft } from "../draft.ts";
-import { nameLengthMax, newMemberWaitMsMax, promisedIdsMax } from "../limits.ts";
+import {
+  memberIdPrefixLengthMax,
+  nameLengthMax,
+  newMemberWaitMsMax,
+  promisedIdsMax,
+  protocolsMax,
+} from "../limits.ts";
 import { groupIsFull, unknownMember } from "../refusals.ts";
 import { copied, type RosterMember, withMember } from "../roster.ts";
 import { generationFor } from "./generation.ts";
@@ -19,11 +25,11 @@ type JoinAnswer = JoinGroupReply | MemberIdRequired | Failure | null;
 export function planJoinGroup(draft: Draft, command: JoinGroup): JoinAnswer {
   const refused = checkJoinRequest(draft, command) ?? checkFits(draft, command);
   if (refused !== null) return refused;
-  const { memberId, instanceId, clientId, takesMemberId } = command;
+  const { memberId, instanceId, takesMemberId } = command;
   const { roster } = draft;
   if (roster.promised.has(memberId) && instanceId === null) return enter(draft, command, memberId);
   if (memberId !== "") return rejoin(draft, command);
-  const newId = `${instanceId ?? clientId}-${randomUuid(draft.context.rng)}`;
+  const newId = newMemberId(draft, command);
   const replacedId = instanceId === null ? undefined : roster.instances.get(instanceId);
   if (replacedId !== undefined) {
     const member = memberFrom(command, newId, draft.now + command.sessionTimeoutMs);
@@ -33,11 +39,21 @@ export function planJoinGroup(draft: Draft, command: JoinGroup): JoinAnswer {
   return enter(draft, command, newId);
 }
 
+/** As in Kafka it begins with a name that people know the member by. */
+export function newMemberId({ context }: Draft, { instanceId, clientId }: JoinGroup): string {
+  const prefix = Array.from(instanceId ?? clientId).slice(0, memberIdPrefixLengthMax);
+  return `${prefix.join("")}-${randomUuid(context.rng)}`;
+}
+
 export function checkJoinRequest({ context }: Draft, command: JoinGroup): Failure | null {
   const { groupId, memberId, instanceId, clientId, clientHost, sessionTimeoutMs } = command;
   if (groupId === "" || groupId.length > nameLengthMax) {
     const why = groupId === "" ? "is empty" : `is longer than ${nameLengthMax} characters`;
     return failure("INVALID_GROUP_ID", `the group id ${why}: set group.id`);
+  }
+  if (command.protocols.length > protocolsMax) {
+    const message = `${command.protocols.length} protocols: a member may name ${protocolsMax}`;
+    return failure("INVALID_REQUEST", message);
   }
   const protocols = [command.protocolType, ...command.protocols.map(({ name }) => name)];
   const names = [memberId, instanceId ?? "", clientId, clientHost, ...protocols];

@@ -88,7 +88,7 @@ function assign(draft: Draft, { assignments }: SyncGroup, round: SyncRound): voi
   const parts = new Map(assignments.map(({ memberId, assignment }) => [memberId, assignment]));
   const members = [...group.members.values()].map((member) => ({
     ...member,
-    assignment: parts.get(member.memberId)?.slice() ?? nothingAssigned,
+    assignment: new Uint8Array(parts.get(member.memberId) ?? nothingAssigned),
   }));
   writeGeneration(draft, { ...group, isSettled: true, members });
   settle(draft, { ...round, waiting: PersistentMap.empty() });

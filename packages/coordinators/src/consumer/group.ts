@@ -24,6 +24,8 @@ export interface ConsumerGroup {
   readonly owners: PersistentMap<PartitionKey, string>;
   /** Index: static members, by instance id. */
   readonly instances: PersistentMap<string, string>;
+  /** Index: the sum of the members' footprints. */
+  readonly memberBytes: number;
 }
 
 export interface SubscribedTopic {
@@ -79,6 +81,7 @@ export const emptyConsumerGroup: ConsumerGroup = {
   parts: PersistentMap.empty(),
   owners: PersistentMap.empty(),
   instances: PersistentMap.empty(),
+  memberBytes: 0,
 };
 
 export const newPart: MemberPart = {

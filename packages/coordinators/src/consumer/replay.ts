@@ -1,5 +1,6 @@
 import { assert, type PartitionKey, unreachable } from "@sordini/base";
 import { assignmentOf, keysOf, topicPartitionsOf } from "../assignment.ts";
+import { footprintOf } from "../footprint.ts";
 import type { RecordOf } from "../log/records.ts";
 import {
   type ConsumerGroup,
@@ -64,10 +65,16 @@ function withMember(
   let { instances } = group;
   // Its place may have been taken already, by whoever replaced it.
   if (before !== null && instances.get(before) === memberId) instances = instances.delete(before);
-  if (value === null) return { ...group, instances, members: group.members.delete(memberId) };
+  const othersBytes = group.memberBytes - footprintOf(group.members.get(memberId));
+  if (value === null) {
+    const members = group.members.delete(memberId);
+    return { ...group, instances, members, memberBytes: othersBytes };
+  }
   const { instanceId } = value;
   if (instanceId !== null) instances = instances.set(instanceId, memberId);
-  return { ...group, instances, members: group.members.set(memberId, { memberId, ...value }) };
+  const member = { memberId, ...value };
+  const memberBytes = othersBytes + footprintOf(member);
+  return { ...group, instances, members: group.members.set(memberId, member), memberBytes };
 }
 
 const stateNumbers: Readonly<Record<PartState, number>> = {

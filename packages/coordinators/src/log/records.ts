@@ -83,7 +83,7 @@ function versionOf({ kind, value }: CoordinatorRecord): number {
   if (kind === "groupMetadata") return 3;
   if (kind !== "offsetCommit" || value === null) return 0;
   if (value.expireTimestamp !== -1) return 1;
-  return value.topicId === zeroUuid ? 3 : 4;
+  return value.topicId === zeroUuid && value.taggedExpireTimestamp === -1 ? 3 : 4;
 }
 
 /**
@@ -100,7 +100,7 @@ export function decodeRecord({ key, value }: KeyAndValue): CoordinatorRecord {
   }
   const format: Format = formats[kind];
   // Offsets are most of what is loaded, and have no bytes: a copy would be a third of the cost.
-  const kept = kind === "offsetCommit" ? value : (value?.slice() ?? null);
+  const kept = kind === "offsetCommit" || value === null ? value : new Uint8Array(value);
   return {
     kind,
     key: format.key.decode(key),

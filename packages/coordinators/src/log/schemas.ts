@@ -22,6 +22,8 @@ export const offsetCommitValue = data({
     commitTimestamp: int64(),
     expireTimestamp: int64({ since: 1, until: 1, default: -1 }),
     topicId: uuid({ since: 4, tag: 0 }),
+    // Ours: no version of Kafka's has both an expiry and a topic id. Its tools skip unknown tags.
+    taggedExpireTimestamp: int64({ since: 4, tag: 10_000, default: -1 }),
   },
 });
 

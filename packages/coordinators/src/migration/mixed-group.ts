@@ -1,5 +1,5 @@
-import { type Failure, failure, quoted, randomUuid } from "@sordini/base";
-import { checkJoinRequest } from "../classic/join-group.ts";
+import { type Failure, failure, quoted } from "@sordini/base";
+import { checkJoinRequest, newMemberId } from "../classic/join-group.ts";
 import {
   type Done,
   done,
@@ -37,12 +37,13 @@ export function planJoinMixedGroup(
   const refused = checkJoinRequest(draft, command) ?? checkProtocols(draft, command);
   if (refused !== null) return refused;
   const { instanceId, protocols, protocolType, rebalanceTimeoutMs, sessionTimeoutMs } = command;
-  const memberId =
-    command.memberId || `${instanceId ?? command.clientId}-${randomUuid(draft.context.rng)}`;
+  const memberId = command.memberId || newMemberId(draft, command);
   if (command.memberId === "" && instanceId === null && command.takesMemberId) {
     return { ...failure("MEMBER_ID_REQUIRED", `join again as member ${memberId}`), memberId };
   }
-  const unfit = admit(draft, { ...command, memberId });
+  // Only a new process takes an instance's place: one that has a member id may be replaced (I42).
+  const isKnown = instanceId !== null && command.memberId !== "";
+  const unfit = isKnown ? checkMember(draft, command) : admit(draft, { ...command, memberId });
   if (unfit !== null) return unfit;
   const { topics, rackId, ownedPartitions } = subscriptionOf(command);
   const said = {

@@ -1,6 +1,5 @@
 import { type Failure, failure, quoted } from "@sordini/base";
 import { topicByName } from "@sordini/metadata";
-import { zeroUuid } from "@sordini/wire/data";
 import { checkGeneration, checkMember, renewSession } from "../classic/membership.ts";
 import type { CommitOffsets, CommitOffsetsReply, NewOffset } from "../commands.ts";
 import { checkReader } from "../consumer/check-reader.ts";
@@ -92,10 +91,10 @@ function commitOffset(draft: Draft, offset: NewOffset, retentionMs: number): Fai
       offset: offset.offset,
       metadata: offset.metadata,
       commitTimestamp: wallMs,
-      // The one version that has an expiry lacks the others.
-      leaderEpoch: isOwnRetention ? -1 : offset.leaderEpoch,
-      expireTimestamp: isOwnRetention ? Math.min(wallMs + retentionMs, neverMs) : -1,
-      topicId: isOwnRetention ? zeroUuid : known.topicId,
+      leaderEpoch: offset.leaderEpoch,
+      expireTimestamp: -1,
+      taggedExpireTimestamp: isOwnRetention ? Math.min(wallMs + retentionMs, neverMs) : -1,
+      topicId: known.topicId,
     },
   });
   return null;

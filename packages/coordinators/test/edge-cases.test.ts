@@ -1,0 +1,42 @@
+import { expect, test } from "vitest";
+import { withoutTopic } from "./cluster.ts";
+import { newWorld, play } from "./story.ts";
+
+test("a group of static members with a rebalance timeout of 0 comes to rest", () => {
+  const world = newWorld();
+  const join = (name: string) => `join g ${name} instance=${name} rebalance=0`;
+  play(world, join("anna"), join("bob"), join("anna"), "sync g anna", "sync g bob", "leave g bob");
+  expect([...world.coordinator.pass(60_000)].length).toBeLessThan(15);
+  expect(play(world, "list")).toBe("g Empty consumer");
+});
+
+test("a member with a rebalance timeout of 0 has the time to ask for its assignment", () => {
+  const synced = play(newWorld(), "join g anna old rebalance=0", "wait 0.1", "sync g anna");
+  expect(synced).toContain("Stable");
+});
+
+test("a replaced static member does not take its place back in a mixed group (I42)", () => {
+  const world = newWorld();
+  play(world, "enter g clara", "join g anna instance=a", "join g anna2 instance=a");
+  expect(play(world, "join g anna instance=a")).toContain("anna: FENCED_INSTANCE_ID");
+  expect(play(world, "join g anna2 instance=a")).toContain("in generation");
+});
+
+test("an offset with a retention of its own is not one of the next topic of that name", () => {
+  const world = newWorld();
+  const { coordinator } = world;
+  play(world, "commit g anna flights-0=7 trains-0=8 retention=900000");
+  coordinator.cluster = withoutTopic(coordinator.cluster, "flights");
+  const offsets = play(world, "topic flights 1", "failover", "offsets g");
+  expect(offsets).toBe("flights-0 at no offset\ntrains-0 at 8");
+  expect(play(world, "wait 1800", "offsets g")).toBe("none");
+});
+
+// A follower has the old generations, and its leader has compacted the tombstone behind them away.
+test("a group that was deleted and began anew is loaded without the tombstone in between", () => {
+  const world = newWorld();
+  const { log } = world.coordinator;
+  play(world, "join g anna old", "leave g anna", "delete-group g");
+  expect(log.pop()?.value).toBeNull();
+  expect(play(world, "join g bob old", "failover")).toContain("generation=1 bob");
+});
