@@ -23,10 +23,21 @@ export const findCoordinator = handler({
 
 const batchedSince = 4;
 const group = 0;
-const noTransactions = failure("INVALID_REQUEST", "transactions are not supported yet");
+const transaction = 1;
+/**
+ * librdkafka asks again until its time is over, after any error but a refused authorization. Of
+ * those this is the one whose message the Java client shows as well.
+ */
+const noTransactions = failure(
+  "CLUSTER_AUTHORIZATION_FAILED",
+  "transactions are not supported yet: remove transactional.id",
+);
 
 async function find(groupId: string, keyType: number, { broker, caller }: Context) {
-  if (keyType !== group) return nowhere(noTransactions);
+  if (keyType === transaction) return nowhere(noTransactions);
+  if (keyType !== group) {
+    return nowhere(failure("INVALID_REQUEST", `key type ${keyType}: that of groups is ${group}`));
+  }
   const call = { caller, timeoutMs: requestMsDefault };
   const nodeId = await broker.groups.coordinatorOf(groupId, call);
   if (typeof nodeId !== "number") return nowhere(nodeId);

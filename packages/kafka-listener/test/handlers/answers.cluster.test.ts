@@ -230,7 +230,8 @@ test("a group's coordinator is the same whoever is asked, and a transaction has 
   expect(found[0]).toMatchObject({ key: "a", errorCode: 0, host: "127.0.0.1" });
   expect(found).toEqual(found.map(() => found[0]));
   const ofTransaction = await find(1, broker);
-  expect(errorName(ofTransaction?.errorCode ?? 0)).toBe("INVALID_REQUEST");
+  expect(errorName(ofTransaction?.errorCode ?? 0)).toBe("CLUSTER_AUTHORIZATION_FAILED");
+  expect(errorName((await find(2, broker))?.errorCode ?? 0)).toBe("INVALID_REQUEST");
 });
 
 test("settings are changed alone, as items of a list, or all at once", async () => {
