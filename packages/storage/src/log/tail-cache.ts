@@ -32,7 +32,7 @@ export class TailCache {
    */
   compacted(bytes: Uint8Array): Uint8Array {
     if (bytes.length * 4 >= bytes.buffer.byteLength) return bytes;
-    if (bytes.length > slabBytes / 4) return bytes.slice();
+    if (bytes.length > slabBytes / 4) return new Uint8Array(bytes); // a Buffer's slice is a view
     if (this.#slabUsed + bytes.length > this.#slab.length) {
       this.#slab = new Uint8Array(slabBytes);
       this.#slabUsed = 0;
