@@ -3,6 +3,7 @@
 
 import { mutants } from "./mutants/all.ts";
 import { hunt } from "./mutants/hunt.ts";
+import { readLastSeeds, rememberSeed } from "./mutants/last-seeds.ts";
 import type { Mutant } from "./mutants/mutant.ts";
 import { UsageError } from "./cli/flags.ts";
 import { chooseMutants, help, parseMutantsOptions } from "./mutants/options.ts";
@@ -22,9 +23,14 @@ async function main(args: readonly string[]): Promise<number> {
     const hunted = await hunt({
       ...options,
       mutants: chosen,
+      lastSeeds: readLastSeeds(),
       runSlice,
       nowMs: () => performance.now(),
-      onProgress: (quarry) => process.stderr.write(`${describeProgress(quarry)}\n`),
+      onProgress: (quarry) => {
+        const { mutant, finding } = quarry;
+        if (options.remember && finding !== null) rememberSeed(mutant.name, finding.seed);
+        process.stderr.write(`${describeProgress(quarry)}\n`);
+      },
     });
     process.stdout.write(`${describeHunt(hunted)}\n`);
     if (options.json) process.stdout.write(`${JSON.stringify(huntAsJson(hunted))}\n`);

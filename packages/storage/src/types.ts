@@ -151,6 +151,8 @@ export interface PartitionLog {
    */
   sealExpired(highWatermark: Offset): Offset;
   reconfigure(config: LogConfig): void;
+  /** Below it a cleaner has left only the last record of each key. */
+  readonly cleanedEnd: Offset;
   /** What a cleaner would find to do below `highWatermark`; null: nothing, or it must not. */
   dirtyPart(highWatermark: Offset): DirtyPart | null;
   /**

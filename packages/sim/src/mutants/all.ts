@@ -4,6 +4,7 @@ import appendTimeIsTheProducers from "./planted/append-time-is-the-producers.ts"
 import checkpointOfUnsyncedSegments from "./planted/checkpoint-of-unsynced-segments.ts";
 import checkpointRenameNotSynced from "./planted/checkpoint-rename-not-synced.ts";
 import cleanedSegmentNotSynced from "./planted/cleaned-segment-not-synced.ts";
+import cleanerDiscardsWhatIsInDoubt from "./planted/cleaner-discards-what-is-in-doubt.ts";
 import cleanerPassesTheHighWatermark from "./planted/cleaner-passes-the-high-watermark.ts";
 import cleanerSwapsWithoutTheJournal from "./planted/cleaner-swaps-without-the-journal.ts";
 import compressionTypeIgnored from "./planted/compression-type-ignored.ts";
@@ -34,11 +35,14 @@ import groupCommitAnsweredTooEarly from "./planted/group-commit-answered-too-ear
 import groupDeposedCoordinatorAnswers from "./planted/group-deposed-coordinator-answers.ts";
 import groupGenerationUsedTwice from "./planted/group-generation-used-twice.ts";
 import groupHandsOverBeforeRevocation from "./planted/group-hands-over-before-revocation.ts";
+import groupLiveOffsetsExpire from "./planted/group-live-offsets-expire.ts";
 import groupLoadEndsTooEarly from "./planted/group-load-ends-too-early.ts";
 import groupRebalanceWaitsForNobody from "./planted/group-rebalance-waits-for-nobody.ts";
+import groupResumesOneTooFar from "./planted/group-resumes-one-too-far.ts";
 import groupSessionNotRenewed from "./planted/group-session-not-renewed.ts";
 import groupStaleEpochAccepted from "./planted/group-stale-epoch-accepted.ts";
 import groupStaleGenerationAccepted from "./planted/group-stale-generation-accepted.ts";
+import groupStaticMemberNotFenced from "./planted/group-static-member-not-fenced.ts";
 import groupTakeoverEndsSessions from "./planted/group-takeover-ends-sessions.ts";
 import groupWaitsForEver from "./planted/group-waits-for-ever.ts";
 import halvedBatchOvertaken from "./planted/halved-batch-overtaken.ts";
@@ -251,4 +255,8 @@ export const mutants: readonly Mutant[] = [
   groupGenerationUsedTwice,
   groupRebalanceWaitsForNobody,
   groupWaitsForEver,
+  cleanerDiscardsWhatIsInDoubt,
+  groupResumesOneTooFar,
+  groupStaticMemberNotFenced,
+  groupLiveOffsetsExpire,
 ];

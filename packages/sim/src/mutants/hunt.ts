@@ -1,9 +1,9 @@
 import type { Mutant } from "./mutant.ts";
-import type { Finding, RunSlice } from "./seed-slice.ts";
+import type { Finding, RunSlice, SeedSlice } from "./seed-slice.ts";
 
 export interface Quarry {
   readonly mutant: Mutant;
-  /** The first seed that shows the bug and nothing without it; null: it lives. */
+  /** A seed that shows the bug and nothing without it; null: it lives. */
   readonly finding: Finding | null;
   /** Why no seed can be run with it: its fragment is stale, say. Null: they can. */
   readonly obstacle: string | null;
@@ -24,6 +24,8 @@ export interface HuntOptions {
   readonly mutants: readonly Mutant[];
   /** Seeds 1 to here. */
   readonly seedsMax: number;
+  /** By name of mutant, the seed that caught it last: it is tried first. */
+  readonly lastSeeds: ReadonlyMap<string, number>;
   /** Slices that run at the same time. */
   readonly jobs: number;
   readonly runSlice: RunSlice;
@@ -41,6 +43,7 @@ export interface HuntOptions {
 export async function hunt(options: HuntOptions): Promise<Hunted> {
   const soundRuns = new Map<number, Promise<Finding | null>>();
   const hunters = options.mutants.map((mutant) => new Hunter(mutant, options, soundRuns));
+  await inParallel(hunters, options.jobs, (hunter) => hunter.tryLastSeed());
   let sliceSeeds = firstSliceSeeds;
   for (let to = sliceSeeds; ; to += sliceSeeds) {
     const round = Math.min(to, options.seedsMax);
@@ -61,6 +64,8 @@ class Hunter {
   readonly #options: HuntOptions;
   /** The code as it is, by seed; shared by all. */
   readonly #soundRuns: Map<number, Promise<Finding | null>>;
+  /** All seeds up to here were run. */
+  #searchedTo = 0;
 
   constructor(
     mutant: Mutant,
@@ -76,33 +81,44 @@ class Hunter {
     return this.quarry.finding !== null || this.quarry.obstacle !== null;
   }
 
+  async tryLastSeed(): Promise<void> {
+    const { lastSeeds, seedsMax, onProgress } = this.#options;
+    const seed = lastSeeds.get(this.quarry.mutant.name);
+    if (seed === undefined || seed > seedsMax) return;
+    await this.#runSlice({ from: seed, to: seed });
+    onProgress(this.quarry);
+  }
+
   /** Runs the seeds up to `to` that have not been run, or up to the first that counts. */
   async goTo(to: number): Promise<void> {
-    while (!this.isOver && this.quarry.seedCount < to) {
-      await this.#runSlice(to);
+    while (!this.isOver && this.#searchedTo < to) {
+      this.#searchedTo = await this.#runSlice({ from: this.#searchedTo + 1, to });
       this.#options.onProgress(this.quarry);
     }
   }
 
-  async #runSlice(to: number): Promise<void> {
+  /** Returns the seed at which it ended. */
+  async #runSlice({ from, to }: Omit<SeedSlice, "mutant">): Promise<number> {
     const { runSlice, nowMs } = this.#options;
     const { mutant, seedCount, elapsedMs } = this.quarry;
     const startedAt = nowMs();
     let found: Finding | null;
     try {
-      found = await runSlice({ mutant, from: seedCount + 1, to });
+      found = await runSlice({ mutant, from, to });
     } catch (error) {
       this.quarry = { ...this.quarry, obstacle: (error as Error).message };
-      return;
+      return to;
     }
     const spentMs = nowMs() - startedAt;
+    const last = found?.seed ?? to;
     const isProof = found !== null && (await this.#soundRun(found.seed)) === null;
     this.quarry = {
       ...this.quarry,
       finding: isProof ? found : null,
-      seedCount: found?.seed ?? to,
+      seedCount: seedCount + last - from + 1,
       elapsedMs: elapsedMs + spentMs,
     };
+    return last;
   }
 
   #soundRun(seed: number): Promise<Finding | null> {

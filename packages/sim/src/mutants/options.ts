@@ -7,6 +7,7 @@ export interface MutantsOptions {
   readonly only: readonly string[];
   readonly seedsMax: number;
   readonly jobs: number;
+  readonly remember: boolean;
   readonly json: boolean;
   readonly list: boolean;
   readonly help: boolean;
@@ -20,6 +21,7 @@ Options:
   --only NAME[,NAME]  these bugs only; may be given more than once
   --seeds-max N       a bug that N seeds do not show has survived; default 5000
   --jobs N            threads that run seeds at the same time; default 2
+  --remember          write the seeds that catch them to mutant-seeds.json: they are tried first
   --json              the last line of stdout is one JSON object with all that was found
   --list              print the bugs and what they break
   -h, --help          print this
@@ -36,6 +38,7 @@ export function parseMutantsOptions(args: readonly string[]): MutantsOptions {
     only: (values.only ?? []).flatMap((names) => names.split(",")).filter((name) => name !== ""),
     seedsMax: countOf(values["seeds-max"], { option: "--seeds-max", fallback: 5000 }),
     jobs: countOf(values.jobs, { option: "--jobs", fallback: 2 }),
+    remember: values.remember ?? false,
     json: values.json ?? false,
     list: values.list ?? false,
     help: values.help ?? false,
@@ -58,6 +61,7 @@ function parse(args: readonly string[]) {
         only: { type: "string", multiple: true },
         "seeds-max": { type: "string" },
         jobs: { type: "string" },
+        remember: { type: "boolean" },
         json: { type: "boolean" },
         list: { type: "boolean" },
         help: { type: "boolean", short: "h" },

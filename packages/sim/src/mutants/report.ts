@@ -37,6 +37,7 @@ export function huntAsJson({ quarries, ofSoundCode }: Hunted): object {
     mutants: quarries.map(({ mutant, finding, obstacle, seedCount, elapsedMs }) => ({
       ...{ name: mutant.name, what: mutant.what, breaks: mutant.breaks },
       caughtBy: finding?.caughtBy ?? null,
+      seed: finding?.seed ?? null,
       text: finding?.text ?? null,
       obstacle,
       seeds: seedCount,

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { Commits } from "../../src/checkers/groups/commits.ts";
 import { Ownership } from "../../src/checkers/groups/ownership.ts";
+import { Progress } from "../../src/checkers/groups/progress.ts";
 
 describe("GroupOwnsPartitionOnce", () => {
   const owner = (name: string, generation: number, heardMs = 0) => {
@@ -21,6 +22,14 @@ describe("GroupOwnsPartitionOnce", () => {
     expect(() => ownership.given("flights-0", owner("b", 2), 149)).toThrow("I39");
     ownership.given("flights-1", owner("a", 1, 50), 50);
     ownership.given("flights-1", owner("b", 2), 150);
+  });
+
+  test("an answer of an earlier generation is excused only when it took a whole session", () => {
+    const ownership = new Ownership("readers");
+    ownership.given("flights-0", owner("b", 2, 140), 150);
+    ownership.given("flights-0", owner("a", 1, 50), 150);
+    expect([...ownership.owned]).toEqual([["flights-0", "b"]]);
+    expect(() => ownership.given("flights-0", owner("a", 1, 51), 150)).toThrow("I39");
   });
 
   test("nobody has it after somebody else in one generation", () => {
@@ -71,4 +80,16 @@ describe("OffsetsNeverRegress", () => {
     commits.fetched(2, { askedMs: 12, answeredMs: 14 });
     commits.judge("flights-0");
   });
+});
+
+test("NoRecordSkipped: records may be repeated or deleted, and not left out", () => {
+  const progress = new Progress();
+  progress.processed({ from: 0, to: 5 });
+  progress.processed({ from: 2, to: 4 });
+  progress.processed({ from: 5, to: 6 });
+  progress.startsAt(10);
+  progress.processed({ from: 10, to: 12 });
+  progress.judge("flights-0");
+  progress.processed({ from: 14, to: 15 });
+  expect(() => progress.judge("flights-0")).toThrow("nobody processed offsets 12 to 13");
 });

@@ -390,6 +390,13 @@ describe("logs", () => {
     world.look(two);
   });
 
+  finds("I44", "what is not committed is compacted", (world) => {
+    const two = world.broker(2);
+    two.log.append(5, 0);
+    two.log.cleanedEnd = 12;
+    world.look(two);
+  });
+
   finds("I21", "a leader leaves no trace of its epoch (B29)", (world) => {
     world.decide({ leader: 2 });
     world.broker(2).forgetsEpochs = true;

@@ -22,6 +22,7 @@ export class TestLog {
   logStart: Offset = 0;
   logEnd: Offset = 0;
   durableEnd: Offset = 0;
+  cleanedEnd: Offset = 0;
   epochs = EpochHistory.empty;
   online = true;
   readonly config = { durability: "fsync", compaction: null };

@@ -12,7 +12,11 @@ type Failing = Readonly<Record<string, readonly number[]>>;
 
 async function huntIn(
   failing: Failing,
-  { seedsMax, jobs = 1 }: { readonly seedsMax: number; readonly jobs?: number },
+  {
+    seedsMax,
+    jobs = 1,
+    last = {},
+  }: { seedsMax: number; jobs?: number; last?: Record<string, number> },
 ): Promise<{ hunted: Hunted; slices: string[] }> {
   const slices: string[] = [];
   const runSlice = ({ mutant, from, to }: SeedSlice): Promise<Finding | null> => {
@@ -26,6 +30,7 @@ async function huntIn(
   const names = Object.keys(failing).filter((name) => name !== "");
   const hunted = await hunt({
     ...{ mutants: names.map(mutantNamed), seedsMax, jobs, runSlice },
+    lastSeeds: new Map(Object.entries(last)),
     nowMs: () => 0,
     onProgress: () => undefined,
   });
@@ -46,6 +51,13 @@ describe("hunt", () => {
     const { hunted, slices } = await huntIn({ shy: [40], bold: [2] }, { seedsMax: 100 });
     expect(outcome(hunted)).toEqual({ shy: "seed 40", bold: "seed 2" });
     expect(slices).toEqual(["shy 1..10", "bold 1..10", "sound 2..2", "shy 11..50", "sound 40..40"]);
+  });
+
+  test("the seed that caught it last comes first, and is no more than a hint", async () => {
+    const options = { seedsMax: 100, last: { same: 90, moved: 80 } };
+    const { hunted, slices } = await huntIn({ same: [90], moved: [3] }, options);
+    expect(outcome(hunted)).toEqual({ same: "seed 90", moved: "seed 3" });
+    expect(slices.join()).toBe("same 90..90,sound 90..90,moved 80..80,moved 1..10,sound 3..3");
   });
 
   test("one that survives is run up to the last seed and no further", async () => {

@@ -6,7 +6,7 @@ import { offByOne } from "./mutants.ts";
 test("without options: all, 5000 seeds, two jobs", () => {
   expect(parseMutantsOptions([])).toEqual({
     ...{ only: [], seedsMax: 5000, jobs: 2 },
-    ...{ json: false, list: false, help: false },
+    ...{ remember: false, json: false, list: false, help: false },
   });
 });
 

@@ -79,10 +79,10 @@ export class SegmentedLog implements PartitionLog, TailedLog {
   #maintenance: Promise<void> = Promise.resolve();
   #syncing: Promise<void> = Promise.resolve();
   #truncations = 0;
-  #cleanedEnd: Offset;
   #wasCutInPass = false;
   /** The pass of a cleaner that is under way. */
   #cleaning: Promise<unknown> | null = null;
+  cleanedEnd: Offset;
   isJournaled = true;
   isGone = false;
   #isDeleting = false;
@@ -108,7 +108,7 @@ export class SegmentedLog implements PartitionLog, TailedLog {
     this.#writtenEnd = state.endOffset;
     this.#durableEnd = state.endOffset;
     this.#epochs = state.epochs;
-    this.#cleanedEnd = state.cleanedEnd;
+    this.cleanedEnd = state.cleanedEnd;
     this.#segments = new LogSegments(shared, this, { path: this.path, state, synced });
     const reader = new LogReader(shared, this);
     this.#reader = reader;
@@ -256,7 +256,7 @@ export class SegmentedLog implements PartitionLog, TailedLog {
     const { compaction } = this.#config;
     if (compaction === null || !this.online || this.#truncations > 0) return null;
     return dirtyPartOf(this.segments, {
-      cleanedEnd: this.#cleanedEnd,
+      cleanedEnd: this.cleanedEnd,
       end: Math.min(highWatermark, this.#durableEnd),
       nowMs: this.#shared.clock.wallMs(),
       config: compaction,
@@ -272,7 +272,7 @@ export class SegmentedLog implements PartitionLog, TailedLog {
     try {
       const report = await pass;
       if (report === null || this.#wasCutInPass) return null;
-      this.#cleanedEnd = report.end;
+      this.cleanedEnd = report.end;
       this.#noteDirty(this);
       return report;
     } finally {
@@ -366,7 +366,7 @@ export class SegmentedLog implements PartitionLog, TailedLog {
       segments: segments.map((segment) => segment.writtenState),
       cut: this.#cut,
       damage: null,
-      cleanedEnd: Math.min(this.#cleanedEnd, this.#writtenEnd),
+      cleanedEnd: Math.min(this.cleanedEnd, this.#writtenEnd),
     };
   }
 
@@ -468,7 +468,7 @@ export class SegmentedLog implements PartitionLog, TailedLog {
     this.#shared.tail.drop(this.tail);
     this.#reader.forget();
     this.#wasCutInPass = true;
-    this.#cleanedEnd = Math.min(this.#cleanedEnd, offset);
+    this.cleanedEnd = Math.min(this.cleanedEnd, offset);
     this.#logEnd = offset;
     this.#writtenEnd = offset;
     this.#durableEnd = offset;

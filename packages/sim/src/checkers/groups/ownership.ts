@@ -30,7 +30,13 @@ export class Ownership {
   /** `owner` was told that it has the partition. */
   given(partition: string, owner: Owner, nowMs: Millis): void {
     const before = this.#owners.get(partition);
-    this.#owners.set(partition, owner);
+    // An answer that was under way for a whole session may arrive after that of the next owner: the
+    // same history as the other way round, and its receiver is the one who was given up.
+    const isOvertaken =
+      before !== undefined &&
+      owner.generation < before.generation &&
+      nowMs - owner.heardMs >= owner.patienceMs;
+    if (!isOvertaken) this.#owners.set(partition, owner);
     const key = `${partition} in ${owner.generation}`;
     const first = this.#generations.get(key) ?? owner.name;
     this.#generations.set(key, owner.name);
@@ -39,7 +45,7 @@ export class Ownership {
       const text = `${what} in generation ${owner.generation}, in which ${first} had it`;
       throw new InvariantViolation("I39", text);
     }
-    if (before === undefined || before.name === owner.name) return;
+    if (before === undefined || before.name === owner.name || isOvertaken) return;
     const silentMs = nowMs - before.heardMs;
     if (silentMs >= before.patienceMs) return;
     const text = `${what}, and ${before.name} has it, who was heard from ${silentMs} ms ago`;

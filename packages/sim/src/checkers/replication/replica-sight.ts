@@ -12,6 +12,7 @@ export interface ReplicaFacts {
   readonly logStart: Offset;
   readonly logEnd: Offset;
   readonly durableEnd: Offset;
+  readonly cleanedEnd: Offset;
   readonly epochs: EpochHistory;
   readonly online: boolean;
   /** Work is changing the log itself: its numbers may not fit together. */
@@ -100,6 +101,7 @@ function isUnchanged(
     before.leaderEpoch === replica.leaderEpoch &&
     before.role === replica.role &&
     before.logStart === log.logStart &&
+    before.cleanedEnd === log.cleanedEnd &&
     before.epochs === log.epochs &&
     before.online === log.online &&
     before.isBusy === isBusy &&
@@ -119,6 +121,7 @@ function factsOf({ replica, isBusy }: ReplicaView, log: PartitionLog): ReplicaFa
     logStart: log.logStart,
     logEnd: log.logEnd,
     durableEnd: log.durableEnd,
+    cleanedEnd: log.cleanedEnd,
     epochs: log.epochs,
     online: log.online,
     isBusy,

@@ -15,6 +15,7 @@ import {
   type Shown,
   type StateChecker,
 } from "../cluster-view.ts";
+import { CleanedEnds } from "./cleaned-ends.ts";
 import { CommittedPrefix } from "./committed-prefix.ts";
 import { EpochHistories } from "./epoch-histories.ts";
 import { FailedLogs } from "./failed-logs.ts";
@@ -53,6 +54,7 @@ export class ReplicationChecker implements StateChecker {
     new HighWatermarks(),
     new CommittedPrefix(),
     new LogStarts(),
+    new CleanedEnds(),
     new LeaderCandidates(),
     new IsrProposals(),
     this.#recovered,

@@ -72,12 +72,12 @@ export class GroupClient {
   /** Asks how far the group has come, for the checker to judge. */
   async look({ topic, partition }: PartitionName, commits: Commits): Promise<void> {
     const askedMs = this.nowMs;
-    const offset = await this.#committed({ topic, partition });
+    const offset = await this.committed({ topic, partition });
     if (offset !== undefined) commits.fetched(offset, { askedMs, answeredMs: this.nowMs });
   }
 
   /** The committed offset; null: none. Undefined: nobody said. */
-  async #committed(partition: PartitionName): Promise<number | null | undefined> {
+  async committed(partition: PartitionName): Promise<number | null | undefined> {
     const asked: OffsetsAsked = {
       ...{ groupId: this.groupId, partitions: [partition] },
       ...{ reader: null, requireStable: false },

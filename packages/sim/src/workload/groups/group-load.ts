@@ -10,6 +10,7 @@ import { ConsumerMember } from "./consumer-member.ts";
 import { LagWatcher } from "./lag-watcher.ts";
 import type { GroupMember, GroupRecord } from "./member.ts";
 import { type PartitionTruth, SdkGroup } from "./sdk-group.ts";
+import { StaticWorker } from "./static-worker.ts";
 
 /** Members of a group speak one protocol, or some of them each. */
 const mixtures = [
@@ -92,6 +93,7 @@ class GroupLoad {
 /** All groups of a run. */
 export class GroupLoads {
   readonly #groups: readonly (GroupLoad | SdkGroup)[];
+  readonly #worker: StaticWorker | null;
   readonly #isLost: (state: PartitionState) => boolean;
 
   constructor(cluster: SimCluster, truth: PartitionTruth) {
@@ -101,14 +103,19 @@ export class GroupLoads {
       const groupId = `group-${i}`;
       return new GroupLoad(cluster, groupId, new Chance(cluster.world.stream(groupId)));
     });
+    // Beside two groups there is enough to do.
+    const hasWorker = cluster.shape.groups === 1;
+    this.#worker = hasWorker ? new StaticWorker(new ClusterClient(cluster)) : null;
   }
 
   start(): void {
     for (const group of this.#groups) group.start();
+    this.#worker?.start();
   }
 
   stop(): void {
     for (const group of this.#groups) group.stop();
+    this.#worker?.stop();
   }
 
   calm(): void {
@@ -121,6 +128,8 @@ export class GroupLoads {
   }
 
   judge(): void {
+    const partition = this.#worker?.partition;
+    if (partition !== undefined && !this.#isLost(partition)) this.#worker?.judge();
     for (const group of this.#kept) group.judge();
   }
 

@@ -1,0 +1,154 @@
+import { isFailure, type Offset } from "@sordini/base";
+import type { FetchedPartition, ListedOffset } from "@sordini/broker";
+import { InvariantViolation } from "../../checkers/cluster-view.ts";
+import { Progress } from "../../checkers/groups/progress.ts";
+import { sessionMs } from "../../cluster/shape.ts";
+import { callerNamed, callMs, type ClusterClient } from "../cluster-client.ts";
+import { LoadLoop } from "../load-loop.ts";
+import { lastingTopic } from "../topics.ts";
+import { GroupClient } from "./group-client.ts";
+
+const groupId = "workers";
+const instanceId = "worker";
+const source = { topic: lastingTopic, partition: 0 };
+const caller = callerNamed(instanceId);
+const earliest = -2;
+
+/** One process under the instance id, in one generation. */
+interface Incarnation {
+  readonly memberId: string;
+  readonly generation: number;
+  hasCommitted: boolean;
+}
+
+/**
+ * The only member of its group, and a static one (KIP-345), that is restarted now and then. It asks
+ * where the group stands, processes records from there, and commits. No record may be left out, the
+ * process that it replaced may commit nothing (I42), and its offset, which has a retention of one
+ * millisecond, stays as long as it is a member (I41).
+ */
+export class StaticWorker extends LoadLoop {
+  readonly #group: GroupClient;
+  readonly #progress = new Progress();
+  #running: Incarnation | null = null;
+  /** The member id of the process before. */
+  #replacedId: string | null = null;
+  #violation: InvariantViolation | null = null;
+
+  constructor(client: ClusterClient) {
+    super();
+    this.#group = new GroupClient(groupId, client);
+  }
+
+  /** Where its group is kept. */
+  get partition() {
+    return this.#group.partition;
+  }
+
+  /** Throws the first thing that it saw and that cannot be. */
+  judge(): void {
+    if (this.#violation !== null) throw this.#violation;
+    this.#progress.judge(`${groupId} in ${source.topic}-${source.partition}`);
+  }
+
+  protected override async next(): Promise<void> {
+    const { process, chance } = this.#group.client;
+    await process.sleep(chance.within(50, 500));
+    const running = this.#running;
+    if (running === null) await this.#join();
+    else if (chance.isHit(0.1)) this.#end(running);
+    else if (chance.isHit(0.2)) await this.#commitAsReplaced(running);
+    else await this.#work(running);
+  }
+
+  async #join(): Promise<void> {
+    const joined = await this.#group.submit({
+      kind: "joinGroup",
+      ...{ groupId, memberId: "", instanceId, takesMemberId: true, canSkipAssignment: true },
+      ...{ sessionTimeoutMs: sessionMs, rebalanceTimeoutMs: sessionMs, protocolType: "worker" },
+      protocols: [{ name: "all", metadata: new Uint8Array(0) }],
+    });
+    if (joined === null || isFailure<typeof joined>(joined)) return;
+    const { memberId, generation } = joined;
+    const synced = await this.#group.submit({
+      kind: "syncGroup",
+      ...{ groupId, memberId, instanceId, generation },
+      ...{ protocolType: null, protocol: null, assignments: [] },
+    });
+    if (synced === null || isFailure<typeof synced>(synced)) return;
+    this.#running = { memberId, generation, hasCommitted: false };
+  }
+
+  #end({ memberId }: Incarnation): void {
+    this.#replacedId = memberId;
+    this.#running = null;
+  }
+
+  async #commitAsReplaced(running: Incarnation): Promise<void> {
+    const memberId = this.#replacedId;
+    if (memberId === null || !(await this.#commit({ ...running, memberId }, 0))) return;
+    const text = `${memberId} has committed after ${running.memberId} took its place`;
+    this.#violation ??= new InvariantViolation("I42", text);
+  }
+
+  async #work(running: Incarnation): Promise<void> {
+    const committed = await this.#group.committed(source);
+    if (committed === undefined) return;
+    const position = await this.#process(committed ?? 0);
+    if (!(await this.#commit(running, position))) return this.#end(running);
+    this.#group.client.cluster.counts.add("offsets committed by a static member");
+    // Two commits in one generation: the group was never empty in between.
+    if (running.hasCommitted && committed === null) {
+      const text = `the offset of ${groupId} was gone while ${running.memberId} was a member`;
+      this.#violation ??= new InvariantViolation("I41", text);
+    }
+    running.hasCommitted = true;
+  }
+
+  /** Returns where to go on. */
+  async #process(position: Offset): Promise<Offset> {
+    const { client } = this.#group;
+    const fetched = await this.#fetch(position);
+    if (fetched === null) {
+      client.forget(source.topic);
+      await client.learn(source.topic);
+      return position;
+    }
+    this.#progress.startsAt(fetched.logStart);
+    this.#progress.processed(fetched);
+    return fetched.to;
+  }
+
+  /** From the log start, where that is higher. Null: nobody answered with records. */
+  async #fetch(position: Offset) {
+    const { client } = this.#group;
+    const location = client.locateOnward(source);
+    if (location === null) return null;
+    const { topicId, partition, leader, leaderEpoch } = location;
+    const place = { topicId, partition, leaderEpoch };
+    const result = await client.ask(leader, "fetch for a group", async (broker) => {
+      const asked = [{ ...place, timestampMs: earliest }];
+      const [start] = await broker.listOffsets(asked, { caller, timeoutMs: callMs });
+      if (start === undefined || isFailure<ListedOffset>(start)) return null;
+      const from = Math.max(position, start.offset);
+      const [fetched] = await broker.fetch({
+        ...{ caller, rack: "", minBytes: 1, maxWaitMs: 0, bytesMax: 500 },
+        partitions: [{ ...place, offset: from, bytesMax: 500 }],
+        isolation: "readCommitted",
+      }).response;
+      if (fetched === undefined || isFailure<FetchedPartition>(fetched)) return null;
+      return { logStart: start.offset, from, to: fetched.nextOffset };
+    });
+    return result.outcome === "answered" ? result.reply : null;
+  }
+
+  /** True: it was acknowledged. */
+  async #commit({ memberId, generation }: Incarnation, offset: Offset): Promise<boolean> {
+    const reply = await this.#group.submit({
+      kind: "commitOffsets",
+      ...{ groupId, memberId, instanceId, generation, retentionMs: 1 },
+      offsets: [{ ...source, offset, leaderEpoch: -1, metadata: "" }],
+    });
+    return reply !== null && !isFailure<typeof reply>(reply) && reply.offsets[0]?.failure === null;
+  }
+}
