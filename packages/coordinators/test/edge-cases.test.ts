@@ -40,3 +40,11 @@ test("a group that was deleted and began anew is loaded without the tombstone in
   expect(log.pop()?.value).toBeNull();
   expect(play(world, "join g bob old", "failover")).toContain("generation=1 bob");
 });
+
+test("each revocation has a whole rebalance timeout, also right after another one", () => {
+  const world = newWorld();
+  play(world, "topic many 12", "enter g anna topics=many", "enter g bob topics=many");
+  play(world, "tell g anna", "wait 20", "enter g clara topics=many", "tell g bob", "tell g anna");
+  expect(play(world, "wait 20", "tell g anna holds")).toContain("anna: epoch 2");
+  expect(play(world, "wait 11")).toContain("anna is gone");
+});

@@ -27,6 +27,10 @@ export function reconcile(draft: Draft, memberId: string, owned: Assignment | nu
   const next = nextPart(group, { memberId, part: { ...part, epoch }, owned });
   if (group.parts.has(memberId) && isSamePart(next, part)) return;
   writePart(draft, memberId, { ...next, previousEpoch: part.epoch });
+  // It has done what it was asked: for the next step its rebalance timeout begins anew.
+  const { roster } = draft;
+  const tasks = roster.sessions.tasks.delete(memberId);
+  draft.enroll({ ...roster, sessions: { ...roster.sessions, tasks } });
 }
 
 interface Step {
