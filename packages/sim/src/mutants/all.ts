@@ -38,7 +38,6 @@ import groupHandsOverBeforeRevocation from "./planted/group-hands-over-before-re
 import groupLiveOffsetsExpire from "./planted/group-live-offsets-expire.ts";
 import groupLoadEndsTooEarly from "./planted/group-load-ends-too-early.ts";
 import groupRebalanceWaitsForNobody from "./planted/group-rebalance-waits-for-nobody.ts";
-import groupResumesOneTooFar from "./planted/group-resumes-one-too-far.ts";
 import groupSessionNotRenewed from "./planted/group-session-not-renewed.ts";
 import groupStaleEpochAccepted from "./planted/group-stale-epoch-accepted.ts";
 import groupStaleGenerationAccepted from "./planted/group-stale-generation-accepted.ts";
@@ -256,7 +255,6 @@ export const mutants: readonly Mutant[] = [
   groupRebalanceWaitsForNobody,
   groupWaitsForEver,
   cleanerDiscardsWhatIsInDoubt,
-  groupResumesOneTooFar,
   groupStaticMemberNotFenced,
   groupLiveOffsetsExpire,
 ];

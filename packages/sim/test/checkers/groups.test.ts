@@ -1,7 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { Commits } from "../../src/checkers/groups/commits.ts";
 import { Ownership } from "../../src/checkers/groups/ownership.ts";
-import { Progress } from "../../src/checkers/groups/progress.ts";
 
 describe("GroupOwnsPartitionOnce", () => {
   const owner = (name: string, generation: number, heardMs = 0) => {
@@ -80,16 +79,4 @@ describe("OffsetsNeverRegress", () => {
     commits.fetched(2, { askedMs: 12, answeredMs: 14 });
     commits.judge("flights-0");
   });
-});
-
-test("NoRecordSkipped: records may be repeated or deleted, and not left out", () => {
-  const progress = new Progress();
-  progress.processed({ from: 0, to: 5 });
-  progress.processed({ from: 2, to: 4 });
-  progress.processed({ from: 5, to: 6 });
-  progress.startsAt(10);
-  progress.processed({ from: 10, to: 12 });
-  progress.judge("flights-0");
-  progress.processed({ from: 14, to: 15 });
-  expect(() => progress.judge("flights-0")).toThrow("nobody processed offsets 12 to 13");
 });

@@ -1,4 +1,4 @@
-import { isFailure } from "@sordini/base";
+import { isFailure, type Millis } from "@sordini/base";
 import type { TopicPartitions } from "@sordini/coordinators";
 import { topicByName } from "@sordini/metadata";
 import { sessionMs } from "../../cluster/shape.ts";
@@ -9,6 +9,8 @@ export class ConsumerMember extends GroupMember {
   #incarnation = 0;
   /** An answer may be lost: it says all that there is to say, and hears all. */
   #isUnsure = true;
+  /** When it sent the first heartbeat since the last one that was answered. */
+  #askedMs: Millis = 0;
 
   protected override async join(): Promise<void> {
     this.memberId ||= `${this.name}/${++this.#incarnation}`;
@@ -28,6 +30,7 @@ export class ConsumerMember extends GroupMember {
 
   async #say(memberEpoch: number): Promise<void> {
     const isWhole = this.#isUnsure;
+    if (!isWhole) this.#askedMs = this.client.nowMs;
     this.#isUnsure = true;
     const reply = await this.speak({
       ...this.#heartbeat,
@@ -45,7 +48,10 @@ export class ConsumerMember extends GroupMember {
     this.#isUnsure = false;
     this.generation = reply.memberEpoch;
     if (reply.assignment === null) return;
-    this.have(reply.assignment.flatMap(({ partitions }) => partitions));
+    const assigned = reply.assignment.flatMap(({ partitions }) => partitions);
+    // The rebalance timeout runs from the first answer that revoked, also if it was lost (KIP-848).
+    if (this.owned.some((each) => !assigned.includes(each))) this.awaitedSince(this.#askedMs);
+    this.have(assigned);
   }
 
   get #heartbeat() {

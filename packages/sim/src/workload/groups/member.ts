@@ -89,6 +89,11 @@ export abstract class GroupMember extends LoadLoop {
     return reply;
   }
 
+  /** Its coordinator may have been waiting for it since then, though it was heard from later. */
+  protected awaitedSince(sinceMs: Millis): void {
+    this.#heardMs = Math.min(this.#heardMs, sinceMs);
+  }
+
   /** It reads from these from now on, and from no others. */
   protected have(partitions: readonly number[]): void {
     const { ownership } = this.group;

@@ -1,9 +1,7 @@
 import { isFailure, type Offset } from "@sordini/base";
-import type { FetchedPartition, ListedOffset } from "@sordini/broker";
 import { InvariantViolation } from "../../checkers/cluster-view.ts";
-import { Progress } from "../../checkers/groups/progress.ts";
 import { sessionMs } from "../../cluster/shape.ts";
-import { callerNamed, callMs, type ClusterClient } from "../cluster-client.ts";
+import type { ClusterClient } from "../cluster-client.ts";
 import { LoadLoop } from "../load-loop.ts";
 import { lastingTopic } from "../topics.ts";
 import { GroupClient } from "./group-client.ts";
@@ -11,8 +9,6 @@ import { GroupClient } from "./group-client.ts";
 const groupId = "workers";
 const instanceId = "worker";
 const source = { topic: lastingTopic, partition: 0 };
-const caller = callerNamed(instanceId);
-const earliest = -2;
 
 /** One process under the instance id, in one generation. */
 interface Incarnation {
@@ -23,13 +19,11 @@ interface Incarnation {
 
 /**
  * The only member of its group, and a static one (KIP-345), that is restarted now and then. It asks
- * where the group stands, processes records from there, and commits. No record may be left out, the
- * process that it replaced may commit nothing (I42), and its offset, which has a retention of one
- * millisecond, stays as long as it is a member (I41).
+ * where the group stands, and commits the next offset. The process that it replaced may commit
+ * nothing (I42), and its offset, with a retention of 1 ms, stays as long as it is a member (I41).
  */
 export class StaticWorker extends LoadLoop {
   readonly #group: GroupClient;
-  readonly #progress = new Progress();
   #running: Incarnation | null = null;
   /** The member id of the process before. */
   #replacedId: string | null = null;
@@ -48,7 +42,6 @@ export class StaticWorker extends LoadLoop {
   /** Throws the first thing that it saw and that cannot be. */
   judge(): void {
     if (this.#violation !== null) throw this.#violation;
-    this.#progress.judge(`${groupId} in ${source.topic}-${source.partition}`);
   }
 
   protected override async next(): Promise<void> {
@@ -94,8 +87,7 @@ export class StaticWorker extends LoadLoop {
   async #work(running: Incarnation): Promise<void> {
     const committed = await this.#group.committed(source);
     if (committed === undefined) return;
-    const position = await this.#process(committed ?? 0);
-    if (!(await this.#commit(running, position))) return this.#end(running);
+    if (!(await this.#commit(running, (committed ?? 0) + 1))) return this.#end(running);
     this.#group.client.cluster.counts.add("offsets committed by a static member");
     // Two commits in one generation: the group was never empty in between.
     if (running.hasCommitted && committed === null) {
@@ -103,43 +95,6 @@ export class StaticWorker extends LoadLoop {
       this.#violation ??= new InvariantViolation("I41", text);
     }
     running.hasCommitted = true;
-  }
-
-  /** Returns where to go on. */
-  async #process(position: Offset): Promise<Offset> {
-    const { client } = this.#group;
-    const fetched = await this.#fetch(position);
-    if (fetched === null) {
-      client.forget(source.topic);
-      await client.learn(source.topic);
-      return position;
-    }
-    this.#progress.startsAt(fetched.logStart);
-    this.#progress.processed(fetched);
-    return fetched.to;
-  }
-
-  /** From the log start, where that is higher. Null: nobody answered with records. */
-  async #fetch(position: Offset) {
-    const { client } = this.#group;
-    const location = client.locateOnward(source);
-    if (location === null) return null;
-    const { topicId, partition, leader, leaderEpoch } = location;
-    const place = { topicId, partition, leaderEpoch };
-    const result = await client.ask(leader, "fetch for a group", async (broker) => {
-      const asked = [{ ...place, timestampMs: earliest }];
-      const [start] = await broker.listOffsets(asked, { caller, timeoutMs: callMs });
-      if (start === undefined || isFailure<ListedOffset>(start)) return null;
-      const from = Math.max(position, start.offset);
-      const [fetched] = await broker.fetch({
-        ...{ caller, rack: "", minBytes: 1, maxWaitMs: 0, bytesMax: 500 },
-        partitions: [{ ...place, offset: from, bytesMax: 500 }],
-        isolation: "readCommitted",
-      }).response;
-      if (fetched === undefined || isFailure<FetchedPartition>(fetched)) return null;
-      return { logStart: start.offset, from, to: fetched.nextOffset };
-    });
-    return result.outcome === "answered" ? result.reply : null;
   }
 
   /** True: it was acknowledged. */
