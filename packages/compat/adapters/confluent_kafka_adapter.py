@@ -94,6 +94,22 @@ def values_of(consumer):
     return [text(message.value()) for message in messages if message.error() is None]
 
 
+def commit(group, topic, offset):
+    manual = {"enable.auto.commit": False, "auto.offset.reset": "earliest"}
+    consumer = Consumer({**bootstrap, "group.id": group, **manual})
+    consumer.subscribe([topic])
+    consumer.poll()
+    consumer.commit(offsets=[TopicPartition(topic, 0, offset)], asynchronous=False)
+    consumer.close()
+
+
+def lag(group, topic):
+    consumer = Consumer({**bootstrap, "group.id": group})
+    (committed,) = consumer.committed([TopicPartition(topic, 0)], timeout=30)
+    consumer.close()
+    return offsets(topic, 0)["latest"] - committed.offset
+
+
 def offsets(topic, partition):
     consumer = Consumer({**bootstrap, "group.id": "none"})
     earliest, latest = consumer.get_watermark_offsets(TopicPartition(topic, partition), timeout=30)
@@ -133,6 +149,8 @@ answer_lines(
             admin.describe_configs([ConfigResource(ResourceType.TOPIC, topic)])
         )[name].value,
         "join": join,
+        "commit": commit,
+        "lag": lag,
         "progress": Member.progress,
         "listBrokers": lambda: list(admin.list_topics(timeout=30).brokers),
     }

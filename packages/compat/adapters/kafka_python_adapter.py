@@ -2,7 +2,7 @@
 
 import sys
 
-from kafka import KafkaConsumer, KafkaProducer, TopicPartition
+from kafka import KafkaConsumer, KafkaProducer, OffsetAndMetadata, TopicPartition
 from kafka.admin import ConfigResource, ConfigResourceType, KafkaAdminClient, NewPartitions, NewTopic
 from kafka.coordinator.assignors.cooperative_sticky import CooperativeStickyAssignor
 from kafka.coordinator.assignors.range import RangePartitionAssignor
@@ -95,6 +95,22 @@ def values_of(consumer):
     return [text(message.value) for messages in found.values() for message in messages]
 
 
+def commit(group, topic, offset):
+    consumer = KafkaConsumer(
+        topic, **bootstrap, group_id=group, enable_auto_commit=False, auto_offset_reset="earliest"
+    )
+    next(consumer)
+    consumer.commit({TopicPartition(topic, 0): OffsetAndMetadata(offset, "", -1)})
+    consumer.close()
+
+
+def lag(group, topic):
+    consumer = KafkaConsumer(**bootstrap, group_id=group)
+    committed = consumer.committed(TopicPartition(topic, 0))
+    consumer.close()
+    return offsets(topic, 0)["latest"] - committed
+
+
 def offsets(topic, partition):
     consumer = KafkaConsumer(**bootstrap)
     place = TopicPartition(topic, partition)
@@ -139,6 +155,8 @@ answer_lines(
         and None,
         "getConfig": get_config,
         "join": join,
+        "commit": commit,
+        "lag": lag,
         "progress": Member.progress,
         "listBrokers": lambda: [
             broker["broker_id"] for broker in admin.describe_cluster()["brokers"]

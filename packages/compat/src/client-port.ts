@@ -98,6 +98,19 @@ export interface Questions {
       readonly values: readonly string[];
     };
   };
+  /**
+   * Joins a group with automatic commits turned off, waits for a record, commits `offset` of
+   * partition 0, and leaves.
+   */
+  readonly commit: {
+    readonly asks: { readonly group: string; readonly topic: string; readonly offset: number };
+    readonly answers: null;
+  };
+  /** Records of partition 0 after the group's committed offset. */
+  readonly lag: {
+    readonly asks: { readonly group: string; readonly topic: string };
+    readonly answers: number;
+  };
   /** The ids of the brokers. */
   readonly listBrokers: { readonly asks: object; readonly answers: readonly number[] };
 }

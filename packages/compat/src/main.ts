@@ -2,20 +2,19 @@
 
 import { spawnSync } from "node:child_process";
 import { parseArgs } from "node:util";
-import { type Cluster, startCluster } from "@sordini/testing";
+import { startCluster } from "@sordini/testing";
 import { MissingRuntimeError } from "./client-port.ts";
-import { clients, toolsName } from "./clients/clients.ts";
-import { kafkaVersion } from "./clients/java.ts";
+import { clients } from "./clients/clients.ts";
 import { brokerSettings, checks, examine, type Result } from "./exam/examine.ts";
 import { knownFailures } from "./known-failures.ts";
+import { programs } from "./programs.ts";
 import { type ClientReport, record } from "./report.ts";
-import { examineTools } from "./tools.ts";
 
 const help = `Runs unmodified Kafka clients against a real cluster and writes docs/compatibility.md.
 
 Usage: npm run compat -- [options]
 
-  --client NAME   only this one: ${[...clients.map(({ name }) => name), toolsName].join(", ")}
+  --client NAME   only this one: ${[...clients, ...programs].map(({ name }) => name).join(", ")}
   --check TEXT    only checks whose name has this text
   --help
 
@@ -41,9 +40,10 @@ function runDocumentation(): number {
 async function main(): Promise<number> {
   const { client: only, check = "" } = values;
   const chosen = clients.filter(({ name }) => only === undefined || name === only);
-  const withTools = only === toolsName || (only === undefined && check === "");
+  const isWhole = only === undefined && check === "";
+  const chosenPrograms = programs.filter(({ name }) => isWhole || name === only);
   const asked = checks.filter(({ name }) => name.includes(check));
-  if ((chosen.length === 0 && !withTools) || asked.length === 0) {
+  if (chosen.length + chosenPrograms.length === 0 || asked.length === 0) {
     process.stderr.write(help);
     return 2;
   }
@@ -60,16 +60,14 @@ async function main(): Promise<number> {
     });
     if (report !== null) reports.push(report);
   }
-  const tools = withTools ? await orSkipped(toolsName, () => reportOnTools(cluster)) : null;
-  if (tools !== null) reports.push(tools);
+  for (const each of chosenPrograms) {
+    const { name, version } = each;
+    print(`${name} ${version}`);
+    const results = await orSkipped(name, () => each.examine(cluster.bootstrap, printResult));
+    if (results !== null) reports.push({ name, version, results });
+  }
   record(reports);
   return surprisesIn(reports).length === 0 ? 0 : 1;
-}
-
-async function reportOnTools({ bootstrap }: Cluster): Promise<ClientReport> {
-  print(`${toolsName} ${kafkaVersion}`);
-  const results = await examineTools(bootstrap, printResult);
-  return { name: toolsName, version: kafkaVersion, results };
 }
 
 /** Null, and said aloud, where a runtime is missing. */

@@ -1,7 +1,8 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { clients, toolsName } from "./clients/clients.ts";
+import { clients } from "./clients/clients.ts";
 import { checks, type Result } from "./exam/examine.ts";
+import { type Programs, programs } from "./programs.ts";
 
 /** What became of one client. */
 export interface ClientReport {
@@ -20,7 +21,7 @@ export function record(reports: readonly ClientReport[]): void {
   const known = existsSync(resultsFile)
     ? (JSON.parse(readFileSync(resultsFile, "utf8")) as readonly ClientReport[])
     : [];
-  const all = [...clients.map(({ name }) => name), toolsName].flatMap((name) => {
+  const all = [...clients, ...programs].flatMap(({ name }) => {
     const isOfClient = (report: ClientReport): boolean => report.name === name;
     return renewed(known.find(isOfClient), reports.find(isOfClient)) ?? [];
   });
@@ -28,9 +29,9 @@ export function record(reports: readonly ClientReport[]): void {
   writeFileSync(documentFile, documentOf(all));
 }
 
-/** What was not asked this time is as it was; Kafka's tools are always asked for all. */
+/** What was not asked this time is as it was; programs are always run all together. */
 function renewed(before?: ClientReport, after?: ClientReport): ClientReport | undefined {
-  if (before === undefined || after === undefined || after.name === toolsName) {
+  if (before === undefined || after === undefined || !isOfLibrary(after)) {
     return after ?? before;
   }
   const results = checks.flatMap(({ name }) => {
@@ -40,15 +41,17 @@ function renewed(before?: ClientReport, after?: ClientReport): ClientReport | un
   return { ...after, results };
 }
 
+function isOfLibrary(report: ClientReport): boolean {
+  return clients.some(({ name }) => name === report.name);
+}
+
 const marks: Readonly<Record<Result["outcome"], string>> = {
   ...{ passed: "yes", failed: "**no**", unsupported: "–" },
 };
 
-/** What each client does, why something is not so, and Kafka's tools. */
+/** What each client does, why something is not so, and whole programs. */
 function documentOf(all: readonly ClientReport[]): string {
-  const reports = all.filter(({ name }) => name !== toolsName);
-  const tools = all.find(({ name }) => name === toolsName);
-  const row = (cells: readonly string[]): string => `| ${cells.join(" | ")} |`;
+  const reports = all.filter(isOfLibrary);
   const notes = reports.flatMap(({ name, results }) => {
     const missing = results.filter(({ outcome }) => outcome !== "passed");
     const byReason = Map.groupBy(missing, ({ why }) => why ?? "");
@@ -76,11 +79,22 @@ function documentOf(all: readonly ClientReport[]): string {
     "",
     ...notes,
     "",
-    `## Kafka's shell tools, ${tools?.version ?? "not tried"}`,
+    ...programs.flatMap((each) => sectionOf(each, all)),
+  ].join("\n");
+}
+
+function sectionOf({ name, title, label }: Programs, all: readonly ClientReport[]): string[] {
+  const { version = "not tried", results = [] } = all.find((each) => each.name === name) ?? {};
+  return [
+    version === "" ? `## ${title}` : `## ${title}, ${version}`,
     "",
     row(["", ""]),
     row(["---", ":-:"]),
-    ...(tools?.results ?? []).map(({ check, outcome }) => row([`\`${check}\``, marks[outcome]])),
+    ...results.map(({ check, outcome }) => row([label(check), marks[outcome]])),
     "",
-  ].join("\n");
+  ];
+}
+
+function row(cells: readonly string[]): string {
+  return `| ${cells.join(" | ")} |`;
 }

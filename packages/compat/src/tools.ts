@@ -3,7 +3,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { run } from "./clients/install.ts";
 import { javaCommand } from "./clients/java.ts";
+import { kafkajs } from "./clients/kafkajs.ts";
+import { platformatic } from "./clients/platformatic.ts";
 import type { Result } from "./exam/examine.ts";
+import { ask } from "./exam/surroundings.ts";
 
 /** A command line of one of Kafka's shell tools. FILE is a file with `input`. */
 interface ToolCall {
@@ -37,6 +40,13 @@ const classes: Readonly<Record<string, string>> = {
 const below = { partitions: [{ topic: "shop", partition: 0, offset: 1 }], version: 1 };
 
 const groupsTool = "kafka-consumer-groups.sh";
+const reset = `${groupsTool} --reset-offsets --group us`;
+
+/** Groups with a member that reads the topic "till" while the tools run. */
+const activeGroups = [
+  { group: "old", client: kafkajs, protocol: "classic" },
+  { group: "new", client: platformatic, protocol: "consumer" },
+] as const;
 
 /** In this order: later ones stand on what earlier ones did. */
 const calls: readonly ToolCall[] = [
@@ -65,14 +75,35 @@ const calls: readonly ToolCall[] = [
     prints: /us +shop +0 +3 +19 +16/,
   },
   { line: `${groupsTool} --describe --group us --state`, prints: /Empty +0/ },
+  { line: `${groupsTool} --list --state stable --type consumer`, prints: /new +Consumer +Stable/ },
+  { line: `${groupsTool} --describe --group old --members --verbose`, prints: /compat.*till:0,1/ },
   {
-    line: `${groupsTool} --reset-offsets --group us --topic shop --shift-by 4 --dry-run`,
-    prints: /us +shop +0 +7/,
+    line: `${groupsTool} --describe --group new --members --verbose`,
+    prints: /till:0,1.*till:0,1/,
   },
+  { line: `${groupsTool} --describe --group new --state --verbose`, prints: /uniform +Stable/ },
+  { line: `${groupsTool} --describe --all-groups --offsets`, prints: /old +till.*us +shop/s },
+  { line: `${groupsTool} --validate-regex sh.*`, prints: /is valid/ },
+  { line: `${reset} --topic shop --shift-by 4 --dry-run`, prints: /us +shop +0 +7/ },
+  { line: `${reset} --all-topics --to-latest --execute`, prints: /us +shop +0 +19/ },
+  { line: `${reset} --topic shop:0 --to-offset 5 --execute`, prints: /us +shop +0 +5/ },
+  { line: `${reset} --topic shop --by-duration PT1H --dry-run`, prints: /us +shop +0 +0/ },
   {
-    line: `${groupsTool} --reset-offsets --group us --topic shop --to-earliest --execute`,
+    line: `${reset} --topic shop --to-datetime 2020-01-01T00:00:00.000 --dry-run`,
     prints: /us +shop +0 +0/,
   },
+  { line: `${reset} --from-file FILE --execute`, input: "shop,0,11\n", prints: /us +shop +0 +11/ },
+  { line: `${reset} --topic shop --to-current --dry-run --export`, prints: /shop,0,11/ },
+  { line: `${reset} --topic shop --to-earliest --execute`, prints: /us +shop +0 +0/ },
+  {
+    line: `${groupsTool} --reset-offsets --group new --topic till --to-earliest --execute`,
+    prints: /can only be reset if the group 'new' is inactive/,
+  },
+  {
+    line: `${groupsTool} --delete-offsets --group old --topic till`,
+    prints: /actively subscribed/,
+  },
+  { line: `${groupsTool} --delete --group new`, prints: /GroupNotEmptyException/ },
   {
     line: `${groupsTool} --delete-offsets --group us --topic shop`,
     prints: /shop +0 +Successful/,
@@ -115,6 +146,14 @@ export async function examineTools(
   onResult: (result: Result) => void,
 ): Promise<readonly Result[]> {
   const java = await javaCommand();
+  await using members = new AsyncDisposableStack();
+  for (const [index, { group, client, protocol }] of activeGroups.entries()) {
+    const adapter = await (await client.prepare()).open(bootstrap);
+    members.defer(() => adapter.close());
+    const topic = { topic: "till", partitions: 2, replicationFactor: 3 };
+    if (index === 0) await ask({ adapter }, "createTopic", topic);
+    await ask({ adapter }, "join", { group, topic: topic.topic, protocol, instance: null });
+  }
   const results: Result[] = [];
   for (const call of calls) {
     const result = await outcomeOf(call, { java, bootstrap });

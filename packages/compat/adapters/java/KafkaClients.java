@@ -20,6 +20,7 @@ import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -101,6 +102,8 @@ public class KafkaClients {
                 yield null;
             }
             case "progress" -> member.progress();
+            case "commit" -> commit(place, asked);
+            case "lag" -> lag(place, asked);
             case "listBrokers" -> admin.describeCluster().nodes().get().stream().map(Node::id).toList();
             default -> throw new IllegalArgumentException("unknown: " + asked);
         };
@@ -196,6 +199,27 @@ public class KafkaClients {
         void leave() throws InterruptedException {
             isOver = true;
             join();
+        }
+    }
+
+    private static KafkaConsumer<String, String> manualConsumer(JsonNode asked) {
+        var group = asked.get("group").asText();
+        return consumer(Map.of("group.id", group, "enable.auto.commit", "false", "auto.offset.reset", "earliest"));
+    }
+
+    private static Object commit(TopicPartition place, JsonNode asked) {
+        try (var consumer = manualConsumer(asked)) {
+            consumer.subscribe(List.of(place.topic()));
+            if (consumer.poll(Duration.ofSeconds(60)).isEmpty()) throw new IllegalStateException("no record came");
+            consumer.commitSync(Map.of(place, new OffsetAndMetadata(asked.get("offset").asLong())));
+            return null;
+        }
+    }
+
+    private static Object lag(TopicPartition place, JsonNode asked) {
+        try (var consumer = manualConsumer(asked)) {
+            consumer.assign(List.of(place));
+            return consumer.endOffsets(List.of(place)).get(place) - consumer.position(place);
         }
     }
 

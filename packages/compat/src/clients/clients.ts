@@ -6,9 +6,6 @@ import { kcat } from "./kcat.ts";
 import { platformatic } from "./platformatic.ts";
 import { confluentKafka, kafkaPython } from "./python.ts";
 
-/** Kafka's shell tools are examined as if they were a client. */
-export const toolsName = "kafka-tools";
-
 /** In the order of the report. */
 export const clients: readonly ClientUnderTest[] = [
   kafkajs,

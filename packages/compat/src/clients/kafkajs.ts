@@ -46,6 +46,12 @@ async function open(bootstrap: string): Promise<Adapter> {
     },
     progress: async () => progress(),
     produce: (asked) => produce(kafka, asked),
+    commit: (asked) => commit(kafka, asked),
+    lag: async ({ group: groupId, topic }) => {
+      const [end] = await admin.fetchTopicOffsets(topic);
+      const [committed] = await admin.fetchOffsets({ groupId, topics: [topic] });
+      return Number(end?.high) - Number(committed?.partitions[0]?.offset);
+    },
     ...topicsBy(admin),
     ...settingsBy(admin),
     listBrokers: async () => {
@@ -79,6 +85,21 @@ async function join(options: KafkaConfig, asked: Questions["join"]["asks"]) {
     eachMessage: async ({ message }) => void values.push(String(message.value)),
   });
   return { leave: () => consumer.disconnect(), progress: () => ({ partitions, values }) };
+}
+
+async function commit(kafka: Kafka, { group, topic, offset }: Questions["commit"]["asks"]) {
+  const consumer = kafka.consumer({ groupId: group, maxWaitTimeInMs: 500 });
+  const first = Promise.withResolvers<void>();
+  await consumer.connect();
+  try {
+    await consumer.subscribe({ topics: [topic], fromBeginning: true });
+    await consumer.run({ autoCommit: false, eachMessage: async () => first.resolve() });
+    await first.promise;
+    await consumer.commitOffsets([{ topic, partition: 0, offset: String(offset) }]);
+    return null;
+  } finally {
+    await consumer.disconnect();
+  }
 }
 
 /** The others are plug-ins. */

@@ -1,9 +1,12 @@
+import { once } from "node:events";
 import { createRequire } from "node:module";
 import { setTimeout as sleep } from "node:timers/promises";
 import {
   Admin,
   Consumer,
   compatibilityPartitioner,
+  consumerFetchesChannel,
+  type FetchOptions,
   Producer,
   stringSerializers,
 } from "@platformatic/kafka";
@@ -53,6 +56,17 @@ async function open(bootstrap: string): Promise<Adapter> {
     progress: async () => progress(),
     produce: (asked) => produce(options, asked),
     read: (asked) => read(consumer, admin, asked),
+    commit: ({ offset, ...asked }) =>
+      whileReading(options, asked, async (member) => {
+        const place = { topic: asked.topic, partition: 0, leaderEpoch: -1 };
+        await member.commit({ offsets: [{ ...place, offset: BigInt(offset) }] });
+        return null;
+      }),
+    lag: (asked) =>
+      whileReading(options, asked, async (member) => {
+        const lags = await member.getLag({ topics: [asked.topic] });
+        return Number(lags.get(asked.topic)?.[0]);
+      }),
     ...topicsBy(admin),
     ...settingsBy(admin),
     close: async () => {
@@ -74,6 +88,7 @@ async function join(options: Options, asked: Questions["join"]["asks"]) {
     ...(instance === null ? {} : { groupInstanceId: instance }),
   });
   const values: string[] = [];
+  const fetching = watchFetches(consumer);
   const stream = await consumer.consume({
     ...{ topics: [topic], mode: "committed", fallbackMode: "earliest" },
   });
@@ -87,9 +102,47 @@ async function join(options: Options, asked: Questions["join"]["asks"]) {
     },
     progress: () => {
       const assigned = consumer.assignments?.find((each) => each.topic === topic);
-      return { partitions: assigned?.partitions ?? [], values };
+      return { partitions: [...new Set([...(assigned?.partitions ?? []), ...fetching()])], values };
     },
   };
+}
+
+/**
+ * Tells which partitions a consumer has a fetch in flight for. The library delivers the answer to a
+ * fetch from before a rebalance even for partitions that were revoked meanwhile (`#pushRecords` in
+ * messages-stream.js, 2.12.1). Until that answer is in, the member has not really let go of them.
+ */
+function watchFetches(consumer: Consumer): () => readonly number[] {
+  const inFlight = new Set<Fetch>();
+  consumerFetchesChannel.start.subscribe((fetch) => {
+    if ((fetch as Fetch).client === consumer) inFlight.add(fetch as Fetch);
+  });
+  consumerFetchesChannel.asyncEnd.subscribe((fetch) => inFlight.delete(fetch as Fetch));
+  return () =>
+    [...inFlight]
+      .flatMap(({ options }) => options.topics)
+      .flatMap(({ partitions }) => partitions.map(({ partition }) => partition));
+}
+
+interface Fetch {
+  readonly client: Consumer;
+  readonly options: FetchOptions<Buffer, Buffer, Buffer, Buffer>;
+}
+
+/** Uses a member that has read a record and commits nothing by itself. */
+async function whileReading<T>(
+  options: Options,
+  { group: groupId, topic }: Questions["lag"]["asks"],
+  use: (member: Consumer) => Promise<T>,
+): Promise<T> {
+  const member = new Consumer({ ...options, groupId, autocommit: false, maxWaitTime: 500 });
+  try {
+    const from = { mode: "committed", fallbackMode: "earliest" } as const;
+    await once(await member.consume({ topics: [topic], ...from }), "data");
+    return await use(member);
+  } finally {
+    await member.close(true);
+  }
 }
 
 const cooperative = { name: "cooperative-sticky", version: 1 };

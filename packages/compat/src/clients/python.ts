@@ -14,28 +14,32 @@ interface PythonClient {
   readonly partitioner: Partitioner;
 }
 
-/** In an environment of its own, which later runs find again. */
-function pythonClient({
-  name,
-  version,
-  extras = "",
-  adapter,
-  partitioner,
-}: PythonClient): ClientUnderTest {
+export interface PythonClientUnderTest extends ClientUnderTest {
+  /** Installs the library; resolves to the interpreter that finds it. */
+  python(): Promise<string>;
+}
+
+function pythonClient(client: PythonClient): PythonClientUnderTest {
+  const { name, version, adapter, partitioner } = client;
   return {
-    ...{ name, partitioner },
+    ...{ name, partitioner, python: () => install(client) },
     async prepare() {
-      const folder = installFolder(`${name}-${version}`);
-      const python = join(folder, "bin", "python");
-      if (!existsSync(join(folder, "installed"))) {
-        await run("python3", ["-m", "venv", folder]);
-        await run(python, ["-m", "pip", "install", "--quiet", `${name}${extras}==${version}`]);
-        await run("touch", [join(folder, "installed")]);
-      }
-      const command = [python, join(adaptersFolder, adapter)];
+      const command = [await install(client), join(adaptersFolder, adapter)];
       return { version, open: async (bootstrap) => openPiped(command, bootstrap) };
     },
   };
+}
+
+/** In an environment of its own, which later runs find again. */
+async function install({ name, version, extras = "" }: PythonClient): Promise<string> {
+  const folder = installFolder(`${name}-${version}`);
+  const python = join(folder, "bin", "python");
+  if (!existsSync(join(folder, "installed"))) {
+    await run("python3", ["-m", "venv", folder]);
+    await run(python, ["-m", "pip", "install", "--quiet", `${name}${extras}==${version}`]);
+    await run("touch", [join(folder, "installed")]);
+  }
+  return python;
 }
 
 export const confluentKafka = pythonClient({

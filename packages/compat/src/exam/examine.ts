@@ -57,13 +57,13 @@ export async function examine(options: ExamOptions): Promise<readonly Result[]> 
     const bootstrap = `${deadAddress},${cluster.bootstrap}`;
     const adapter = await prepared.open(bootstrap);
     const others: Adapter[] = [];
-    const openAnother = async (): Promise<Adapter> => {
-      const other = await (prepared.openApart?.(bootstrap) ?? prepared.open(bootstrap));
+    const openAnother = async (library = prepared): Promise<Adapter> => {
+      const other = await (library.openApart?.(bootstrap) ?? library.open(bootstrap));
       others.push(other);
       return other;
     };
     const surroundings = { client, adapter, openAnother, cluster, sordini, admin, topic };
-    const result = await outcomeOf(check, check.run(surroundings));
+    const result = await outcomeOf(check.name, check.run(surroundings));
     await Promise.all([adapter, ...others].map((each) => each.close()));
     results.push(result);
     onResult?.(result);
@@ -71,7 +71,8 @@ export async function examine(options: ExamOptions): Promise<readonly Result[]> 
   return results;
 }
 
-async function outcomeOf({ name: check }: Check, run: Promise<void>): Promise<Result> {
+/** What became of the check of that name; one that takes too long has failed. */
+export async function outcomeOf(check: string, run: Promise<void>): Promise<Result> {
   const { promise: isLate, reject } = Promise.withResolvers<never>();
   const timer = setTimeout(() => {
     reject(new Error(`it was not done after ${checkMsMax / 1000} s`));

@@ -1,11 +1,14 @@
-import { setTimeout as sleep } from "node:timers/promises";
-import { type Adapter, type GroupProtocol, UnsupportedError } from "../client-port.ts";
+import {
+  type Adapter,
+  type GroupProtocol,
+  type Prepared,
+  UnsupportedError,
+} from "../client-port.ts";
+import { kafkajs } from "../clients/kafkajs.ts";
 import { ask, type Check, createTopic, equal, type Surroundings } from "./surroundings.ts";
+import { until } from "./waiting.ts";
 
 const partitions = [0, 1, 2, 3];
-const lookMs = 100;
-/** A member that died is missed after its session, and its group's coordinator before. */
-const changeMsMax = 60_000;
 
 /** One consumer of a group. */
 class Member {
@@ -29,13 +32,15 @@ interface Membership {
   readonly instance?: string;
   /** For another group than the check's own. */
   readonly group?: string;
+  /** For another client than the one that is examined. */
+  readonly library?: Prepared;
 }
 
 async function join(
   { openAnother, topic }: Surroundings,
-  { protocol, instance, group = groupOf(topic) }: Membership,
+  { protocol, instance, library, group = groupOf(topic) }: Membership,
 ): Promise<Member> {
-  const adapter = await openAnother();
+  const adapter = await openAnother(library);
   await ask({ adapter }, "join", { group, topic, protocol, instance: instance ?? null });
   return new Member(adapter);
 }
@@ -153,21 +158,45 @@ export const sharing: readonly Check[] = [
       await Promise.all([haveRead([one, two], sent), haveRead([other], sent)]);
     },
   },
+  {
+    name: "commits an offset for its group by hand, and computes the lag",
+    async run(surroundings) {
+      await createTopic(surroundings, 1);
+      const offset = 40;
+      const left = (await send(surroundings, "a")).slice(offset);
+      const place = { topic: surroundings.topic, group: groupOf(surroundings.topic) };
+      await ask(surroundings, "commit", { ...place, offset });
+      equal(await ask(surroundings, "lag", place), left.length);
+      const next = await join(surroundings, { protocol: "classic" });
+      await haveRead([next], left);
+      equal(await next.values(), left);
+    },
+  },
   ...checksOf("consumer", " (KIP-848)"),
   {
     name: "changes the protocol of its group member by member (KIP-848)",
+    run: (surroundings) => upgrade(surroundings, { protocol: "classic" }),
+  },
+  {
+    name: "upgrades a classic group of kafkajs (KIP-848)",
     async run(surroundings) {
-      await createTopic(surroundings, partitions.length);
-      const old = await join(surroundings, { protocol: "classic" });
-      await shareOut([old]);
-      const renewed = await join(surroundings, { protocol: "consumer" });
-      await shareOut([old, renewed]);
-      await haveRead([old, renewed], await send(surroundings, "a"));
-      await old.adapter.close();
-      await shareOut([renewed]);
+      await upgrade(surroundings, { protocol: "classic", library: await kafkajs.prepare() });
     },
   },
 ];
+
+/** A member of the consumer protocol joins a classic one; both read; the classic one leaves. */
+async function upgrade(surroundings: Surroundings, classic: Membership): Promise<void> {
+  await createTopic(surroundings, partitions.length);
+  const old = await join(surroundings, classic);
+  await shareOut([old]);
+  const renewed = await join(surroundings, { protocol: "consumer" });
+  await shareOut([old, renewed]);
+  await haveRead([old, renewed], await send(surroundings, "a"));
+  await old.adapter.close();
+  await shareOut([renewed]);
+  await haveRead([renewed], await send(surroundings, "b"));
+}
 
 function groupOf(topic: string): string {
   return `readers-of-${topic}`;
@@ -207,14 +236,6 @@ function haveRead(members: readonly Member[], values: readonly string[]): Promis
       return values.every((value) => found.has(value));
     },
   );
-}
-
-async function until(what: () => string, isSo: () => Promise<boolean>): Promise<void> {
-  for (let waitedMs = 0; waitedMs < changeMsMax; waitedMs += lookMs) {
-    if (await isSo()) return;
-    await sleep(lookMs);
-  }
-  throw new Error(`it took more than ${changeMsMax / 1000} s until ${what()}`);
 }
 
 /** The leader of the partition that Java's hash of the group's name chooses. */

@@ -3,6 +3,7 @@ import type { Cluster } from "@sordini/testing";
 import type {
   Adapter,
   ClientUnderTest,
+  Prepared,
   Questions,
   ReadRecord,
   SentRecord,
@@ -14,8 +15,8 @@ import { UnsupportedError } from "../client-port.ts";
 export interface Surroundings {
   readonly client: ClientUnderTest;
   readonly adapter: Adapter;
-  /** Another one, in a process of its own; it is closed when the check is over. */
-  readonly openAnother: () => Promise<Adapter>;
+  /** Another one in its own process, by default of the same client; closed after the check. */
+  readonly openAnother: (library?: Prepared) => Promise<Adapter>;
   readonly cluster: Cluster;
   /** Our own client, which looks at what the other one did. */
   readonly sordini: Client;

@@ -133,6 +133,16 @@ func join(asked compat.Asked) (any, error) {
 	return nil, nil
 }
 
+func commit(asked compat.Asked) (any, error) {
+	client := open(kgo.ConsumerGroup(asked.Group), kgo.ConsumeTopics(asked.Topic), kgo.DisableAutoCommit())
+	defer client.Close()
+	ctx := context.Background()
+	if err := client.PollFetches(ctx).Err(); err != nil {
+		return nil, err
+	}
+	return nil, client.CommitRecords(ctx, &kgo.Record{Topic: asked.Topic, Offset: asked.Offset - 1, LeaderEpoch: -1})
+}
+
 func bytes(value *string) []byte {
 	if value == nil {
 		return nil
@@ -165,6 +175,11 @@ func main() {
 		"join":     join,
 		"progress": progress.Answer,
 		"offsets":  offsets,
+		"commit":   commit,
+		"lag": func(asked compat.Asked) (any, error) {
+			lags, err := admin.Lag(ctx, asked.Group)
+			return lags[asked.Group].Lag.Total(), errors.Join(err, lags.Error())
+		},
 		"createTopic": func(asked compat.Asked) (any, error) {
 			_, err := admin.CreateTopic(ctx, asked.Partitions, asked.ReplicationFactor, nil, asked.Topic)
 			return nil, err

@@ -153,6 +153,31 @@ func join(asked compat.Asked) (any, error) {
 	return nil, nil
 }
 
+// committer commits one offset after the first record, which ends its session.
+type committer struct {
+	member
+	offset int64
+}
+
+func (committer committer) ConsumeClaim(session sarama.ConsumerGroupSession, claim sarama.ConsumerGroupClaim) error {
+	<-claim.Messages()
+	session.MarkOffset(committer.topic, 0, committer.offset, "")
+	session.Commit()
+	return nil
+}
+
+func commit(asked compat.Asked) (any, error) {
+	config := config()
+	config.Consumer.Offsets.Initial = sarama.OffsetOldest
+	config.Consumer.Offsets.AutoCommit.Enable = false
+	group, err := sarama.NewConsumerGroup(compat.Bootstrap(), asked.Group, config)
+	if err != nil {
+		return nil, err
+	}
+	err = group.Consume(context.Background(), []string{asked.Topic}, committer{member{asked.Topic}, asked.Offset})
+	return nil, errors.Join(err, group.Close())
+}
+
 func text(value []byte) *string {
 	if value == nil {
 		return nil
@@ -175,6 +200,15 @@ func main() {
 		"read":     read,
 		"join":     join,
 		"progress": progress.Answer,
+		"commit":   commit,
+		"lag": func(asked compat.Asked) (any, error) {
+			committed, err := admin.ListConsumerGroupOffsets(asked.Group, map[string][]int32{asked.Topic: {0}})
+			if err != nil {
+				return nil, err
+			}
+			end, err := client.GetOffset(asked.Topic, 0, sarama.OffsetNewest)
+			return end - committed.GetBlock(asked.Topic, 0).Offset, err
+		},
 		"offsets": func(asked compat.Asked) (any, error) {
 			earliest, err := client.GetOffset(asked.Topic, asked.Partition, sarama.OffsetOldest)
 			latest, lastErr := client.GetOffset(asked.Topic, asked.Partition, sarama.OffsetNewest)

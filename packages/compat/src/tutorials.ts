@@ -1,0 +1,157 @@
+// The first programs of somebody who learns Kafka, in `tutorials/`: default settings, no error
+// handling, one process each. They are judged by what they print.
+
+import { spawn } from "node:child_process";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { type Admin, Kafka, logLevel } from "kafkajs";
+import { run } from "./clients/install.ts";
+import { confluentKafka, kafkaPython } from "./clients/python.ts";
+import { outcomeOf, type Result } from "./exam/examine.ts";
+import { equal } from "./exam/surroundings.ts";
+import { until } from "./exam/waiting.ts";
+
+/** What producer.py sends. */
+const messages = Array.from({ length: 30 }, (_, number) => `message ${number}`);
+const programMsMax = 60_000;
+const stderrMax = 500;
+
+const lessons: Readonly<Record<string, (lesson: Lesson) => Promise<void>>> = {
+  "send to a topic that nobody has created, read it from the start": async (lesson) => {
+    await lesson.run("producer.py");
+    await readEverythingOnce(await lesson.startGroup("one", 1));
+  },
+  "seek to an offset, and to the beginning": async (lesson) => {
+    await lesson.run("producer.py");
+    equal(await lesson.run("seek.py"), "message 20\nmessage 0\n");
+  },
+  "three consumers on three partitions": (lesson) => share(lesson, [1, 1, 1]),
+  "five consumers on three partitions: two are idle": (lesson) => share(lesson, [0, 0, 1, 1, 1]),
+  "two groups each see everything": async (lesson) => {
+    await lesson.createTopic(3);
+    const groups = await Promise.all([lesson.startGroup("one", 1), lesson.startGroup("two", 2)]);
+    await lesson.run("producer.py");
+    await Promise.all(groups.map(readEverythingOnce));
+  },
+};
+
+/** Runs every lesson with both libraries. Rejects with a MissingRuntimeError without Python. */
+export async function examineTutorials(
+  bootstrap: string,
+  onResult: (result: Result) => void,
+): Promise<readonly Result[]> {
+  const admin = new Kafka({ brokers: bootstrap.split(","), logLevel: logLevel.NOTHING }).admin();
+  await admin.connect();
+  await using _connection = { [Symbol.asyncDispose]: () => admin.disconnect() };
+  const results: Result[] = [];
+  for (const client of [kafkaPython, confluentKafka]) {
+    const options = { python: await client.python(), library: client.name, bootstrap, admin };
+    for (const [name, teach] of Object.entries(lessons)) {
+      using lesson = new Lesson({ ...options, topic: `lesson-${results.length}` });
+      const result = await outcomeOf(`${client.name}: ${name}`, teach(lesson));
+      results.push(result);
+      onResult(result);
+    }
+  }
+  return results;
+}
+
+/** `expected`: how many partitions each consumer reads, in ascending order. */
+async function share(lesson: Lesson, expected: readonly number[]): Promise<void> {
+  await lesson.createTopic(3);
+  const consumers = await lesson.startGroup("one", expected.length);
+  await lesson.run("producer.py");
+  await readEverythingOnce(consumers);
+  const counts = consumers.map(({ partitions }) => partitions.size);
+  equal(
+    counts.toSorted((a, b) => a - b),
+    expected,
+  );
+}
+
+async function readEverythingOnce(consumers: readonly Printed[]): Promise<void> {
+  const read = () => consumers.flatMap(({ values }) => values);
+  await until(
+    () => `everything is read ${stderrOf(consumers)}`,
+    async () => read().length >= messages.length,
+  );
+  equal(read().toSorted(), messages.toSorted());
+}
+
+/** What a consumer.py has printed so far. */
+interface Printed {
+  readonly partitions: Set<string>;
+  readonly values: string[];
+  stderr: string;
+}
+
+function stderrOf(consumers: readonly Printed[]): string {
+  return consumers.map(({ stderr }) => stderr).join("");
+}
+
+interface LessonOptions {
+  readonly python: string;
+  readonly library: string;
+  readonly bootstrap: string;
+  readonly topic: string;
+  readonly admin: Admin;
+}
+
+/** The programs of one library on one topic. Disposal ends the consumers. */
+class Lesson implements Disposable {
+  readonly #options: LessonOptions;
+  readonly #consumers = new DisposableStack();
+
+  constructor(options: LessonOptions) {
+    this.#options = options;
+  }
+
+  async createTopic(numPartitions: number): Promise<void> {
+    const { admin, topic } = this.#options;
+    await admin.createTopics({ topics: [{ topic, numPartitions }] });
+  }
+
+  /** Runs a program to its end; resolves to what it printed. */
+  run(program: string): Promise<string> {
+    return run(this.#options.python, this.#argumentsOf(program), { timeoutMs: programMsMax });
+  }
+
+  /** Resolves once the group is stable with `size` members. */
+  async startGroup(name: string, size: number): Promise<readonly Printed[]> {
+    const { admin, topic } = this.#options;
+    const group = `${topic}-${name}`;
+    const consumers = Array.from({ length: size }, () => this.#startConsumer(group));
+    await until(
+      () => `${group} has ${size} members ${stderrOf(consumers)}`,
+      async () => {
+        const [described] = (await admin.describeGroups([group])).groups;
+        return described?.state === "Stable" && described.members.length === size;
+      },
+    );
+    return consumers;
+  }
+
+  [Symbol.dispose](): void {
+    this.#consumers.dispose();
+  }
+
+  #startConsumer(group: string): Printed {
+    const child = spawn(this.#options.python, [...this.#argumentsOf("consumer.py"), group]);
+    this.#consumers.defer(() => void child.kill("SIGKILL"));
+    const printed: Printed = { partitions: new Set(), values: [], stderr: "" };
+    child.stderr.on("data", (data) => {
+      printed.stderr = `${printed.stderr}${data}`.slice(-stderrMax);
+    });
+    createInterface({ input: child.stdout }).on("line", (line) => {
+      const [partition = "", value = ""] = line.split(": ");
+      printed.partitions.add(partition);
+      printed.values.push(value);
+    });
+    return printed;
+  }
+
+  #argumentsOf(program: string): readonly string[] {
+    const { library, bootstrap, topic } = this.#options;
+    return ["-u", join(import.meta.dirname, "..", "tutorials", library, program), bootstrap, topic];
+  }
+}
