@@ -1,9 +1,12 @@
 import type { Benchmark } from "./row.ts";
 import { builtBenchmarks } from "./rows/built.ts";
+import { cleanerBenchmarks } from "./rows/cleaner.ts";
 import { connectionsBenchmarks } from "./rows/connections.ts";
 import { consumeBenchmarks } from "./rows/consume.ts";
 import { endToEndBenchmarks } from "./rows/end-to-end.ts";
 import { failoverBenchmarks } from "./rows/failover.ts";
+import { groupMembersBenchmarks } from "./rows/group-members.ts";
+import { groupOffsetsBenchmarks } from "./rows/group-offsets.ts";
 import { idempotenceBenchmarks } from "./rows/idempotence.ts";
 import { knownProducersBenchmarks } from "./rows/known-producers.ts";
 import { manyPartitionsBenchmarks } from "./rows/many-partitions.ts";
@@ -24,4 +27,7 @@ export const benchmarks: readonly Benchmark[] = [
   ...manyPartitionsBenchmarks,
   ...idempotenceBenchmarks,
   ...knownProducersBenchmarks,
+  ...groupMembersBenchmarks,
+  ...groupOffsetsBenchmarks,
+  ...cleanerBenchmarks,
 ];

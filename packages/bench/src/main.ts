@@ -8,7 +8,7 @@ import { rounded } from "./latency.ts";
 import { chooseByName, help, parseBenchOptions, UsageError } from "./options.ts";
 import { OthersMeter } from "./processes.ts";
 import { type Benchmark, isMet, type Row } from "./row.ts";
-import { floorsOf, tableOf } from "./table.ts";
+import { detailsOf, floorsOf, tableOf } from "./table.ts";
 
 process.exitCode = await main(process.argv.slice(2));
 
@@ -23,7 +23,12 @@ async function main(args: readonly string[]): Promise<number> {
     const calibration = await calibrate();
     const rows = await measureAll(chosen, options.scale);
     const isForPeople = process.stdout.isTTY && !options.json;
-    const tables = [tableOf(rows), floorsOf(rows), describeCalibration(calibration)];
+    const tables = [
+      tableOf(rows),
+      detailsOf(rows),
+      floorsOf(rows),
+      describeCalibration(calibration),
+    ];
     const report = `${tables.filter((table) => table !== "").join("\n")}\n`;
     (isForPeople ? process.stdout : process.stderr).write(report);
     if (options.json) print(JSON.stringify({ rows, calibration } satisfies Result));

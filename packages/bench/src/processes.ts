@@ -52,6 +52,18 @@ export async function busiestCpuPercent(
   return (Math.max(...(taken as number[])) / seconds) * 100;
 }
 
+/** How many cores some processes keep busy together during `work`; null without /proc. */
+export async function coresOf(
+  pids: readonly number[],
+  work: () => Promise<unknown>,
+): Promise<number | null> {
+  const before = pids.map(cpuSecondsOf);
+  const startedMs = performance.now();
+  await work();
+  const taken = sum(before.map((from, index) => secondsSince(pids[index] as number, from)));
+  return taken === null ? null : (taken * 1000) / (performance.now() - startedMs);
+}
+
 function secondsSince(pid: number, before: number | null): number | null {
   const now = cpuSecondsOf(pid);
   return now === null || before === null ? null : now - before;
@@ -81,7 +93,8 @@ export class CpuMeter {
   }
 }
 
-function sum(values: readonly (number | null)[]): number | null {
+/** Null when one of them is unknown. */
+export function sum(values: readonly (number | null)[]): number | null {
   return values.reduce(
     (total, value) => (total === null || value === null ? null : total + value),
     0,

@@ -14,6 +14,14 @@ export interface Figures {
   /** Resident memory of the largest node, 10^6 bytes. */
   readonly rssMb?: number | null;
   readonly floors?: readonly Floor[];
+  readonly details?: readonly Detail[];
+}
+
+/** A figure that only this row has, and for which there is no limit. */
+export interface Detail {
+  readonly what: string;
+  readonly measured: number | null;
+  readonly unit: string;
 }
 
 /** What a row promises: `measured` stays below `limit`. */

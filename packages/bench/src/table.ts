@@ -39,6 +39,17 @@ export function floorsOf(rows: readonly Row[]): string {
   return inColumns([["floor", "measured", "limit", ""], ...lines]);
 }
 
+/** The figures that have no column; empty when there are none. */
+export function detailsOf(rows: readonly Row[]): string {
+  const lines = rows.flatMap(({ name, details = [] }) =>
+    details.map(({ what, measured, unit }) => [
+      `${name}: ${what}`,
+      measured === null ? "-" : `${rounded(measured)} ${unit}`,
+    ]),
+  );
+  return lines.length === 0 ? "" : inColumns([["detail", "measured"], ...lines]);
+}
+
 function inColumns(cells: readonly (readonly string[])[]): string {
   const widths = (cells[0] as readonly string[]).map((_, index) =>
     Math.max(...cells.map((line) => (line[index] as string).length)),

@@ -1,0 +1,110 @@
+import { randomUUID } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
+import { errorName } from "@sordini/base";
+import { apis, type RequestOf } from "@sordini/wire";
+import { withCluster } from "../bench-cluster.ts";
+import { type BenchGroup, openGroups } from "../bench-groups.ts";
+import { KafkaConnection } from "../kafka-connection.ts";
+import { Latency } from "../latency.ts";
+import { coresOf, rssMbOf, sum } from "../processes.ts";
+import { type Benchmark, type Figures, noFigures } from "../row.ts";
+
+const groupCount = 1000;
+const groupSize = 5;
+const partitionsEach = 2;
+/** The brokers' default. */
+const heartbeatIntervalMs = 5_000;
+const roundsToBalanceMax = 10;
+
+export const groupMembersBenchmarks: readonly Benchmark[] = [
+  { name: `groups: ${groupCount} of ${groupSize} members`, run: measure },
+];
+
+/**
+ * What stable groups (KIP-848) cost all three nodes together, beyond what these take when idle.
+ * Each member has a connection, which is counted, and sends heartbeats, whose times are the row's.
+ */
+function measure(scale: number): Promise<Figures> {
+  return withCluster(async (bench) => {
+    const { pids } = bench;
+    const count = Math.ceil(groupCount * scale);
+    const groups = await openGroups(bench, { count, partitions: groupSize * partitionsEach });
+    const idleCores = await coresOf(pids, () => sleep(heartbeatIntervalMs));
+    const idleMb = sum(pids.map(rssMbOf));
+    const members = groups.flatMap((group) =>
+      Array.from({ length: groupSize }, () => new Member(group)),
+    );
+    for (let round = 0; members.some(({ owned }) => owned !== partitionsEach); round++) {
+      if (round === roundsToBalanceMax) throw new Error("the groups do not become balanced");
+      await heartbeatAll(members, new Latency());
+    }
+    const latency = new Latency();
+    const cores = await coresOf(pids, async () => {
+      await heartbeatAll(members, latency);
+      await heartbeatAll(members, latency);
+    });
+    const thousandthsEach = (now: number | null, idle: number | null) =>
+      now === null || idle === null ? null : ((now - idle) * 1000) / count;
+    const memory = thousandthsEach(sum(pids.map(rssMbOf)), idleMb);
+    return {
+      ...noFigures,
+      ...{ p50Ms: latency.percentileMs(50), p99Ms: latency.percentileMs(99) },
+      details: [
+        { what: "resident memory a group", measured: memory, unit: "kB" },
+        { what: "CPU a group", measured: thousandthsEach(cores, idleCores), unit: "ms/s" },
+      ],
+    };
+  });
+}
+
+/** Spread over one interval, as those of independent members are. */
+async function heartbeatAll(members: readonly Member[], latency: Latency): Promise<void> {
+  await Promise.all(
+    members.map(async (member, index) => {
+      await sleep((index * heartbeatIntervalMs) / members.length);
+      const sentMs = performance.now();
+      await member.heartbeat();
+      latency.record(performance.now() - sentMs);
+    }),
+  );
+}
+
+type Heartbeat = RequestOf<typeof apis.consumerGroupHeartbeat>;
+
+/** Takes what it is assigned, and reads nothing. */
+class Member {
+  readonly #group: BenchGroup;
+  readonly #memberId = randomUUID();
+  #connection: KafkaConnection | undefined;
+  #epoch = 0;
+  #assignment: NonNullable<Heartbeat["topicPartitions"]> = [];
+
+  constructor(group: BenchGroup) {
+    this.#group = group;
+  }
+
+  /** How many partitions it has. */
+  get owned(): number {
+    return this.#assignment.flatMap(({ partitions }) => partitions).length;
+  }
+
+  /** The first one joins. A new assignment is acknowledged at once. */
+  async heartbeat(): Promise<void> {
+    const subscription = { subscribedTopicNames: [this.#group.topic], rebalanceTimeoutMs: 300_000 };
+    const join = this.#epoch === 0 ? { ...subscription, topicPartitions: [] } : {};
+    let isAssigned = await this.#send(join);
+    while (isAssigned) isAssigned = await this.#send({ topicPartitions: this.#assignment });
+  }
+
+  /** Resolves to whether the answer had an assignment. */
+  async #send(changes: Partial<Heartbeat>): Promise<boolean> {
+    const { groupId, coordinator } = this.#group;
+    this.#connection ??= new KafkaConnection(coordinator);
+    const request = { groupId, memberId: this.#memberId, memberEpoch: this.#epoch, ...changes };
+    const answer = await this.#connection.ask(apis.consumerGroupHeartbeat, 1, request);
+    if (answer.errorCode !== 0) throw new Error(`${groupId}: ${errorName(answer.errorCode)}`);
+    this.#epoch = answer.memberEpoch;
+    this.#assignment = answer.assignment?.topicPartitions ?? this.#assignment;
+    return answer.assignment !== null;
+  }
+}
