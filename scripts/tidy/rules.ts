@@ -65,7 +65,10 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       ...["grpc-listener", "client"],
     ],
   },
-  chaos: { purity: "edge", imports: ["base", "records", "wire", "client", "testing", "sim"] },
+  chaos: {
+    purity: "edge",
+    imports: ["base", "records", "wire", "coordinators", "client", "testing", "sim"],
+  },
   compat: { purity: "edge", imports: ["client", "testing"] },
   release: { purity: "edge", imports: [] },
   bench: { purity: "edge", imports: "anything" },

@@ -1,102 +1,22 @@
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { Client } from "@sordini/client";
-import { Chance } from "@sordini/sim";
-import { type Cluster, createCluster } from "@sordini/testing";
-import { ClusterLoad } from "./cluster-load.ts";
-import { ClusterView } from "./cluster-view.ts";
 import { nodeNames } from "./faults/victims.ts";
-import { generators } from "./generators/catalogue.ts";
-import { type HistoryFile, judgeFile, openHistory } from "./history-file.ts";
-import { closeOnInterrupt } from "./interruption.ts";
 import type { LiveView } from "./live-view.ts";
-import { type Kill, Nemesis } from "./nemesis.ts";
+import { runUnderLoad } from "./load-run.ts";
+import type { Kill, Nemesis } from "./nemesis.ts";
 import type { ChaosOptions } from "./options.ts";
-import { readEverything, TailReader } from "./reader.ts";
 import { type ChaosReport, reportOf } from "./report.ts";
-import { rotations } from "./rotations.ts";
-import { RunClock } from "./run-clock.ts";
-import { reasonOf } from "./waiting.ts";
 
-const brokers = 3;
-const partitions = 6;
-const topic = "chaos";
-const producers = 3;
-
-/**
- * Kills nodes of a cluster of three under load, heals it, reads everything and judges the run. The
- * cluster's folder stays when promises were broken. Throws when the cluster does not even start.
- */
-export async function runChaos(options: ChaosOptions, view: LiveView): Promise<ChaosReport> {
-  const folder = mkdtempSync(join(tmpdir(), "sordini-chaos-"));
-  const historyPath = options.historyPath ?? join(folder, "history.jsonl");
-  const history = openHistory(historyPath);
-  const dataDirectory = join(folder, "cluster");
-  view.tell(`seed ${options.seed}, history in ${historyPath}`);
-  await using cluster = await createCluster({
-    brokers,
-    dataDirectory,
-    settings: { "sordini.log.durability": options.durability },
-  });
-  using _interruption = closeOnInterrupt(cluster);
-  const outcome = await disturb({ options, cluster, history, view });
-  history.close();
-  const report = reportOf({ ...outcome, options, historyPath }, await judgeFile(historyPath));
-  await cluster.close();
-  if (report.violations.length > 0) view.tell(`data and logs are kept in ${dataDirectory}`);
-  else rmSync(dataDirectory, { recursive: true });
-  return report;
-}
-
-interface Run {
-  readonly options: ChaosOptions;
-  readonly cluster: Cluster;
-  readonly history: HistoryFile;
-  readonly view: LiveView;
-}
-
-async function disturb({ options, cluster, history, view }: Run) {
-  const clock = new RunClock();
-  const bootstraps = rotations(cluster.bootstrap, producers);
-  await Promise.all(cluster.nodes.map((node) => node.start()));
-  await using client = new Client({ bootstrap: cluster.bootstrap, clientId: "chaos-nemesis" });
-  const admin = client.admin();
-  const config = { "min.insync.replicas": "2" };
-  await admin.createTopics([{ name: topic, partitions, replicationFactor: brokers, config }]);
-
-  const { recordsPerSecond } = options;
-  const where = { topic, partitions, history, clock };
-  const openGenerator = generators[options.client];
-  const load = new ClusterLoad({ ...where, openGenerator, bootstraps, recordsPerSecond });
-  const startMs = Math.round(await load.start());
-  view.tell(`${brokers} processes, first acks=all acknowledgement after ${startMs} ms`);
-  const tail = new TailReader({ ...where, name: "tail", bootstrap: cluster.bootstrap });
-  tail.start();
-
-  const nemesis = new Nemesis({
-    ...{ cluster, load, history, clock },
-    view: new ClusterView(admin, topic),
-    chance: new Chance(options.seed),
-  });
+/** Kills nodes under load, one at a time. Throws when the cluster does not even start. */
+export function runChaos(options: ChaosOptions, view: LiveView): Promise<ChaosReport> {
   const kills: Kill[] = [];
-  const stoppedBy = await reasonOf(() => strikeAll({ nemesis, options, kills, view }));
-  // Whatever happened, the cluster gets its chance to heal, and everything is read.
-  const unreadBecause = await reasonOf(async () => {
-    await load.stop();
-    await nemesis.heal();
-    view.tell(`reading ${load.acknowledged} acknowledged records`);
-    for (const [index, bootstrap] of bootstraps.entries()) {
-      await readEverything({ ...where, bootstrap, name: `reader-${index + 1}` });
-    }
-  });
-  await tail.stop();
-  await load.close();
-  const { sent, failed, lastFailure } = load;
-  const tailRestarts = tail.restarts;
-  const durationMs = Math.round(clock.now());
-  const ends = { stoppedBy, unreadBecause };
-  return { kills, startMs, durationMs, sent, failed, lastFailure, tailRestarts, ...ends };
+  return runUnderLoad(
+    {
+      options,
+      partitions: 6,
+      disturb: ({ nemesis }) => strikeAll({ nemesis, options, kills, view }),
+      report: (outcome, verdict) => reportOf({ ...outcome, options, kills }, verdict),
+    },
+    view,
+  );
 }
 
 interface Strikes {

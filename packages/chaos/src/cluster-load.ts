@@ -24,7 +24,7 @@ const firstRecordMsMax = 30_000;
  * Uniquely named records under acks=all, at a steady rate that does not wait for acknowledgements,
  * to all partitions in turn. Every send, acknowledgement and failure goes to the history.
  */
-export class ClusterLoad {
+export class ClusterLoad implements AsyncDisposable {
   readonly #options: LoadOptions;
   readonly #generators: readonly Generator[];
   readonly #recoveries = new Set<Recovery>();
@@ -77,13 +77,18 @@ export class ClusterLoad {
     const waitedMs = await first.within(firstRecordMsMax);
     this.forget(first);
     if (waitedMs !== null) return first.sinceMs + waitedMs;
-    throw new Error(`no record was acknowledged within ${firstRecordMsMax} ms`);
+    const why = this.#lastFailure === "" ? "" : `: ${this.#lastFailure}`;
+    throw new Error(`no record was acknowledged within ${firstRecordMsMax} ms${why}`);
   }
 
   /** Sends no more; resolves once everything sent is acknowledged or failed. */
   async stop(): Promise<void> {
     clearInterval(this.#timer);
     await Promise.all(this.#generators.map((generator) => generator.flush()));
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
   }
 
   async close(): Promise<void> {
@@ -129,7 +134,8 @@ export class ClusterLoad {
     });
     if (!isTaken) return this.#block(generator);
     this.#sent++;
-    history.write({ kind: "sent", atMs: sentAtMs, name, producer: index, once: true });
+    const once = generator.mayDuplicate !== true;
+    history.write({ kind: "sent", atMs: sentAtMs, name, producer: index, once });
   }
 
   #block(generator: Generator): void {

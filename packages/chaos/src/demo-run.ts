@@ -3,6 +3,7 @@ import { Client } from "@sordini/client";
 import { type HistoryEvent, judge, unknownRecord } from "@sordini/sim";
 import { type Cluster, createCluster } from "@sordini/testing";
 import { ClusterView } from "./cluster-view.ts";
+import { type DemoGroupReport, runGroupAct } from "./demo-group.ts";
 import { DemoScreen } from "./demo-screen.ts";
 import { nodeNames } from "./faults/victims.ts";
 import type { Figures } from "./figures.ts";
@@ -21,6 +22,7 @@ export interface DemoReport extends Figures {
   readonly failovers: readonly { readonly client: string; readonly ms: number }[];
   /** Records whose key or fields are not those of the flight that was sent. */
   readonly different: number;
+  readonly group: DemoGroupReport;
   /** Sentences; empty when all is well. */
   readonly violations: readonly string[];
 }
@@ -34,15 +36,15 @@ const rejoinMsMax = 30_000;
 const downMs = 300;
 
 /** Each sends its half of the flights, and loses a leader meanwhile. */
-const acts = [
+const senders = [
   { client: "our SDK", open: openSordini },
   { client: "kafkajs", open: openKafkaJs },
 ] as const;
 
 /**
  * The promise in half a minute: 20,000 real flights into three processes, half of them by our SDK
- * and half by kafkajs, `kill -9` of a leader under each, and every record compared. Throws when the
- * cluster does not start or recover.
+ * and half by kafkajs, `kill -9` of a leader under each, and every record compared. Then a consumer
+ * group reads them (demo-group.ts). Throws when the cluster does not start or recover.
  */
 export async function runDemo(view: LiveView): Promise<DemoReport> {
   const flights = loadFlights();
@@ -61,15 +63,15 @@ export async function runDemo(view: LiveView): Promise<DemoReport> {
   const failovers: { client: string; ms: number }[] = [];
   screen.start();
   try {
-    for (const [index, act] of acts.entries()) {
-      const generator = act.open({
+    for (const [index, sender] of senders.entries()) {
+      const generator = sender.open({
         ...{ bootstrap: cluster.bootstrap, clientId: "demo", topic: name, partitions },
       });
       const share = shareOf(index, flights.length);
       const producer = new FlightProducer({ generator, flights, share, flightsPerSecond, clock });
       producers.push(producer);
-      const ms = await sendThroughAKill({ cluster, clusterView, producer, view, clock }, act);
-      failovers.push({ client: act.client, ms });
+      const ms = await sendThroughAKill({ cluster, clusterView, producer, view, clock }, sender);
+      failovers.push({ client: sender.client, ms });
       await generator.close();
       await clusterView.untilWhole(rejoinMsMax);
     }
@@ -80,22 +82,24 @@ export async function runDemo(view: LiveView): Promise<DemoReport> {
   const { reads, different } = await readBack(client, flights);
   const verdict = judge([...producers.flatMap(({ history }) => history), ...reads]);
   const { acknowledged, lost, reordered, duplicated, read } = verdict;
+  const group = await runGroupAct({ cluster, client, view, partitions, total: flights.length });
   const times = failovers.map(({ ms }) => ms);
   return {
     ...{ acknowledged, read, lost, reordered, duplicated, kills: failovers.length },
     ...{ startMs: Math.round(producers[0]?.firstAcknowledgedMs ?? 0), failovers },
     ...{ failoverP50Ms: Math.min(...times), failoverP99Ms: Math.max(...times) },
-    ...{ flights: flights.length, different: different.length },
+    ...{ flights: flights.length, different: different.length, group },
     violations: [
       ...producers.flatMap(({ failures }) => failures),
       ...verdict.violations.map(({ checker, text }) => `${checker}: ${text}`),
       ...different,
+      ...group.violations,
     ],
   };
 }
 
 function shareOf(index: number, total: number): Share {
-  const bound = (place: number): number => Math.floor((total * place) / acts.length);
+  const bound = (place: number): number => Math.floor((total * place) / senders.length);
   return { from: bound(index), to: bound(index + 1) };
 }
 

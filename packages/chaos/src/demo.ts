@@ -2,10 +2,12 @@
 
 import { parseArgs } from "node:util";
 import { type DemoReport, runDemo } from "./demo-run.ts";
+import { rowsOfVerdict } from "./groups/groups-report.ts";
 import { LiveView } from "./live-view.ts";
 
 const help = `Sends 20,000 flights to three processes, half of them by our SDK and half
-by kafkajs, kills a leader under each, and compares them all.
+by kafkajs, kills a leader under each, and compares them all. Then a group of three
+consumers reads them, while one of these and their coordinator are killed.
 
 Usage: npm run demo [-- --json]
 
@@ -61,8 +63,12 @@ function describe(report: DemoReport): string {
     row("different", report.different),
     row("start", `${report.startMs} ms`),
     ...report.failovers.map(({ client, ms }) => row("failover", `${ms} ms with ${client}`)),
+    ...rowsOfVerdict(report.group).map(([name, value]) => row(name, value)),
+    row("takeover", `${report.group.takeoverMs} ms`),
     "",
-    isWell ? "Every flight is there, field by field." : "Promises were broken:",
+    isWell
+      ? "Every flight is there, field by field, and the group has processed it."
+      : "Promises were broken:",
     ...violations.slice(0, sentencesMax).map((text) => `  ${text}`),
     ...(violations.length > sentencesMax ? [`  and ${violations.length - sentencesMax} more`] : []),
   ].join("\n");

@@ -1,12 +1,15 @@
 // `npm run chaos`: real processes, hurt under load; see options.ts for what it takes.
 
 import { runChaos } from "./chaos-run.ts";
+import { describeGroupsReport } from "./groups/groups-report.ts";
+import { runGroups } from "./groups/groups-run.ts";
 import { LiveView } from "./live-view.ts";
 import { UsageError } from "@sordini/sim";
 import { type ChaosCommand, help, parseChaosCommand } from "./options.ts";
 import { describeReport } from "./report.ts";
 import { describeTimedReport } from "./timed/timed-report.ts";
 import { runTimed } from "./timed/timed-run.ts";
+import { describeUpgradeReport, runUpgrade } from "./upgrade/upgrade-run.ts";
 
 process.exitCode = await main(process.argv.slice(2));
 
@@ -29,11 +32,19 @@ async function main(args: readonly string[]): Promise<number> {
   }
 }
 
-async function run(command: ChaosCommand, view: LiveView) {
-  if (command.mode === "timed") {
-    const report = await runTimed(command.options, view);
-    return { report, description: describeTimedReport(report) };
+async function run({ mode, options }: ChaosCommand, view: LiveView) {
+  switch (mode) {
+    case "kills":
+      return described(await runChaos(options, view), describeReport);
+    case "timed":
+      return described(await runTimed(options, view), describeTimedReport);
+    case "groups":
+      return described(await runGroups(options, view), describeGroupsReport);
+    case "upgrade":
+      return described(await runUpgrade(options, view), describeUpgradeReport);
   }
-  const report = await runChaos(command.options, view);
-  return { report, description: describeReport(report) };
+}
+
+function described<Report>(report: Report, describe: (report: Report) => string) {
+  return { report, description: describe(report) };
 }

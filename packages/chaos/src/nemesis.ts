@@ -52,12 +52,13 @@ export class Nemesis {
   }
 
   /** One kill and everything up to the cluster's full recovery; throws when that does not come. */
-  async strike(target: Target): Promise<Kill> {
+  async strike(target: Target | { readonly nodeId: number }): Promise<Kill> {
     const { load, view, chance } = this.#parts;
     await sleep(chance.between(pauseMs.min, pauseMs.max));
-    this.#checkAlive();
+    this.checkAlive();
     const partitions = await view.partitions();
-    const nodeIds = await this.#choose(target, partitions);
+    const nodeIds =
+      typeof target === "string" ? await this.#choose(target, partitions) : [target.nodeId];
     const affected = affectedBy(nodeIds, partitions);
     const acknowledgedBefore = load.acknowledged - this.#acknowledgedAtLastKill;
     this.#acknowledgedAtLastKill = load.acknowledged;
@@ -75,7 +76,7 @@ export class Nemesis {
       const failoverMs = await this.#recovered(recovery, nodeIds);
       return { nodeIds, affected, acknowledgedBefore, failoverMs, rejoinMs };
     } catch (error) {
-      this.#checkAlive(); // a crash explains more than what did not happen because of it
+      this.checkAlive(); // a crash explains more than what did not happen because of it
       throw error;
     } finally {
       load.forget(recovery);
@@ -140,8 +141,8 @@ export class Nemesis {
     return clock.now() - startedMs;
   }
 
-  /** A process that ends unasked is a fault of its own, and none of ours. */
-  #checkAlive(): void {
+  /** Throws when a process has ended unasked: that is a fault of its own, and none of ours. */
+  checkAlive(): void {
     const { nodes } = this.#parts.cluster;
     const dead = nodes.filter((node) => !node.isRunning && !this.#down.has(node.nodeId));
     const [first] = dead;

@@ -2,12 +2,13 @@ import { parseArgs } from "node:util";
 import { type NumberRule, parseMinutes, refuse, UsageError, wholeNumber } from "@sordini/sim";
 import { faultKinds, faultNames } from "./faults/catalogue.ts";
 import { type GeneratorName, generatorNames, generators } from "./generators/catalogue.ts";
+import { type MemberClient, memberClients } from "./groups/members/catalogue.ts";
 
 export const targets = ["leader", "follower", "controller", "random", "all"] as const;
 /** Which node a kill hits; `all` takes the whole cluster at once. */
 export type Target = (typeof targets)[number];
 
-interface CommonOptions {
+export interface CommonOptions {
   /** Whose producers send the records. */
   readonly client: GeneratorName;
   readonly recordsPerSecond: number;
@@ -31,7 +32,23 @@ export interface TimedOptions extends CommonOptions {
   readonly reportPath: string | null;
 }
 
+/** A run in which a consumer group reads the records. */
+export interface GroupsOptions extends CommonOptions {
+  readonly minutes: number;
+  /** The clients of which the group consists, one lineup after the other. */
+  readonly lineups: readonly (readonly MemberClient[])[];
+}
+
+export interface UpgradeOptions extends CommonOptions {
+  /** A git ref: the version that the cluster starts with. */
+  readonly from: string;
+}
+
+const defaultMembers = "kafkajs,kafkajs+confluent-kafka-848+sordini,sordini,confluent-kafka";
+
 export type ChaosCommand = (
+  | { readonly mode: "groups"; readonly options: GroupsOptions }
+  | { readonly mode: "upgrade"; readonly options: UpgradeOptions }
   | { readonly mode: "kills"; readonly options: ChaosOptions }
   | { readonly mode: "timed"; readonly options: TimedOptions }
 ) & { readonly json: boolean; readonly help: boolean };
@@ -40,6 +57,8 @@ export const help = `Hurts a real cluster under load, and proves that nothing wa
 
 Usage: npm run chaos -- --minutes M [--faults LIST] [options]
        npm run chaos -- --kills N [--target WHOM] [options]
+       npm run chaos -- --workload groups [--minutes M] [--members LIST] [options]
+       npm run chaos -- --upgrade-from REF [options]
 
 By the clock, with faults that overlap:
   --minutes M       how long; 0.5 is half a minute
@@ -55,7 +74,17 @@ Kill by kill, each with its full recovery:
                     random      any node (default)
                     all         the whole cluster at once
 
-Options of both:
+A group of 6 consumer processes on 12 partitions; members, coordinators and brokers are hurt:
+  --workload groups
+  --minutes M       how long; default 10
+  --members LIST    lineups that replace each other, separated by commas; + mixes clients in one:
+                    ${memberClients.join(", ")}
+                    default ${defaultMembers}
+
+A rolling upgrade to this checkout, node by node:
+  --upgrade-from REF  the commit, tag or branch that the cluster starts with
+
+Options of all:
   --client NAME     whose producers send: ${generatorNames.join(", ")}; default sordini
   --rate R          records sent a second, acks=all; default 1000
   --seed S          makes the same choices again; default: chosen, and printed
@@ -73,6 +102,8 @@ Examples:
   npm run chaos -- --minutes 5 --faults none
   npm run chaos -- --kills 50 --target random --rate 2000
   npm run chaos -- --kills 50 --client kafkajs
+  npm run chaos -- --workload groups --minutes 2 --members sordini,sordini+kafkajs
+  npm run chaos -- --upgrade-from HEAD~20
 `;
 
 /** Throws UsageError. */
@@ -87,6 +118,15 @@ export function parseChaosCommand(args: readonly string[]): ChaosCommand {
     historyPath: values.history ?? null,
   };
   const flags = { json: values.json ?? false, help: values.help ?? false };
+  if (values.workload !== undefined) {
+    return { mode: "groups", options: { ...common, ...groupsOptions(values) }, ...flags };
+  }
+  refuse(values, { names: ["members"], reason: "belongs to --workload groups" });
+  if (values["upgrade-from"] !== undefined) {
+    const names = [...faultOptions, "minutes"] as const;
+    refuse(values, { names, reason: "does not go together with --upgrade-from" });
+    return { mode: "upgrade", options: { ...common, from: values["upgrade-from"] }, ...flags };
+  }
   if (values.minutes === undefined) {
     refuse(values, { names: ["faults", "report"], reason: "belongs to --minutes" });
     return { mode: "kills", options: { ...common, ...killOptions(values) }, ...flags };
@@ -100,6 +140,8 @@ export function parseChaosCommand(args: readonly string[]): ChaosCommand {
   return { mode: "timed", options: { ...common, ...options }, ...flags };
 }
 
+const faultOptions = ["kills", "target", "faults", "report"] as const;
+
 type Values = ReturnType<typeof parse>;
 
 function parse(args: readonly string[]) {
@@ -112,6 +154,9 @@ function parse(args: readonly string[]) {
         report: { type: "string" },
         kills: { type: "string" },
         target: { type: "string" },
+        workload: { type: "string" },
+        members: { type: "string" },
+        "upgrade-from": { type: "string" },
         client: { type: "string" },
         rate: { type: "string" },
         seed: { type: "string" },
@@ -134,6 +179,29 @@ function killOptions(values: Values): Pick<ChaosOptions, "kills" | "target"> {
   }
   const kills = numberOr(values.kills, { option: "--kills", fallback: 10, ...upTo(1e6) });
   return { kills, target };
+}
+
+function groupsOptions(values: Values): Pick<GroupsOptions, "minutes" | "lineups"> {
+  const { workload, minutes = "10", members = defaultMembers } = values;
+  if (workload !== "groups") throw new UsageError(`--workload ${workload}: expected groups`);
+  const names = [...faultOptions, "upgrade-from"] as const;
+  refuse(values, { names, reason: "does not go together with --workload groups" });
+  const lineups = members.split(",").map((lineup) => lineup.split("+").map(parseMemberClient));
+  for (const index of lineups.keys()) {
+    const together = lineups.slice(index, index + 2).flat();
+    if (!together.includes("kafkajs") || !together.includes("confluent-kafka")) continue;
+    throw new UsageError(
+      `--members ${members}: kafkajs and confluent-kafka have no assignor in common; ` +
+        "take confluent-kafka-848, or put another lineup between them",
+    );
+  }
+  return { minutes: parseMinutes(minutes), lineups };
+}
+
+function parseMemberClient(text: string): MemberClient {
+  const client = memberClients.find((name) => name === text);
+  if (client !== undefined) return client;
+  throw new UsageError(`--members: there is no "${text}", only ${memberClients.join(", ")}`);
 }
 
 function parseClient(text: string): GeneratorName {

@@ -1,8 +1,9 @@
 import type { Verdict } from "@sordini/sim";
 import type { Figures } from "./figures.ts";
+import type { LoadOutcome } from "./load-run.ts";
 
 /** What the reports of all runs say. */
-export interface CommonReport extends Figures {
+export interface LoadReport extends Omit<Figures, "kills" | "failoverP50Ms" | "failoverP99Ms"> {
   readonly sent: number;
   /** Records whose delivery was given up; they may or may not be there. */
   readonly failed: number;
@@ -10,10 +11,22 @@ export interface CommonReport extends Figures {
   readonly violations: readonly string[];
 }
 
+/** Of runs that measure failovers. */
+export interface CommonReport extends LoadReport, Figures {}
+
+/** For a run in which a majority is always up, so that no send may fail. */
+export function loadReportOf(outcome: LoadOutcome, verdict: Verdict): LoadReport {
+  const { sent, failed, lastFailure, startMs } = outcome;
+  const { acknowledged, read, lost, reordered, duplicated } = verdict;
+  const violations = [...violationsOfEnd(outcome), ...violationsOfHistory(verdict)];
+  if (failed > 0) violations.push(`${failed} sends failed: ${lastFailure}`);
+  return { sent, failed, acknowledged, read, lost, reordered, duplicated, startMs, violations };
+}
+
 export type Row = readonly [name: string, value: string];
 
 /** A report for people: what all runs count, the rows of this kind of run, and the verdict. */
-export function describeRun(report: CommonReport, rows: readonly Row[]): string {
+export function describeRun(report: LoadReport, rows: readonly Row[]): string {
   const { violations } = report;
   const failed = report.failed === 0 ? "" : `, ${report.failed} failed`;
   const common: Row[] = [

@@ -1,5 +1,6 @@
 import type { Verdict } from "@sordini/sim";
 import { percentile } from "./figures.ts";
+import type { LoadOutcome } from "./load-run.ts";
 import type { Kill } from "./nemesis.ts";
 import type { ChaosOptions } from "./options.ts";
 import {
@@ -22,21 +23,9 @@ export interface ChaosReport extends CommonReport {
   readonly historyPath: string;
 }
 
-/** What a run brought, as far as it came. */
-export interface ChaosOutcome {
+export interface ChaosOutcome extends LoadOutcome {
   readonly options: ChaosOptions;
   readonly kills: readonly Kill[];
-  readonly startMs: number;
-  readonly durationMs: number;
-  readonly sent: number;
-  readonly failed: number;
-  readonly lastFailure: string;
-  readonly tailRestarts: number;
-  readonly historyPath: string;
-  /** Why the kills ended early; null when they did not. */
-  readonly stoppedBy: string | null;
-  /** Why not everything could be read; null when it could. */
-  readonly unreadBecause: string | null;
 }
 
 export function reportOf(outcome: ChaosOutcome, verdict: Verdict): ChaosReport {

@@ -62,6 +62,13 @@ test.each([
   });
 });
 
+test("lineups of a group", () => {
+  expect(parse("--workload groups --members sordini,sordini+kafkajs")).toMatchObject({
+    mode: "groups",
+    options: { minutes: 10, lineups: [["sordini"], ["sordini", "kafkajs"]] },
+  });
+});
+
 test("--help names every fault", () => {
   for (const name of faultNames) expect(help).toContain(` ${name} `);
 });
@@ -80,6 +87,12 @@ test.each([
   ["--minutes 1 --faults kil", '--faults kil: there is no "kil", only kill, kill-all, pause'],
   ["--minutes 1 --kills 3", "--kills does not go together with --minutes"],
   ["--faults kill", "--faults belongs to --minutes"],
+  ["--workload group", "--workload group: expected groups"],
+  ["--workload groups --kills 3", "--kills does not go together with --workload groups"],
+  ["--workload groups --members sordini+", '--members: there is no "", only sordini, kafkajs'],
+  ["--workload groups --members kafkajs,confluent-kafka", "have no assignor in common"],
+  ["--members kafkajs", "--members belongs to --workload groups"],
+  ["--upgrade-from main --minutes 1", "--minutes does not go together with --upgrade-from"],
   ["50", "Unexpected argument '50'"],
 ])("%s is refused", (line, message) => {
   expect(() => parse(line)).toThrow(UsageError);

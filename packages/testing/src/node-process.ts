@@ -73,12 +73,15 @@ export class NodeProcess {
     return this.#ending;
   }
 
-  /** Spawns the process; resolves once it serves, rejects with its last words if it ends before. */
-  async start(): Promise<void> {
+  /**
+   * Spawns the process; resolves once it serves, rejects with its last words if it ends before.
+   * `program` is the entry file of another version's server, for tests of an upgrade.
+   */
+  async start({ program = serverMain }: { program?: string | undefined } = {}): Promise<void> {
     if (this.#child !== null) throw new Error(`node ${this.nodeId} is already running`);
     await Promise.all(this.#doors.map((door) => door.open()));
     const options = ["--config", this.#configFile, "--end-with-stdin"];
-    const server = [process.execPath, ...serverNodeFlags, serverMain, ...options];
+    const server = [process.execPath, ...serverNodeFlags, program, ...options];
     const [command = process.execPath, ...args] = [...this.#launcher, ...server];
     const child = spawn(command, args, {
       stdio: ["pipe", "pipe", "pipe"],

@@ -28,6 +28,8 @@ export interface GeneratorOptions {
  * same load, and the same judge, serve every library.
  */
 export interface Generator {
+  /** The exception: an SDK from before idempotent producers, whose retries may be stored twice. */
+  readonly mayDuplicate?: boolean;
   /** Resolves once there is space for records. Rejects while no broker answers. */
   ready(): Promise<void>;
   /** Never waits. False: there is no space, and nothing was taken. */

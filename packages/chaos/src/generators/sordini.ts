@@ -6,9 +6,12 @@ const deliveryTimeoutMs = 60_000;
 const bufferBytes = 8 * 1024 * 1024;
 const closeTimeoutMs = 1000;
 
-/** Our own SDK, over gRPC. */
-export function openSordini({ bootstrap, clientId, topic }: GeneratorOptions): Generator {
-  const client = new Client({ bootstrap, clientId });
+/** Our own SDK, over gRPC; `Sdk` may be the `Client` of another version. */
+export function openSordini(
+  { bootstrap, clientId, topic }: GeneratorOptions,
+  Sdk = Client,
+): Generator {
+  const client = new Sdk({ bootstrap, clientId });
   const producer = client.producer({ acks: "all", deliveryTimeoutMs, bufferBytes });
   return {
     ready: () => producer.ready(topic),

@@ -104,7 +104,7 @@ class TimedRun {
 
     const clock = this.#clock;
     const where = { topic, partitions, history, clock };
-    const load = new ClusterLoad({
+    await using load = new ClusterLoad({
       ...where,
       openGenerator: generators[options.client],
       bootstraps: rotations(cluster.bootstrap, producers),
@@ -142,7 +142,6 @@ class TimedRun {
       convergence = compareReplicas(cluster.nodes.map(({ dataDirectory }) => dataDirectory));
     });
     await tail.stop();
-    await load.close();
     const { sent, failed, lastFailure } = load;
     const { calmMs, calmChanges, partitions: leaders, controllers } = watch;
     return {

@@ -1,0 +1,130 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { ClusterView } from "../cluster-view.ts";
+import type { LiveView } from "../live-view.ts";
+import type { Stage } from "../load-run.ts";
+import type { Step } from "./events.ts";
+import type { Group } from "./group.ts";
+import type { MemberProcess } from "./member-process.ts";
+import type { MemberClient } from "./members/catalogue.ts";
+import { findCoordinator, offsetsTopic } from "./offsets-log.ts";
+
+export interface GroupNemesisParts extends Stage {
+  readonly group: Group;
+  /** Members are of these clients in turn. */
+  readonly lineup: readonly MemberClient[];
+  readonly view: LiveView;
+}
+
+/** Resolves when the group has got over it. */
+type GroupFault = () => Promise<void>;
+
+const groupSize = 6;
+const calmMs = 2_000;
+const rejoinMsMax = 60_000;
+/** A node dies at most 500 ms into its strike: a member's fault comes before or after that. */
+const overlapMsMax = 1_000;
+
+/**
+ * Hurts a group and its brokers, one step at a time: the next begins when the group is stable
+ * again, so that each figure belongs to one fault. Whatever waits throws when that does not come.
+ */
+export class GroupNemesis {
+  readonly #parts: GroupNemesisParts;
+
+  constructor(parts: GroupNemesisParts) {
+    this.#parts = parts;
+  }
+
+  /** Replaces the members while the group reads, which may change its protocol (KIP-848). */
+  async takeOver(): Promise<void> {
+    const { group, lineup, view } = this.#parts;
+    view.tell(`${groupSize} members of ${lineup.join(", ")}`);
+    const old = group.running;
+    for (let i = 0; i < groupSize; i++) group.add(lineup[i % lineup.length] as MemberClient);
+    await group.untilBalanced();
+    await Promise.all(old.map((member) => member.leave()));
+    await group.untilStable();
+  }
+
+  /** Every fault once and crashes three times, in an order by the dice; then again, for ever. */
+  *faults(): Generator<GroupFault> {
+    const crash = () => this.#crash();
+    for (;;) {
+      const deck = [
+        ...[crash, crash, crash],
+        () => this.#step("calm", null, () => sleep(calmMs)),
+        () => this.#pause(),
+        () => this.#growAndShrink(),
+        () => this.#killBroker(),
+        () => this.#killCoordinator(null),
+        () => this.#killCoordinator(this.#victim()),
+      ];
+      while (deck.length > 0) yield* deck.splice(this.#parts.chance.between(0, deck.length - 1), 1);
+    }
+  }
+
+  async #crash(): Promise<void> {
+    const victim = this.#victim();
+    await this.#step("crash", victim, () => victim.kill());
+    await this.#join(victim.client);
+  }
+
+  /** For longer than its session: it wakes up with partitions that others have by then. */
+  async #pause(): Promise<void> {
+    const victim = this.#victim();
+    await this.#step("pause", victim, async () => victim.pause());
+    await this.#step("resume", victim, async () => victim.resume());
+  }
+
+  async #growAndShrink(): Promise<void> {
+    const victim = this.#victim();
+    await this.#join(victim.client);
+    await this.#step("leave", victim, () => victim.leave());
+  }
+
+  #join(client: MemberClient): Promise<void> {
+    return this.#step("join", null, async () => this.#parts.group.add(client));
+  }
+
+  #killBroker(): Promise<void> {
+    const { chance, cluster } = this.#parts;
+    return this.#step("broker", null, () => this.#strike(chance.pick(cluster.nodes).nodeId));
+  }
+
+  /** With a victim, in the middle of a rebalance: it crashes or leaves, and another one joins. */
+  async #killCoordinator(victim: MemberProcess | null): Promise<void> {
+    const { client, chance, group } = this.#parts;
+    const nodeId = await findCoordinator(client);
+    const [delayMs, isCrash] = [chance.between(0, overlapMsMax), chance.isHit(0.5)];
+    const replace = async (): Promise<void> => {
+      if (victim === null) return;
+      group.add(victim.client);
+      await sleep(delayMs);
+      await (isCrash ? victim.kill() : victim.leave());
+    };
+    await this.#step("broker", victim, () => Promise.all([this.#strike(nodeId), replace()]));
+  }
+
+  async #strike(nodeId: number): Promise<void> {
+    const { client, nemesis, view } = this.#parts;
+    const role = (await findCoordinator(client)) === nodeId ? ", the coordinator" : "";
+    view.tell(`  kill -9 node ${nodeId}${role}`);
+    await nemesis.strike({ nodeId });
+    await new ClusterView(client.admin(), offsetsTopic).untilWhole(rejoinMsMax);
+  }
+
+  #victim(): MemberProcess {
+    return this.#parts.chance.pick(this.#parts.group.running);
+  }
+
+  async #step(kind: Step["kind"], member: MemberProcess | null, act: () => Promise<unknown>) {
+    const { group, lineup, nemesis, view } = this.#parts;
+    const victim = member?.name ?? null;
+    const ms = await group.step({ kind, victim, lineup: lineup.join("+") }, async () => {
+      await act();
+      await group.untilStable();
+    });
+    nemesis.checkAlive();
+    view.tell(`  ${kind.padEnd(7)}${(victim ?? "").padEnd(24)} stable after ${ms} ms`);
+  }
+}

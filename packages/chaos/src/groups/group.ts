@@ -1,0 +1,149 @@
+import type { Client } from "@sordini/client";
+import { until } from "../waiting.ts";
+import type { GroupHistory, MemberEvent, Step } from "./events.ts";
+import { MemberProcess } from "./member-process.ts";
+import type { MemberClient } from "./members/catalogue.ts";
+import { type MemberOptions, memberTimes } from "./members/options.ts";
+import { readCommits } from "./offsets-log.ts";
+import { Owners } from "./owners.ts";
+
+export interface GroupOptions extends Omit<MemberOptions, keyof typeof memberTimes> {
+  readonly partitions: number;
+}
+
+/** Several sessions, and the retries of every library. */
+const waitMsMax = 90_000;
+
+/** A consumer group of real processes, and its history. Disposal kills them. */
+export class Group implements AsyncDisposable {
+  readonly #client: Client;
+  readonly #options: GroupOptions;
+  readonly #members: MemberProcess[] = [];
+  readonly #events: MemberEvent[] = [];
+  readonly #steps: Step[] = [];
+  readonly #owners = new Owners();
+  /** By partition: the offset after the highest one processed. */
+  readonly #next: number[];
+  readonly #committed = new Map<number, number>();
+  /** A paused member would not notice that the run was interrupted. */
+  readonly #onExit = (): void => void this[Symbol.asyncDispose]();
+
+  constructor(client: Client, options: GroupOptions) {
+    this.#client = client;
+    this.#options = options;
+    this.#next = Array.from({ length: options.partitions }, () => 0);
+    process.once("exit", this.#onExit);
+  }
+
+  get running(): readonly MemberProcess[] {
+    return this.#members.filter(({ isRunning }) => isRunning);
+  }
+
+  /** Records that the group has got past. */
+  get processed(): number {
+    return this.#next.reduce((sum, offset) => sum + offset, 0);
+  }
+
+  /** Who owns what, for people. */
+  get assignment(): string {
+    const shareOf = (name: string) => this.#owners.partitionsOf(name).join(",") || "none";
+    return this.running.map(({ name }) => `${name}: ${shareOf(name)}`).join("    ");
+  }
+
+  /** Starts a member; its name is `label` and a number. */
+  add(client: MemberClient, label: string = client): MemberProcess {
+    const member = new MemberProcess({
+      name: `${label}-${this.#members.length + 1}`,
+      client,
+      options: { ...this.#options, ...memberTimes },
+      onEvent: (event) => this.#see(event),
+    });
+    this.#members.push(member);
+    return member;
+  }
+
+  /** Runs `work` as one step of the history; resolves to the milliseconds that it took. */
+  async step(step: Omit<Step, "fromMs" | "toMs">, work: () => Promise<unknown>): Promise<number> {
+    const fromMs = Date.now();
+    try {
+      await work();
+      return Date.now() - fromMs;
+    } finally {
+      this.#steps.push({ ...step, fromMs, toMs: Date.now() });
+    }
+  }
+
+  /** Until each partition has one running owner, and the members have even shares. */
+  untilBalanced(): Promise<void> {
+    return this.until("the group is balanced", () => this.#isBalanced());
+  }
+
+  /**
+   * Until it is balanced, and has committed past where the partitions ended by then. A member may
+   * read without a coordinator: only a commit shows that it has found one.
+   */
+  async untilStable(): Promise<void> {
+    await this.untilBalanced();
+    const ends = await this.#ends();
+    const isAhead = () => ends.every((end, index) => (this.#committed.get(index) ?? 0) > end);
+    await this.until("every partition is committed", () => this.#isBalanced() && isAhead());
+  }
+
+  /** Throws after a while, and as soon as a member has failed. */
+  async until(what: string, holds: () => boolean): Promise<void> {
+    try {
+      await until({ what, maxMs: waitMsMax }, async () => {
+        for (const member of this.#members) member.check();
+        return holds();
+      });
+    } catch (error) {
+      throw new Error(`${(error as Error).message} (${this.assignment})`, { cause: error });
+    }
+  }
+
+  /** Once nothing more is written: the members read to the end and leave. */
+  async finish(): Promise<void> {
+    const total = (await this.#ends()).reduce((sum, end) => sum + end, 0);
+    await this.until("everything is processed", () => this.processed >= total);
+    await Promise.all(this.running.map((member) => member.leave()));
+  }
+
+  /** Kills the members that are left, so that nothing happens after the log is read. */
+  async history(): Promise<GroupHistory> {
+    await this[Symbol.asyncDispose]();
+    return {
+      events: this.#events.toSorted((a, b) => a.atMs - b.atMs),
+      steps: this.#steps,
+      commits: await readCommits(this.#client),
+      ends: await this.#ends(),
+    };
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    process.off("exit", this.#onExit);
+    await Promise.all(this.#members.map((member) => member.kill()));
+  }
+
+  #see(event: MemberEvent): void {
+    this.#events.push(event);
+    this.#owners.see(event);
+    if (event.kind === "committed") this.#committed.set(event.partition, event.offset);
+    if (event.kind !== "processed") return;
+    const { partition, offsets } = event;
+    this.#next[partition] = Math.max(this.#next[partition] ?? 0, (offsets.at(-1) ?? -1) + 1);
+  }
+
+  #isBalanced(): boolean {
+    const { partitions } = this.#options;
+    const shares = this.running.map(({ name }) => this.#owners.partitionsOf(name));
+    const isEven = shares.every(({ length }) => Math.abs(length - partitions / shares.length) < 1);
+    const owned = shares.flat();
+    return isEven && owned.length === partitions && new Set(owned).size === partitions;
+  }
+
+  async #ends(): Promise<readonly number[]> {
+    const places = this.#next.map((_, partition) => ({ topic: this.#options.topic, partition }));
+    const listed = await this.#client.admin().listOffsets(places, "latest");
+    return listed.toSorted((a, b) => a.partition - b.partition).map(({ offset }) => offset ?? 0);
+  }
+}

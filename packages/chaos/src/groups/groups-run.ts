@@ -1,0 +1,77 @@
+import { createWriteStream } from "node:fs";
+import { join } from "node:path";
+import { pipeline } from "node:stream/promises";
+import type { LiveView } from "../live-view.ts";
+import { runUnderLoad, type Stage } from "../load-run.ts";
+import type { GroupsOptions } from "../options.ts";
+import { loadReportOf } from "../report-text.ts";
+import { reasonOf } from "../waiting.ts";
+import { emptyHistory, type GroupHistory } from "./events.ts";
+import { Group } from "./group.ts";
+import { GroupNemesis, type GroupNemesisParts } from "./group-nemesis.ts";
+import { type GroupsReport, groupsReportOf } from "./groups-report.ts";
+import { memberTimes } from "./members/options.ts";
+
+const partitions = 12;
+
+const settings = {
+  "group.consumer.session.timeout.ms": String(memberTimes.sessionTimeoutMs),
+  "group.consumer.heartbeat.interval.ms": String(memberTimes.heartbeatIntervalMs),
+  "auto.leader.rebalance.enable": "false", // a coordinator moves only in the steps that say so
+  "log.cleaner.enable": "false", // the judges read every commit
+};
+
+/**
+ * One group reads a topic under load while its members, their coordinator and other brokers are
+ * hurt. Each lineup of clients has an equal share of the time. Throws when no cluster starts.
+ */
+export function runGroups(options: GroupsOptions, view: LiveView): Promise<GroupsReport> {
+  let history = emptyHistory;
+  const disturb = async (stage: Stage): Promise<void> => {
+    const { client, cluster, topic, folder } = stage;
+    const { bootstrap } = cluster;
+    await using group = new Group(client, { bootstrap, topic, partitions, group: "chaos" });
+    const stoppedBy = await reasonOf(() => hurt({ ...stage, group, view }, options));
+    // What happened until then is judged all the same, and may say why.
+    const unreadBecause = await reasonOf(async () => {
+      history = await group.history();
+      await pipeline(linesOf(history), createWriteStream(join(folder, "group.jsonl")));
+    });
+    const reason = stoppedBy ?? unreadBecause;
+    if (reason !== null) throw new Error(reason);
+  };
+  return runUnderLoad(
+    {
+      ...{ options, partitions, settings, disturb },
+      report: (outcome, verdict) => groupsReportOf(loadReportOf(outcome, verdict), history),
+    },
+    view,
+  );
+}
+
+async function hurt(
+  parts: Omit<GroupNemesisParts, "lineup">,
+  { lineups, minutes }: GroupsOptions,
+): Promise<void> {
+  for (const lineup of lineups) {
+    const nemesis = new GroupNemesis({ ...parts, lineup });
+    await nemesis.takeOver();
+    const endMs = performance.now() + (minutes * 60_000) / lineups.length;
+    for (const fault of nemesis.faults()) {
+      await fault();
+      if (performance.now() >= endMs) break;
+    }
+  }
+  await parts.load.stop();
+  await parts.group.finish();
+}
+
+/** Steps, what members did and what was stored, in order of time. */
+function* linesOf({ steps, events, commits }: GroupHistory): Generator<string> {
+  const all = [
+    ...steps.map((step) => ({ ...step, atMs: step.fromMs })),
+    ...events,
+    ...commits.map((commit) => ({ kind: "stored", ...commit })),
+  ];
+  for (const each of all.sort((a, b) => a.atMs - b.atMs)) yield `${JSON.stringify(each)}\n`;
+}

@@ -1,0 +1,174 @@
+// The promises of a consumer group, judged from what its members saw and its coordinators stored.
+// Each judge yields a sentence for each violation.
+
+import { violationsMax } from "@sordini/sim";
+import type { GroupHistory, MemberEvent } from "./events.ts";
+import { Owners } from "./owners.ts";
+
+export interface GroupVerdict {
+  /** Different records that some member processed. */
+  readonly processed: number;
+  /** How often a record was processed again, which at-least-once delivery allows. */
+  readonly repeated: number;
+  readonly skipped: number;
+  readonly commits: number;
+  /** Commits below the one before them. */
+  readonly regressions: number;
+  /** Sentences; empty when all is well. */
+  readonly violations: readonly string[];
+}
+
+type Judge = (history: GroupHistory) => Generator<string>;
+
+const judges: Readonly<Record<string, readonly Judge[]>> = {
+  GroupOwnsPartitionOnce: [oneOwnerPerEpoch, revokedBeforeAssigned, onlyOwnersProcess],
+  NoRecordSkipped: [noGaps, onlyProcessedIsCommitted],
+  OffsetsNeverRegress: [commitsAscend, acknowledgedCommitsAreStored, ownersResumeAtCommits],
+};
+
+/** Runs every judge (I39, I41) over the history of a group that has read its topic to the end. */
+export function judgeGroup(history: GroupHistory): GroupVerdict {
+  const violations = Object.entries(judges).flatMap(([promise, ofPromise]) =>
+    ofPromise
+      .flatMap((judge) => [...judge(history)].slice(0, violationsMax))
+      .map((text) => `${promise}: ${text}`),
+  );
+  const processed = sum(firstProcessed(history).map(({ size }) => size));
+  const deliveries = sum(ofKind(history, "processed").map(({ offsets }) => offsets.length));
+  return {
+    processed,
+    repeated: deliveries - processed,
+    skipped: sum(history.ends) - processed,
+    commits: history.commits.length,
+    regressions: [...commitsAscend(history)].length,
+    violations,
+  };
+}
+
+function* oneOwnerPerEpoch(history: GroupHistory): Generator<string> {
+  const owners = new Map<string, string>();
+  for (const { member, partitions, epoch } of ofKind(history, "assigned")) {
+    for (const partition of partitions) {
+      const key = `partition ${partition} in epoch ${epoch}`;
+      const first = owners.get(key) ?? member;
+      owners.set(key, first);
+      if (first !== member) yield `${first} and ${member} both own ${key}`;
+    }
+  }
+}
+
+/**
+ * Only a member whose session may have expired can lose a partition without knowing it: one that is
+ * paused, or looks for its coordinator after a broker died.
+ */
+function* revokedBeforeAssigned({ events, steps }: GroupHistory): Generator<string> {
+  const owners = new Owners();
+  const mayHaveExpired = (member: string, atMs: number): boolean =>
+    steps.some(({ kind, victim, fromMs, toMs }) => {
+      const isPaused = victim === member && (kind === "pause" || kind === "resume");
+      return (kind === "broker" || isPaused) && fromMs <= atMs && atMs <= toMs;
+    });
+  for (const event of events) {
+    owners.see(event);
+    if (event.kind !== "assigned") continue;
+    const { member, partitions, atMs } = event;
+    for (const partition of partitions) {
+      for (const other of owners.membersOf(partition)) {
+        if (other === member || mayHaveExpired(other, atMs)) continue;
+        yield `${member} got partition ${partition} at ${atMs}, while ${other} still had it`;
+      }
+    }
+  }
+}
+
+function* onlyOwnersProcess({ events }: GroupHistory): Generator<string> {
+  const owners = new Owners();
+  for (const event of events) {
+    // A signal takes a moment: what a member does after `killed` it still does as an owner.
+    if (event.kind !== "killed") owners.see(event);
+    if (event.kind !== "processed") continue;
+    const { member, partition, atMs } = event;
+    if (owners.partitionsOf(member).includes(partition)) continue;
+    yield `${member} processed partition ${partition} at ${atMs} without owning it`;
+  }
+}
+
+/** A gap counts also where a later owner happens to fill it. */
+function* noGaps(history: GroupHistory): Generator<string> {
+  const next = history.ends.map(() => 0);
+  for (const { member, partition, offsets } of ofKind(history, "processed")) {
+    for (const offset of offsets) {
+      const due = next[partition] ?? 0;
+      if (offset > due) yield `${member} skipped ${due} to ${offset - 1} of partition ${partition}`;
+      next[partition] = Math.max(due, offset + 1);
+    }
+  }
+  for (const [partition, end] of history.ends.entries()) {
+    if (next[partition] === end) continue;
+    yield `partition ${partition} ends at ${end}, and was processed up to ${next[partition]}`;
+  }
+}
+
+/** A commit that runs ahead skips records only if its member dies just then: it counts anyway. */
+function* onlyProcessedIsCommitted(history: GroupHistory): Generator<string> {
+  const times = firstProcessed(history);
+  for (const { partition, offset, atMs } of history.commits) {
+    if (offset === 0 || (times[partition]?.get(offset - 1) ?? Infinity) <= atMs) continue;
+    yield `${offset} of partition ${partition} was committed before ${offset - 1} was processed`;
+  }
+}
+
+function* commitsAscend({ commits }: GroupHistory): Generator<string> {
+  const last = new Map<number, number>();
+  for (const { partition, offset, atMs } of commits) {
+    const before = last.get(partition) ?? 0;
+    if (offset < before) yield `partition ${partition} went from ${before} to ${offset} at ${atMs}`;
+    last.set(partition, offset);
+  }
+}
+
+function* acknowledgedCommitsAreStored(history: GroupHistory): Generator<string> {
+  const stored = new Set(history.commits.map(({ partition, offset }) => `${partition} ${offset}`));
+  for (const { member, partition, offset } of ofKind(history, "committed")) {
+    if (stored.has(`${partition} ${offset}`)) continue;
+    yield `commit ${offset} of partition ${partition}, acknowledged to ${member}, is lost`;
+  }
+}
+
+/** The log may be right, and a new coordinator still answer with an older offset. */
+function* ownersResumeAtCommits({ events }: GroupHistory): Generator<string> {
+  const committed = new Map<number, number>();
+  const floors = new Map<string, number>();
+  for (const event of events) {
+    const { member } = event;
+    if (event.kind === "committed") {
+      committed.set(event.partition, Math.max(event.offset, committed.get(event.partition) ?? 0));
+    } else if (event.kind === "assigned") {
+      for (const each of event.partitions)
+        floors.set(`${member} ${each}`, committed.get(each) ?? 0);
+    } else if (event.kind === "processed") {
+      const key = `${member} ${event.partition}`;
+      const [floor = 0, first = 0] = [floors.get(key), event.offsets[0]];
+      floors.delete(key);
+      if (first >= floor) continue;
+      yield `${member} began partition ${event.partition} at ${first}, below the commit ${floor}`;
+    }
+  }
+}
+
+/** By partition and offset: when each record was first processed. */
+function firstProcessed(history: GroupHistory): readonly ReadonlyMap<number, number>[] {
+  const times = history.ends.map(() => new Map<number, number>());
+  for (const { partition, offsets, atMs } of ofKind(history, "processed").toReversed()) {
+    for (const offset of offsets) times[partition]?.set(offset, atMs);
+  }
+  return times;
+}
+
+function ofKind<Kind extends MemberEvent["kind"]>({ events }: GroupHistory, kind: Kind) {
+  return events.filter((event): event is MemberEvent & { kind: Kind } => event.kind === kind);
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0);
+}

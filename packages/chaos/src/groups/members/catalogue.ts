@@ -1,0 +1,25 @@
+import { fileURLToPath } from "node:url";
+
+const { PYTHON: python = "python3" } = process.env;
+const node = [process.execPath, "--disable-warning=TimeoutNegativeWarning"];
+const confluentKafka = [
+  python,
+  "-u",
+  fileURLToPath(new URL("./confluent-kafka.py", import.meta.url)),
+];
+
+/**
+ * The programs that can be members of a group, by the names of `--members`. Each takes its
+ * `MemberOptions` as JSON, prints `MemberReport`s, and leaves when its standard input ends.
+ * `$PYTHON` has to find the package confluent-kafka.
+ */
+export const memberCommands = {
+  sordini: [...node, fileURLToPath(new URL("./sordini.ts", import.meta.url))],
+  kafkajs: [...node, fileURLToPath(new URL("./kafkajs.ts", import.meta.url))],
+  "confluent-kafka": [...confluentKafka, "classic"],
+  "confluent-kafka-848": [...confluentKafka, "consumer"],
+} as const;
+
+export type MemberClient = keyof typeof memberCommands;
+
+export const memberClients = Object.keys(memberCommands) as readonly MemberClient[];

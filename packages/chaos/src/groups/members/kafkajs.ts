@@ -1,0 +1,70 @@
+// A member of a classic group, with eager rebalances and automatic commits.
+
+import { Kafka, type LogEntry, logLevel } from "kafkajs";
+import { options, report, untilDismissed } from "./program.ts";
+
+const { topic } = options;
+let generation = -1;
+let owned: readonly number[] = [];
+
+const consumer = new Kafka({
+  brokers: options.bootstrap.split(","),
+  // It looks for another coordinator only once it has used up its retries on the dead one.
+  retry: { initialRetryTime: 100, retries: 3 },
+  logLevel: logLevel.DEBUG,
+  logCreator: () => readLog,
+}).consumer({
+  groupId: options.group,
+  sessionTimeout: options.sessionTimeoutMs,
+  heartbeatInterval: options.heartbeatIntervalMs,
+  maxWaitTimeInMs: 100, // it sends heartbeats only between fetches
+  retry: { initialRetryTime: 100, retries: 3 },
+});
+
+consumer.on(consumer.events.GROUP_JOIN, ({ payload }) => {
+  release();
+  owned = payload.memberAssignment[topic] ?? [];
+  report({ kind: "assigned", partitions: owned, epoch: generation });
+});
+consumer.on(consumer.events.REBALANCING, release);
+consumer.on(consumer.events.COMMIT_OFFSETS, ({ payload }) => {
+  for (const { partition, offset } of payload.topics.flatMap(({ partitions }) => partitions)) {
+    // `partition` is a string, whatever its type says.
+    report({ kind: "committed", partition: Number(partition as unknown), offset: Number(offset) });
+  }
+});
+consumer.on(consumer.events.CRASH, ({ payload }) => {
+  release();
+  report({ kind: "error", message: payload.error.message });
+  if (!payload.restart) void run();
+});
+
+const dismissed = untilDismissed();
+await consumer.connect();
+await consumer.subscribe({ topics: [topic], fromBeginning: true });
+await run();
+await dismissed;
+await consumer.disconnect();
+
+function run(): Promise<void> {
+  return consumer.run({
+    eachBatch: async ({ batch: { partition, messages } }) => {
+      report({
+        kind: "processed",
+        partition,
+        offsets: messages.map((each) => Number(each.offset)),
+      });
+    },
+  });
+}
+
+function release(): void {
+  if (owned.length > 0) report({ kind: "released", partitions: owned });
+  owned = [];
+}
+
+/** No event has the generation of an assignment, and none comes just before a member leaves. */
+function readLog({ log }: LogEntry): void {
+  if (log.message === "Received assignment") generation = log.generationId as number;
+  if (log.message.startsWith("Request LeaveGroup")) release();
+}

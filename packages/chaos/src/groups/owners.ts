@@ -1,0 +1,22 @@
+import type { MemberEvent } from "./events.ts";
+
+/** Which members believe that they own a partition. Belief counts: they read while it lasts. */
+export class Owners {
+  readonly #byMember = new Map<string, Set<number>>();
+
+  see(event: MemberEvent): void {
+    const owned = this.#byMember.get(event.member) ?? new Set();
+    this.#byMember.set(event.member, owned);
+    if (event.kind === "assigned") for (const partition of event.partitions) owned.add(partition);
+    if (event.kind === "released") for (const each of event.partitions) owned.delete(each);
+    if (event.kind === "killed") owned.clear();
+  }
+
+  partitionsOf(member: string): readonly number[] {
+    return [...(this.#byMember.get(member) ?? [])].sort((a, b) => a - b);
+  }
+
+  membersOf(partition: number): readonly string[] {
+    return [...this.#byMember].flatMap(([member, owned]) => (owned.has(partition) ? member : []));
+  }
+}

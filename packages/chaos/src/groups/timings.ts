@@ -1,0 +1,102 @@
+// What a change of membership costs. Steps in which a broker dies are left out: there the time is
+// that of the failover.
+
+import { percentile } from "../figures.ts";
+import type { GroupHistory, MemberEvent, Step } from "./events.ts";
+import { Owners } from "./owners.ts";
+
+/** Null: no step gave that figure. */
+export interface Timings {
+  readonly lineup: string;
+  readonly crashes: number;
+  /** From SIGKILL until others have processed a record of each of the victim's partitions. */
+  readonly takeoverP50Ms: number | null;
+  readonly takeoverP99Ms: number | null;
+  /** The longest that a member had to give up a partition which it owned before and after. */
+  readonly stoppedMsMax: number | null;
+  /** The longest time without a record of such a partition, for whatever reason. */
+  readonly gapMsMax: number | null;
+  /** The same while nothing happened: what the load and the machine account for. */
+  readonly calmGapMsMax: number | null;
+}
+
+interface StepTimings extends Step {
+  readonly takeoverMs: number;
+  /** One for each partition that stayed with its owner. */
+  readonly stoppedMs: readonly number[];
+  readonly gapMs: readonly number[];
+}
+
+/** One entry for each lineup, in the order of the run. */
+export function timingsOf(history: GroupHistory): readonly Timings[] {
+  const measured = [...measureSteps(history)].filter(({ kind }) => kind !== "broker");
+  return [...Map.groupBy(measured, ({ lineup }) => lineup)].map(([lineup, steps]) => {
+    const takeovers = steps.filter(({ kind }) => kind === "crash").map((step) => step.takeoverMs);
+    const calm = steps.filter(({ kind }) => kind === "calm");
+    const changes = steps.filter(({ kind }) => kind !== "calm");
+    return {
+      lineup,
+      crashes: takeovers.length,
+      takeoverP50Ms: percentile(takeovers, 0.5),
+      takeoverP99Ms: percentile(takeovers, 0.99),
+      stoppedMsMax: longest(changes.flatMap(({ stoppedMs }) => stoppedMs)),
+      gapMsMax: longest(changes.flatMap(({ gapMs }) => gapMs)),
+      calmGapMsMax: longest(calm.flatMap(({ gapMs }) => gapMs)),
+    };
+  });
+}
+
+function* measureSteps({ events, steps, ends }: GroupHistory): Generator<StepTimings> {
+  const owners = new Owners();
+  let next = 0;
+  const advance = (toMs: number): readonly MemberEvent[] => {
+    const from = next;
+    while ((events[next]?.atMs ?? Infinity) < toMs) owners.see(events[next++] as MemberEvent);
+    return events.slice(from, next);
+  };
+  for (const step of steps) {
+    advance(step.fromMs);
+    const before = ends.flatMap((_, partition) =>
+      owners.membersOf(partition).map((member) => ({ member, partition })),
+    );
+    const during = advance(step.toMs).filter(({ member }) => member !== step.victim);
+    const takenOver = before
+      .filter(({ member }) => member === step.victim)
+      .map(({ partition }) => processingTimes(during, partition)[0] ?? step.toMs);
+    const kept = before.filter(
+      ({ member, partition }) =>
+        member !== step.victim && owners.partitionsOf(member).includes(partition),
+    );
+    yield {
+      ...step,
+      takeoverMs: Math.max(step.fromMs, ...takenOver) - step.fromMs,
+      stoppedMs: kept.map((each) => timeWithout(during, each)),
+      gapMs: kept.map(({ partition }) => longestGap(processingTimes(during, partition), step)),
+    };
+  }
+}
+
+function processingTimes(events: readonly MemberEvent[], partition: number): readonly number[] {
+  return events
+    .filter((event) => event.kind === "processed" && event.partition === partition)
+    .map(({ atMs }) => atMs);
+}
+
+/** From the first release of a partition to its last assignment; 0 when it was never released. */
+function timeWithout(
+  events: readonly MemberEvent[],
+  { member, partition }: { readonly member: string; readonly partition: number },
+): number {
+  const changes = events.filter(
+    (each) => each.member === member && "partitions" in each && each.partitions.includes(partition),
+  );
+  return (changes.at(-1)?.atMs ?? 0) - (changes[0]?.atMs ?? 0);
+}
+
+function longestGap(times: readonly number[], { fromMs, toMs }: Step): number {
+  return longest([...times, toMs].map((atMs, index) => atMs - (times[index - 1] ?? fromMs))) ?? 0;
+}
+
+function longest(times: readonly number[]): number | null {
+  return percentile(times, 1);
+}

@@ -1,0 +1,58 @@
+import { execFile } from "node:child_process";
+import { mkdtempDisposableSync, readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import type { Client } from "@sordini/client";
+import { UsageError } from "@sordini/sim";
+import type { OpenGenerator } from "../generators/generator.ts";
+import { openSordini } from "../generators/sordini.ts";
+
+/** An earlier commit, installed in a temporary folder. Disposal removes it. */
+export interface OldVersion extends Disposable {
+  readonly commit: string;
+  /** Its server's entry file. */
+  readonly program: string;
+  /** A producer of its SDK: clients are upgraded after the brokers. */
+  readonly openGenerator: OpenGenerator;
+}
+
+const run = promisify(execFile);
+const repository = join(import.meta.dirname, "..", "..", "..", "..");
+
+/** With the dependencies of its own lockfile. Throws UsageError when git does not know `ref`. */
+export async function installOldVersion(ref: string): Promise<OldVersion> {
+  const commit = await commitOf(ref);
+  const folder = mkdtempDisposableSync(join(tmpdir(), "sordini-old-"));
+  try {
+    const cwd = folder.path;
+    const archive = join(cwd, "sources.tar");
+    await run("git", ["archive", "--output", archive, commit], { cwd: repository });
+    await run("tar", ["-xf", archive], { cwd });
+    await run("npm", ["ci", "--omit=dev", "--ignore-scripts", "--no-audit"], { cwd });
+    const load = createRequire(join(cwd, "package.json"));
+    const sdk = load("@sordini/client") as { readonly Client: typeof Client };
+    const api = readFileSync(join(cwd, "proto/sordini/client/v1/client.proto"), "utf8");
+    const mayDuplicate = !api.includes("rpc InitProducer(");
+    return {
+      commit,
+      program: join(cwd, "packages/server/bin/server.js"),
+      openGenerator: (options) => ({ ...openSordini(options, sdk.Client), mayDuplicate }),
+      [Symbol.dispose]: () => folder.remove(),
+    };
+  } catch (error) {
+    folder.remove();
+    throw error;
+  }
+}
+
+async function commitOf(ref: string): Promise<string> {
+  const words = ["rev-parse", "--short", "--verify", "--end-of-options", `${ref}^{commit}`];
+  try {
+    return (await run("git", words, { cwd: repository })).stdout.trim();
+  } catch (error) {
+    const message = `--upgrade-from ${ref}: expected a commit, tag or branch of this repository`;
+    throw new UsageError(message, { cause: error });
+  }
+}

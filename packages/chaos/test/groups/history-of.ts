@@ -1,0 +1,34 @@
+import type { GroupHistory, MemberEvent, Step, StoredCommit } from "../../src/groups/events.ts";
+
+/**
+ * A history from sentences separated by ";", which are 10 ms apart:
+ * `MEMBER assigned PARTITION EPOCH`, `MEMBER released PARTITION`, `MEMBER killed`,
+ * `MEMBER processed PARTITION OFFSET...`, `MEMBER committed PARTITION OFFSET`,
+ * `log stored PARTITION OFFSET`, `log ends END...`, `step KIND VICTIM` (until the next step).
+ */
+export function historyOf(text: string): GroupHistory {
+  const events: MemberEvent[] = [];
+  const commits: StoredCommit[] = [];
+  const starts: Omit<Step, "toMs">[] = [];
+  let ends = [0];
+  const sentences = text.split(";").map((sentence) => sentence.trim().split(" "));
+  for (const [index, [member = "", kind = "", ...words]] of sentences.entries()) {
+    const atMs = index * 10;
+    const [partition = 0, ...offsets] = words.map(Number);
+    const [offset = 0] = offsets;
+    const fields: Readonly<Record<string, object>> = {
+      assigned: { partitions: [partition], epoch: offset },
+      released: { partitions: [partition] },
+      processed: { partition, offsets },
+      committed: { partition, offset },
+    };
+    const step = { kind: kind as Step["kind"], victim: words[0] ?? null, lineup: "sordini" };
+    if (member === "step") starts.push({ ...step, fromMs: atMs });
+    else if (kind === "ends") ends = words.map(Number);
+    else if (kind === "stored") commits.push({ partition, offset, atMs });
+    else events.push({ kind, member, atMs, ...fields[kind] } as MemberEvent);
+  }
+  const endMs = sentences.length * 10;
+  const steps = starts.map((step, i) => ({ ...step, toMs: starts[i + 1]?.fromMs ?? endMs }));
+  return { events, commits, steps, ends };
+}
