@@ -66,7 +66,8 @@ export const reading: readonly Check[] = [
       const { topic, admin } = surroundings;
       await admin.deleteRecords([{ topic, partition: 0, beforeOffset: 10 }]);
       const place = { topic, partition: 0 };
-      equal(await ask(surroundings, "offsets", place), { earliest: 10, latest: 50 });
+      const { earliest, latest } = await ask(surroundings, "offsets", place);
+      equal([earliest, latest], [10, 50]);
     },
   },
 ];
