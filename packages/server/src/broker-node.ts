@@ -23,6 +23,7 @@ import {
 } from "@sordini/rpc";
 import {
   type FileLock,
+  defaultLimits,
   type LogConfig,
   type LogDirectory,
   type LogDirectoryEvents,
@@ -38,6 +39,7 @@ import {
   placesOf,
   warnOfOpenListeners,
 } from "./listen.ts";
+import { memoryLimitBytes } from "./memory-limit.ts";
 import { systemCrc32c } from "./ports/crc.ts";
 import { descriptorShares } from "./ports/descriptors.ts";
 import type { ServerLog } from "./ports/log.ts";
@@ -251,7 +253,10 @@ function openDirectory(
     nodeId: config.nodeId,
     events,
     config: logDefaults(config),
-    limits: { openFilesMax: descriptorShares().openFilesMax },
+    limits: {
+      openFilesMax: descriptorShares().openFilesMax,
+      tailBytesMax: Math.min(defaultLimits.tailBytesMax, Math.floor(memoryLimitBytes() / 16)),
+    },
   });
 }
 

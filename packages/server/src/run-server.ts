@@ -5,6 +5,7 @@ import { ConfigError } from "./config/load.ts";
 import { PropertiesError } from "./config/properties.ts";
 import { type ConfigSources, readConfig } from "./config/read.ts";
 import type { ServerConfig } from "./config/server-config.ts";
+import { collectWithinLimit } from "./memory-limit.ts";
 import { tuneProcess } from "./node-flags.ts";
 import { LineOutput } from "./ports/line-output.ts";
 import { createLog, type ServerLog } from "./ports/log.ts";
@@ -24,6 +25,7 @@ const restartRetryMs = 5_000;
  */
 export async function runServer(sources: ConfigSources): Promise<number> {
   tuneProcess();
+  collectWithinLimit();
   const stop = listenForStop();
   const output = openOutput();
   const { stderr } = output;

@@ -67,7 +67,8 @@ export class ComposeProject implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     using _folder = this.#folder;
-    this.#lastLogs = await this.compose("logs", "--tail", "25").catch(String);
+    const last = [this.compose("logs", "--tail", "25"), this.compose("ps", "--all")];
+    this.#lastLogs = await Promise.all(last).then((texts) => texts.join("\n"), String);
     await this.compose("down", "--volumes", "--timeout", "0");
   }
 }

@@ -99,10 +99,10 @@ describe.skipIf(!(await hasEngineFor("the compose files under faults")))("compos
     await using client = new Client({ bootstrap: project.bootstrap });
     await client.admin().createTopics([{ name: "flood", partitions: 6 }]);
     const summary = await underJudgedLoad(project, async () => {
-      await flood(client, 600_000);
+      await Promise.all([1, 2, 3].map(() => flood(project, 200_000)));
       await project.compose("stop", "broker-2");
       expect((await inspect(project.container("broker-2"))).State.ExitCode).toBe(0);
-      await flood(client, 400_000);
+      await Promise.all([1, 2].map(() => flood(project, 200_000)));
       await project.compose("start", "broker-2");
       await new ClusterView(client.admin(), "flood").untilWhole(120_000);
       expect(await countFlood(client)).toBe(1_000_000);
@@ -118,7 +118,8 @@ describe.skipIf(!(await hasEngineFor("the compose files under faults")))("compos
 });
 
 /** Records of 1 KiB, as fast as the cluster takes them. */
-async function flood(client: Client, count: number): Promise<void> {
+async function flood({ bootstrap }: ComposeProject, count: number): Promise<void> {
+  await using client = new Client({ bootstrap });
   await using producer = client.producer();
   const record = { value: randomBytes(1024) };
   let failure: Error | null = null;
