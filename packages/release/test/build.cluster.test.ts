@@ -19,16 +19,20 @@ import { UserShell } from "./user-shell.ts";
 
 let folder: string;
 let sdk: typeof Sdk;
+let testing: typeof Testing;
 let cluster: Testing.Cluster;
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), "sordini-build-"));
   const load = createRequire(import.meta.url); // by Node, not by vitest
-  const { startCluster } = load(await buildTesting(folder)) as typeof Testing;
+  testing = load(await buildTesting(folder)) as typeof Testing;
   await buildProduct(products.client, join(folder, "client"));
   symlinkSync(installedFolder(""), join(folder, "client/node_modules"));
   sdk = load(join(folder, "client")) as typeof Sdk;
-  cluster = await startCluster({ brokers: 1, settings: { "sordini.grpc.reflection": "true" } });
+  cluster = await testing.startCluster({
+    brokers: 1,
+    settings: { "sordini.grpc.reflection": "true" },
+  });
 });
 afterAll(async () => {
   await cluster?.close();
@@ -59,6 +63,13 @@ test.each(["v1", "v1alpha"])("reflection %s finds its schemas", async (version) 
   });
   call.end(Buffer.from([0, 0, 0, 0, 2, 0x3a, 0])); // one frame: field 7, list_services: ""
   expect(String(await once(call, "data"))).toContain("sordini.client.v1.ClientService");
+});
+
+test("a server that is killed as soon as it serves leaves the next one its bytecode", async () => {
+  const cache = join(folder, "compile-cache");
+  const launcher = ["env", `NODE_COMPILE_CACHE=${cache}`];
+  await (await testing.startCluster({ brokers: 1, launcher })).close();
+  expect(readdirSync(cache, { recursive: true }).length).toBeGreaterThan(10);
 });
 
 test("the command reaches the cluster", () => {

@@ -1,3 +1,4 @@
+import { flushCompileCache } from "node:module";
 import { setImmediate, setTimeout } from "node:timers/promises";
 import type { LogSink } from "@sordini/base";
 import { keepCompiled } from "./compile-cache.ts";
@@ -24,6 +25,7 @@ const restartRetryMs = 5_000;
  * error.
  */
 export async function runServer(sources: ConfigSources): Promise<number> {
+  flushCompileCache(); // at once: the servers of a short test are killed within their first second
   tuneProcess();
   collectWithinLimit();
   const stop = listenForStop();
