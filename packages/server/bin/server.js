@@ -6,5 +6,6 @@ import "./needs-type-stripping.js";
 // start 10 MB and 30 ms. What is loaded from here on comes stripped and compiled from the cache.
 module.enableCompileCache();
 (await import("../src/stop-signals.ts")).listenForStop(); // before the rest, which takes its time
+(await import("../src/node-flags.ts")).preloadBuiltins();
 (await import("../src/own-sources.ts")).resolveOwnSources();
 await import("../src/main.ts");
