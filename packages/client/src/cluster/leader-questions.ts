@@ -8,7 +8,7 @@ import type { Wait } from "../waits.ts";
 import { type Address, addressText } from "../runtime/address.ts";
 import type { Brokers } from "./brokers.ts";
 import { inChunks } from "./chunks.ts";
-import type { Metadata } from "./metadata.ts";
+import type { Metadata, TopicInfo } from "./metadata.ts";
 
 export interface LeadersContext {
   readonly runtime: Runtime;
@@ -107,13 +107,16 @@ async function groupByLeader<Question extends TopicPartition>(
   const byLeader = new Map<string, { address: Address; asks: Ask<Question>[] }>();
   /** Between two leaders, or without a live replica: asked for again in the next round. */
   const unled: Question[] = [];
+  /** Each is looked up once: a topic that is not there is waited for. */
+  const topics = new Map<string, TopicInfo | SordiniError>();
   for (const question of questions) {
-    const topic = await metadata.lookUp(question.topic, search).catch((error: unknown) => {
-      if (!(error instanceof SordiniError)) throw error;
-      refuse(question, error);
-      return null;
-    });
-    if (topic === null) continue;
+    const name = question.topic;
+    const topic = topics.get(name) ?? (await metadata.lookUp(name, search).catch(sordiniErrorOr));
+    topics.set(name, topic);
+    if (topic instanceof SordiniError) {
+      refuse(question, topic);
+      continue;
+    }
     if (topic.partitions[question.partition] === undefined) {
       refuse(question, noPartition(question));
       continue;
@@ -129,6 +132,11 @@ async function groupByLeader<Question extends TopicPartition>(
     group.asks.push({ question, topicId: topic.topicId, leaderEpoch: leader.epoch });
   }
   return { byLeader, unled };
+}
+
+function sordiniErrorOr(error: unknown): SordiniError {
+  if (error instanceof SordiniError) return error;
+  throw error;
 }
 
 interface Outcome<Question, A> {
@@ -154,6 +162,8 @@ async function askLeader<Question extends TopicPartition, Result extends LeaderR
   } catch (error) {
     return asks.map(({ question }) => ({ question, answer: error as SordiniError }));
   }
+  // Of errors that pass, `askLeaders` keeps one: thousands of stack traces would be made in vain.
+  const passing = new Map<number, SordiniError>();
   return asks.map((ask, index) => {
     const { question, topicId } = ask;
     const { topic, partition } = question;
@@ -163,9 +173,9 @@ async function askLeader<Question extends TopicPartition, Result extends LeaderR
     if (currentLeader !== null) {
       metadata.learnLeader({ name: topic, topicId }, partition, currentLeader);
     }
-    const isFine = errorCode === 0;
-    const place = { topic, partition };
-    const answer = isFine ? survey.answerOf(ask, result) : errorOf(errorCode, errorMessage, place);
+    if (errorCode === 0) return { question, answer: survey.answerOf(ask, result) };
+    const answer = passing.get(errorCode) ?? errorOf(errorCode, errorMessage, { topic, partition });
+    if (answer.retriable) passing.set(errorCode, answer);
     return { question, answer };
   });
 }

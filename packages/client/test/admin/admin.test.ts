@@ -1,4 +1,5 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
+import { Metadata } from "../../src/cluster/metadata.ts";
 import { Client } from "../../src/index.ts";
 import { FakeCluster } from "../fake/fake-cluster.ts";
 
@@ -118,6 +119,15 @@ describe("deleted records", () => {
     expect(
       await w.admin.deleteRecords([{ topic: "t", partition: 0, beforeOffset: 1 }]),
     ).toMatchObject([{ lowWatermark: 1 }]);
+  });
+
+  test("of a topic that is not there wait for it once, not once for each partition", async () => {
+    await using w = await world();
+    using lookUp = vi.spyOn(Metadata.prototype, "lookUp");
+    const asked = [0, 1, 2].map((partition) => ({ topic: "gone", partition, beforeOffset: 1 }));
+    const refused = { error: { code: "UNKNOWN_TOPIC_OR_PARTITION" } };
+    expect(await w.admin.deleteRecords(asked)).toMatchObject([refused, refused, refused]);
+    expect(lookUp).toHaveBeenCalledTimes(1);
   });
 
   test("to the end are those that were there when the call began", async () => {
