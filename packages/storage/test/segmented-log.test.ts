@@ -253,6 +253,21 @@ describe("removing", () => {
     }
   });
 
+  test("where reads ended before a truncation leads no later one astray", async () => {
+    const { world, log } = await opened({ segmentBytesMax: 1 << 20 });
+    appendMany(log, 40, { valueBytes: 1000 });
+    await world.directory.flush();
+    const offsets = Array.from({ length: 30 }, (_, offset) => offset);
+    for (const offset of offsets) await log.read({ offset, bytesMax: 1, end: 40 });
+    await log.truncateTo(1);
+    appendMany(log, 80, { epoch: 1, valueBytes: 1 });
+    await world.directory.flush();
+    for (const offset of offsets.slice(1).toReversed()) {
+      const { runs } = await log.read({ offset, bytesMax: 1, end: 81 });
+      expect(runs).toEqual([batchAt(offset, { epoch: 1, valueBytes: 1 })]);
+    }
+  });
+
   test("truncation takes whole batches, and holds back appends", async () => {
     const { world, log, files } = await opened({ segmentBytesMax: 800 });
     for (let i = 0; i < 10; i++) log.append(runAt(log.logEnd, { records: 3 }));
