@@ -71,7 +71,7 @@ async function metadataIn(path: string): Promise<string> {
   if (names.some((name) => isRafts(name) || name.startsWith(keptByRecovery))) return path;
   throw new ServerError(
     `${path} holds no metadata log: name a controller's metadata.log.dir, or its log.dirs with ` +
-      `${inside} in it`,
+      `${inside} in it (create that empty, if it is lost for good)`,
   );
 }
 
@@ -85,12 +85,13 @@ export async function lockOrRefuse(folder: string): Promise<FileLock> {
 async function examine(path: string, metadata: string): Promise<ExaminedFolder> {
   const found = path === metadata ? null : await readMetaProperties(files, path);
   const properties = found === null || isFailure(found) ? null : found;
+  const remains = await readBest(metadata);
   return {
     path,
     metadata,
     nodeId: properties?.nodeId ?? null,
     brokerEpoch: properties?.brokerEpoch ?? 0,
-    remains: await readBest(metadata),
+    remains: { ...remains, clusterId: remains.clusterId ?? properties?.clusterId ?? null },
     logs: properties === null ? [] : await findLogs(path, properties.nodeId),
   };
 }

@@ -117,3 +117,14 @@ test("what a newer version wrote is not given up, in no folder", async () => {
   );
   expect(planRecovery([withSnapshot(two, "no batch"), one], choices).chosen).toBe(one);
 });
+
+test("where no metadata are left, the log directory says which cluster it belongs to", async () => {
+  const properties = "version=1\ncluster.id=ours\nnode.id=2\ndirectory.id=4zCVxssY5hoELdZ4h0ZW3g\n";
+  fs.writeFileSync(join(root, "meta.properties"), properties);
+  fs.mkdirSync(join(root, "__cluster_metadata-0"));
+  const locked = await examineFolders([root, await metadataFolder("foreign", 7)]);
+  await locked.release();
+  const plan = planRecovery(locked.folders.slice(0, 1), choices);
+  expect(plan).toMatchObject({ clusterId: "ours", nodeId: 2 });
+  expect(() => planRecovery(locked.folders, choices)).toThrow("different clusters: ours, cluster");
+});
