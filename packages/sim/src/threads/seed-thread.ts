@@ -1,3 +1,4 @@
+import { setTimeout } from "node:timers/promises";
 import { Worker } from "node:worker_threads";
 import type { Mutant } from "../mutants/mutant.ts";
 import type { FoundViolation, SeedResult } from "../run/run-seed.ts";
@@ -15,6 +16,9 @@ export interface SeedThreadOptions {
 
 /** Real milliseconds in which a thread loads its modules, also where all processors are busy. */
 const startMsMax = 120_000;
+
+/** A thread that uses no processor at all is given up after so many looks at it. */
+const hangLooksMax = 10;
 
 const simulatorUrl = new URL("../run/run-seed.ts", import.meta.url);
 
@@ -68,20 +72,34 @@ export class SeedThread {
 
 /** Sends the order, if there is one, and waits for what the thread says next. */
 async function next(worker: Worker, msMax: number, order?: RunOrder): Promise<ThreadNews> {
-  let alarm: NodeJS.Timeout | undefined;
+  const answered = new AbortController();
   try {
     return await new Promise((resolve, reject) => {
       worker.once("message", resolve);
       worker.once("error", reject);
       worker.once("exit", (code) => reject(new Error(`the thread ended with exit code ${code}`)));
-      alarm = setTimeout(() => reject(new HangError(msMax)), msMax);
+      untilHanging(worker, msMax, answered.signal).then(() => reject(new HangError(msMax)), reject);
       // oxlint-disable-next-line unicorn/require-post-message-target-origin -- not a window
       if (order !== undefined) worker.postMessage(order);
     });
   } finally {
-    clearTimeout(alarm);
+    answered.abort();
     // Not all at once: the worker has listeners of its own, without which it hears nothing.
     for (const event of ["message", "error", "exit"]) worker.removeAllListeners(event);
+  }
+}
+
+/**
+ * Resolves after `msMax`, or later while the thread is only short of a processor: on an overloaded
+ * machine a sound seed would count as a finding, and any planted bug as caught.
+ */
+async function untilHanging(worker: Worker, msMax: number, signal: AbortSignal): Promise<void> {
+  await setTimeout(msMax / 2, null, { signal });
+  const before = await worker.cpuUsage();
+  for (let looks = 0; looks < hangLooksMax; looks++) {
+    await setTimeout(msMax / 2, null, { signal });
+    const { user, system } = await worker.cpuUsage(before);
+    if ((user + system) / 1_000 >= msMax / 4) return;
   }
 }
 
