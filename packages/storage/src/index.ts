@@ -1,5 +1,6 @@
 export { dirtyRatioOf } from "./cleaning/dirty-part.ts";
 export { findKafkasLogs, refuseKafkasLogs } from "./directory/foreign-logs.ts";
+export { Gate } from "./directory/gate.ts";
 export { type MetaProperties, readMetaProperties } from "./directory/meta-properties.ts";
 export * from "./directory/open-log-directory.ts";
 export { DirectoryOfflineError, LogDamagedError, storageErrorOr } from "./errors.ts";

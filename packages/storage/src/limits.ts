@@ -63,6 +63,11 @@ export const defaultLimits: StorageLimits = {
 export const checkpointSyncsMax = 2;
 /** The same for the last checkpoint, beside which no journal is written any more. */
 export const lastCheckpointSyncsMax = 32;
+/**
+ * Folders of deleted logs that are removed at a time. They share threads with the syncs of the
+ * journal and of the Raft log, which would wait behind thousands.
+ */
+export const folderRemovalsMax = 8;
 /** Logs that recovery repairs at a time. */
 export const recoveriesMax = 8;
 /** Of the journal, in memory while logs are recovered: what thousands of them have written. */

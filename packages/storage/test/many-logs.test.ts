@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { folderRemovalsMax } from "../src/limits.ts";
 import type { MemoryFiles } from "../src/testing.ts";
 import { appendMany, createLog, logId, memoryFiles, openOn, tinyLimits } from "./world.ts";
 
@@ -76,6 +77,27 @@ test("recovery makes the folder of an empty log only where it is missing", async
   };
   await openOn(afterKill, { limits });
   expect(ofLogs(made)).toEqual([missing]);
+});
+
+test("folders of deleted logs are removed a few at a time, all before a stop ends", async () => {
+  const files = memoryFiles();
+  const opened = await openOn(files, { limits });
+  const ids = Array.from({ length: logCount }, (_, i) => logId(i));
+  for (const id of ids) await createLog(opened, id);
+  let underWay = 0;
+  let most = 0;
+  files.onOperation = async ({ kind }) => {
+    if (kind !== "remove") return;
+    most = Math.max(most, ++underWay);
+    await new Promise(setImmediate);
+    underWay -= 1;
+  };
+  const deletions = ids.map((id) => opened.directory.delete(id));
+  while (opened.directory.logCount > 0) await opened.directory.flush();
+  await opened.directory.close();
+  expect(most).toBe(folderRemovalsMax);
+  expect((await files.list("/data")).filter(({ isDirectory }) => isDirectory)).toEqual([]);
+  await Promise.all(deletions);
 });
 
 /** Files and folders of logs have a longer path than those of the directory. */

@@ -7,19 +7,19 @@ import {
   type PartitionKey,
   partitionKey,
 } from "@sordini/base";
-import type {
-  AsideReason,
-  DamagedLog,
-  LogConfig,
-  LogDirectory,
-  LogDirectoryEvents,
-  LogId,
-  PartitionLog,
+import {
+  type AsideReason,
+  type DamagedLog,
+  Gate,
+  type LogConfig,
+  type LogDirectory,
+  type LogDirectoryEvents,
+  type LogId,
+  type PartitionLog,
 } from "@sordini/storage";
 import type { TopicConfig } from "@sordini/metadata";
 import type { DirectoryDescription } from "../api.ts";
 import type { LogTrouble } from "../replicas/out-of-service.ts";
-import { Gate } from "./gate.ts";
 import { logCreationsMax } from "../limits.ts";
 
 /** Opens one log directory and recovers its logs; the events are this broker's. */

@@ -15,7 +15,12 @@ import { GroupCommit } from "../journal/group-commit.ts";
 import { Journal } from "../journal/journal.ts";
 import type { JournalBounds } from "../journal/journal-scan.ts";
 import { emptyLogState, type LogState } from "../journal/log-state.ts";
-import { lastCheckpointSyncsMax, type StorageLimits, sealedIndexesMax } from "../limits.ts";
+import {
+  folderRemovalsMax,
+  lastCheckpointSyncsMax,
+  type StorageLimits,
+  sealedIndexesMax,
+} from "../limits.ts";
 import { logDirectoryName } from "../log/names.ts";
 import { asideName, deletedName, moveAside, removeContent } from "../log/removed-logs.ts";
 import { SealedIndexes } from "../log/sealed-indexes.ts";
@@ -36,6 +41,7 @@ import type {
   PartitionLog,
   RepairReport,
 } from "../types.ts";
+import { Gate } from "./gate.ts";
 import { MetaKeeper, type MetaProperties } from "./meta-properties.ts";
 import type { Reserve } from "./reserve.ts";
 
@@ -80,6 +86,9 @@ export class DiskLogDirectory implements LogDirectory {
   readonly #logs = new Map<PartitionKey, SegmentedLog>();
   readonly #damaged = new Map<PartitionKey, DamagedLog>();
   readonly #creating = new Set<PartitionKey>();
+  readonly #removalGate = new Gate(folderRemovalsMax);
+  /** Of folders whose logs are deleted: none goes on once the lock is released. */
+  readonly #removals = new Set<Promise<void>>();
   readonly #meta: MetaKeeper;
   #entrySync: Promise<void> = Promise.resolve();
   /** Waits for the one that is under way. */
@@ -246,12 +255,8 @@ export class DiskLogDirectory implements LogDirectory {
   }
 
   async delete(id: LogId): Promise<void> {
-    const { files, directory } = this.#shared;
     try {
-      await this.#giveUp(id, "delete", async () => {
-        await files.remove(`${directory}/${logDirectoryName(id)}`);
-        await files.syncDirectory(directory);
-      });
+      await this.#giveUp(id, "delete", () => this.#removeFolder(id));
     } catch (error) {
       const isUnwritten = error instanceof DirectoryOfflineError && this.outage === "exhausted";
       if (!isUnwritten) throw error;
@@ -332,6 +337,17 @@ export class DiskLogDirectory implements LogDirectory {
     await this.#guarded(dispose);
   }
 
+  #removeFolder(id: LogId): Promise<void> {
+    const { files, directory } = this.#shared;
+    const removal = this.#removalGate.pass(async () => {
+      if (this.outage === "failed") return; // while it waited: the rest is up to recovery (I26)
+      await files.remove(`${directory}/${logDirectoryName(id)}`);
+      await this.#syncEntries();
+    });
+    this.#removals.add(removal);
+    return removal.finally(() => this.#removals.delete(removal));
+  }
+
   /**
    * Deletes a log while nothing can be written: a rename needs no room, and says to recovery what
    * the journal cannot be told. The empty folder stays until a checkpoint knows of it.
@@ -362,6 +378,7 @@ export class DiskLogDirectory implements LogDirectory {
       await this.#meta.written;
       if (this.online) await this.#closeCleanly();
     } finally {
+      await Promise.allSettled(this.#removals); // whoever asked for one hears how it ended
       await this.#reserve.close();
       await this.#journal.close();
       await this.#shared.cache.closeAll();
@@ -399,7 +416,7 @@ export class DiskLogDirectory implements LogDirectory {
   /**
    * Makes the entries of new logs durable before the journal names them: when it or the checkpoint
    * is damaged, they are all that tells which logs there were (I13). Whoever comes while a sync is
-   * under way shares the next one.
+   * under way shares the next one, also whoever has removed an entry.
    */
   #syncEntries(): Promise<void> {
     this.#nextEntrySync ??= this.#entrySync.then(() => {
