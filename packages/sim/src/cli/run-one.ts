@@ -1,4 +1,5 @@
-import { type FoundViolation, runScenario, type SeedResult } from "../run/run-seed.ts";
+import { runScenario, type SeedResult } from "../run/run-seed.ts";
+import type { FoundViolation } from "../run/violation.ts";
 import type { Scenario } from "../run/scenario.ts";
 import { shrink, type Shrunk } from "../run/shrink.ts";
 import { SeedThread } from "../threads/seed-thread.ts";

@@ -36,17 +36,12 @@ import { withoutRealWorld } from "../world/forbidden.ts";
 import { World } from "../world/world.ts";
 import { Excuses } from "./excuses.ts";
 import { drawScenario, type Scenario } from "./scenario.ts";
+import { type FoundViolation, violationOf } from "./violation.ts";
 
 export interface RunOptions {
   /** Ends the run after so many events, without a verdict on what was not reached. */
   readonly steps?: number;
   readonly trace?: (line: string) => void;
-}
-
-export interface FoundViolation {
-  /** I1 to I47, L1 to L10, the name of a checker, or "crash". */
-  readonly invariant: string;
-  readonly text: string;
 }
 
 export interface SeedResult {
@@ -488,14 +483,4 @@ interface NotInSync {
 /** The run was asked to end here. */
 class StepsAreOver extends Error {
   override readonly name = "StepsAreOver";
-}
-
-function violationOf(error: unknown): FoundViolation {
-  if (error instanceof InvariantViolation) {
-    const { invariant, message } = error;
-    return { invariant, text: message.slice(`${invariant}: `.length) };
-  }
-  const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
-  const named = /\b(I\d+|L\d)\b/.exec(error instanceof Error ? error.message : text);
-  return { invariant: named?.[1] ?? "crash", text };
 }

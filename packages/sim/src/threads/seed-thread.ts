@@ -1,7 +1,8 @@
 import { setTimeout } from "node:timers/promises";
 import { Worker } from "node:worker_threads";
 import type { Mutant } from "../mutants/mutant.ts";
-import type { FoundViolation, SeedResult } from "../run/run-seed.ts";
+import type { SeedResult } from "../run/run-seed.ts";
+import type { FoundViolation } from "../run/violation.ts";
 import type { Scenario } from "../run/scenario.ts";
 import type { RunOrder, ThreadNews, ThreadOptions } from "./protocol.ts";
 

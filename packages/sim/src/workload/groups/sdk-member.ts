@@ -95,8 +95,11 @@ export class SdkMember {
     const { cluster, chance, processingOf } = this.#options;
     const tenure = this.#tenureOf(partition);
     tenure.busy += 1;
-    if (chance.isHit(this.#slowShare)) await this.#dawdle(partition);
-    tenure.busy -= 1;
+    try {
+      if (chance.isHit(this.#slowShare)) await this.#dawdle(partition);
+    } finally {
+      tenure.busy -= 1;
+    }
     processingOf(partition).finished(offset);
     cluster.counts.add("records processed by SDK members");
   }
