@@ -25,17 +25,16 @@ const commitsPerSecond = 10_000;
 const warmUpSeconds = 3;
 const commitSeconds = 10;
 const commitsOnDisk = 10_000_000;
-/** The default of `log.cleaner.backoff.ms`, and time to work. */
-const cleanerMs = 20_000;
+const offsetsPartitions = 50;
+const segmentMs = 2_000;
 
 export const groupOffsetsBenchmarks: readonly Benchmark[] = [
   { name: `groups: takeover of ${groupCount * partitions} offsets`, run: measureTakeover },
-  { name: `groups: ${commitsPerSecond} commits/s`, run: measureCommits },
-  { name: "groups: disk after 10M commits", run: (scale) => measureSize(scale, {}) },
-  {
-    name: "groups: disk after 10M commits, 1MiB segments",
-    run: (scale) => measureSize(scale, { "offsets.topic.segment.bytes": String(1 << 20) }),
-  },
+  ...[10, 1].map((each) => ({
+    name: `groups: ${commitsPerSecond} commits/s, ${each} a request`,
+    run: (scale: number) => measureCommits(scale, each),
+  })),
+  { name: "groups: disk after 10M commits", run: measureSize },
 ];
 
 /** The worst case: all offsets are in one partition, so one broker loads them before it answers. */
@@ -70,16 +69,16 @@ async function takeOver({ client, cluster }: BenchCluster, group: BenchGroup): P
   return tookMs;
 }
 
-/** The worst case: a request for each offset, on a thousand connections. */
-function measureCommits(scale: number): Promise<Figures> {
+/** Each offset counts as a commit. Every group has its own connection. */
+function measureCommits(scale: number, offsetsEach: number): Promise<Figures> {
   return withCluster(async (bench) => {
-    const groups = await openGroups(bench, { count: groupCount, partitions: 1 });
+    const groups = await openGroups(bench, { count: groupCount, partitions: offsetsEach });
     await commitSteadily(groups, warmUpSeconds * scale, new Latency());
     const latency = new Latency();
     const startedMs = performance.now();
     const work = () => commitSteadily(groups, commitSeconds * scale, latency);
     const cores = await coresOf(bench.pids, work);
-    const recordsPerS = (latency.count * 1000) / (performance.now() - startedMs);
+    const recordsPerS = (latency.count * offsetsEach * 1000) / (performance.now() - startedMs);
     const each = cores === null ? null : (cores * 1e6) / recordsPerS;
     return {
       ...noFigures,
@@ -92,41 +91,62 @@ function measureCommits(scale: number): Promise<Figures> {
   });
 }
 
-/** Each group has one commit in flight. Times count from when a commit was due. */
+/**
+ * Each group has at most one request in flight. Times count from when it was due; what is overdue
+ * at the end is not sent, and shows as a lower rate.
+ */
 async function commitSteadily(groups: readonly BenchGroup[], seconds: number, latency: Latency) {
   const startedMs = performance.now();
+  const endMs = startedMs + seconds * 1000;
   await Promise.all(
     groups.map(async (group, index) => {
-      for (let number = index; number < seconds * commitsPerSecond; number += groups.length) {
-        const dueMs = startedMs + (number * 1000) / commitsPerSecond;
+      const periodMs = (groups.length * group.partitions * 1000) / commitsPerSecond;
+      let dueMs = startedMs + (periodMs * index) / groups.length;
+      for (; Math.max(dueMs, performance.now()) < endMs; dueMs += periodMs) {
         await sleep(Math.max(0, dueMs - performance.now()));
-        await commit(group, number);
+        await commit(group, Math.round(dueMs));
         latency.record(performance.now() - dueMs);
       }
     }),
   );
 }
 
-/** Each offset counts as a commit, a hundred a request. The size is that of one replica. */
-function measureSize(scale: number, settings: Readonly<Record<string, string>>): Promise<Figures> {
+/**
+ * The size of one replica. With Kafka's defaults, 50 partitions and segments of 100 MiB, everything
+ * is still in active segments, which are never cleaned. So these are closed at the end, by one more
+ * commit with a short `segment.ms`, to see what the cleaner leaves.
+ */
+function measureSize(scale: number): Promise<Figures> {
+  const cleaned = new Set<string>();
+  const onLogLine = (nodeId: number, line: string): void => {
+    if (nodeId !== 1 || !line.includes("cleaned a log")) return;
+    cleaned.add((JSON.parse(line) as { readonly partition: string }).partition);
+  };
   const run = async (bench: BenchCluster): Promise<Figures> => {
     const groups = await openGroups(bench, { count: groupCount, partitions });
     const rounds = Math.ceil((commitsOnDisk * scale) / (groupCount * partitions));
     const startedMs = performance.now();
     for (let round = 1; round <= rounds; round++) await commitAll(groups, round);
     const seconds = (performance.now() - startedMs) / 1000;
-    const atOnce = await offsetsTopicMb(bench);
-    await sleep(cleanerMs);
+    const byDefault = await offsetsTopicMb(bench);
+    const resource = { type: "topic", name: offsetsTopic } as const;
+    await bench.client
+      .admin()
+      .alterConfigs([{ resource, key: "segment.ms", value: `${segmentMs}` }]);
+    await sleep(segmentMs);
+    const closers = groups.map((group) => ({ ...group, partitions: 1 }));
+    await commitAll(closers, rounds);
+    await until("every partition is cleaned", () => cleaned.size === offsetsPartitions);
     return {
       ...noFigures,
       recordsPerS: (rounds * groupCount * partitions) / seconds,
       details: [
-        { what: "after the last commit", measured: atOnce, unit: "MB" },
-        { what: `${cleanerMs / 1000} s later`, measured: await offsetsTopicMb(bench), unit: "MB" },
+        { what: "with default segments", measured: byDefault, unit: "MB" },
+        { what: "closed and cleaned", measured: await offsetsTopicMb(bench), unit: "MB" },
       ],
     };
   };
-  return withCluster(run, { settings });
+  return withCluster(run, { onLogLine, settings: { "log.cleaner.backoff.ms": "1000" } });
 }
 
 async function offsetsTopicMb({ client, cluster }: BenchCluster): Promise<number> {
