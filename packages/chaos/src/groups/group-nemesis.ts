@@ -111,6 +111,8 @@ export class GroupNemesis {
     view.tell(`  kill -9 node ${nodeId}${role}`);
     await nemesis.strike({ nodeId });
     await new ClusterView(client.admin(), offsetsTopic).untilWhole(rejoinMsMax);
+    // Or one node would soon lead everything. It also moves a coordinator that is alive.
+    await client.admin().electLeaders();
   }
 
   #victim(): MemberProcess {

@@ -10,6 +10,7 @@ import { emptyHistory, type GroupHistory } from "./events.ts";
 import { Group } from "./group.ts";
 import { GroupNemesis, type GroupNemesisParts } from "./group-nemesis.ts";
 import { type GroupsReport, groupsReportOf } from "./groups-report.ts";
+import { checkInstalled } from "./members/catalogue.ts";
 import { memberTimes } from "./members/options.ts";
 
 const partitions = 12;
@@ -26,6 +27,7 @@ const settings = {
  * hurt. Each lineup of clients has an equal share of the time. Throws when no cluster starts.
  */
 export function runGroups(options: GroupsOptions, view: LiveView): Promise<GroupsReport> {
+  checkInstalled(options.lineups.flat());
   let history = emptyHistory;
   const disturb = async (stage: Stage): Promise<void> => {
     const { client, cluster, topic, folder } = stage;

@@ -16,6 +16,8 @@ export interface OldVersion extends Disposable {
   readonly program: string;
   /** A producer of its SDK: clients are upgraded after the brokers. */
   readonly openGenerator: OpenGenerator;
+  /** Its SDK has no idempotent producer yet. */
+  readonly mayDuplicate: boolean;
 }
 
 const run = promisify(execFile);
@@ -37,6 +39,7 @@ export async function installOldVersion(ref: string): Promise<OldVersion> {
     const mayDuplicate = !api.includes("rpc InitProducer(");
     return {
       commit,
+      mayDuplicate,
       program: join(cwd, "packages/server/bin/server.js"),
       openGenerator: (options) => ({ ...openSordini(options, sdk.Client), mayDuplicate }),
       [Symbol.dispose]: () => folder.remove(),

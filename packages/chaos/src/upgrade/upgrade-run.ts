@@ -32,6 +32,7 @@ const loadMsMax = 60_000;
 export async function runUpgrade(options: UpgradeOptions, view: LiveView): Promise<UpgradeReport> {
   view.tell(`installing ${options.from}`);
   using old = await installOldVersion(options.from);
+  if (old.mayDuplicate) view.tell("its SDK is not idempotent: retries may be stored twice");
   const levels: number[] = [];
   let history = emptyHistory;
   const disturb = async (stage: Stage): Promise<void> => {

@@ -1,4 +1,6 @@
+import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
+import { UsageError } from "@sordini/sim";
 
 const { PYTHON: python = "python3" } = process.env;
 const node = [process.execPath, "--disable-warning=TimeoutNegativeWarning"];
@@ -23,3 +25,13 @@ export const memberCommands = {
 export type MemberClient = keyof typeof memberCommands;
 
 export const memberClients = Object.keys(memberCommands) as readonly MemberClient[];
+
+/** Throws UsageError now for a client that would fail to start in the middle of a run. */
+export function checkInstalled(clients: readonly MemberClient[]): void {
+  if (!clients.some((client) => memberCommands[client][0] === python)) return;
+  if (spawnSync(python, ["-c", "import confluent_kafka"]).status === 0) return;
+  throw new UsageError(
+    `${python} cannot import confluent_kafka: run \`pip install confluent-kafka\`, set PYTHON to ` +
+      "an interpreter that has it, or do without: --members kafkajs,kafkajs+sordini,sordini",
+  );
+}
