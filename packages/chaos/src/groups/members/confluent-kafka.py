@@ -55,6 +55,8 @@ config = {
     # librdkafka retries a failed automatic commit after later ones have succeeded
     # (rd_kafka_cgrp_defer_offset_commit), and so moves its own offsets back.
     "enable.auto.commit": False,
+    # The default of 10 s fits sessions of 45 s, and outlasts these.
+    "reconnect.backoff.max.ms": options["heartbeatIntervalMs"],
 }
 if protocol == "classic":
     config["session.timeout.ms"] = options["sessionTimeoutMs"]

@@ -30,7 +30,7 @@ consumer.on(consumer.events.REBALANCING, release);
 consumer.on(consumer.events.COMMIT_OFFSETS, ({ payload }) => {
   for (const { partition, offset } of payload.topics.flatMap(({ partitions }) => partitions)) {
     // `partition` is a string, whatever its type says.
-    report({ kind: "committed", partition: Number(partition as unknown), offset: Number(offset) });
+    report({ kind: "committed", partition: Number(String(partition)), offset: Number(offset) });
   }
 });
 consumer.on(consumer.events.CRASH, ({ payload }) => {
