@@ -23,7 +23,8 @@ test.each([
   const shell = freshClone(version, { scratch: scratch.path });
   expect(shell.quietly("npm", "ci", ...options)).not.toMatch(/warn/i);
   const { status, stdout, stderr } = shell.run("npm", "run", "demo");
-  expect(stdout + stderr).not.toMatch(/warn/i);
+  const printed = stdout.replaceAll(/^> .*$/gm, ""); // npm repeats the script, flags included
+  expect(printed + stderr).not.toMatch(/warn/i);
   expect({ status, stdout, stderr }).toMatchObject({ status: 0 });
 });
 
