@@ -163,6 +163,8 @@ export const wideStepsPerTurnMax = 2_000;
 /** ... and requests that name so many things may wait for theirs, of all callers and of one. */
 export const wideEntriesMax = 500_000;
 export const wideEntriesPerCallerMax = 150_000;
+/** How often one question may name the same group, or offset: Kafka lets clients repeat them. */
+export const groupMentionsMax = 4;
 /**
  * What admin requests that wait for the active controller may cost, of all callers and of one: a
  * request costs this much, and one for each thing that it names.

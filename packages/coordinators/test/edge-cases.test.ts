@@ -48,3 +48,8 @@ test("each revocation has a whole rebalance timeout, also right after another on
   expect(play(world, "wait 20", "tell g anna holds")).toContain("anna: epoch 2");
   expect(play(world, "wait 11")).toContain("anna is gone");
 });
+
+test("a commit that would repeat a long group id into megabytes is refused unplanned", () => {
+  const commit = `commit ${"g".repeat(10_000)} anna ${"flights-0=7 ".repeat(500)}`;
+  expect(play(newWorld(), commit.trim())).toContain("INVALID_COMMIT_OFFSET_SIZE");
+});

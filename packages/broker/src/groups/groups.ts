@@ -34,7 +34,12 @@ import type { Call } from "../callers/caller.ts";
 import type { DeadlineWheel } from "../callers/deadlines.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
-import { groupCallMsMax, groupLoadWaitMsMax, groupLogRetryMs } from "../limits.ts";
+import {
+  groupCallMsMax,
+  groupLoadWaitMsMax,
+  groupLogRetryMs,
+  groupMentionsMax,
+} from "../limits.ts";
 import type { Led } from "../replicas/led.ts";
 import type {
   AskedCommand,
@@ -182,13 +187,21 @@ export class Groups implements GroupsApi {
     asked: readonly OffsetsAsked[],
     call: Call,
   ): Promise<readonly (readonly FetchedOffset[] | Failure)[]> {
+    const refused = checkMentions(
+      "group",
+      asked.map(({ groupId }) => groupId),
+    );
     const answers = asked.map(async ({ groupId, partitions, reader }) => {
+      if (refused !== null) return refused;
       const state = await this.#stateOf(groupId, { ...call, isNewest: true });
       if (isFailure<CoordinatorState>(state)) return state;
       const { image } = state;
       const { image: cluster } = this.#options.view; // not older than the offsets
       const stranger = reader === null ? null : checkReader(image, groupId, reader);
-      return stranger ?? fetchOffsets({ image, cluster }, groupId, partitions);
+      if (stranger !== null) return stranger;
+      const fetched = fetchOffsets({ image, cluster }, groupId, partitions);
+      const found = fetched.flatMap(({ committed }) => committed ?? []);
+      return checkMentions("partition", found) ?? fetched;
     });
     return Promise.all(answers);
   }
@@ -205,7 +218,7 @@ export class Groups implements GroupsApi {
     const groups: ListedGroup[] = [];
     for (const state of await Promise.all(asked)) {
       if (isFailure<CoordinatorState>(state)) return state;
-      groups.push(...listGroups(state));
+      for (const group of listGroups(state)) groups.push(group);
     }
     return groups.sort((a, b) => compareText(a.groupId, b.groupId));
   }
@@ -234,7 +247,9 @@ export class Groups implements GroupsApi {
     call: Call,
     describe: (state: CoordinatorState, groupId: string) => D,
   ): Promise<readonly (D | Failure)[]> {
+    const refused = checkMentions("group", groupIds);
     const described = groupIds.map(async (groupId) => {
+      if (refused !== null) return refused;
       const state = await this.#stateOf(groupId, { ...call, isNewest: false });
       return isFailure<CoordinatorState>(state) ? state : describe(state, groupId);
     });
@@ -277,6 +292,13 @@ export class Groups implements GroupsApi {
     const message = `this broker has yet to load group ${quoted(groupId)}: ask again soon`;
     return this.#find(groupId) ?? failure("COORDINATOR_LOAD_IN_PROGRESS", message);
   }
+}
+
+/** A mention takes a few bytes and its answer kilobytes, or megabytes. */
+function checkMentions(what: string, mentioned: readonly unknown[]): Failure | null {
+  const alike = [...Map.groupBy(mentioned, (each) => each).values()];
+  if (alike.every(({ length }) => length <= groupMentionsMax)) return null;
+  return failure("INVALID_REQUEST", `the request names one ${what} many times; name each once`);
 }
 
 function msOf({ timeoutMs }: Pick<Call, "timeoutMs">): Millis {

@@ -4,7 +4,7 @@ import { checkGeneration, checkMember, renewSession } from "../classic/membershi
 import type { CommitOffsets, CommitOffsetsReply, NewOffset } from "../commands.ts";
 import { checkReader } from "../consumer/check-reader.ts";
 import type { Draft } from "../draft.ts";
-import { nameLengthMax } from "../limits.ts";
+import { commitGroupIdsLengthMax, nameLengthMax } from "../limits.ts";
 import { rebalancing } from "../refusals.ts";
 
 /**
@@ -16,7 +16,8 @@ export function planCommitOffsets(
   draft: Draft,
   command: CommitOffsets,
 ): CommitOffsetsReply | Failure {
-  const refused = checkGroupId(command.groupId) ?? checkCommitter(draft, command);
+  const refused =
+    checkGroupId(command.groupId) ?? checkSize(command) ?? checkCommitter(draft, command);
   if (refused !== null) return refused;
   renewSession(draft, command.memberId);
   const offsets = command.offsets.map((offset) => {
@@ -33,6 +34,17 @@ function checkGroupId(groupId: string): Failure | null {
   if (groupId.length <= nameLengthMax) return null;
   const message = `the group id is longer than ${nameLengthMax} characters`;
   return failure("INVALID_GROUP_ID", message);
+}
+
+/** Before its records are made: those of a request of some megabytes could take gigabytes. */
+function checkSize({ groupId, offsets }: CommitOffsets): Failure | null {
+  const countMax = Math.floor(commitGroupIdsLengthMax / groupId.length);
+  if (offsets.length <= countMax) return null;
+  return failure(
+    "INVALID_COMMIT_OFFSET_SIZE",
+    `a commit of ${offsets.length} offsets; with a group id of ${groupId.length} characters ` +
+      `there may be ${countMax}`,
+  );
 }
 
 function checkCommitter(draft: Draft, command: CommitOffsets): Failure | null {

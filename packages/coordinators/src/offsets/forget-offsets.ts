@@ -21,13 +21,13 @@ export function planDeleteOffsets(
   draft: Draft,
   command: DeleteOffsets,
 ): DeleteOffsetsReply | Failure {
-  const { groupId, image, roster } = draft;
+  const { groupId, roster } = draft;
   if (stateOf(draft, groupId) === "Dead") return noSuchGroup(groupId);
   if (roster.members.size > 0 && roster.protocolType !== "consumer") return notEmpty(groupId);
-  const ofGroup = image.offsets.get(groupId);
   const offsets = command.offsets.map(({ topic, partition }) => {
     if (isSubscribed(draft, topic)) return { topic, partition, failure: isRead(groupId, topic) };
-    const committed = ofGroup?.get(topic)?.get(partition);
+    // As it is by now: a partition that is named again gets no second tombstone.
+    const committed = draft.image.offsets.get(groupId)?.get(topic)?.get(partition);
     if (committed !== undefined) forget(draft, [{ topic, partition, committed }]);
     return { topic, partition, failure: null };
   });

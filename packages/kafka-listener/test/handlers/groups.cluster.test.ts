@@ -273,3 +273,21 @@ test("a group is deleted without members only, and its offsets where nobody read
   expect(await remove()).toEqual(["NONE"]);
   expect(await remove()).toEqual(["GROUP_ID_NOT_FOUND"]);
 });
+
+test("a small request does not become gigabytes by naming one thing again and again", async () => {
+  const groupId = "€".repeat(10_000);
+  const times = <T>(count: number, entry: T): T[] => Array.from({ length: count }, () => entry);
+  const partitions = times(1_000, { partitionIndex: 0, committedOffset: 7 });
+  const request = { groupId, generationIdOrMemberEpoch: -1, topics: [{ name: topic, partitions }] };
+  expect(await commit(8, { groupId })).toBe("NONE");
+
+  const topics = [{ name: topic, partitionIndexes: times(1_000, 0) }];
+  const answers = [
+    await broker.ask(apis.offsetFetch, 8, { groups: [{ groupId, topics }] }),
+    await broker.ask(apis.offsetFetch, 8, { groups: times(1_000, { groupId: "a", topics: null }) }),
+    await broker.ask(apis.describeGroups, 5, { groups: times(1_000, "a") }),
+  ];
+  const errors = answers.map(({ groups }) => named(groups[0]?.errorCode));
+  expect.soft(errors).toEqual(times(3, "INVALID_REQUEST"));
+  expect(named((await broker.ask(apis.offsetDelete, 0, request)).errorCode)).toBe("NONE");
+});
