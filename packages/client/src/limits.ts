@@ -11,6 +11,8 @@ export const closeTimeoutMsDefault = 30_000;
  * is much later is none for grpc-js, or an exception, and has passed already for its servers.
  */
 export const answerWaitMsMax = 2_000_000_000;
+/** Brokers take 128, among them those that were cancelled a moment ago. */
+export const streamsPerConnectionMax = 64;
 export const metadataMaxAgeMsDefault = 60_000;
 export const topicTimeoutMsDefault = 2_000;
 /** A broker that does not answer a small question by then is passed over for another one. */
@@ -106,6 +108,8 @@ export const sureMsMax = 5_000;
 export const instanceReleaseMs = 3_000;
 /** A member waits this long for the answer to its leave. */
 export const leaveWaitMsMax = 1_000;
+/** Characters of metadata, of up to three bytes, after which a commit goes on in another request. */
+export const commitMetadataLengthMax = 200_000;
 export const autoCommitMsDefault = 1_000;
 export const maxProcessingMsDefault = 300_000;
 /** A member hands records out for this long before the event loop gets a turn. */

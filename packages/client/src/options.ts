@@ -158,6 +158,10 @@ const optionTypes = {
   string: { words: "a string", test: (value: unknown) => typeof value === "string" },
   boolean: { words: "true or false", test: (value: unknown) => typeof value === "boolean" },
   function: { words: "a function", test: (value: unknown) => typeof value === "function" },
+  signal: {
+    words: "an AbortSignal, such as an AbortController's .signal",
+    test: (value: unknown) => value === null || "aborted" in Object(value),
+  },
   int32: {
     words: "a whole number of 32 bits",
     test: (value: unknown) => typeof value === "number" && value === (value | 0),

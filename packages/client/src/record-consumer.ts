@@ -1,10 +1,11 @@
 import { listOffsets, offsetKinds } from "./cluster/offsets.ts";
+import { toPlace } from "./cluster/places.ts";
 import type { AssignedPartition } from "./consumer/assigned-partition.ts";
 import { BatchIteration, type IterationContext } from "./consumer/batch-iteration.ts";
 import { NamedPartitions } from "./consumer/named-partitions.ts";
 import type { FetchedRecord } from "./consumer/record.ts";
 import { RecordIteration } from "./consumer/record-iteration.ts";
-import { isPartitionSource } from "./consumer/start.ts";
+import { checkOffset, isPartitionSource } from "./consumer/start.ts";
 import { SordiniError } from "./errors.ts";
 import { groupLoop } from "./group/group-loop.ts";
 import { Membership, type MembershipOptions } from "./group/membership.ts";
@@ -145,7 +146,7 @@ export class RecordConsumer implements Consumer {
     const { group } = this.#groupFor("committed");
     checkArray(partitions, "partitions");
     if (partitions.length === 0) return [];
-    const offsets = await fetchCommitted(this.#context.offsets, group, partitions);
+    const offsets = await fetchCommitted(this.#context.offsets, group, partitions.map(toPlace));
     return offsets.map(({ topic, partition, offset, metadata }) => {
       return { topic, partition, offset: offset < 0 ? null : offset, metadata };
     });
@@ -165,8 +166,10 @@ export class RecordConsumer implements Consumer {
   async seek(target: TopicPartition & { readonly to: StartPosition }): Promise<void> {
     const { topic, partition, to } = target;
     const [iteration, assigned] = this.#assigned(target);
-    const asked = iteration.offsetOf({ topic, partition, from: to });
-    const offset = await abortable(asked, this.#closing.signal);
+    const offset =
+      typeof to === "number"
+        ? checkOffset(to)
+        : await abortable(iteration.offsetOf({ topic, partition, from: to }), this.#closing.signal);
     // Also while a member leaves: what it commits must not pass what it has gone back to.
     if (iteration.find(target) === assigned) iteration.moveTo(assigned, offset);
   }
@@ -243,7 +246,7 @@ export class RecordConsumer implements Consumer {
    */
   *#stillAssigned(places: Iterable<TopicPartition>) {
     for (const place of places) {
-      const isGone = this.#context.group !== null && this.position(place) === undefined;
+      const isGone = this.#context.group !== null && this.position(toPlace(place)) === undefined;
       if (!isGone) yield this.#assigned(place);
     }
   }

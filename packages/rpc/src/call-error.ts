@@ -55,6 +55,9 @@ function kindOf(code: status, details: string): CallErrorKind {
     case status.UNKNOWN:
       // A connection that breaks in the middle of a message shows up as one of these.
       return "broken";
+    case status.RESOURCE_EXHAUSTED:
+      // grpc-js's words for HTTP/2's ENHANCE_YOUR_CALM: a busy server has reset the stream.
+      return /bandwidth exhausted/i.test(details) ? "broken" : "failed";
     case status.DEADLINE_EXCEEDED:
       return "timedOut";
     case status.CANCELLED:

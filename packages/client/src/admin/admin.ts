@@ -60,7 +60,7 @@ import { describeLogDirs } from "./describe-log-dirs.ts";
 import { deleteGroupOffsets, describeLag, isCommitted, storedOffsets } from "./group-offsets.ts";
 import { deleteGroup, describeGroup, eachGroup, listGroups } from "./groups.ts";
 import { askEach, type Outcome, throwIfFailed, valuesOf } from "./items.ts";
-import { placesOf, toPlace } from "./places.ts";
+import { placesOf, toPlace } from "../cluster/places.ts";
 import { resetOffsets } from "./reset-offsets.ts";
 import {
   brokerIn,

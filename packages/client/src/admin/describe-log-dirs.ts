@@ -3,7 +3,7 @@ import type { Brokers } from "../cluster/brokers.ts";
 import { attemptTimeoutMsMax } from "../limits.ts";
 import type { BrokerDescription, BrokerLogDirs } from "../types/admin.ts";
 import { settled } from "./items.ts";
-import { inOrder } from "./places.ts";
+import { inOrder } from "../cluster/places.ts";
 
 /** Asks once: that a broker is down is part of the answer. */
 export async function describeLogDirs(

@@ -9,7 +9,7 @@ import type { GroupLag, GroupOffset } from "../types/group-admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { checkGroup, describeGroup } from "./groups.ts";
 import { type Answer, askEach, outcomeOf, valuesOf } from "./items.ts";
-import { byPlace, inOrder, placeName, toPlace } from "./places.ts";
+import { byPlace, inOrder, placeName, toPlace } from "../cluster/places.ts";
 
 /** All that is stored: kafkajs also commits -2 and -1, for "earliest" and "latest". */
 export async function storedOffsets(

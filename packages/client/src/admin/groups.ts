@@ -14,7 +14,7 @@ import type {
 } from "../types/group-admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { settled, valuesOf } from "./items.ts";
-import { inOrder } from "./places.ts";
+import { inOrder } from "../cluster/places.ts";
 
 const offsetsTopic = "__consumer_offsets";
 const groupTypes: readonly GroupType[] = ["classic", "consumer"];

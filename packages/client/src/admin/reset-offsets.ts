@@ -17,7 +17,7 @@ import {
 } from "./group-offsets.ts";
 import { checkGroup, describeGroup } from "./groups.ts";
 import { settled } from "./items.ts";
-import { byPlace, inOrder, placeName, placesOf, toPlace } from "./places.ts";
+import { byPlace, inOrder, placeName, placesOf, toPlace } from "../cluster/places.ts";
 
 // A reset is planned here as plain offsets, all checked before any is committed. So a dry run is
 // the same code, and a request that is sent twice does not shift twice.

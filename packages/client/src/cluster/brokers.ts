@@ -142,16 +142,18 @@ export class Brokers {
     { method, request, ms }: { method: M; request: RequestOf<M>; ms: number },
   ): Promise<ReceivedResponseOf<M>> {
     const { connections } = this.#options;
-    const connection = connections.to(address, "control");
-    const answer = connection.unary(method, request, { timeoutMs: Math.max(1, ms) });
+    const lane = connections.to(address, "control");
+    const answer = lane.connection.unary(method, request, { timeoutMs: Math.max(1, ms) });
     const closed = Promise.withResolvers<never>();
     this.#underWay.add(closed.reject);
+    lane.streamCount += 1;
     try {
       const response = await Promise.race([answer, closed.promise]);
       connections.reached(address);
       return response;
     } finally {
       this.#underWay.delete(closed.reject);
+      lane.streamCount -= 1;
     }
   }
 

@@ -1,5 +1,6 @@
 import { CallError } from "@sordini/rpc";
 import { ConnectionError, SordiniError } from "../errors.ts";
+import { streamsPerConnectionMax } from "../limits.ts";
 import type { Connection, Transport } from "../runtime/transport.ts";
 import { type Address, addressText } from "../runtime/address.ts";
 import { fromCallError } from "./call-errors.ts";
@@ -10,10 +11,19 @@ import { fromCallError } from "./call-errors.ts";
  */
 export type ConnectionKind = "control" | "data" | "session";
 
-/** At most one connection of each kind to each broker, opened when it is first needed. */
+/** A connection, and the streams that are open on it; each call under way is one too. */
+export interface Lane {
+  readonly connection: Connection;
+  streamCount: number;
+}
+
+/**
+ * One connection of each kind to each broker, opened when it is first needed; and more for a client
+ * with so many producers and consumers that a broker would not take their streams on one.
+ */
 export class Connections {
   readonly #transport: Transport;
-  readonly #connections = new Map<string, Connection>();
+  readonly #lanes = new Map<string, Lane[]>();
   /** Addresses where a broker has answered, the last one last. */
   readonly #reached = new Set<string>();
   #isClosed = false;
@@ -22,15 +32,16 @@ export class Connections {
     this.#transport = transport;
   }
 
-  /** Throws CLIENT_CLOSED after `close`. */
-  to(address: Address, kind: ConnectionKind): Connection {
+  /** One with room for another stream. Throws CLIENT_CLOSED after `close`. */
+  to(address: Address, kind: ConnectionKind): Lane {
     if (this.#isClosed) throw new SordiniError("CLIENT_CLOSED", "the client is closed");
     const key = `${kind} ${addressText(address)}`;
-    const known = this.#connections.get(key);
+    const lanes = this.#lanes.get(key) ?? [];
+    const known = lanes.find(({ streamCount }) => streamCount < streamsPerConnectionMax);
     if (known !== undefined) return known;
-    const connection = this.#transport.connect(address);
-    this.#connections.set(key, connection);
-    return connection;
+    const lane = { connection: this.#transport.connect(address), streamCount: 0 };
+    this.#lanes.set(key, [...lanes, lane]);
+    return lane;
   }
 
   /** A broker has answered at this address. */
@@ -59,7 +70,7 @@ export class Connections {
 
   close(): void {
     this.#isClosed = true;
-    for (const connection of this.#connections.values()) connection.close();
-    this.#connections.clear();
+    for (const { connection } of [...this.#lanes.values()].flat()) connection.close();
+    this.#lanes.clear();
   }
 }

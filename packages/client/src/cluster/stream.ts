@@ -4,7 +4,7 @@ import type { SordiniError } from "../errors.ts";
 import type { Guard } from "../runtime/guard.ts";
 import type { OpenStream } from "../runtime/transport.ts";
 import type { Address } from "../runtime/address.ts";
-import type { ConnectionKind, Connections } from "./connections.ts";
+import type { ConnectionKind, Connections, Lane } from "./connections.ts";
 
 export interface StreamEvents<M extends Method> {
   /** There is a connection. Not every transport can say so. */
@@ -38,13 +38,20 @@ export function openStream<M extends Method>(
   events: StreamEvents<M>,
 ): OpenStream<M> {
   let isOpen = true;
+  let lane: Lane | undefined;
+  const end = (): void => {
+    if (isOpen && lane !== undefined) lane.streamCount -= 1;
+    isOpen = false;
+  };
   const onClosed = guard.wrap((error: unknown) => {
     if (!isOpen) return;
-    isOpen = false;
+    end();
     events.onClosed(connections.explain(error, address));
   });
-  const open = (): OpenStream<M> =>
-    connections.to(address, kind).openStream(method, {
+  const open = (): OpenStream<M> => {
+    lane = connections.to(address, kind);
+    lane.streamCount += 1;
+    return lane.connection.openStream(method, {
       onConnected: guard.wrap(() => {
         connections.reached(address);
         if (isOpen) events.onConnected?.();
@@ -58,6 +65,7 @@ export function openStream<M extends Method>(
       }),
       onClosed,
     });
+  };
   const stream = attempt(open, (error) => timers.soon(() => onClosed(error)));
   return {
     write: (message) =>
@@ -66,7 +74,7 @@ export function openStream<M extends Method>(
         (error) => timers.soon(() => onClosed(error)),
       ) ?? false,
     cancel: () => {
-      isOpen = false;
+      end();
       attempt(
         () => stream?.cancel(),
         () => undefined, // it is given up either way

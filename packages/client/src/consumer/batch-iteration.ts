@@ -2,8 +2,9 @@ import { Changes } from "../changes.ts";
 import type { Connections } from "../cluster/connections.ts";
 import type { Metadata } from "../cluster/metadata.ts";
 import type { LeadersContext } from "../cluster/leader-questions.ts";
+import { placeName } from "../cluster/places.ts";
 import { SordiniError } from "../errors.ts";
-import type { ConsumerSettings } from "../options.ts";
+import { checkTypes, type ConsumerSettings } from "../options.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { StartPosition } from "../types/consumer.ts";
@@ -51,7 +52,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   readonly #chunks: Chunk[] = [];
   #onTaken: (batch: FetchedBatch, partition: AssignedPartition) => void = () => undefined;
   #fetcher: Fetcher | null = null;
-  #partitions: AssignedPartition[] = [];
+  readonly #partitions = new Map<string, AssignedPartition>();
   #isStarted = false;
   #chunk: Chunk | null = null;
   #failure: { readonly reason: unknown } | null = null;
@@ -72,12 +73,13 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     this.#context = context;
     this.#runtime = { ...runtime, timers: this.#guard.timers(runtime.timers) };
     this.#waits = new Waits(this.#runtime, settings.onWaiting);
+    checkTypes(context, { signal: "signal" });
     context.signal?.addEventListener("abort", this.#onAbort, { once: true });
     if (context.signal?.aborted === true) this.#onAbort();
   }
 
   get partitions(): readonly AssignedPartition[] {
-    return this.#partitions;
+    return [...this.#partitions.values()];
   }
 
   /**
@@ -129,10 +131,8 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     return this;
   }
 
-  find({ topic, partition }: TopicPartition): AssignedPartition | undefined {
-    return this.#partitions.find(
-      (candidate) => candidate.topic === topic && candidate.partition === partition,
-    );
+  find(place: TopicPartition): AssignedPartition | undefined {
+    return this.#partitions.get(placeName(place));
   }
 
   /** The offset of a position in one of its partitions. */
@@ -144,7 +144,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   add(partitions: readonly AssignedPartition[]): void {
     if (!this.#isEnded) this.#fetcher ??= this.#newFetcher();
     for (const partition of partitions) {
-      this.#partitions.push(partition);
+      this.#partitions.set(placeName(partition), partition);
       this.#fetch(partition);
     }
   }
@@ -153,7 +153,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   remove(partition: AssignedPartition): void {
     partition.moveTo(partition.position);
     this.#fetcher?.unassign(partition);
-    this.#partitions = this.#partitions.filter((kept) => kept !== partition);
+    this.#partitions.delete(placeName(partition));
   }
 
   /** Goes on at `offset`; what was fetched of the partition is dropped. */
@@ -163,11 +163,8 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   }
 
   /** What was given out last has not reached the program: it is given out once more. */
-  putBack(
-    partition: AssignedPartition,
-    given: { readonly offset: number; readonly nextOffset: number },
-  ): void {
-    if (partition.position === given.nextOffset) this.#fetchFrom(partition, given.offset);
+  putBack(partition: AssignedPartition, offset: number): void {
+    this.#fetchFrom(partition, offset);
   }
 
   pause(partition: AssignedPartition, reason: PauseReason): void {
@@ -265,7 +262,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
       if (arrived instanceof Promise) return this.#unpacked(arrived);
       if (arrived !== null) return { done: false, value: arrived };
       if (this.#failure !== null) continue;
-      if (supply.isWhole() && this.#partitions.every(({ isFinished }) => isFinished)) {
+      if (supply.isWhole() && this.partitions.every(({ isFinished }) => isFinished)) {
         if (supply.shortfall) this.fail(supply.shortfall);
         else this.stop();
         continue;

@@ -59,7 +59,7 @@ export class NamedPartitions implements PartitionSupply {
 
   onMetadata(iteration: BatchIteration): void {
     const { metadata } = this.#context;
-    for (const partition of [...iteration.partitions]) {
+    for (const partition of iteration.partitions) {
       const topic = metadata.topic(partition.topic);
       if (topic === undefined || topic.topicId === partition.topicId) continue;
       if (partition.isFinished) continue;

@@ -206,8 +206,9 @@ function startIn(
   return found.get(end as OffsetQuestion) as FoundOffset;
 }
 
-function checkOffset(offset: number): void {
-  if (Number.isSafeInteger(offset) && offset >= 0) return;
+/** Returns it. Throws INVALID_REQUEST. */
+export function checkOffset(offset: number): number {
+  if (Number.isSafeInteger(offset) && offset >= 0) return offset;
   throw new SordiniError(
     "INVALID_REQUEST",
     `${offset} is no offset: give a whole number from 0 on`,

@@ -78,6 +78,7 @@ export class Claim implements GroupPartition {
 
   /** What there is to commit: all before it is finished. Null: the group is as far already. */
   get uncommitted(): Progress | null {
+    if (this.isReleased) return null; // the rest is for its next owner
     const isNews = this.#offset > this.#committed.offset || this.#round > this.#committed.round;
     return isNews ? { offset: this.#offset, round: this.#round } : null;
   }

@@ -2,10 +2,10 @@ import { partitionKey } from "@sordini/base";
 import { Changes } from "../changes.ts";
 import type { BatchIteration } from "../consumer/batch-iteration.ts";
 import { SordiniError } from "../errors.ts";
-import type { RebalanceHook } from "../types/group.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { type Claim, type GroupPartition, nameOf } from "./claim.ts";
 import type { CommitQueue } from "./commit-queue.ts";
+import type { HookName, Hooks } from "./hooks.ts";
 import type { InHand } from "./in-hand.ts";
 import type { Assignment } from "./session.ts";
 import type { GroupSettings } from "./settings.ts";
@@ -17,6 +17,7 @@ export interface ClaimsOptions {
   readonly starts: Starts;
   readonly commits: CommitQueue;
   readonly inHand: InHand;
+  readonly hooks: Hooks;
   /** The program is a loop, in which `commit` counts the record in hand as finished. */
   readonly isLoop: boolean;
   readonly onChanged: () => void;
@@ -113,6 +114,7 @@ export class Claims {
   /** Resolves once it has left, and the program has heard all. */
   async follow(): Promise<void> {
     for (;;) {
+      this.isExclusive = false;
       const step = this.#nextStep();
       this.#isIdle = step === null;
       this.#options.onChanged();
@@ -124,10 +126,10 @@ export class Claims {
   /** Commits what is finished, unless the program does that itself. */
   async autoCommit(claims: readonly Claim[]): Promise<void> {
     const { group, commits } = this.#options;
-    const kept = group.autoCommitMs === false ? [] : claims.filter((claim) => !claim.isReleased);
+    const due = group.autoCommitMs === false ? [] : claims;
     try {
       // Also of nothing: commits that the program has asked for come before what follows.
-      await commits.add(kept.map((claim) => ({ claim })));
+      await commits.add(due.map((claim) => ({ claim })));
     } catch (error) {
       // That partitions are lost is for `onLost` to tell.
       if (!claims.some((claim) => claim.isReleased)) throw error;
@@ -135,13 +137,29 @@ export class Claims {
   }
 
   #nextStep(): Promise<void> | null {
-    if (this.#lost.length > 0) return call(this.#options.group.onLost, this.#lost.splice(0));
+    const { hooks, inHand } = this.#options;
+    if (this.#lost.length > 0) return hooks.call("onLost", this.#lost.splice(0));
     const revoked = this.held.filter((claim) => claim.isRevoked);
     if (revoked.length > 0) return this.#release(revoked);
     const found = [...this.#targets.values()].flatMap(({ claim }) =>
       claim === null || this.find(claim) === claim ? [] : [claim],
     );
-    return found.length > 0 ? this.#take(found) : null;
+    if (found.length === 0) return null;
+    this.isExclusive = this.#stopsLoop("onAssigned");
+    const isInTheWay = (): boolean => this.isExclusive;
+    return inHand.has(isInTheWay) ? inHand.without(isInTheWay) : this.#take(found);
+  }
+
+  /** A commit in the hook would take the record that the loop is at for finished. */
+  #stopsLoop(hook: HookName): boolean {
+    return this.#options.isLoop && this.#options.group[hook] !== undefined;
+  }
+
+  /** The loop need not wait for the commit that follows. */
+  async #tell(hook: HookName, claims: readonly Claim[]): Promise<void> {
+    await this.#options.hooks.call(hook, claims);
+    this.isExclusive = false;
+    this.#options.onChanged();
   }
 
   #search(targets: readonly Target[]): void {
@@ -162,13 +180,13 @@ export class Claims {
   }
 
   async #take(claims: readonly Claim[]): Promise<void> {
-    const { iteration, group } = this.#options;
+    const { iteration } = this.#options;
     for (const claim of claims) {
       this.#held.set(nameOf(claim), claim);
       claim.assigned.pauses.add("rebalance");
     }
     iteration.add(claims.map(({ assigned }) => assigned));
-    await call(group.onAssigned, claims);
+    await this.#tell("onAssigned", claims);
     // Where a new group begins: after a crash "latest" would be another place.
     await this.autoCommit(claims);
     for (const { isRevoked, assigned } of claims) {
@@ -182,18 +200,14 @@ export class Claims {
   }
 
   async #release(claims: readonly Claim[]): Promise<void> {
-    const { group, inHand, isLoop, onChanged, onReleased } = this.#options;
+    const { inHand, onReleased } = this.#options;
     const kept = () => claims.filter((claim) => !claim.isReleased);
-    // A commit in the hook would take the record that the loop is at for finished.
-    this.isExclusive = isLoop && group.onRevoked !== undefined;
+    this.isExclusive = this.#stopsLoop("onRevoked");
     try {
       await inHand.without(({ claim }) => this.isExclusive || claim.isRevoked);
-      await call(group.onRevoked, kept());
-      this.isExclusive = false;
-      onChanged();
+      await this.#tell("onRevoked", kept());
       await this.autoCommit(claims);
     } finally {
-      this.isExclusive = false;
       for (const claim of kept()) this.#drop(claim, notOwned(claim));
       onReleased();
     }
@@ -215,10 +229,6 @@ export class Claims {
 export function notOwned({ topic, partition }: TopicPartition): SordiniError {
   const what = `${topic}-${partition} is not assigned to this consumer: only its owner commits it`;
   return new SordiniError("INVALID_REQUEST", what, { topic, partition });
-}
-
-async function call(hook: RebalanceHook | undefined, claims: readonly Claim[]): Promise<void> {
-  if (claims.length > 0) await hook?.(claims.map(({ topic, partition }) => ({ topic, partition })));
 }
 
 function keyOf({ topicId, partition }: GroupPartition): string {

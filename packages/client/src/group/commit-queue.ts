@@ -1,6 +1,5 @@
-import { inChunks } from "../cluster/chunks.ts";
 import type { SordiniError } from "../errors.ts";
-import { partitionsPerRequestMax } from "../limits.ts";
+import { commitMetadataLengthMax, groupOffsetsPerRequestMax } from "../limits.ts";
 import type { Claim } from "./claim.ts";
 
 export interface CommitEntry {
@@ -35,14 +34,11 @@ export class CommitQueue {
 
   /** Resolves once it, and all before it, are committed; for however long that takes. */
   async add(all: readonly CommitEntry[]): Promise<void> {
-    await inChunks(all, partitionsPerRequestMax, async (entries) => {
-      if (this.#queued.size === 0 && dueOf(entries).length === 0) return [];
-      const queued = { entries, ...Promise.withResolvers<void>() };
-      this.#queued.add(queued);
-      this.#onAdded();
-      await queued.promise;
-      return [];
-    });
+    if (this.#queued.size === 0 && dueOf(all).length === 0) return;
+    const parts = inRequests(all).map((entries) => ({ entries, ...Promise.withResolvers<void>() }));
+    for (const part of parts) this.#queued.add(part);
+    this.#onAdded();
+    await Promise.all(parts.map(({ promise }) => promise));
   }
 
   next(): Commit | null {
@@ -67,6 +63,23 @@ export class CommitQueue {
     for (const { reject } of this.#queued) reject(why);
     this.#queued.clear();
   }
+}
+
+/** At least one. A request that is too large would end the stream, and the membership with it. */
+function inRequests(all: readonly CommitEntry[]): CommitEntry[][] {
+  const requests: CommitEntry[][] = [];
+  let entries: CommitEntry[] = [];
+  let metadataLength = 0;
+  for (const entry of all) {
+    if (entries.length >= groupOffsetsPerRequestMax || metadataLength >= commitMetadataLengthMax) {
+      requests.push(entries);
+      entries = [];
+      metadataLength = 0;
+    }
+    entries.push(entry);
+    metadataLength += entry.metadata?.length ?? 0;
+  }
+  return [...requests, entries];
 }
 
 function dueOf(entries: readonly CommitEntry[]) {

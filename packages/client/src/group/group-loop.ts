@@ -46,8 +46,10 @@ async function* handOut<Item extends TopicPartition>(
       const claim = claims.find(next.value);
       const span = spanOf(next.value);
       if (claim === undefined || claim.isRevoked) continue;
+      // A seek came while it was on its way here.
+      if (claim.assigned.position !== span.nextOffset) continue;
       if (!membership.mayHandOut) {
-        iteration.putBack(claim.assigned, span);
+        iteration.putBack(claim.assigned, span.offset);
         continue;
       }
       const work = claim.open(span);

@@ -39,11 +39,14 @@ export class InHand {
     this.#changes.tell();
   }
 
-  /** Resolves once no work is in hand that `matters`, but for that of lost partitions. */
+  /** Whether work is in hand that `matters`, other than that of lost partitions. */
+  has(matters: (work: Work) => boolean): boolean {
+    return this.all.some((work) => !work.claim.isReleased && matters(work));
+  }
+
+  /** Resolves once it `has` no such work. */
   without(matters: (work: Work) => boolean): Promise<void> {
-    return this.#changes.until(() =>
-      this.all.every((work) => work.claim.isReleased || !matters(work)),
-    );
+    return this.#changes.until(() => !this.has(matters));
   }
 
   onLost(): void {

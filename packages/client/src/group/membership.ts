@@ -12,6 +12,7 @@ import { type Stuck, Waits } from "../waits.ts";
 import { nameOf } from "./claim.ts";
 import { Claims, notOwned } from "./claims.ts";
 import { type CommitEntry, CommitQueue } from "./commit-queue.ts";
+import { Hooks } from "./hooks.ts";
 import { InHand } from "./in-hand.ts";
 import { Session } from "./session.ts";
 import type { GroupSettings } from "./settings.ts";
@@ -38,12 +39,18 @@ export class Membership {
   readonly #runtime: Runtime;
   readonly #session: Session;
   readonly #starts: Starts;
+  readonly #hooks: Hooks;
   readonly #commits = new CommitQueue(() => this.#session.wake());
   readonly #waits: Waits;
   readonly #ending = new AbortController();
   readonly #following: Promise<void>;
   #speaking: Promise<void> = Promise.resolve();
+  /** Resolves when the time for leaving in good order is up. */
+  readonly #overdue = Promise.withResolvers<void>();
+  /** Null until it begins to leave. */
   #left: Promise<void> | null = null;
+  /** It has no partitions any more: nothing that goes wrong matters to the program. */
+  #isDone = false;
   #failure: { readonly reason: unknown } | null = null;
   #isHanging = false;
   #breakAtMs: Millis = 0;
@@ -56,6 +63,7 @@ export class Membership {
     this.#runtime = { ...options.runtime, timers: guard.timers(options.runtime.timers) };
     this.#waits = new Waits(this.#runtime, settings.onWaiting);
     this.#starts = new Starts({ ...options, groupId: group.group });
+    this.#hooks = new Hooks(group, this.#runtime.clock);
     this.inHand = new InHand(this.#runtime.clock);
     this.iteration = new BatchIteration({
       ...options,
@@ -78,6 +86,7 @@ export class Membership {
       starts: this.#starts,
       commits,
       inHand: this.inHand,
+      hooks: this.#hooks,
       onChanged: () => this.wake(),
       onReleased: () => this.#session.heartbeatSoon(),
       onFailed: (error) => this.fail(error),
@@ -178,24 +187,28 @@ export class Membership {
 
   /**
    * Gives the partitions up in good order, and leaves; after `timeoutMs` it loses them instead.
-   * Never rejects. A later call with less time shortens the wait of an earlier one.
+   * Never rejects. A later call with less time shortens the wait of an earlier one; a call that
+   * names no time does not, and as the first one has requestTimeoutMs.
    */
-  async leave(timeoutMs: number = this.#options.offsets.brokers.requestTimeoutMs): Promise<void> {
+  async leave(timeoutMs?: number): Promise<void> {
+    if (this.#left !== null && timeoutMs === undefined) return this.#left;
+    const ms = timeoutMs ?? this.#options.offsets.brokers.requestTimeoutMs;
+    this.#left ??= this.#leave();
+    if (await within(this.#runtime, this.#left, ms)) return;
+    if (this.claims.held.length > 0) {
+      this.#abandon(this.#timedOut("handlers, hooks and the last commit did not end", ms));
+    }
+    this.#overdue.resolve();
+    await this.#left;
+  }
+
+  async #leave(): Promise<void> {
     this.iteration.stop();
     // It may be the loop's own body that waits for this.
     if (this.#options.isLoop) for (const work of this.inHand.all) this.inHand.end(work);
     this.claims.leave();
-    if (this.#left === null) await within(this.#runtime, this.#following, timeoutMs);
-    if (this.claims.held.length > 0) {
-      const error = this.#timedOut("handlers, hooks and the last commit did not end", timeoutMs);
-      this.fail(error);
-      this.claims.lose(error);
-    }
-    this.#left ??= this.#end();
-    await this.#left;
-  }
-
-  async #end(): Promise<void> {
+    await Promise.race([this.#following, this.#overdue.promise]);
+    this.#isDone = true;
     this.#session.leave({ keepsPlace: !this.#isHanging });
     await within(this.#runtime, this.#speaking, leaveWaitMsMax);
     const left = new SordiniError("CLIENT_CLOSED", "the consumer has left its group");
@@ -206,7 +219,7 @@ export class Membership {
 
   /** There is no leaving in good order. */
   #abandon(reason: unknown): void {
-    if (this.#left !== null) return;
+    if (this.#isDone) return;
     this.fail(reason);
     this.claims.lose(reason);
     void this.leave();
@@ -232,19 +245,31 @@ export class Membership {
   #watch(): void {
     const { maxProcessingMs } = this.#options.group;
     const stuck: Stuck[] = [...(this.#session.trouble?.stuck ?? [])];
-    const { work, sinceMs = this.#nowMs } = this.inHand.oldest ?? {};
-    const tookMs = this.#nowMs - sinceMs;
-    if (work !== undefined && (work.claim.isRevoked || tookMs > maxProcessingMs / 2)) {
-      const { claim, offset } = work;
+    const busy = this.#busiest();
+    const tookMs = this.#nowMs - (busy?.sinceMs ?? 0);
+    if (busy !== null && (busy.isWaitedFor || tookMs > maxProcessingMs / 2)) {
+      const { name, place, sinceMs } = busy;
       const what =
-        `offset ${offset} of ${nameOf(claim)} has been in processing for ${inSeconds(tookMs)}; ` +
+        `${name} of ${nameOf(place)} has been in processing for ${inSeconds(tookMs)}; ` +
         `after ${inSeconds(maxProcessingMs)} (maxProcessingMs) the consumer leaves its group`;
-      const error = new SordiniError("PROCESSING_TIMED_OUT", what, claim);
+      const error = new SordiniError("PROCESSING_TIMED_OUT", what, place);
       this.#isHanging = tookMs > maxProcessingMs;
+      // `onLost` would have to wait for the hook that runs.
+      if (this.#isHanging && this.#hooks.running !== null) this.#overdue.resolve();
       if (this.#isHanging) throw error;
-      stuck.push({ place: claim, sinceMs, attempts: 0, error });
+      stuck.push({ place, sinceMs, attempts: 0, error });
     }
     this.#waits.tell(stuck);
+  }
+
+  /** The hook, or the record, that the program has been at for longest. */
+  #busiest() {
+    const hook = this.#hooks.running;
+    const { work, sinceMs = Infinity } = this.inHand.oldest ?? {};
+    if (hook !== null && hook.sinceMs < sinceMs) return { ...hook, isWaitedFor: true };
+    if (work === undefined) return null;
+    const { claim, offset } = work;
+    return { name: `offset ${offset}`, place: claim, sinceMs, isWaitedFor: claim.isRevoked };
   }
 
   #entryOf(given: OffsetToCommit): CommitEntry {

@@ -11,7 +11,7 @@ import { SordiniError } from "../errors.ts";
 import { answerWaitMsMax, heartbeatMsMax, instanceReleaseMs, sureMsMax } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import type { MemberIdentity } from "../types/group.ts";
-import { pause, retryDelayMs, within } from "../waiting.ts";
+import { pause, retryDelayMs } from "../waiting.ts";
 import { Wait } from "../waits.ts";
 import type { GroupPartition } from "./claim.ts";
 import type { Commit, CommitQueue } from "./commit-queue.ts";
@@ -124,7 +124,9 @@ export class Session {
     const commit = commits.next();
     if (commit !== null) return this.#commit(stream, commit);
     this.trouble = null;
-    return within(runtime, this.#changes.next(), Math.ceil(idleMs));
+    // No race with a timer: each would leave a listener on the promise that nobody resolves.
+    const timer = runtime.timers.after(Math.ceil(idleMs), () => this.wake());
+    return this.#changes.next().finally(() => timer.cancel());
   }
 
   async #connect(): Promise<void> {

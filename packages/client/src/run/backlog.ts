@@ -30,8 +30,9 @@ export class Backlog {
     this.#round = claim.round;
   }
 
+  /** Also of tasks from before a seek, for which their lines have to wait. */
   get isEmpty(): boolean {
-    return this.#batches.length === 0 && this.claim.openCount === 0;
+    return this.#batches.length === 0 && this.claim.openCount === 0 && this.#lines.size === 0;
   }
 
   add(batch: FetchedBatch): void {

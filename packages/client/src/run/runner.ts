@@ -107,7 +107,9 @@ export class Runner {
     const { iteration } = membership;
     const shareBytes = backlogBytesMax * backlogShareMax;
     let heldBytes = 0;
-    for (const { claim, bytes } of this.#backlogs.values()) {
+    for (const { claim, bytes, isEmpty } of this.#backlogs.values()) {
+      // Each task is looked for among all backlogs, and most of thousands of partitions are idle.
+      if (isEmpty) this.#backlogs.delete(claim);
       // The program may have paused them until it has read something else.
       if (!claim.assigned.pauses.has("program")) heldBytes += bytes;
       if (bytes > shareBytes) iteration.pause(claim.assigned, "backlog");
@@ -147,6 +149,8 @@ export class Runner {
         if (claim.isReleased) return false;
         if (attempt >= attempts || error instanceof SerializationError) {
           if (deadLetters === null) throw error;
+          // A program that ends closes what its handlers need: that is no fault of the record.
+          if (membership.iteration.isOver) return false;
           await deadLetters.send(record, { error, attempts: attempt });
           return true;
         }

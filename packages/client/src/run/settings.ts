@@ -12,7 +12,7 @@ export interface RunSettings extends Required<Pick<RunOptions, "concurrency" | "
 export function runSettings(options: RunOptions): RunSettings {
   const known = ["concurrency", "orderBy", "retry", "deadLetter", "signal"];
   refuseUnknown(options, { what: "run", known });
-  checkTypes(options, { orderBy: ["partition", "key"], deadLetter: "string" });
+  checkTypes(options, { orderBy: ["partition", "key"], deadLetter: "string", signal: "signal" });
   const { concurrency = 1, orderBy = "partition", retry = { attempts: 1 } } = options;
   refuseUnknown(retry, { what: "retry", known: ["attempts", "backoffMs"], required: ["attempts"] });
   const { attempts, backoffMs = backoffMsDefault } = retry;

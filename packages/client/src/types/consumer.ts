@@ -28,7 +28,10 @@ export interface PartitionSource<T extends Topic = Topic> {
   readonly from?: StartPosition;
 }
 
-/** One source, or several. A member of a group may name topics by a RegExp, also future ones. */
+/**
+ * One source, or several. A member of a group may name topics by a RegExp, also future ones; no
+ * RegExp matches an internal topic.
+ */
 export type Sources<S extends Source | RegExp> = S | readonly S[];
 
 type TopicOf<S> = S extends RegExp ? string : S extends PartitionSource<infer T> ? T : S;
@@ -187,7 +190,7 @@ export interface Consumer extends AsyncDisposable {
    * Ends a running iteration as `break` does. A member commits what is finished and leaves its
    * group; it waits up to `timeoutMs` for handlers of `run`, but not for a loop, whose record in
    * hand is read again (abort its signal to have it finished). What fails is thrown by the loop, or
-   * by `run`.
+   * by `run`. A handler or a hook may call it, but not await it: it would wait for itself.
    */
   close(options?: CloseOptions): Promise<void>;
 }

@@ -24,12 +24,15 @@ export interface GroupOptions {
    */
   readonly autoCommitMs?: number | false;
   /**
-   * A record, or a batch, that takes longer is taken to hang: the consumer leaves its group, calls
-   * `onLost` and fails with PROCESSING_TIMED_OUT. Kafka's `max.poll.interval.ms`. Default 5
+   * A record, a batch or a hook that takes longer is taken to hang: the consumer leaves its group,
+   * calls `onLost` and fails with PROCESSING_TIMED_OUT. Kafka's `max.poll.interval.ms`. Default 5
    * minutes.
    */
   readonly maxProcessingMs?: number;
-  /** Before the first record of these partitions, which are new to it: the place to `seek`. */
+  /**
+   * Before the first record of these partitions, which are new to it: the place to `seek`. A loop
+   * is at no record of any partition meanwhile.
+   */
   readonly onAssigned?: RebalanceHook;
   /**
    * After the last record of these partitions, and before another member gets them: the place to
@@ -88,7 +91,7 @@ export interface RunOptions {
    * A topic, which must exist, for records whose last attempt failed. They keep key, value and
    * headers, and get the headers `sordini.dead-letter.` `topic`, `partition`, `offset`,
    * `timestamp`, `group`, `attempts`, `error` and `message`. Without it such a record ends `run`
-   * with its error.
+   * with its error. A record that fails while `run` ends is left to the next member instead.
    */
   readonly deadLetter?: string;
   /** Abort ends it as `close` does, and makes it reject with `signal.reason`. */

@@ -229,6 +229,10 @@ describe("a member's loop", () => {
       const { consumer } = shop.service();
       expect(() => consumer.subscribe(place(0))).toThrow("a group chooses");
       expect(() => consumer.subscribe(new RegExp("a".repeat(10_000_000)))).toThrow("too long");
+      const signal = new AbortController() as never;
+      expect(() => consumer.subscribe(orders, { signal })).toThrow("it may be an AbortSignal");
+      expect(() => consumer.pause([{ topic: "orders" } as never])).toThrow("option partition");
+      await expect(consumer.committed(["orders" as never])).rejects.toThrow("option topic");
       await expect(consumer.subscribe("nosuch").next()).rejects.toThrow("nosuch");
     }),
   );

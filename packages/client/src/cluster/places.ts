@@ -1,4 +1,4 @@
-import type { LeadersContext } from "../cluster/leader-questions.ts";
+import type { LeadersContext } from "./leader-questions.ts";
 import { checkArray, checkTypes, refuseUnknown } from "../options.ts";
 import type { TopicPartition } from "../types/topic.ts";
 

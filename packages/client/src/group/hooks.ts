@@ -1,0 +1,31 @@
+import type { Clock, Millis } from "@sordini/base";
+import type { GroupOptions } from "../types/group.ts";
+import type { TopicPartition } from "../types/topic.ts";
+
+export type HookName = "onAssigned" | "onRevoked" | "onLost";
+
+/** Calls the program's rebalance hooks, and knows which one has not returned. */
+export class Hooks {
+  readonly #options: GroupOptions;
+  readonly #clock: Clock;
+  /** `place` is the first of its partitions. */
+  running: { name: HookName; place: TopicPartition; sinceMs: Millis } | null = null;
+
+  constructor(options: GroupOptions, clock: Clock) {
+    this.#options = options;
+    this.#clock = clock;
+  }
+
+  /** One at a time. No hook is called for no partitions. */
+  async call(name: HookName, partitions: readonly TopicPartition[]): Promise<void> {
+    const hook = this.#options[name];
+    const [place] = partitions;
+    if (hook === undefined || place === undefined) return;
+    this.running = { name, place, sinceMs: this.#clock.monotonicMs() };
+    try {
+      await hook(partitions.map(({ topic, partition }) => ({ topic, partition })));
+    } finally {
+      this.running = null;
+    }
+  }
+}

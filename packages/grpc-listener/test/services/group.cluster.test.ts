@@ -1,0 +1,38 @@
+import { Client } from "@sordini/client";
+import { startCluster } from "@sordini/testing";
+import { afterAll, expect, test } from "vitest";
+import { controlMessageBytesMax, streamsPerConnectionMax } from "../../src/limits.ts";
+
+// The SDK's members at the listener's limits, which the simulator's wire does not have.
+
+const partitions = streamsPerConnectionMax + 2;
+const settings = { "offsets.topic.num.partitions": "1" };
+const cluster = await startCluster({ brokers: 1, settings });
+const client = new Client({ bootstrap: cluster.bootstrap });
+await client.admin().createTopics([{ name: "t", partitions }]);
+const records = Array.from({ length: partitions }, (_, partition) => ({ partition, value: "v" }));
+
+afterAll(async () => {
+  await client.close();
+  await cluster.close();
+});
+
+test("one client has more members than one connection has streams", async () => {
+  const members = records.map(() => client.consumer({ group: "many" }));
+  const firsts = members.map((member) => member.subscribe("t").next());
+  const idle = () => members.filter(({ assignment }) => assignment.length === 0).length;
+  await expect.poll(idle, { timeout: 30_000 }).toBe(0);
+  await client.producer().sendMany("t", records);
+  await Promise.all(firsts);
+  await Promise.all(members.map((member) => member.close()));
+});
+
+test("a commit has more metadata than one message has bytes", async () => {
+  await client.producer().sendMany("t", records);
+  await using member = client.consumer({ group: "wordy", from: "earliest" });
+  await member.subscribe("t").next();
+  const metadata = "€".repeat(controlMessageBytesMax / partitions / 2);
+  const offsets = member.assignment.map((place) => ({ ...place, offset: 1, metadata }));
+  await member.commit(offsets);
+  expect(await member.committed()).toEqual(offsets);
+});
