@@ -108,7 +108,7 @@ export const sureMsMax = 5_000;
 export const instanceReleaseMs = 3_000;
 /** A member waits this long for the answer to its leave. */
 export const leaveWaitMsMax = 1_000;
-/** Characters of metadata, of up to three bytes, after which a commit goes on in another request. */
+/** Characters of metadata, of up to three bytes, after which a commit begins another request. */
 export const commitMetadataLengthMax = 200_000;
 export const autoCommitMsDefault = 1_000;
 export const maxProcessingMsDefault = 300_000;

@@ -50,6 +50,7 @@ test("each revocation has a whole rebalance timeout, also right after another on
 });
 
 test("a commit that would repeat a long group id into megabytes is refused unplanned", () => {
-  const commit = `commit ${"g".repeat(10_000)} anna ${"flights-0=7 ".repeat(500)}`;
-  expect(play(newWorld(), commit.trim())).toContain("INVALID_COMMIT_OFFSET_SIZE");
+  const offsets = Array.from({ length: 500 }, (_, partition) => `flights-${partition}=7`);
+  const commit = `commit ${"g".repeat(10_000)} anna ${offsets.join(" ")}`;
+  expect(play(newWorld(), commit)).toContain("INVALID_COMMIT_OFFSET_SIZE");
 });

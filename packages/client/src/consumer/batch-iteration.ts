@@ -262,13 +262,18 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
       if (arrived instanceof Promise) return this.#unpacked(arrived);
       if (arrived !== null) return { done: false, value: arrived };
       if (this.#failure !== null) continue;
-      if (supply.isWhole() && this.partitions.every(({ isFinished }) => isFinished)) {
+      if (supply.isWhole() && this.#isAllRead) {
         if (supply.shortfall) this.fail(supply.shortfall);
         else this.stop();
         continue;
       }
       await this.#changes.next();
     }
+  }
+
+  get #isAllRead(): boolean {
+    for (const { isFinished } of this.#partitions.values()) if (!isFinished) return false;
+    return true;
   }
 
   #tryNextArrived(): FetchedBatch | Promise<FetchedBatch | null> | null {

@@ -146,8 +146,7 @@ export class Claims {
     );
     if (found.length === 0) return null;
     this.isExclusive = this.#stopsLoop("onAssigned");
-    const isInTheWay = (): boolean => this.isExclusive;
-    return inHand.has(isInTheWay) ? inHand.without(isInTheWay) : this.#take(found);
+    return this.isExclusive && inHand.all.length > 0 ? inHand.changed() : this.#take(found);
   }
 
   /** A commit in the hook would take the record that the loop is at for finished. */

@@ -39,14 +39,16 @@ export class InHand {
     this.#changes.tell();
   }
 
-  /** Whether work is in hand that `matters`, other than that of lost partitions. */
-  has(matters: (work: Work) => boolean): boolean {
-    return this.all.some((work) => !work.claim.isReleased && matters(work));
+  /** Resolves once no work is in hand that `matters`, but for that of lost partitions. */
+  without(matters: (work: Work) => boolean): Promise<void> {
+    return this.#changes.until(() =>
+      this.all.every((work) => work.claim.isReleased || !matters(work)),
+    );
   }
 
-  /** Resolves once it `has` no such work. */
-  without(matters: (work: Work) => boolean): Promise<void> {
-    return this.#changes.until(() => !this.has(matters));
+  /** Resolves when some work ends, or is lost. */
+  changed(): Promise<void> {
+    return this.#changes.next();
   }
 
   onLost(): void {

@@ -52,10 +52,8 @@ export class Starts {
     const topics = [...subscription.topics.keys()];
     await partitionsOf(context, topics, settings.from);
     if (settings.from !== "latest") return;
-    const request = { topics, allTopics: subscription.pattern !== "" };
-    const attemptMs = attemptTimeoutMsMax;
-    const asked = context.brokers.call(clientService.getMetadata, request, { attemptMs });
-    for (const { topicId, partitions } of (await abortable(asked, context.signal)).topics) {
+    const asked = subscription.pattern === "" ? namedTopics(context, topics) : allTopics(context);
+    for (const { topicId, partitions } of await abortable<Sized[]>(asked, context.signal)) {
       this.#sizes.set(topicId, partitions.length);
     }
   }
@@ -112,4 +110,20 @@ export class Starts {
     const isNew = from === "latest" && partition >= (this.#sizes.get(topicId) ?? 0);
     return isNew || offset === offsetKinds.earliest ? "earliest" : from;
   }
+}
+
+interface Sized {
+  readonly topicId: string;
+  readonly partitions: readonly unknown[];
+}
+
+/** Members that start together share one question. When it fails, what is known has to do. */
+async function namedTopics({ metadata }: LeadersContext, names: readonly string[]) {
+  await metadata.tryRefresh();
+  return names.flatMap((name) => metadata.topic(name) ?? []);
+}
+
+async function allTopics({ brokers }: LeadersContext) {
+  const options = { attemptMs: attemptTimeoutMsMax };
+  return (await brokers.call(clientService.getMetadata, { allTopics: true }, options)).topics;
 }

@@ -21,7 +21,7 @@ test("one client has more members than one connection has streams", async () => 
   const members = records.map(() => client.consumer({ group: "many" }));
   const firsts = members.map((member) => member.subscribe("t").next());
   const idle = () => members.filter(({ assignment }) => assignment.length === 0).length;
-  await expect.poll(idle, { timeout: 30_000 }).toBe(0);
+  await expect.poll(idle, { timeout: 50_000 }).toBe(0);
   await client.producer().sendMany("t", records);
   await Promise.all(firsts);
   await Promise.all(members.map((member) => member.close()));

@@ -1,0 +1,11 @@
+import { status } from "@grpc/grpc-js";
+import { expect, test } from "vitest";
+import { toCallError } from "../src/call-error.ts";
+
+test.each([
+  ["Bandwidth exhausted or memory limit exceeded", "broken"],
+  ["a message of 2000000 bytes; this method takes 1048576 at most", "failed"],
+])('RESOURCE_EXHAUSTED with "%s" is a call that has %s', (details, kind) => {
+  const error = Object.assign(new Error(details), { code: status.RESOURCE_EXHAUSTED, details });
+  expect(toCallError(error).kind).toBe(kind);
+});
