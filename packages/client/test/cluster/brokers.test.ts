@@ -14,10 +14,13 @@ test("a refused call asks another broker, also when others have moved on meanwhi
   const connections = {
     reached: () => undefined,
     to: (address: Address) => ({
-      unary: async () => {
-        asked.push(addressText(address));
-        onAsked();
-        return { producer: address.port === 1 ? null : { producerId: 7 } };
+      streamCount: 0,
+      connection: {
+        unary: async () => {
+          asked.push(addressText(address));
+          onAsked();
+          return { producer: address.port === 1 ? null : { producerId: 7 } };
+        },
       },
     }),
   };
