@@ -53,7 +53,7 @@ export class Starts {
     await partitionsOf(context, topics, settings.from);
     if (settings.from !== "latest") return;
     const asked = subscription.pattern === "" ? namedTopics(context, topics) : allTopics(context);
-    for (const { topicId, partitions } of await abortable<Sized[]>(asked, context.signal)) {
+    for (const { topicId, partitions } of await abortable<Sizes>(asked, context.signal)) {
       this.#sizes.set(topicId, partitions.length);
     }
   }
@@ -112,10 +112,7 @@ export class Starts {
   }
 }
 
-interface Sized {
-  readonly topicId: string;
-  readonly partitions: readonly unknown[];
-}
+type Sizes = readonly { readonly topicId: string; readonly partitions: readonly unknown[] }[];
 
 /** Members that start together share one question. When it fails, what is known has to do. */
 async function namedTopics({ metadata }: LeadersContext, names: readonly string[]) {
