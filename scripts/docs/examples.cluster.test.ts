@@ -1,10 +1,9 @@
 // The code blocks that need only Node and bash. `npm run docs:examples` runs the others, too.
 
-import { execFile, spawnSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { promisify } from "node:util";
 import { startCluster } from "@sordini/testing";
 import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { follow } from "./follow.ts";
@@ -31,11 +30,6 @@ beforeAll(async () => {
 
 test.concurrent.each(quick)("$name does what it says", async ({ steps }) => {
   await follow(steps, { sharedPort, timeoutMs: 60_000 });
-});
-
-test.concurrent("the site builds", async () => {
-  const env = { ...process.env, NODE_ENV: "production" };
-  await promisify(execFile)("npm", ["run", "docs:build"], { cwd: root, env });
 });
 
 test("the TypeScript examples pass the strict compiler", () => {

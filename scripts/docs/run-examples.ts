@@ -16,6 +16,10 @@ if (chosen.length === 0) {
   process.exit(2);
 }
 
+if (parts.length === 0) {
+  process.exitCode = spawnSync("npm", ["run", "docs:build"], { stdio: "inherit" }).status ?? 1;
+}
+
 const sharedPort = await findPorts();
 await using _cluster = await startCluster({ brokers: 3, port: sharedPort });
 for (const { name, steps } of chosen) {
