@@ -27,6 +27,8 @@ export interface CallOptions<Response = unknown> {
 
 /** Asks any broker of the cluster: the one that answered last, and the next one when it fails. */
 export class Brokers {
+  /** Those of `findCoordinator` that are under way, by group. */
+  readonly coordinatorSearches = new Map<string, Promise<Address>>();
   readonly #options: BrokersOptions;
   #addresses: readonly Address[];
   #turn = 0;

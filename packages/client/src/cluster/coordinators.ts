@@ -3,6 +3,7 @@ import { errorOf, SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax, coordinatorCallMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import { abortable, pause, retryDelayMs } from "../waiting.ts";
+import type { Brokers } from "./brokers.ts";
 import type { LeadersContext } from "./leader-questions.ts";
 
 export type CoordinatorContext = Pick<LeadersContext, "runtime" | "brokers" | "signal" | "wait">;
@@ -17,15 +18,25 @@ type CoordinatorMethod = Method & { readonly responseDeserialize: (bytes: Buffer
 
 /**
  * Where a group is coordinated, as the first broker believes that answers. Rejects with a retriable
- * error when none does, or the group has no coordinator at the moment.
+ * error when none does, or the group has no coordinator at the moment. Joins a question that is
+ * under way: hundreds of members of one client would keep a slow broker from answering any.
  */
 export async function findCoordinator(
   { brokers, signal }: CoordinatorContext,
   groupId: string,
 ): Promise<Address> {
+  const searches = brokers.coordinatorSearches;
+  const search =
+    searches.get(groupId) ??
+    searchCoordinator(brokers, groupId).finally(() => searches.delete(groupId));
+  searches.set(groupId, search);
+  return abortable(search, signal);
+}
+
+async function searchCoordinator(brokers: Brokers, groupId: string): Promise<Address> {
   const times = { timeoutMs: attemptTimeoutMsMax, attemptMs: attemptTimeoutMsMax };
   const asked = brokers.call(groupService.findCoordinator, { groupId }, times);
-  const { host, port } = unlessRefused(await abortable(asked, signal));
+  const { host, port } = unlessRefused(await asked);
   return { host, port };
 }
 
