@@ -29,7 +29,8 @@ export async function follow(steps: readonly Step[], options: FollowOptions): Pr
 
   await using cleanup = new AsyncDisposableStack();
   const home = fs.mkdtempSync(join(tmpdir(), "sordini-docs-"));
-  cleanup.defer(() => fs.rmSync(home, { recursive: true, force: true, maxRetries: 5 }));
+  // Not rmSync, which stops where a file vanishes: a killed `sordini dev` has its data removed too.
+  cleanup.defer(() => fs.promises.rm(home, { recursive: true, force: true, maxRetries: 5 }));
   const folder = join(home, "sordini");
   const environment = environmentOf(home, port);
   fs.mkdirSync(folder);
@@ -85,6 +86,6 @@ function isolateCompose(folder: string, port: number): () => void {
   const name = `sordini-docs-${process.pid}-${port}`;
   const text = withPorts(fs.readFileSync(file, "utf8"), port);
   fs.writeFileSync(file, text.replaceAll(/^(name| +image): .*$/gm, `$1: ${name}`));
-  const down = ["compose", "--project-name", name, "down", "--volumes", "--rmi", "all"];
-  return () => void execFileSync("docker", down, { cwd: folder, stdio: "pipe" });
+  const down = ["compose", "-p", name, "-f", file, "down", "--volumes", "--rmi", "all"];
+  return () => void execFileSync("docker", down, { stdio: "pipe" });
 }
