@@ -194,6 +194,12 @@ export function checkNames(names: readonly unknown[], what: string): void {
   }
 }
 
+/** Says what belongs in a topic's definition instead of `given`, such as a bare schema. */
+export function notASerde(side: string, given: unknown): string {
+  const allowed = "bytes, string, json(), json(schema) or { serialize, deserialize }";
+  return `the topic's ${side} is ${shown(given)}; give ${allowed}`;
+}
+
 /** A value of any type, for a sentence: "5" and 5 must not look alike. */
 export function shown(value: unknown): string {
   if (typeof value === "string") return quoted(value);

@@ -13,7 +13,7 @@ import { type GroupSettings, needsGroup } from "./group/settings.ts";
 import { fetchCommitted } from "./group/starts.ts";
 import { Subscription } from "./group/subscription.ts";
 import { closeTimeoutMsDefault } from "./limits.ts";
-import { checkArray, checkIterable, checkTypes, invalid, refuseUnknown, shown } from "./options.ts";
+import { checkArray, checkIterable, invalid, notASerde, refuseUnknown, shown } from "./options.ts";
 import { DeadLetters } from "./run/dead-letters.ts";
 import { Runner } from "./run/runner.ts";
 import { runSettings } from "./run/settings.ts";
@@ -35,7 +35,7 @@ import type {
   RunOptions,
 } from "./types/group.ts";
 import type { CloseOptions, Producer } from "./types/producer.ts";
-import type { Topic, TopicPartition } from "./types/topic.ts";
+import type { Topic, TopicDefinition, TopicPartition } from "./types/topic.ts";
 import { abortable } from "./waiting.ts";
 
 export interface ConsumerContext extends Omit<IterationContext, "supply" | "signal" | "onEnd"> {
@@ -102,7 +102,10 @@ export class RecordConsumer implements Consumer {
     const { runtime, settings, newProducer } = this.#context;
     const group = this.#groupFor("run");
     this.#refuseUnlessFree();
-    checkTypes({ handler: handler ?? null }, { handler: "function" });
+    if (typeof handler !== "function") {
+      const example = 'run("orders", (record) => { ... })';
+      throw invalid(`the handler is ${shown(handler)}; give a function: ${example}`);
+    }
     const how = runSettings(options);
     const subscription = new Subscription(listOf(topics));
     const { deadLetter: topic, signal } = options;
@@ -267,11 +270,24 @@ function listOf(sources: Sources<Source | RegExp>): readonly (Source | RegExp)[]
     throw new SordiniError("INVALID_REQUEST", "no topic is named to read from");
   for (const source of list.filter(isNamed)) {
     const topic = source && isPartitionSource(source) ? source.topic : source;
-    if (typeof topic === "string" || typeof topic?.name === "string") continue;
+    if (typeof topic === "string") continue;
+    if (typeof topic?.name === "string") {
+      checkSerdes(topic);
+      continue;
+    }
     const shapes = '"orders", { name: "orders", key, value } or { topic: "orders", partition: 0 }';
     throw invalid(`what to read is ${shapes}, or an array of such; not ${shown(source)}`);
   }
   return list;
+}
+
+/** Found only while decoding, the mistake would make a dead letter of every record. */
+function checkSerdes(topic: TopicDefinition): void {
+  for (const side of ["key", "value"] as const) {
+    const serde = topic[side];
+    if (serde === undefined || typeof serde?.deserialize === "function") continue;
+    throw invalid(`${shown(topic.name)} cannot be read: ${notASerde(side, serde)}`);
+  }
 }
 
 function isNamed(source: Source | RegExp): source is Source {

@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from "vitest";
-import { Client, SordiniError } from "../src/index.ts";
+import { Client, json, SordiniError } from "../src/index.ts";
 
 // What programs without types get wrong. None of it waits for a broker: there is none.
 
@@ -15,6 +15,10 @@ const calls = {
   topic: (given: never) => producer.send(given, { value: null }),
   record: (given: never) => producer.send("t", given),
   headers: (given: never) => producer.send("t", { value: "x", headers: given }),
+  definition: (given: never) => producer.send(given, { value: "x" } as never),
+  subscribe: (given: never) => client.consumer().subscribe(given),
+  run: (given: never) => client.consumer({ group: "g" }).run(given, () => {}, { deadLetter: "d" }),
+  handler: (given: never) => client.consumer({ group: "g" }).run("t", given),
   createTopics: (given: never) => admin.createTopics([given]),
   deleteTopics: (given: never) => admin.deleteTopics([given]),
   createPartitions: (given: never) => admin.createPartitions([given]),
@@ -43,6 +47,12 @@ test.each<[keyof typeof calls, unknown, string]>([
   ["topic", { topic: "t", messages: [] }, 'give its name or { name }: send("orders", { value })'],
   ["topic", undefined, "the topic is undefined"],
   ["record", undefined, "a record is an object"],
+  ["record", [{ value: "x" }], "not an array; sendMany takes several"],
+  ["definition", { name: "t", value: json }, "the topic's value is a function; give bytes, string"],
+  ["subscribe", { name: "t", key: "string" }, `"t" cannot be read: the topic's key is "string"`],
+  ["subscribe", { topic: { name: "t", value: json }, partition: 0 }, "value is a function"],
+  ["run", { name: "t", value: { "~standard": {} } }, "json(schema)"],
+  ["handler", undefined, 'the handler is undefined; give a function: run("orders", '],
   ["headers", "a=b", 'headers is "a=b"; give { name: value } or'],
   ["headers", null, "headers is null"],
   ["headers", ["ab", "cd"], "header 0 is not a pair"],

@@ -1,6 +1,6 @@
 import type { RecordContent, RecordHeader } from "@sordini/records";
 import { SerializationError, SordiniError } from "../errors.ts";
-import { shown } from "../options.ts";
+import { notASerde, shown } from "../options.ts";
 import type { OutgoingRecord } from "../types/producer.ts";
 import type { Bytes, Serde, Topic } from "../types/topic.ts";
 
@@ -11,8 +11,9 @@ type AnySerde = Serde<never, unknown>;
 export function contentOf(topic: Topic, record: AnyRecord): RecordContent {
   const definition = typeof topic === "string" ? undefined : topic;
   const name = nameOf(topic);
-  if (typeof record !== "object" || record === null) {
-    const what = `a record is an object, { key, value, headers }, not ${shown(record)}`;
+  if (typeof record !== "object" || record === null || Array.isArray(record)) {
+    const hint = Array.isArray(record) ? "; sendMany takes several" : "";
+    const what = `a record is an object, { key, value, headers }, not ${shown(record)}${hint}`;
     throw new SerializationError(what, { topic: name });
   }
   const { key = null, value, headers } = record;
@@ -40,7 +41,9 @@ function serialize(serde: AnySerde, value: unknown, { topic, side }: Part): unkn
   try {
     return serde.serialize(value as never);
   } catch (error) {
-    const what = `${side} cannot be written: ${(error as Error).message}`;
+    const isSerde = typeof serde?.serialize === "function";
+    const why = isSerde ? (error as Error).message : notASerde(side, serde);
+    const what = `${side} cannot be written: ${why}`;
     throw new SerializationError(what, { topic, cause: error });
   }
 }
