@@ -107,7 +107,3 @@ export class Claim implements GroupPartition {
     this.#round += 1;
   }
 }
-
-export function nameOf({ topic, partition }: TopicPartition): string {
-  return `${topic}-${partition}`;
-}

@@ -1,9 +1,10 @@
 import { partitionKey } from "@sordini/base";
 import { Changes } from "../changes.ts";
+import { byPlace, placeName } from "../cluster/places.ts";
 import type { BatchIteration } from "../consumer/batch-iteration.ts";
 import { SordiniError } from "../errors.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { type Claim, type GroupPartition, nameOf } from "./claim.ts";
+import { type Claim, type GroupPartition } from "./claim.ts";
 import type { CommitQueue } from "./commit-queue.ts";
 import type { HookName, Hooks } from "./hooks.ts";
 import type { InHand } from "./in-hand.ts";
@@ -72,7 +73,7 @@ export class Claims {
   }
 
   find(place: TopicPartition): Claim | undefined {
-    return this.#held.get(nameOf(place));
+    return this.#held.get(placeName(place));
   }
 
   assign({ partitions, isSettled }: Assignment): void {
@@ -146,7 +147,13 @@ export class Claims {
     );
     if (found.length === 0) return null;
     this.isExclusive = this.#stopsLoop("onAssigned");
-    return this.isExclusive && inHand.all.length > 0 ? inHand.changed() : this.#take(found);
+    // A handler from before a loss must not run beside its successor, nor commit in its place.
+    const busy = byPlace(inHand.all.map(({ claim }) => claim));
+    const free = found.filter((claim) =>
+      this.isExclusive ? busy.size === 0 : !busy.has(placeName(claim)),
+    );
+    if (free.length > 0) return this.#take(free);
+    return Promise.race([inHand.changed(), this.#changes.next()]);
   }
 
   /** A commit in the hook would take the record that the loop is at for finished. */
@@ -181,7 +188,7 @@ export class Claims {
   async #take(claims: readonly Claim[]): Promise<void> {
     const { iteration } = this.#options;
     for (const claim of claims) {
-      this.#held.set(nameOf(claim), claim);
+      this.#held.set(placeName(claim), claim);
       claim.assigned.pauses.add("rebalance");
     }
     iteration.add(claims.map(({ assigned }) => assigned));
@@ -213,7 +220,7 @@ export class Claims {
   }
 
   #drop(claim: Claim, why: unknown): void {
-    this.#held.delete(nameOf(claim));
+    this.#held.delete(placeName(claim));
     this.#options.iteration.remove(claim.assigned);
     claim.revoked.abort();
     claim.released.abort(why);

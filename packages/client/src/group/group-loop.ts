@@ -60,6 +60,6 @@ async function* handOut<Item extends TopicPartition>(
     }
   } finally {
     await membership.leave();
+    membership.throwIfFailed(); // which matters more than the reason of an abort
   }
-  membership.throwIfFailed();
 }

@@ -1,5 +1,6 @@
 import type { Millis } from "@sordini/base";
 import { Changes } from "../changes.ts";
+import { placeName } from "../cluster/places.ts";
 import { BatchIteration, type IterationContext } from "../consumer/batch-iteration.ts";
 import { SordiniError, TimeoutError } from "../errors.ts";
 import { busyMsMax, groupTextLengthMax, leaveWaitMsMax, waitingAfterMs } from "../limits.ts";
@@ -9,7 +10,6 @@ import type { Runtime } from "../runtime/runtime.ts";
 import type { MemberIdentity, OffsetToCommit } from "../types/group.ts";
 import { inSeconds, pause, within } from "../waiting.ts";
 import { type Stuck, Waits } from "../waits.ts";
-import { nameOf } from "./claim.ts";
 import { Claims, notOwned } from "./claims.ts";
 import { type CommitEntry, CommitQueue } from "./commit-queue.ts";
 import { Hooks } from "./hooks.ts";
@@ -250,7 +250,7 @@ export class Membership {
     if (busy !== null && (busy.isWaitedFor || tookMs > maxProcessingMs / 2)) {
       const { name, place, sinceMs } = busy;
       const what =
-        `${name} of ${nameOf(place)} has been in processing for ${inSeconds(tookMs)}; ` +
+        `${name} of ${placeName(place)} has been in processing for ${inSeconds(tookMs)}; ` +
         `after ${inSeconds(maxProcessingMs)} (maxProcessingMs) the consumer leaves its group`;
       const error = new SordiniError("PROCESSING_TIMED_OUT", what, place);
       this.#isHanging = tookMs > maxProcessingMs;

@@ -3,13 +3,14 @@ import { inChunks } from "../cluster/chunks.ts";
 import { askCoordinator, type CoordinatorContext, mayPass } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-questions.ts";
 import { offsetKinds } from "../cluster/offsets.ts";
+import { byPlace, placeName } from "../cluster/places.ts";
 import { findStarts, partitionsOf } from "../consumer/start.ts";
 import { attemptTimeoutMsMax, namesPerRequestMax } from "../limits.ts";
 import type { ConsumerSettings } from "../options.ts";
 import type { StartPosition } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { abortable, pause, retryDelayMs } from "../waiting.ts";
-import { Claim, type GroupPartition, nameOf } from "./claim.ts";
+import { Claim, type GroupPartition } from "./claim.ts";
 import type { Subscription } from "./subscription.ts";
 
 export interface StartsOptions {
@@ -83,7 +84,7 @@ export class Starts {
     const { groupId, settings, subscription } = this.#options;
     await partitionsOf(context, [...new Set(partitions.map(({ topic }) => topic))], "earliest");
     const offsets = await fetchCommitted(context, groupId, partitions);
-    const committed = new Map(offsets.map((each) => [nameOf(each), each]));
+    const committed = byPlace(offsets);
     const wanted = offsets.map((each) => ({
       topic: each.topic,
       partition: each.partition,
@@ -95,7 +96,7 @@ export class Starts {
       outOfRange: settings.outOfRange,
       onFound: (found) => {
         const claims = found.flatMap((assigned) => {
-          const known = committed.get(nameOf(assigned));
+          const known = committed.get(placeName(assigned));
           return known?.topicId === assigned.topicId ? [new Claim(assigned, known.offset)] : [];
         });
         onFound(claims);

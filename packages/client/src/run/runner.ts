@@ -49,8 +49,8 @@ export class Runner {
     } finally {
       await membership.leave();
       await deadLetters?.close();
+      membership.throwIfFailed(); // which matters more than the reason of an abort
     }
-    membership.throwIfFailed();
   }
 
   async #fetch(): Promise<void> {

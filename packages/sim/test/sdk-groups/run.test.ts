@@ -156,3 +156,39 @@ describe("consumer.run", () => {
     }),
   );
 });
+
+test(
+  "a partition that was lost comes back only after its last handler has returned",
+  scene(1, async (shop) => {
+    await shop.send(1);
+    const { consumer, process } = shop.service();
+    const handle = async () => {
+      shop.seen.push("begins");
+      await process.sleep(5_000);
+      shop.seen.push("ends");
+    };
+    void consumer.run(orders, handle, { concurrency: 2 });
+    await shop.until(() => shop.seen.length === 1);
+    process.pause();
+    await shop.process.sleep(3_000);
+    process.resume();
+    await shop.until(() => shop.seen.length >= 3);
+    expect(shop.seen).toEqual(["begins", "ends", "begins"]);
+  }),
+);
+
+test.each(["run", "loop"])("an abort does not hide what fails while a %s ends", (how) =>
+  scene(1, async (shop) => {
+    const stop = new AbortController();
+    const { signal } = stop;
+    const { consumer } = shop.service({
+      onAssigned: () => stop.abort(),
+      onRevoked: () => Promise.reject(new Error("not saved")),
+    });
+    const ended =
+      how === "run"
+        ? consumer.run(orders, () => {}, { signal })
+        : consumer.subscribe(orders, { signal }).next();
+    await expect(ended).rejects.toThrow("not saved");
+  })(),
+);
