@@ -49,5 +49,5 @@ STOPSIGNAL SIGTERM
 CMD ["node", "--external-memory-accounted-in-global-limit", "--initial-old-space-size=128", \
   "--max-semi-space-size=16", \
   "/opt/sordini/lib/server.js", "--config", "/mnt/shared/config/server.properties"]
-HEALTHCHECK --interval=2s --timeout=5s --start-period=30s --retries=5 \
+HEALTHCHECK --interval=2s --timeout=15s --start-period=30s --retries=5 \
   CMD ["sordini", "health", "--config", "/mnt/shared/config/server.properties"]

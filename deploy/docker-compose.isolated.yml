@@ -38,7 +38,7 @@ x-node: &node
   healthcheck:
     test: ["CMD", "sordini", "health", "--config", "/mnt/shared/config/server.properties"]
     interval: 2s
-    timeout: 5s
+    timeout: 15s # the node has 3 s to answer; the rest is for the check to start on a busy host
     retries: 5
     start_period: 30s
 
