@@ -88,6 +88,8 @@ export const consumerVerbs: Readonly<Record<string, Verb>> = {
     if (!command.words.includes("holds")) member.owned = member.assigned;
     return say(world, command, { owned: member.owned, subscribedTopicNames: topics });
   },
+  // ping GROUP NAME: a heartbeat that says nothing but its epoch.
+  ping: (world, command) => say(world, command, { owned: null }),
   exit: (world, command) => say(world, command, { memberEpoch: -1 }),
   // A static member that will be back.
   pause: (world, command) => say(world, command, { memberEpoch: -2 }),

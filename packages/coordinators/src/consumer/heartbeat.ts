@@ -42,7 +42,11 @@ export function planConsumerHeartbeat(
   // A client that is unsure says all that there is to say, and wants to hear all.
   const { rebalanceTimeoutMs, subscribedTopicNames } = command;
   const isUnsure = rebalanceTimeoutMs !== null && subscribedTopicNames !== null && owned !== null;
-  const isTold = isJoining || isUnsure || !isSame(assigned, before);
+  // librdkafka does not ask again for an answer that timed out. If that one revoked partitions, the
+  // group would wait for them until the rebalance timeout, five minutes by default.
+  const isRevoking = draft.consumerGroup?.parts.get(memberId)?.state === "unrevoked";
+  const mayHaveMissed = isRevoking && owned === null;
+  const isTold = isJoining || isUnsure || mayHaveMissed || !isSame(assigned, before);
   return {
     kind: "consumerHeartbeat",
     memberId,
