@@ -1,7 +1,7 @@
 import { describeRun, type LoadReport, type Row } from "../report-text.ts";
 import type { GroupHistory } from "./events.ts";
 import { type GroupVerdict, judgeGroup } from "./judges.ts";
-import { memberTimes } from "./members/options.ts";
+import { consumerProtocolTimes, memberTimes } from "./members/options.ts";
 import { type Timings, timingsOf } from "./timings.ts";
 
 export interface GroupsReport extends LoadReport, GroupVerdict {
@@ -25,12 +25,14 @@ export function groupsReportOf(load: LoadReport, history: GroupHistory): GroupsR
 
 /** The report for people. */
 export function describeGroupsReport(report: GroupsReport): string {
-  const { sessionTimeoutMs, heartbeatIntervalMs } = memberTimes;
+  const [classic, consumer] = [memberTimes, consumerProtocolTimes].map(
+    (times) => `${times.sessionTimeoutMs} ms (heartbeat ${times.heartbeatIntervalMs} ms)`,
+  );
   const steps = Object.entries(report.steps).map(([kind, count]) => `${count} ${kind}`);
   return describeRun(report, [
     ...rowsOfVerdict(report),
     ["steps", steps.join(", ")],
-    ["sessions", `${sessionTimeoutMs} ms, a heartbeat every ${heartbeatIntervalMs} ms`],
+    ["sessions", `classic ${classic}, KIP-848 ${consumer}`],
     ...report.timings.flatMap(rowsOfTimings),
   ]);
 }

@@ -11,13 +11,13 @@ import { Group } from "./group.ts";
 import { GroupNemesis, type GroupNemesisParts } from "./group-nemesis.ts";
 import { type GroupsReport, groupsReportOf } from "./groups-report.ts";
 import { checkInstalled } from "./members/catalogue.ts";
-import { memberTimes } from "./members/options.ts";
+import { consumerProtocolTimes } from "./members/options.ts";
 
 const partitions = 12;
 
 const settings = {
-  "group.consumer.session.timeout.ms": String(memberTimes.sessionTimeoutMs),
-  "group.consumer.heartbeat.interval.ms": String(memberTimes.heartbeatIntervalMs),
+  "group.consumer.session.timeout.ms": String(consumerProtocolTimes.sessionTimeoutMs),
+  "group.consumer.heartbeat.interval.ms": String(consumerProtocolTimes.heartbeatIntervalMs),
   "auto.leader.rebalance.enable": "false", // a coordinator moves only in the steps that say so
   "log.cleaner.enable": "false", // the judges read every commit
 };

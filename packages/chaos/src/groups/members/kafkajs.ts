@@ -48,12 +48,15 @@ await consumer.disconnect();
 
 function run(): Promise<void> {
   return consumer.run({
-    eachBatch: async ({ batch: { partition, messages } }) => {
-      report({
-        kind: "processed",
-        partition,
-        offsets: messages.map((each) => Number(each.offset)),
-      });
+    eachBatchAutoResolve: false,
+    eachBatch: async (payload) => {
+      const { partition, messages } = payload.batch;
+      // After a leader has moved, kafkajs joins again without stopping its workers
+      // (`recoverFromFetch`), and hands over batches of partitions that it has lost by then.
+      if (!owned.includes(partition)) return;
+      const offsets = messages.map(({ offset }) => Number(offset));
+      report({ kind: "processed", partition, offsets });
+      payload.resolveOffset(payload.batch.lastOffset());
     },
   });
 }
@@ -63,8 +66,8 @@ function release(): void {
   owned = [];
 }
 
-/** No event has the generation of an assignment, and none comes just before a member leaves. */
+/** No event has the generation of an assignment, and none comes before every join or leave. */
 function readLog({ log }: LogEntry): void {
   if (log.message === "Received assignment") generation = log.generationId as number;
-  if (log.message.startsWith("Request LeaveGroup")) release();
+  if (/^Request (Join|Leave)Group/.test(log.message)) release();
 }
