@@ -286,7 +286,7 @@ test("whatever members of groups say, one thing after the other, ends no node", 
   const sent = streams(groupService.session, message);
   const said = fc.asyncProperty(hellos, sent, async (hello, messages) => {
     const wire = new Wire(groupService.session);
-    session(wire.stream as never);
+    session(wire.stream);
     for (const each of [groupService.session.requestSerialize({ hello }), ...messages]) {
       node.process?.run(() => wire.receive(each));
       await small.pass(10);
