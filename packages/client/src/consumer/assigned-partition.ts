@@ -25,6 +25,8 @@ export class AssignedPartition implements TopicPartition {
   position: number;
   /** Offset after the last batch that was given to the program: where fetching begins anew. */
   nextOffset: number;
+  /** A leader of an earlier epoch may lack what was read, here or by its group (KIP-320). */
+  leaderEpoch = -1;
   /** With `stopAtEnd`: nothing is read from here on. */
   readonly endOffset: number;
   /** Batches that arrive under another id belong to the time before a seek or a move. Grows. */
@@ -90,12 +92,14 @@ export class AssignedPartition implements TopicPartition {
   /** Another topic has this name now: its first record is the next one. */
   startAnew(topicId: string): void {
     this.topicId = topicId;
+    this.leaderEpoch = -1;
     this.unknownSinceMs = null;
     this.retryAtMs = 0;
   }
 
   /** Continues at another offset, whatever was given out before. */
   moveTo(offset: number): void {
+    if (offset > this.nextOffset) this.leaderEpoch = -1;
     this.position = offset;
     this.nextOffset = offset;
     this.isAtStart = false;

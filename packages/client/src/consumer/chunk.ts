@@ -64,6 +64,7 @@ export class Chunk {
       const firstOffset = Math.max(header.baseOffset, partition.nextOffset);
       if (header.nextOffset <= partition.nextOffset) continue;
       partition.nextOffset = header.nextOffset;
+      partition.leaderEpoch = header.leaderEpoch;
       const isForProgram = !header.isControl && header.recordCount > 0;
       const batch = isForProgram ? this.#batch({ position, header, firstOffset }) : null;
       if (batch !== null) return batch;

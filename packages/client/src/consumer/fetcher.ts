@@ -179,11 +179,13 @@ export class Fetcher {
     const { topic, partition: index } = partition;
     const facts = { topic, partition: index };
     const error = errorOf(message.errorCode, message.errorMessage, facts);
-    if (error.code === "OFFSET_OUT_OF_RANGE") {
+    const isOutOfRange = error.code === "OFFSET_OUT_OF_RANGE";
+    const isDeposed = (partition.placedAt?.leaderEpoch ?? -1) < partition.leaderEpoch;
+    if (isOutOfRange && !isDeposed) {
       events.onOutOfRange(partition, error);
       return;
     }
-    if (!error.retriable || this.#isTopicGone(partition, error)) {
+    if (!(error.retriable || isOutOfRange) || this.#isTopicGone(partition, error)) {
       events.onFailed(error);
       return;
     }

@@ -18,6 +18,8 @@ import { AssignedPartition } from "./assigned-partition.ts";
 export interface Wanted extends TopicPartition {
   readonly definition: TopicDefinition | undefined;
   readonly from: StartPosition;
+  /** What its group has committed with `from`. */
+  readonly leaderEpoch?: number;
 }
 
 /** Finds out which partitions the sources are. */
@@ -65,7 +67,10 @@ export async function findStarts(
         definition: place.definition,
         endOffset,
       });
-      if (search.start === null && start.offset > endOffset) bringBack(assigned, outOfRange);
+      assigned.leaderEpoch = place.leaderEpoch ?? -1;
+      const isBeyond = search.start === null && start.offset > endOffset;
+      if (isBeyond && (end?.leaderEpoch ?? -1) >= assigned.leaderEpoch)
+        bringBack(assigned, outOfRange);
       return assigned;
     });
     const left = open.map(({ place }) => place);

@@ -11,7 +11,7 @@ export interface CommitEntry {
 
 /** What is sent to the coordinator next. It stays the next until it is settled. */
 export interface Commit {
-  readonly offsets: { topicId: string; partition: number; offset: number; metadata: string }[];
+  readonly offsets: ReturnType<typeof offsetOf>[];
   readonly settle: (refusal: SordiniError | null) => void;
 }
 
@@ -90,5 +90,14 @@ function dueOf(entries: readonly CommitEntry[]) {
 }
 
 function offsetOf({ claim, progress, metadata }: ReturnType<typeof dueOf>[number]) {
-  return { topicId: claim.topicId, partition: claim.partition, offset: progress.offset, metadata };
+  const { topicId, partition, position, leaderEpoch } = claim.assigned;
+  const { offset } = progress;
+  // Of what was not read the epoch may be a later one, and Kafka's clients would see a truncation.
+  return {
+    topicId,
+    partition,
+    offset,
+    metadata,
+    leaderEpoch: offset > position ? -1 : leaderEpoch,
+  };
 }

@@ -90,6 +90,7 @@ export class Starts {
       partition: each.partition,
       definition: subscription.topics.get(each.topic),
       from: this.#startOf(each),
+      leaderEpoch: each.leaderEpoch,
     }));
     await findStarts(context, wanted, {
       stopAtEnd: settings.stopAtEnd,

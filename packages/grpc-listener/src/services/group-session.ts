@@ -109,10 +109,12 @@ export class GroupSession {
 
   async #commit({ identity }: Member, said: Said<"commit">): Promise<Response | Failure> {
     if (!said.offsets.every(({ offset }) => Number.isSafeInteger(offset))) return noOffset;
-    const offsets = said.offsets.flatMap(({ topicId, partition, offset, metadata }) => {
-      const topic = this.#nameOf(topicId);
-      return topic === undefined ? [] : [{ topic, partition, offset, metadata, leaderEpoch: -1 }];
-    });
+    const offsets = said.offsets.flatMap(
+      ({ topicId, partition, offset, metadata, leaderEpoch }) => {
+        const topic = this.#nameOf(topicId);
+        return topic === undefined ? [] : [{ topic, partition, offset, metadata, leaderEpoch }];
+      },
+    );
     const command = {
       kind: "commitOffsets",
       ...identity,

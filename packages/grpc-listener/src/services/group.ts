@@ -51,6 +51,7 @@ async function fetchOffsets(
     topic,
     partition,
     offset: committed?.offset ?? -1,
+    leaderEpoch: committed?.leaderEpoch ?? -1,
     metadata: committed?.metadata ?? "",
   }));
   return { offsets };

@@ -2815,6 +2815,9 @@ export namespace sordini {
                 /** PartitionOffset metadata. */
                 metadata: string;
 
+                /** PartitionOffset leaderEpoch. */
+                leaderEpoch: number;
+
                 /**
                  * Creates a new PartitionOffset instance using the specified properties.
                  * @param [properties] Properties to set
@@ -2861,6 +2864,9 @@ export namespace sordini {
 
                     /** PartitionOffset metadata */
                     metadata?: (string|null);
+
+                    /** PartitionOffset leaderEpoch */
+                    leaderEpoch?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

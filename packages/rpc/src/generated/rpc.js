@@ -4083,6 +4083,7 @@ export const sordini = $root.sordini = (() => {
                 PartitionOffset.prototype.partition = 0;
                 PartitionOffset.prototype.offset = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 PartitionOffset.prototype.metadata = "";
+                PartitionOffset.prototype.leaderEpoch = 0;
 
                 PartitionOffset.create = function(properties) {
                     return new PartitionOffset(properties);
@@ -4105,6 +4106,8 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(32).int64(message.offset);
                     if (message.metadata != null && $Object.hasOwnProperty.call(message, "metadata") && message.metadata !== "")
                         writer.uint32(42).string(message.metadata);
+                    if (message.leaderEpoch != null && $Object.hasOwnProperty.call(message, "leaderEpoch") && message.leaderEpoch !== 0)
+                        writer.uint32(48).int32(message.leaderEpoch);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -4181,6 +4184,15 @@ export const sordini = $root.sordini = (() => {
                                     message.metadata = value;
                                 else
                                     delete message.metadata;
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.int32())
+                                    message.leaderEpoch = value;
+                                else
+                                    delete message.leaderEpoch;
                                 continue;
                             }
                         }

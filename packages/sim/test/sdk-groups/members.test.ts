@@ -1,4 +1,5 @@
 import { memberGraceMs } from "@sordini/broker";
+import { topicByName } from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
 import { orders, place, scene } from "./scene.ts";
 
@@ -246,5 +247,32 @@ test(
     await expect(shop.sdk.consumer(beyond).subscribe(orders).next()).rejects.toThrow("before 99");
     await shop.reader(beyond).ended;
     expect(shop.seen).toEqual(["0", "1"]);
+  }),
+);
+
+test(
+  "a deposed leader's word that the group's offset is out of range resets nothing (KIP-320)",
+  scene(1, async (shop) => {
+    const { cluster } = shop.small;
+    await shop.send(2);
+    const first = shop.reader();
+    await shop.until(() => shop.seen.length === 2);
+    const next = shop.service();
+    await next.consumer
+      .run(orders, () => {}, { deadLetter: "none" })
+      .catch(() => "it knows the leader now");
+    const leader = topicByName(cluster.image, orders.name)?.partitions.get(0)?.leader ?? -1;
+    for (const { nodeId } of [...cluster.nodes(), shop.process, first.process]) {
+      cluster.network.block(leader, nodeId);
+      cluster.network.block(nodeId, leader);
+    }
+    await shop.send(2);
+    await shop.until(() => shop.seen.includes("3"));
+    await first.consumer.close();
+    const record = next.consumer.subscribe(orders).next();
+    await shop.process.sleep(3_000);
+    cluster.network.unblockAll();
+    await shop.send(1);
+    expect((await record).value).toMatchObject({ offset: 4 });
   }),
 );
