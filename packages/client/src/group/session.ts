@@ -194,7 +194,9 @@ export class Session {
     // What got no answer may have been carried out: the next heartbeat tells the epoch.
     this.#isHeartbeatDue = true;
     const isMember = this.#epoch !== epochs.joining;
-    if (isMember && isFencing(error)) return this.#fenced(error);
+    // A join is fenced too, when it commits too slowly; but a group of another kind takes none.
+    const isUnwelcome = !isMember && error.code === "GROUP_ID_NOT_FOUND";
+    if (isFencing(error) && !isUnwelcome) return this.#fenced(error);
     this.trouble ??= new Wait(runtime.clock);
     this.trouble.failed(error);
     if (this.#nowMs - this.trouble.sinceMs >= this.#patienceMs(error)) throw error;

@@ -276,3 +276,24 @@ test(
     expect((await record).value).toMatchObject({ offset: 4 });
   }),
 );
+
+test(
+  "a member that was given up while its join committed joins again (seed 2333)",
+  scene(1, async (shop) => {
+    await shop.committed();
+    const { cluster } = shop.small;
+    const { nodeId } = shop.coordinator;
+    const follower = cluster.brokerIds.find((id) => id !== nodeId) ?? -1;
+    // Neither does it acknowledge, nor can it be taken out of the ISR.
+    const frozen = cluster.nodes().filter((node) => node.broker === null);
+    for (const { process } of frozen) process?.pause();
+    cluster.network.block(follower, nodeId);
+    const member = shop.reader();
+    await shop.process.sleep(1_200);
+    cluster.network.unblockAll();
+    await shop.process.sleep(300);
+    for (const { process } of frozen) process?.resume();
+    await Promise.race([member.ended, shop.untilEachHas(1, member)]);
+    expect(member.heard).toEqual(["assigned 1"]);
+  }),
+);
