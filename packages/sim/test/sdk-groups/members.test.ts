@@ -1,6 +1,7 @@
 import { memberGraceMs } from "@sordini/broker";
 import { topicByName } from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
+import { sessionMs } from "../../src/cluster/shape.ts";
 import { orders, place, scene } from "./scene.ts";
 
 describe("members", () => {
@@ -289,7 +290,7 @@ test(
     for (const { process } of frozen) process?.pause();
     cluster.network.block(follower, nodeId);
     const member = shop.reader();
-    await shop.process.sleep(1_200);
+    await shop.process.sleep(sessionMs + 100);
     cluster.network.unblockAll();
     await shop.process.sleep(300);
     for (const { process } of frozen) process?.resume();
