@@ -45,6 +45,8 @@ await consumer.subscribe({ topics: [topic], fromBeginning: true });
 await run();
 await dismissed;
 await consumer.disconnect();
+// It has left. After a broker's restart kafkajs may still hold something that keeps Node alive.
+process.stdout.write("", () => process.exit(0));
 
 function run(): Promise<void> {
   return consumer.run({

@@ -17,5 +17,7 @@ export function report(what: MemberReport): void {
 export async function untilDismissed(): Promise<void> {
   await finished(process.stdin.resume());
   // Without a run there may be no cluster to take leave of.
-  setTimeout(() => process.exit(1), leaveMsMax).unref();
+  setTimeout(() => {
+    throw new Error(`the member has not ended ${leaveMsMax} ms after it was asked to leave`);
+  }, leaveMsMax).unref();
 }
