@@ -17,6 +17,8 @@ import type { SimProcess } from "../world/sim-process.ts";
 export interface DiskError {
   readonly code: FileErrorCode;
   readonly operation: "write" | "sync" | "open" | "truncate" | "rename";
+  /** Only of such a file. */
+  readonly path?: RegExp;
 }
 
 /** Why a store that is sound may not open. */
@@ -49,6 +51,7 @@ export class SimDisk {
   #syncMs: SyncMs;
   #process: SimProcess | null = null;
   #errors: DiskError[] = [];
+  #ambush: { readonly synced: RegExp; readonly error: DiskError } | null = null;
   #isFull = false;
   #refusal: StoreRefusal | null = null;
   #openRefusal: FileErrorCode | null = null;
@@ -98,6 +101,11 @@ export class SimDisk {
     this.#errors.push(error);
   }
 
+  /** As `failNext`, from the moment on when such a file is synced, also by a later process. */
+  failAfterSyncOf(synced: RegExp, error: DiskError): void {
+    this.#ambush = { synced, error };
+  }
+
   set isFull(full: boolean) {
     this.#isFull = full;
     this.files.free = full ? 0 : Number.MAX_SAFE_INTEGER;
@@ -119,6 +127,7 @@ export class SimDisk {
   }
 
   heal(): void {
+    this.#ambush = null;
     this.#errors = [];
     this.isFull = false;
     this.#refusal = null;
@@ -132,7 +141,12 @@ export class SimDisk {
     if (process === null) return;
     this.#checkErrors(kind, path);
     if (!slow.has(kind) && !this.#isStalled(process)) return;
-    return process.sleep(this.#delayMs(process)).then(() => this.#checkErrors(kind, path));
+    return process.sleep(this.#delayMs(process)).then(() => {
+      this.#checkErrors(kind, path);
+      if (kind !== "sync" || this.#ambush?.synced.test(path) !== true) return;
+      this.failNext(this.#ambush.error);
+      this.#ambush = null;
+    });
   }
 
   #checkErrors(kind: FileOperation["kind"], path: string): void {
@@ -144,7 +158,9 @@ export class SimDisk {
       this.errorsMet += 1;
       throw new FileError(this.#openRefusal, `${path}: ${this.#openRefusal} by the simulator`);
     }
-    const found = this.#errors.findIndex(({ operation }) => operation === kind);
+    const found = this.#errors.findIndex(
+      (error) => error.operation === kind && (error.path?.test(path) ?? true),
+    );
     if (found < 0) return;
     const [error] = this.#errors.splice(found, 1);
     this.errorsMet += 1;

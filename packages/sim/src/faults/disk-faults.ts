@@ -26,6 +26,22 @@ const deviceError: Fault = {
   },
 };
 
+/**
+ * F12: the journal fails just when it is to say that a cleaned segment takes the place of others.
+ */
+const errorAtSwap: Fault = {
+  name: "disk error at a swap",
+  weight: 2,
+  inject(nemesis, chance) {
+    const target = pickRunning(nemesis, chance);
+    if (target === null || nemesis.cluster.shape.cleanerBackoffMs === 0) return null;
+    const operation = chance.pick(["sync", "sync", "write"] as const);
+    const cleanedSegment = /\d\.\d+\.log$/;
+    target.disk.failAfterSyncOf(cleanedSegment, { code: "EIO", operation, path: /\/journal-/ });
+    return `n${target.nodeId}, ${operation}`;
+  },
+};
+
 /** F11: no space left, for a while. */
 const full: Fault = {
   name: "disk full",
@@ -231,6 +247,7 @@ function pickRunning({ cluster }: Nemesis, chance: Chance): SimNode | null {
 
 export const diskFaults: readonly Fault[] = [
   deviceError,
+  errorAtSwap,
   full,
   refusedOpens("no descriptors", "EMFILE"),
   refusedOpens("disk closed", "EACCES"),

@@ -26,7 +26,25 @@ const kindShares = [0.2, 0.5, 0.5];
 export function drawActions(chance: Chance, horizonMs: Millis): Action[] {
   const share = chance.pick(kindShares);
   const kinds = faults.filter(() => chance.isHit(share));
-  const meanMs = chance.pick([40, 100, 300]);
+  return scatter(chance, kinds, { meanMs: chance.pick([40, 100, 300]), horizonMs });
+}
+
+const movers = new Set(["coordinator deposed", "kill", "pause", "clean restart"]);
+
+/**
+ * Faults that move coordinators, so far apart that groups get to work in between: in a storm hardly
+ * anything is committed, so that nobody can tell what is out of date.
+ */
+export function drawLulls(chance: Chance, horizonMs: Millis): Action[] {
+  const kinds = faults.filter(({ name }) => movers.has(name));
+  return scatter(chance, kinds, { meanMs: 700, horizonMs });
+}
+
+function scatter(
+  chance: Chance,
+  kinds: readonly Fault[],
+  { meanMs, horizonMs }: { readonly meanMs: Millis; readonly horizonMs: Millis },
+): Action[] {
   const actions: Action[] = [];
   if (kinds.length === 0) return actions;
   const tickets = kinds.flatMap(({ name, weight }) => Array.from({ length: weight }, () => name));

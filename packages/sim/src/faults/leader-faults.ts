@@ -1,5 +1,12 @@
 import type { Millis } from "@sordini/base";
-import { partitionOf, partitionsOf, type PartitionState, topicsOf } from "@sordini/metadata";
+import { offsetsTopic } from "@sordini/broker";
+import {
+  partitionOf,
+  partitionsOf,
+  type PartitionState,
+  topicByName,
+  topicsOf,
+} from "@sordini/metadata";
 import type { Chance } from "../chance.ts";
 import type { SimNode } from "../cluster/sim-node.ts";
 import type { Fault } from "./fault.ts";
@@ -65,6 +72,27 @@ const seesaw: Fault = {
     const links = pairs(deputies, chased.replicas).filter(([from, to]) => from !== to);
     delayMessages(nemesis, links, { maxMs, isAnswersOnly: true, forMs: chaseMs });
     return `${nameOf(chased)}, its deputies up to ${maxMs} ms late`;
+  },
+};
+
+/**
+ * F6: a group coordinator hears no other node for so long that members commit elsewhere, while
+ * clients still reach it (B59).
+ */
+const deposition: Fault = {
+  name: "coordinator deposed",
+  weight: 4,
+  inject(nemesis, chance) {
+    const { image, network, shape } = nemesis.cluster;
+    const topic = topicByName(image, offsetsTopic);
+    if (topic === undefined) return null;
+    const { leader } = chance.pick(partitionsOf(topic));
+    if (leader === -1) return null;
+    const others = nemesis.nodeIds.filter((id) => id !== leader);
+    const cutMs = shape.controller.disconnectGraceMs + chance.pick([1_000, 2_000]);
+    cutFor(nemesis, both(pairs([leader], others)), cutMs);
+    for (const id of others) network.reset(leader, id);
+    return `n${leader} for ${cutMs} ms`;
   },
 };
 
@@ -141,4 +169,4 @@ function nameOf({ partition, leader }: PartitionState): string {
   return `over partition ${partition}, led by n${leader}`;
 }
 
-export const leaderFaults: readonly Fault[] = [hunt, contest, seesaw];
+export const leaderFaults: readonly Fault[] = [hunt, contest, seesaw, deposition];

@@ -107,6 +107,7 @@ import raftVoteBeforeSync from "./planted/raft-vote-before-sync.ts";
 import raftVoteIgnoresLength from "./planted/raft-vote-ignores-length.ts";
 import raftVoteNotPersisted from "./planted/raft-vote-not-persisted.ts";
 import raftVotersNotRolledBack from "./planted/raft-voters-not-rolled-back.ts";
+import readPlaceKeptAcrossATruncation from "./planted/read-place-kept-across-a-truncation.ts";
 import recoveryCutsBelowSynced from "./planted/recovery-cuts-below-synced.ts";
 import recoveryWritesToReplacedSegments from "./planted/recovery-writes-to-replaced-segments.ts";
 import refusedBatchesOvertaken from "./planted/refused-batches-overtaken.ts";
@@ -257,4 +258,5 @@ export const mutants: readonly Mutant[] = [
   cleanerDiscardsWhatIsInDoubt,
   groupStaticMemberNotFenced,
   groupLiveOffsetsExpire,
+  readPlaceKeptAcrossATruncation,
 ];

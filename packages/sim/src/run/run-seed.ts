@@ -226,6 +226,10 @@ class Run {
     this.#cluster.startSpares();
     for (const each of this.#load) each.start();
     this.#recurring?.start();
+    // Groups that have to form under faults rarely do, and then have nothing to lose.
+    if (this.#scenario.shape.groups === 0) return;
+    const formMs = new Chance(this.#world.stream("forming")).pick([0, 1_500, 1_500, 1_500]);
+    await this.#world.run(this.#world.nowMs + formMs, () => this.#groups.left === undefined);
   }
 
   /** Faults, with the invariants of safety checked after each event. */

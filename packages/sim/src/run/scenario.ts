@@ -2,7 +2,7 @@ import type { Millis } from "@sordini/base";
 import { Chance } from "../chance.ts";
 import { crowded, drawShape, type Shape } from "../cluster/shape.ts";
 import type { Action } from "../faults/fault.ts";
-import { drawActions } from "../faults/index.ts";
+import { drawActions, drawLulls } from "../faults/index.ts";
 import { World } from "../world/world.ts";
 
 /** Everything that is decided before a run. Shrinking takes decisions away. */
@@ -24,7 +24,8 @@ export function drawScenario(seed: number): Scenario {
   const chance = new Chance(streams.stream("scenario"));
   const shape = drawShape(new Chance(streams.stream("shape")));
   const faultsMs = chance.pick([1_500, 3_000, 3_000, 8_000]);
-  return { seed, shape, faultsMs, actions: drawActions(chance, faultsMs) };
+  const draw = shape.groups > 0 && chance.isHit(0.2) ? drawLulls : drawActions;
+  return { seed, shape, faultsMs, actions: draw(chance, faultsMs) };
 }
 
 /** Few and short troubles, in which many replicas change at once: each event costs a lot here. */

@@ -33,9 +33,7 @@ const refusals = new Set([
   "FENCED_INSTANCE_ID",
 ]);
 
-export function isRefused({ error }: Failure): boolean {
-  return refusals.has(error);
-}
+type Committer = PartitionName & { readonly memberId: string; readonly generation: number };
 
 /** Looks for a group's coordinator, and asks it. It repeats nothing. */
 export class GroupClient {
@@ -63,10 +61,32 @@ export class GroupClient {
     return this.#coordinator !== null && this.partition?.leader === this.#coordinator;
   }
 
+  /** Its next question goes to this broker, whoever coordinates the group. */
+  turnTo(broker: NodeId): void {
+    this.#coordinator = broker;
+  }
+
   submit<C extends AskedCommand>(command: C): Promise<Answered<ReplyOf<C>>> {
     const timeoutMs = isJoining(command) ? joinMs : askMs;
     const call = { caller: this.#caller, timeoutMs };
     return this.#ask(command.kind, (groups) => groups.submit(command, call).reply, timeoutMs);
+  }
+
+  /** Commits another offset than ever before, for the checker to note. True: it is acknowledged. */
+  async commit({ topic, partition, ...who }: Committer, commits: Commits): Promise<boolean> {
+    const offset = commits.begin(this.nowMs);
+    const reply = await this.submit({
+      kind: "commitOffsets",
+      ...{ groupId: this.groupId, ...who, instanceId: null, retentionMs: -1 },
+      offsets: [{ topic, partition, offset, leaderEpoch: -1, metadata: "" }],
+    });
+    if (reply === null) return false;
+    const failed = isFailure<typeof reply>(reply) ? reply : (reply.offsets[0]?.failure ?? null);
+    if (failed === null) {
+      commits.acknowledged(offset, this.nowMs);
+      this.client.cluster.counts.add("offsets committed");
+    } else if (refusals.has(failed.error)) commits.refused(offset, this.nowMs);
+    return failed === null;
   }
 
   /** Asks how far the group has come, for the checker to judge. */

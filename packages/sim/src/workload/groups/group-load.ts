@@ -7,7 +7,7 @@ import { ClusterClient } from "../cluster-client.ts";
 import { lastingTopic } from "../topics.ts";
 import { ClassicMember } from "./classic-member.ts";
 import { ConsumerMember } from "./consumer-member.ts";
-import { LagWatcher } from "./lag-watcher.ts";
+import { LoneConsumer } from "./lone-consumer.ts";
 import type { GroupMember, GroupRecord } from "./member.ts";
 import { type PartitionTruth, SdkGroup } from "./sdk-group.ts";
 import { StaticWorker } from "./static-worker.ts";
@@ -26,7 +26,6 @@ class GroupLoad {
   readonly #cluster: SimCluster;
   readonly #group: GroupRecord;
   readonly #members: readonly GroupMember[];
-  readonly #watcher: LagWatcher;
   readonly #commits = new Map<number, Commits>();
 
   constructor(cluster: SimCluster, groupId: string, chance: Chance) {
@@ -42,15 +41,14 @@ class GroupLoad {
       const client = new ClusterClient(cluster);
       return new Member({ name: `${groupId}/${i}`, group: this.#group, client });
     });
-    this.#watcher = new LagWatcher({ ...this.#group, client: new ClusterClient(cluster) });
   }
 
   start(): void {
-    for (const member of [...this.#members, this.#watcher]) member.start();
+    for (const member of this.#members) member.start();
   }
 
   stop(): void {
-    for (const member of [...this.#members, this.#watcher]) member.stop();
+    for (const member of this.#members) member.stop();
   }
 
   /** Nobody leaves any more. */
@@ -93,7 +91,8 @@ class GroupLoad {
 /** All groups of a run. */
 export class GroupLoads {
   readonly #groups: readonly (GroupLoad | SdkGroup)[];
-  readonly #worker: StaticWorker | null;
+  /** Each has a group to itself. */
+  readonly #singles: readonly (StaticWorker | LoneConsumer)[];
   readonly #isLost: (state: PartitionState) => boolean;
 
   constructor(cluster: SimCluster, truth: PartitionTruth) {
@@ -104,18 +103,16 @@ export class GroupLoads {
       return new GroupLoad(cluster, groupId, new Chance(cluster.world.stream(groupId)));
     });
     // Beside two groups there is enough to do.
-    const hasWorker = cluster.shape.groups === 1;
-    this.#worker = hasWorker ? new StaticWorker(new ClusterClient(cluster)) : null;
+    const singles = cluster.shape.groups === 1 ? [StaticWorker, LoneConsumer] : [];
+    this.#singles = singles.map((Single) => new Single(new ClusterClient(cluster)));
   }
 
   start(): void {
-    for (const group of this.#groups) group.start();
-    this.#worker?.start();
+    for (const load of [...this.#groups, ...this.#singles]) load.start();
   }
 
   stop(): void {
-    for (const group of this.#groups) group.stop();
-    this.#worker?.stop();
+    for (const load of [...this.#groups, ...this.#singles]) load.stop();
   }
 
   calm(): void {
@@ -128,8 +125,9 @@ export class GroupLoads {
   }
 
   judge(): void {
-    const partition = this.#worker?.partition;
-    if (partition !== undefined && !this.#isLost(partition)) this.#worker?.judge();
+    for (const single of this.#singles) {
+      if (single.partition !== undefined && !this.#isLost(single.partition)) single.judge();
+    }
     for (const group of this.#kept) group.judge();
   }
 

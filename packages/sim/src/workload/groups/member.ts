@@ -5,7 +5,7 @@ import type { Commits } from "../../checkers/groups/commits.ts";
 import type { Owner, Ownership } from "../../checkers/groups/ownership.ts";
 import type { ClusterClient } from "../cluster-client.ts";
 import { LoadLoop } from "../load-loop.ts";
-import { type Answered, GroupClient, isRefused } from "./group-client.ts";
+import { type Answered, GroupClient } from "./group-client.ts";
 
 /** What members of one group share, so that somebody can judge them. */
 export interface GroupRecord {
@@ -143,24 +143,11 @@ export abstract class GroupMember extends LoadLoop {
     // One that it has left behind is over for good (I40).
     const isStale = this.generation > 1 && chance.isHit(0.1);
     const generation = isStale ? this.generation - 1 : this.generation;
-    const offset = commits.begin(this.client.nowMs);
-    const { topic, groupId } = this.group;
-    const reply = await this.client.submit({
-      kind: "commitOffsets",
-      ...{ groupId, memberId: this.memberId, instanceId: null, generation, retentionMs: -1 },
-      offsets: [{ topic, partition, offset, leaderEpoch: -1, metadata: "" }],
-    });
-    if (reply === null) return;
-    const failed = isFailure<typeof reply>(reply) ? reply : (reply.offsets[0]?.failure ?? null);
-    if (failed === null) {
-      commits.acknowledged(offset, this.client.nowMs);
-      cluster.counts.add("offsets committed");
-      if (!isStale) return;
-      const text = `${this.name} has committed in generation ${generation}, and was in a later one`;
-      cluster.world.fail(new InvariantViolation("I40", text));
-    } else if (isRefused(failed)) {
-      commits.refused(offset, this.client.nowMs);
-    }
+    const committer = { topic: this.group.topic, partition, memberId: this.memberId, generation };
+    const isAcknowledged = await this.client.commit(committer, commits);
+    if (!isAcknowledged || !isStale) return;
+    const text = `${this.name} has committed in generation ${generation}, and was in a later one`;
+    cluster.world.fail(new InvariantViolation("I40", text));
   }
 
   /** Whoever takes a partition over begins where this leads. */

@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "read-place-kept-across-a-truncation",
+  what: "Where a read ended in a file is still believed after the log was truncated.",
+  breaks: ["I13"],
+  edits: [
+    {
+      file: "packages/storage/src/log/log-reader.ts",
+      fragment: "this.#readEnds.clear();\n    this.#truncations++;",
+      replacement: "this.#truncations++;",
+    },
+  ],
+} satisfies Mutant;
