@@ -41,8 +41,8 @@ export function data<F extends Fields>(definition: DataDefinition<F>): Data<F> {
   return {
     ...definition,
     decode(bytes) {
-      const version = readableVersion(definition, versionOfData(bytes));
-      const reader = new MessageReader(bytes, 2);
+      const reader = new MessageReader(bytes);
+      const version = readableVersion(definition, reader.int16());
       const value = (decoders[version] ??= structDecoder(fields, formatOf(version)))(reader);
       if (reader.remaining > 0 && definition.isExtensible !== true) {
         throw new MalformedError(`${reader.remaining} bytes too many after ${name}`);

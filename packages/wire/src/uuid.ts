@@ -4,15 +4,19 @@ const digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_
 const valueOfCode = new Uint8Array(128);
 for (let i = 0; i < digits.length; i++) valueOfCode[digits.charCodeAt(i)] = i;
 
+/**
+ * Used again for each id. Text that is put together piece by piece is a tree of a dozen strings.
+ */
+const codes = Array.from({ length: 22 }, () => 0);
+
 /** The form in which people and the rest of Sordini know 16 bytes: base64url without padding. */
 export function uuidOfBytes(bytes: Uint8Array): Uuid {
-  let text = "";
-  for (let i = 0; i < 16; i += 3) {
-    const word = (at(bytes, i) << 16) | (at(bytes, i + 1) << 8) | at(bytes, i + 2);
-    text += digits.charAt(word >>> 18) + digits.charAt((word >>> 12) & 63);
-    if (i < 15) text += digits.charAt((word >>> 6) & 63) + digits.charAt(word & 63);
+  for (let i = 0; i < codes.length; i++) {
+    const bit = 6 * i;
+    const pair = (at(bytes, bit >>> 3) << 8) | at(bytes, (bit >>> 3) + 1);
+    codes[i] = digits.charCodeAt((pair >>> (10 - (bit & 7))) & 63);
   }
-  return text;
+  return String.fromCharCode(...codes);
 }
 
 /** Writes the 16 bytes of `uuid`. */
