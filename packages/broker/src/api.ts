@@ -57,7 +57,7 @@ export interface BrokerApi {
    * The largest epoch of the partition's log that is not above `epoch`, and where it ends: a reader
    * that was given more of it read what an unclean election lost (KIP-320).
    */
-  endOfEpoch(asked: EpochPartition): EpochEnd | PartitionFailure;
+  endOfEpoch(asked: EpochPartition, caller: Caller): EpochEnd | PartitionFailure;
   /**
    * Deletes the records below an offset, for good, and answers when no replica that may lead has
    * them any more. In the order of `partitions`. Never rejects. OFFSET_OUT_OF_RANGE: the offset
@@ -72,9 +72,12 @@ export interface BrokerApi {
    * The idempotent producers that a partition remembers, those that wrote longest ago first. Never
    * rejects.
    */
-  producersOf(asked: PartitionRef): Promise<readonly ActiveProducer[] | PartitionFailure>;
+  producersOf(
+    asked: PartitionRef,
+    caller: Caller,
+  ): Promise<readonly ActiveProducer[] | PartitionFailure>;
   /** The log directories of this broker. */
-  describeDirectories(): readonly DirectoryDescription[];
+  describeDirectories(caller: Caller): readonly DirectoryDescription[];
   /**
    * An identity for an idempotent producer: a new one, or the next epoch of `known`. Never rejects.
    * COORDINATOR_LOAD_IN_PROGRESS: not now.

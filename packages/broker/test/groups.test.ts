@@ -221,6 +221,22 @@ test("offsets of a deleted topic go, whoever coordinates by then", async () => {
   expect(lists.filter((list) => isFailure(list))).toEqual([]);
 });
 
+test("an offset of a deleted topic is not taken for one of the next of that name", async () => {
+  const { cluster, client } = await startWithGroup();
+  const idOfFlights = () => cluster.controller.image.topicIds.get("flights");
+  const place = { topic: "flights", partition: 0 };
+  const offsets = [{ ...place, topicId: idOfFlights(), offset: 7, leaderEpoch: -1, metadata: "" }];
+  cluster.controller.run({ kind: "deleteTopics", names: ["flights"], topicIds: [] });
+  await cluster.topic("flights", { replicas: [1, 2, 3] });
+  const late = client.ask({ ...commitOf("readers", { memberId: "", generation: -1 }), offsets });
+  const refused = { failure: { error: "UNKNOWN_TOPIC_ID" } };
+  expect(await outcome(cluster, late)).toMatchObject({ offsets: [refused] });
+  const asked = { groupId: "readers", partitions: [place], reader: null, requireStable: false };
+  const fetched = cluster.broker(client.coordinator).groups.fetchOffsets([asked], callFrom("test"));
+  const nothing = { ...place, topicId: idOfFlights(), committed: null };
+  expect(await outcome(cluster, fetched)).toEqual([[nothing]]);
+});
+
 test("offsets go once nobody has been in their group for long", async () => {
   const { cluster, client } = await startWithGroup();
   const changes = [

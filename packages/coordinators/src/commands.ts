@@ -200,6 +200,8 @@ export interface CommitOffsets extends Identity {
 
 export interface NewOffset {
   readonly topic: string;
+  /** Where the client said it: until this is planned, another topic may have taken the name. */
+  readonly topicId?: TopicId | undefined;
   readonly partition: number;
   /** Of the record that is to be read next. */
   readonly offset: Offset;

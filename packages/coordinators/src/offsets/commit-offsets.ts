@@ -79,6 +79,9 @@ function commitOffset(draft: Draft, offset: NewOffset, retentionMs: number): Fai
   const { cluster, settings, wallMs } = draft.context;
   const { topic, partition } = offset;
   const known = topicByName(cluster, topic);
+  if (offset.topicId !== undefined && offset.topicId !== known?.topicId) {
+    return failure("UNKNOWN_TOPIC_ID", `there is no topic with id ${offset.topicId}`);
+  }
   if (known?.partitions.has(partition) !== true) {
     const message = `there is no partition ${partition} of topic ${quoted(topic)}`;
     return failure("UNKNOWN_TOPIC_OR_PARTITION", message);

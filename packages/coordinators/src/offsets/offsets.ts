@@ -1,5 +1,5 @@
 import type { TopicId } from "@sordini/base";
-import { type Image as ClusterImage, compareText, topicByName } from "@sordini/metadata";
+import { type Image as ClusterImage, compareText } from "@sordini/metadata";
 import { zeroUuid } from "@sordini/wire/data";
 import type { CommittedOffset, Image } from "../image.ts";
 
@@ -9,7 +9,12 @@ export interface PartitionName {
 }
 
 export type KnownOffset = PartitionName & { readonly committed: CommittedOffset };
-export type FetchedOffset = PartitionName & { readonly committed: CommittedOffset | null };
+
+export interface FetchedOffset extends PartitionName {
+  /** Of the topic that had the name when this was looked up; null: none had. */
+  readonly topicId: TopicId | null;
+  readonly committed: CommittedOffset | null;
+}
 
 /** What the coordinator's log says, and what there is in the cluster. */
 export interface Images {
@@ -30,10 +35,10 @@ export function fetchOffsets(
   const ofGroup = image.offsets.get(groupId);
   return (partitions ?? offsetsOf(image, groupId)).map(({ topic, partition }) => {
     const committed = ofGroup?.get(topic)?.get(partition) ?? null;
+    const topicId = cluster.topicIds.get(topic) ?? null;
     // Of an earlier topic of that name, whose offsets mean nothing in this one.
-    const present = topicByName(cluster, topic)?.topicId ?? committed?.topicId;
-    const isOther = (committed?.topicId ?? present) !== present;
-    return { topic, partition, committed: isOther ? null : committed };
+    const isOther = topicId !== null && (committed?.topicId ?? topicId) !== topicId;
+    return { topic, topicId, partition, committed: isOther ? null : committed };
   });
 }
 

@@ -124,7 +124,7 @@ export function brokerAdminHandlers(
     ),
     describeCluster: describeClusterHandler(broker, listener),
     describeConfigs: describeConfigsHandler(broker),
-    describeLogDirs: describeLogDirsHandler(broker),
+    describeLogDirs: describeLogDirsHandler(broker, listener),
     ...groupAdminHandlers(broker, listener),
     describeQuorum: describeQuorumHandler((call) => broker.describeQuorum(callOf(call))),
     ...quorumChangeHandlers((change, call) => broker.changeQuorum(change, callOf(call))),

@@ -1,13 +1,16 @@
 import type { BrokerApi } from "@sordini/broker";
 import type { adminService, UnaryHandler } from "@sordini/rpc";
+import { callersBy } from "./callers.ts";
 import { inTurns } from "./wide-answers.ts";
 
 /** Which replicas lie where on this broker's disks. Logs of deleted topics are left out. */
 export function describeLogDirsHandler(
   broker: BrokerApi,
+  listener: string,
 ): UnaryHandler<typeof adminService.describeLogDirs> {
+  const callerOf = callersBy(listener);
   return (_, origin) => {
-    const directories = broker.describeDirectories();
+    const directories = broker.describeDirectories(callerOf(origin));
     const entries = directories.reduce((sum, { logs }) => sum + logs.length, 0);
     return inTurns({ wide: broker.wide, caller: origin.getPeer(), entries }, async () => ({
       logDirs: directories.map(({ path, isOnline, logs }) => ({

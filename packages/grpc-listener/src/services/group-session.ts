@@ -99,7 +99,7 @@ export class GroupSession {
     const reply = await this.#broker.groups.submit(command, this.#call).reply;
     if (isFailure(reply)) return outcome(reply);
     const topics = (reply.assignment ?? []).flatMap(({ topicId, partitions }) => {
-      const topic = this.#nameOf(topicId);
+      const topic = this.#broker.metadata.topicName(topicId);
       return topic === undefined ? [] : [{ topicId, topic, partitions: [...partitions] }];
     });
     const { memberEpoch, heartbeatIntervalMs } = reply;
@@ -111,8 +111,10 @@ export class GroupSession {
     if (!said.offsets.every(({ offset }) => Number.isSafeInteger(offset))) return noOffset;
     const offsets = said.offsets.flatMap(
       ({ topicId, partition, offset, metadata, leaderEpoch }) => {
-        const topic = this.#nameOf(topicId);
-        return topic === undefined ? [] : [{ topic, partition, offset, metadata, leaderEpoch }];
+        const topic = this.#broker.metadata.topicName(topicId);
+        return topic === undefined
+          ? []
+          : [{ topic, topicId, partition, offset, metadata, leaderEpoch }];
       },
     );
     const command = {
@@ -124,13 +126,9 @@ export class GroupSession {
     } as const;
     const reply = await this.#broker.groups.submit(command, this.#call).reply;
     if (isFailure(reply)) return outcome(reply);
-    return outcome(reply.offsets.find((each) => each.failure !== null)?.failure ?? reply);
-  }
-
-  /** Undefined: it was deleted. */
-  #nameOf(topicId: string): string | undefined {
-    const topic = this.#broker.metadata.topicById(topicId);
-    return isFailure(topic) ? undefined : topic.name;
+    // Of a topic that was deleted there is nothing to remember.
+    const failures = reply.offsets.flatMap((each) => each.failure ?? []);
+    return outcome(failures.find(({ error }) => error !== "UNKNOWN_TOPIC_ID") ?? reply);
   }
 
   #write(response: Response): void {

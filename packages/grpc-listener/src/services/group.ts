@@ -32,22 +32,16 @@ async function findCoordinator(
 }
 
 async function fetchOffsets(
-  { groups, metadata }: BrokerApi,
+  { groups }: BrokerApi,
   { groupId, partitions: named }: ReceivedRequestOf<typeof groupService.fetchOffsets>,
   call: Call,
 ): Promise<ResponseOf<typeof groupService.fetchOffsets>> {
-  const idOf = (name: string): string => {
-    const topic = metadata.topicState(name);
-    return isFailure(topic) ? "" : topic.topicId;
-  };
-  // The topics as they are when the core is asked: its answer is about these.
-  const topicIds = new Map(named.map(({ topic }) => [topic, idOf(topic)]));
   const partitions = named.length === 0 ? null : named;
   const asked = { groupId, partitions, reader: null, requireStable: true };
   const [fetched = []] = await groups.fetchOffsets([asked], call);
   if (isFailure(fetched)) return outcome(fetched);
-  const offsets = fetched.map(({ topic, partition, committed }) => ({
-    topicId: topicIds.get(topic) ?? idOf(topic),
+  const offsets = fetched.map(({ topic, topicId, partition, committed }) => ({
+    topicId: topicId ?? "",
     topic,
     partition,
     offset: committed?.offset ?? -1,

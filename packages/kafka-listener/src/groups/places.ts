@@ -1,4 +1,3 @@
-import { isFailure } from "@sordini/base";
 import type { BrokerApi } from "@sordini/broker";
 import { zeroUuid } from "@sordini/wire";
 
@@ -15,14 +14,7 @@ type Metadata = Pick<BrokerApi, "metadata">;
 
 /** The coordinator knows topics by name. "": nobody knows this id, and no topic has that name. */
 export function nameOf({ metadata }: Metadata, { name, topicId }: AskedTopic): string {
-  if (name !== "") return name;
-  const topic = metadata.topicById(topicId);
-  return isFailure(topic) ? "" : topic.name;
-}
-
-export function idOf({ metadata }: Metadata, name: string): string {
-  const topic = metadata.topicState(name);
-  return isFailure(topic) ? zeroUuid : topic.topicId;
+  return name === "" ? (metadata.topicName(topicId) ?? "") : name;
 }
 
 /** What an answer says of partitions, topic by topic, in the order in which they come. */

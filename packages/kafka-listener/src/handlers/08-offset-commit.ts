@@ -23,6 +23,7 @@ export const offsetCommit = handler({
       retentionMs: request.retentionTimeMs,
       offsets: asked.map((each) => ({
         topic: each.topic,
+        topicId: version >= topicIdsSince ? each.topicId : undefined,
         partition: each.partitionIndex,
         offset: each.committedOffset,
         leaderEpoch: each.committedLeaderEpoch,
@@ -30,9 +31,8 @@ export const offsetCommit = handler({
       })),
     };
     const reply = await groupCalls.submit(command, caller);
-    const results = asked.map(({ name, topicId, topic, partitionIndex }, index) => {
-      const isUnknownId = topic === "" && version >= topicIdsSince && !isFailure(reply);
-      const error = isUnknownId ? "UNKNOWN_TOPIC_ID" : failureOf(reply, index)?.error;
+    const results = asked.map(({ name, topicId, partitionIndex }, index) => {
+      const error = failureOf(reply, index)?.error;
       return { name, topicId, partitionIndex, errorCode: codeOf(error, version) };
     });
     return { topics: byTopic(results) };

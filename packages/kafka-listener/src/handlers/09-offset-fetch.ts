@@ -1,8 +1,8 @@
 import { type ErrorName, errorCode, type Failure, isFailure } from "@sordini/base";
 import type { OffsetsAsked } from "@sordini/broker";
 import type { FetchedOffset } from "@sordini/coordinators";
-import { apis, type RequestOf } from "@sordini/wire";
-import { type AskedTopic, byTopic, idOf, nameOf, topicIdsSince } from "../groups/places.ts";
+import { apis, type RequestOf, zeroUuid } from "@sordini/wire";
+import { type AskedTopic, byTopic, nameOf, topicIdsSince } from "../groups/places.ts";
 import { requestMsDefault } from "../limits.ts";
 import { type Context, handler } from "./handler.ts";
 
@@ -69,10 +69,13 @@ function toAnswer(group: AskedGroup, found: Found, context: Context) {
     const partitions = failed.map((place) => toPartition(place, null, code));
     return { groupId, errorCode: code, topics: byTopic(partitions) };
   }
-  const partitions = found.map(({ topic, partition, committed }, i) => {
-    const place = places?.[i] ?? { name: topic, topicId: idOf(context.broker, topic), partition };
-    const isUnknownId = topic === "" && context.version >= topicIdsSince;
-    return toPartition(place, committed, isUnknownId ? errorCode("UNKNOWN_TOPIC_ID") : 0);
+  const isAskedById = places !== null && context.version >= topicIdsSince;
+  const partitions = found.map(({ topic, topicId, partition, committed }, i) => {
+    const place = places?.[i] ?? { name: topic, topicId: topicId ?? zeroUuid, partition };
+    // Also where another topic has taken the name while the coordinator was asked.
+    if (isAskedById && place.topicId !== topicId)
+      return toPartition(place, null, errorCode("UNKNOWN_TOPIC_ID"));
+    return toPartition(place, committed, 0);
   });
   return { groupId, errorCode: 0, topics: byTopic(partitions) };
 }

@@ -25,11 +25,11 @@ export const offsetForLeaderEpoch = handler({
 function toAnswer(
   { partition, currentLeaderEpoch, leaderEpoch: epoch }: Partition,
   topicId: string | Failure,
-  { broker }: Context,
+  { broker, caller }: Context,
 ) {
   const ended: EpochEnd | PartitionFailure =
     typeof topicId === "string"
-      ? broker.endOfEpoch({ topicId, partition, leaderEpoch: currentLeaderEpoch, epoch })
+      ? broker.endOfEpoch({ topicId, partition, leaderEpoch: currentLeaderEpoch, epoch }, caller)
       : topicId;
   if (isFailure<EpochEnd>(ended)) return { partition, errorCode: errorCode(ended.error) };
   return { partition, errorCode: 0, leaderEpoch: ended.epoch, endOffset: ended.end };

@@ -1,5 +1,5 @@
-import { errorCode, isFailure } from "@sordini/base";
-import type { DirectoryDescription, TopicDescription } from "@sordini/broker";
+import { errorCode } from "@sordini/base";
+import type { DirectoryDescription } from "@sordini/broker";
 import { apis, type RequestOf } from "@sordini/wire";
 import { type Context, handler } from "./handler.ts";
 
@@ -14,9 +14,9 @@ type Asked = RequestOf<typeof apis.describeLogDirs>["topics"];
 export const describeLogDirs = handler({
   api: apis.describeLogDirs,
   versions: [1, 5],
-  handle: ({ topics }, { broker }) => ({
+  handle: ({ topics }, { broker, caller }) => ({
     errorCode: 0,
-    results: broker.describeDirectories().map((directory) => ({
+    results: broker.describeDirectories(caller).map((directory) => ({
       errorCode: directory.isOnline ? 0 : errorCode("KAFKA_STORAGE_ERROR"),
       logDir: directory.path,
       topics: topicsIn(directory, topics, broker),
@@ -25,13 +25,13 @@ export const describeLogDirs = handler({
 });
 
 function topicsIn({ logs }: DirectoryDescription, asked: Asked, { metadata }: Context["broker"]) {
-  const wanted = asked && new Map(asked.map(({ topic, partitions }) => [topic, partitions]));
+  const wanted =
+    asked && new Map(asked.map(({ topic, partitions }) => [topic, new Set(partitions)]));
   return [...Map.groupBy(logs, ({ topicId }) => topicId)].flatMap(([topicId, ofTopic]) => {
-    const topic = metadata.topicById(topicId);
-    if (isFailure<TopicDescription>(topic)) return []; // It was deleted, and its log goes soon.
-    const { name } = topic;
+    const name = metadata.topicName(topicId);
+    if (name === undefined) return []; // It was deleted, and its log goes soon.
     const partitions = ofTopic
-      .filter(({ partition }) => wanted === null || wanted.get(name)?.includes(partition))
+      .filter(({ partition }) => wanted === null || wanted.get(name)?.has(partition))
       .map(({ partition: partitionIndex, sizeBytes: partitionSize }) => {
         return { partitionIndex, partitionSize, offsetLag: 0, isFutureKey: false };
       });

@@ -25,10 +25,12 @@ export const describeProducers = handler({
   }),
 });
 
-async function describe(name: string, partition: number, { broker }: Context) {
+async function describe(name: string, partition: number, { broker, caller }: Context) {
   const topicId = topicIdOf(broker, { name, topicId: "" });
   const found =
-    typeof topicId === "string" ? await broker.producersOf({ topicId, partition }) : topicId;
+    typeof topicId === "string"
+      ? await broker.producersOf({ topicId, partition }, caller)
+      : topicId;
   const producers = isFailure<readonly ActiveProducer[]>(found) ? [] : found;
   return {
     partitionIndex: partition,

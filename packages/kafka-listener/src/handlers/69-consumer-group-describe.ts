@@ -56,7 +56,7 @@ function toMember(member: ConsumerMemberDescription, broker: Context["broker"]) 
 /** Without topics that were just deleted. */
 function withNames(topics: readonly TopicPartitions[], { metadata }: Context["broker"]) {
   return topics.flatMap(({ topicId, partitions }) => {
-    const topic = metadata.topicById(topicId);
-    return isFailure(topic) ? [] : [{ topicId, topicName: topic.name, partitions }];
+    const topicName = metadata.topicName(topicId);
+    return topicName === undefined ? [] : [{ topicId, topicName, partitions }];
   });
 }
