@@ -9,6 +9,7 @@ import { planConsumerHeartbeat, withMemberId } from "./consumer/heartbeat.ts";
 import { Draft, type Plan, type PlanContext } from "./draft.ts";
 import { checkRoom } from "./member-bytes.ts";
 import { downgrade, isClassicAgain } from "./migration/downgrade.ts";
+import { undoLostMigration } from "./migration/lost.ts";
 import {
   planHeartbeatInMixedGroup,
   planJoinMixedGroup,
@@ -28,6 +29,7 @@ import { planWakeGroup } from "./wake-group.ts";
  */
 export function plan(state: CoordinatorState, command: GroupCommand, context: PlanContext): Plan {
   const draft = new Draft(state, command.groupId, context);
+  undoLostMigration(draft);
   const before = draft.consumerGroup?.members;
   const reply = decide(draft, command);
   const { consumerGroup } = draft;

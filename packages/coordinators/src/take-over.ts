@@ -30,7 +30,8 @@ export function takeOver(image: Image, { now, wallMs, settings }: Beginning): Co
 
 type Beginning = Pick<PlanContext, "now" | "wallMs" | "settings">;
 
-function rosterOf(group: ClassicGroup, now: Millis): Roster {
+/** Of a group with members, by what the log says of them. */
+export function rosterOf(group: ClassicGroup, now: Millis): Roster {
   const { protocolType, protocol, members, settledAt } = group;
   let roster: Roster = { ...emptyRoster, protocolType };
   for (const { subscription, assignment: _, ...member } of members.values()) {

@@ -68,12 +68,17 @@ function converted({ group, roster, context }: Draft, member: RosterMember): Con
   };
 }
 
-function convert(draft: Draft, members: readonly Converted[]): void {
+/** The members assign among themselves no more; whoever waits for that is to join again. */
+export function disbandRoster(draft: Draft): void {
   const { groupId, roster } = draft;
   for (const call of roster.round?.waiting.values() ?? []) draft.wake(call, rebalancing(groupId));
-  const epoch = draft.lastGeneration;
-  forgetClassicGroup(draft);
   draft.enroll({ ...emptyRoster, wakeAt: roster.wakeAt });
+}
+
+function convert(draft: Draft, members: readonly Converted[]): void {
+  const { groupId, lastGeneration: epoch } = draft;
+  forgetClassicGroup(draft);
+  disbandRoster(draft);
   draft.add({ kind: "consumerGroupMetadata", key: { groupId }, value: { epoch } });
   const taken = new Set<string>();
   for (const { member, owned } of members) {
