@@ -2,6 +2,7 @@ import { copyFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { bundle } from "./bundle.ts";
 import { installedFolder, readManifest, root } from "./checkout.ts";
+import { writeLaunchers } from "./launchers.ts";
 import { thirdPartyLicenses } from "./licenses.ts";
 import { supportedNodes } from "./node-version.ts";
 import type { Product } from "./products.ts";
@@ -9,6 +10,7 @@ import type { Product } from "./products.ts";
 /** Fills `folder`, which is new or empty, with exactly what `npm pack` is to take. */
 export async function buildProduct(product: Product, folder: string): Promise<void> {
   const licenses = thirdPartyLicenses(await bundle(product, folder));
+  if (product.kind === "program") await writeLaunchers(product, folder);
   if (licenses !== "") writeFileSync(join(folder, "THIRD-PARTY-LICENSES"), licenses);
   copyFileSync(join(root, "LICENSE"), join(folder, "LICENSE"));
   copyFileSync(join(installedFolder(product.name), "README.md"), join(folder, "README.md"));
@@ -28,7 +30,6 @@ function manifestOf({ name, dependencies, entryFields }: Product): object {
     description,
     keywords: ["sordini", "kafka", "event-log", "streaming"],
     license,
-    type: "module",
     engines: { node: supportedNodes },
     ...entryFields,
     dependencies: Object.fromEntries(

@@ -17,20 +17,29 @@ export async function bundle(product: Product, folder: string): Promise<string[]
     platform: "node",
     tsconfig: false,
     // Of classic-level only the file that finds its binary stays outside: see `levelBinding`.
-    external: product.dependencies.filter((name) => name !== "classic-level"),
+    external: [
+      ...product.dependencies.filter((name) => name !== "classic-level"),
+      "./code-cache.js",
+    ],
+    makeAbsoluteExternalsRelative: false,
     // The same codecs, with their WebAssembly inside instead of in a file beside them.
     resolve: { alias: { "@platformatic/wasm-utils$": "@platformatic/wasm-utils/bundled" } },
     transform: { target: `node${oldestNode}` },
     plugins: [leaveOut(product), levelBinding(), relocation()],
+    // That pass gives up with a warning where a package is imported both at once and on demand.
+    experimental: { chunkOptimization: { avoidRedundantChunkLoads: !isProgram } },
     checks: { pluginTimings: false, ineffectiveDynamicImport: false },
     onLog: failOnWarning,
     output: {
       dir: join(folder, "lib"),
-      format: "esm",
+      // A program is entered by its launcher, whose cache of bytecode V8 offers for scripts only.
+      format: isProgram ? "cjs" : "esm",
+      entryFileNames: isProgram ? "[name]-main.js" : "[name].js",
+      dynamicImportInCjs: false,
+      strict: isProgram,
       assetFileNames: "[name]-[hash][extname]",
       chunkFileNames: (chunk) => `${chunkName(chunk)}-[hash].js`,
-      banner: ({ isEntry, name }) =>
-        isEntry && name in product.entries ? nodeVersionCheck(product) : "",
+      banner: ({ isEntry }) => (isEntry && !isProgram ? nodeVersionCheck(product) : ""),
       // Node keeps a module's text in memory, at two bytes a character unless all are Latin-1.
       // Names and lines stay, for stack traces.
       minify: {

@@ -18,6 +18,7 @@ export interface Product {
 
 // No "import" condition: `require` takes the same module, so there is one SordiniError to catch.
 const libraryFields = {
+  type: "module",
   main: "./lib/index.js",
   types: "./lib/index.d.ts",
   exports: {
@@ -37,8 +38,11 @@ export const sordini: Product = {
   leftOut: {
     "packages/server/src/own-sources.ts": "export function resolveOwnSources() {}",
     "packages/server/bin/needs-type-stripping.js": "",
+    "packages/server/src/compile-cache.ts":
+      'export { keepLoaded, keepUsed } from "./code-cache.js";',
   },
   entryFields: {
+    type: "commonjs",
     bin: { sordini: "lib/sordini.js" },
     exports: { "./server": "./lib/server.js", "./package.json": "./package.json" },
   },

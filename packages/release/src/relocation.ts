@@ -23,8 +23,8 @@ const ownRewrites: readonly Rewrite[] = [
     replace: () => `new URL("../package.json", import.meta.url)`,
   },
   {
-    pattern: /import\.meta\.resolve\("(@sordini\/server\/main)"\)/g,
-    replace: () => `import.meta.resolve("sordini/server")`,
+    pattern: /createRequire\(import\.meta\.url\)\.resolve\("(@sordini\/server\/main)"\)/g,
+    replace: () => `createRequire(import.meta.url).resolve("sordini/server")`,
   },
   // The bundler follows the global `require`, and still evaluates the module on first use.
   { pattern: /const (require) = createRequire\(import\.meta\.url\);/g, replace: () => "" },

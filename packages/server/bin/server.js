@@ -5,7 +5,11 @@ import "./needs-type-stripping.js";
 // Plain JavaScript: to strip the types of an entry, Node would load its stripper, which costs every
 // start 10 MB and 30 ms. What is loaded from here on comes stripped and compiled from the cache.
 module.enableCompileCache();
-(await import("../src/stop-signals.ts")).listenForStop(); // before the rest, which takes its time
-(await import("../src/node-flags.ts")).preloadBuiltins();
-(await import("../src/own-sources.ts")).resolveOwnSources();
-await import("../src/main.ts");
+void start(); // not awaited: the bundle is CommonJS
+
+async function start() {
+  (await import("../src/stop-signals.ts")).listenForStop(); // before the rest, which is slow
+  (await import("../src/node-flags.ts")).preloadBuiltins();
+  (await import("../src/own-sources.ts")).resolveOwnSources();
+  await import("../src/main.ts");
+}

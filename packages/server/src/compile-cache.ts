@@ -1,11 +1,2 @@
-import { flushCompileCache } from "node:module";
-
-const flushMs = 1_000;
-
-/**
- * Writes what was loaded to the compile cache, once the process is idle: one that is killed later
- * never writes it at its end.
- */
-export function keepCompiled(): void {
-  setTimeout(flushCompileCache, flushMs).unref();
-}
+// Node's own cache of bytecode. In the bundle `release/src/code-cache.ts` takes this file's place.
+export { flushCompileCache as keepLoaded, flushCompileCache as keepUsed } from "node:module";

@@ -24,9 +24,9 @@ if (values["end-with-stdin"] === true) {
   stdin.unref();
   stdin.once("close", () => process.exit(1));
 }
-const exitCode = await runServer({
+process.exitCode = 1; // should the event loop run dry before the server has ended
+void runServer({
   configFile: values.config,
   overrides: values.override ?? [],
   environment: process.env,
-});
-process.exit(exitCode); // after a failed start, what was opened would keep the process alive
+}).then((code) => process.exit(code)); // after a failed start, what was opened would keep it alive

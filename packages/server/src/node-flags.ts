@@ -25,7 +25,19 @@ export function tuneProcess(): void {
 }
 
 /** Those of Node's own modules that every server needs, and that take long to compile. */
-const builtins = ["assert", "crypto", "dns", "fs/promises", "http2", "worker_threads", "zlib"];
+const builtins = [
+  "assert",
+  "cluster",
+  "crypto",
+  "dns/promises",
+  "fs/promises",
+  "http2",
+  "os",
+  "perf_hooks",
+  "timers/promises",
+  "worker_threads",
+  "zlib",
+];
 
 /**
  * Loads Node's own modules before anybody imports them. Node carries them compiled, but V8 takes

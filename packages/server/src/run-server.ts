@@ -1,11 +1,11 @@
-import { flushCompileCache } from "node:module";
 import { setImmediate, setTimeout } from "node:timers/promises";
 import type { LogSink } from "@sordini/base";
-import { keepCompiled } from "./compile-cache.ts";
+import { keepLoaded } from "./compile-cache.ts";
 import { ConfigError } from "./config/load.ts";
 import { PropertiesError } from "./config/properties.ts";
 import { type ConfigSources, readConfig } from "./config/read.ts";
 import type { ServerConfig } from "./config/server-config.ts";
+import { keepCompiled } from "./keep-compiled.ts";
 import { collectWithinLimit } from "./memory-limit.ts";
 import { tuneProcess } from "./node-flags.ts";
 import { LineOutput } from "./ports/line-output.ts";
@@ -25,7 +25,6 @@ const restartRetryMs = 5_000;
  * error.
  */
 export async function runServer(sources: ConfigSources): Promise<number> {
-  flushCompileCache(); // at once: the servers of a short test are killed within their first second
   tuneProcess();
   collectWithinLimit();
   const stop = listenForStop();
@@ -109,8 +108,11 @@ async function runOnce({ config, log, stop, output }: ServerRun): Promise<Server
     server.wantsRestart.then((reason) => ({ kind: "restart", reason }) as const),
   ]);
   const serves = await Promise.race([server.ready.then(() => true), ended.then(() => false)]);
-  if (serves) output.stdout.write(`${servingLine(server)}\n`);
-  keepCompiled();
+  if (serves) {
+    keepLoaded(); // at once: the servers of a short test are killed within their first second
+    output.stdout.write(`${servingLine(server)}\n`);
+    keepCompiled();
+  }
   const end = await ended;
   const startMs = performance.now();
   log.info("stopping", { reason: end.kind === "stopped" ? stop.reason : end.reason });

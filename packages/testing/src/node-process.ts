@@ -1,12 +1,12 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { createWriteStream } from "node:fs";
+import { createRequire } from "node:module";
 import type { Socket } from "node:net";
 import { createInterface } from "node:readline";
-import { fileURLToPath } from "node:url";
 import { serverNodeFlags } from "@sordini/server/node-flags";
 import type { Door } from "./door.ts";
 
-const serverMain = fileURLToPath(import.meta.resolve("@sordini/server/main"));
+const serverMain = createRequire(import.meta.url).resolve("@sordini/server/main");
 
 export interface NodeProcessOptions {
   readonly nodeId: number;

@@ -25,7 +25,8 @@ async function measure(scale: number): Promise<Figures> {
   const { buildTesting } = await import("@sordini/release");
   const built = (await import(pathToFileURL(await buildTesting(folder.path)).href)) as Built;
   const share = Math.min(1, scale);
-  const first = await startOnce(built, 0); // a new folder, so nothing is in the compile cache
+  using _cache = compileCacheIn(join(folder.path, "cache"));
+  const first = await startOnce(built, 0);
   const starts: Start[] = [];
   while (starts.length < repetitions * share) starts.push(await startOnce(built, 0));
   const { rssMb } = await startOnce(built, idleMs * share);
@@ -40,6 +41,19 @@ async function measure(scale: number): Promise<Figures> {
   ].map((floor) => ({ ...floor, unit: "ms" }));
   if (rssMb !== null) floors.push({ what: "idle RSS", measured: rssMb, limit: 80, unit: "MB" });
   return { ...noFigures, p50Ms: median(times), p99Ms: Math.max(...times), rssMb, floors };
+}
+
+/** Until it is disposed of, servers keep their bytecode there: the first ones find none. */
+function compileCacheIn(folder: string): Disposable {
+  const { env } = process;
+  const before = env["NODE_COMPILE_CACHE"];
+  env["NODE_COMPILE_CACHE"] = folder;
+  return {
+    [Symbol.dispose]: () => {
+      if (before === undefined) delete env["NODE_COMPILE_CACHE"];
+      else env["NODE_COMPILE_CACHE"] = before;
+    },
+  };
 }
 
 type Built = typeof Testing;

@@ -33,11 +33,11 @@ describe.skipIf(!(await hasEngineFor("the image alone")))("the image", () => {
   });
 
   test("starts from the compile cache that its build made", async () => {
-    const debug = { NODE_DEBUG_NATIVE: "COMPILE_CACHE" };
+    const debug = { NODE_DEBUG: "sordini" };
     await using started = await container().withEnvironment(debug).start();
     await docker("stop", "-t", "35", started.getId());
     const log = await text(await started.logs());
-    expect(log).toMatch(/lib\/run-server-\S+ was accepted/);
-    expect(log).not.toContain("was rejected");
+    expect(log).toMatch(/lib\/run-server-\S+: used/);
+    expect(log).toMatch(/lib\/grpc-js-\S+: used/);
   });
 });

@@ -27,12 +27,15 @@ export function server({ environment }: Context): Command {
       collected((text) => text),
     )
     .action(async ({ config, override = [] }: Options) => {
-      const { restartWithServerFlags } = await import("@sordini/server/node-flags");
+      const { preloadBuiltins, restartWithServerFlags } = await import(
+        "@sordini/server/node-flags"
+      );
       // A process that replaces itself forgets what it was asked: what has come is heard first.
       const { listenForStop } = await import("@sordini/server/stop-signals");
       const stop = listenForStop();
       await setImmediate();
       if (!stop.aborted) restartWithServerFlags();
+      preloadBuiltins();
       const { runServer } = await import("@sordini/server");
       throw new Exit(await runServer({ configFile: config, overrides: override, environment }));
     });

@@ -1,6 +1,6 @@
 import type { BrokerApi } from "@sordini/broker";
 import type { KafkaServer, KafkaServerOptions } from "@sordini/kafka-listener";
-import { keepCompiled } from "../compile-cache.ts";
+import { keepCompiled } from "../keep-compiled.ts";
 
 /**
  * Kafka's protocol on one listener, loaded with its first client: its schemas and handlers are a

@@ -1,0 +1,25 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { build } from "rolldown";
+import { failOnWarning } from "./bundle.ts";
+import { root } from "./checkout.ts";
+import { nodeVersionCheck } from "./node-version.ts";
+import type { Product } from "./products.ts";
+
+/** Writes the files by which a program is started, and the loader that they share. */
+export async function writeLaunchers(product: Product, folder: string): Promise<void> {
+  const lib = join(folder, "lib");
+  await build({
+    cwd: root,
+    input: "packages/release/src/code-cache.ts",
+    platform: "node",
+    tsconfig: false,
+    onLog: failOnWarning,
+    output: { dir: lib, format: "cjs", strict: true },
+  });
+  for (const name of Object.keys(product.entries)) {
+    const start = `require("./code-cache.js").run(require.resolve("./${name}-main.js"));`;
+    const text = `#!/usr/bin/env node\n${nodeVersionCheck(product)}\n${start}\n`;
+    writeFileSync(join(lib, `${name}.js`), text, { mode: 0o755 });
+  }
+}
