@@ -180,7 +180,7 @@ export const partitionsPerTurnMax = 64;
 export const partitionLooksPerTurnMax = 256;
 /**
  * Logs that are being created at once. They wait for the same few syncs, so that more at once are
- * made sooner; but their folders share threads with the Raft log's files, which would wait for
+ * made sooner; but their folders share a queue with the Raft log's files, which would wait for
  * thousands.
  */
 export const logCreationsMax = 256;

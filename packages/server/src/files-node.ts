@@ -12,13 +12,12 @@ import {
   type OpenMode,
 } from "@sordini/storage";
 import { lockFolder } from "./ports/folder-lock.ts";
+import { shortCalls } from "./ports/short-calls.ts";
 import { spareDescriptors } from "./ports/spare-descriptors.ts";
 
-const close = promisify(fs.close);
 const fdatasync = promisify(fs.fdatasync);
 const fsync = promisify(fs.fsync);
 const ftruncate = promisify(fs.ftruncate);
-const open = promisify(fs.open);
 const read = promisify(fs.read);
 const writev = promisify(fs.writev);
 
@@ -45,8 +44,8 @@ export class NodeFiles implements Files {
   // One directory's names and sizes are in memory or about to be; a hop for each would cost more.
   async list(directory: string): Promise<readonly DirectoryEntry[]> {
     try {
-      const entries = spareDescriptors.useSync(() =>
-        fs.readdirSync(directory, { withFileTypes: true }),
+      const entries = await shortCalls.make(() =>
+        spareDescriptors.useSync(() => fs.readdirSync(directory, { withFileTypes: true })),
       );
       return entries.flatMap((entry): DirectoryEntry[] => {
         const { name } = entry;
@@ -64,7 +63,7 @@ export class NodeFiles implements Files {
   }
 
   async makeDirectory(path: string): Promise<void> {
-    await translated(path, () => makeFolder(path));
+    await translated(path, () => shortCalls.make(() => makeFolder(path)));
   }
 
   async rename({ from, to }: { readonly from: string; readonly to: string }): Promise<void> {
@@ -87,7 +86,7 @@ export class NodeFiles implements Files {
       try {
         await fsync(descriptor);
       } finally {
-        await close(descriptor);
+        fs.closeSync(descriptor);
       }
     });
   }
@@ -172,9 +171,9 @@ class NodeFile implements File {
 }
 
 /** Not by mkdir's own `recursive`, which never ends where nothing can be made, as in /proc. */
-async function makeFolder(path: string): Promise<void> {
+function makeFolder(path: string): void {
   try {
-    await fs.promises.mkdir(path);
+    fs.mkdirSync(path);
   } catch (error) {
     const found = fs.statSync(path, { throwIfNoEntry: false });
     if (found?.isDirectory() === true) return;
@@ -184,8 +183,8 @@ async function makeFolder(path: string): Promise<void> {
     }
     const parent = dirname(path);
     if (codeOf(error) !== "ENOENT" || fs.existsSync(parent)) throw error;
-    await makeFolder(parent);
-    await makeFolder(path);
+    makeFolder(parent);
+    makeFolder(path);
   }
 }
 
@@ -201,16 +200,13 @@ async function openFile(path: string, flags: number): Promise<number> {
     if (found.isDirectory()) throw new FileError("EISDIR", `${path}: is a directory`);
     throw new FileError("NOT_A_FILE", `${path}: neither a file nor a folder`);
   } catch (error) {
-    await close(descriptor);
+    fs.closeSync(descriptor);
     throw error;
   }
 }
 
 function descriptorOf(path: string, flags: number): Promise<number> {
-  return spareDescriptors.use(
-    () => open(path, flags),
-    () => fs.openSync(path, flags),
-  );
+  return shortCalls.make(() => spareDescriptors.use(() => fs.openSync(path, flags)));
 }
 
 /** Of what a link names, if it names something: a link that leads nowhere is nobody's file. */

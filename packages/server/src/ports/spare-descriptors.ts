@@ -25,10 +25,10 @@ class SpareDescriptors {
     }
   }
 
-  /** `open` at once, again with a spare, or after a while; `openSync` lets nobody in between. */
-  async use<T>(open: () => Promise<T>, openSync: () => T): Promise<T> {
+  /** `openSync` at once, again with a spare, or after a while. */
+  async use<T>(openSync: () => T): Promise<T> {
     try {
-      return await open();
+      return openSync();
     } catch (error) {
       if (!isScarcity(error)) throw error;
       return this.#insist(openSync);

@@ -1,0 +1,23 @@
+import { setImmediate } from "node:timers/promises";
+import { expect, test } from "vitest";
+import { ShortCalls } from "../../src/ports/short-calls.ts";
+
+test("a burst is made in order, and leaves the event loop its turns", async () => {
+  let nowMs = 0;
+  const calls = new ShortCalls(() => nowMs);
+  const burst = Array.from({ length: 8 }, () => calls.make(() => ++nowMs));
+  expect(nowMs).toBe(3);
+  await setImmediate();
+  expect(nowMs).toBe(6);
+  expect(await Promise.all(burst)).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
+});
+
+test("a call that is slow, or fails, keeps no other from being made", async () => {
+  let nowMs = 0;
+  const calls = new ShortCalls(() => (nowMs += 100));
+  const fail = () => {
+    throw new Error("refused");
+  };
+  const ends = await Promise.allSettled([fail, fail, () => 1].map((call) => calls.make(call)));
+  expect(ends.map(({ status }) => status)).toEqual(["rejected", "rejected", "fulfilled"]);
+});
