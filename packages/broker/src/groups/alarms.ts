@@ -11,6 +11,8 @@ export interface AlarmsOptions {
 export class Alarms {
   readonly #options: AlarmsOptions;
   readonly #alarms = new Map<string, Alarm>();
+  /** Groups whose alarm may only be brought forward, until it has rung. */
+  readonly #urgent = new Set<string>();
 
   constructor(options: AlarmsOptions) {
     this.#options = options;
@@ -21,25 +23,26 @@ export class Alarms {
     const now = this.#options.clock.monotonicMs();
     const before = this.#alarms.get(groupId);
     if (before !== undefined && (before.atMs === atMs || before.atMs <= now)) return;
+    if (before !== undefined && before.atMs < atMs && this.#urgent.has(groupId)) return;
     this.#remove(before);
     if (atMs === Number.POSITIVE_INFINITY) return;
     const alarm = new Alarm(groupId, atMs, () => {
       this.#alarms.delete(groupId);
+      this.#urgent.delete(groupId);
       this.#options.wake(groupId);
     });
     this.#alarms.set(groupId, alarm);
     this.#options.wheel.add(alarm, Math.max(0, atMs - now));
   }
 
-  /** Also when it has another alarm already, unless that one is earlier. */
+  /** At the latest, whatever was said before or is said until then. */
   within(groupId: string, delayMs: Millis): void {
-    const atMs = this.#options.clock.monotonicMs() + delayMs;
-    if ((this.#alarms.get(groupId)?.atMs ?? Number.POSITIVE_INFINITY) > atMs) {
-      this.set(groupId, atMs);
-    }
+    this.#urgent.add(groupId);
+    this.set(groupId, this.#options.clock.monotonicMs() + delayMs);
   }
 
   clear(): void {
+    this.#urgent.clear();
     for (const alarm of [...this.#alarms.values()]) this.#remove(alarm);
   }
 
