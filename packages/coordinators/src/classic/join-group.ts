@@ -1,6 +1,7 @@
 import { type Failure, failure, quoted, randomUuid } from "@sordini/base";
 import type { JoinGroup, JoinGroupReply, MemberIdRequired, Protocol } from "../commands.ts";
 import type { Draft } from "../draft.ts";
+import type { ClassicGroup } from "../image.ts";
 import {
   memberIdPrefixLengthMax,
   nameLengthMax,
@@ -145,7 +146,8 @@ function rejoin(draft: Draft, command: JoinGroup): JoinAnswer {
   if (known === undefined) return unknownMember(draft.groupId, memberId);
   const { instanceId } = known;
   const member = { ...memberFrom(command, memberId, Number.POSITIVE_INFINITY), instanceId };
-  const isInGeneration = roster.round?.kind !== "join" && group?.members.has(memberId) === true;
+  const isInGeneration =
+    roster.round?.kind !== "join" && group !== undefined && isWrittenDown(group, command);
   // The leader joins again when what it shares out has changed, such as a topic's partitions.
   const leadsAgain = group?.leader === memberId && group.settledAt !== -1;
   if (isInGeneration && !leadsAgain && isSaidAgain(known.protocols, command.protocols)) {
@@ -156,6 +158,13 @@ function rejoin(draft: Draft, command: JoinGroup): JoinAnswer {
   draft.enroll(withMember(roster, member));
   beginRebalance(draft);
   return awaitGeneration(draft, memberId, call);
+}
+
+/** The roster may know more than the leader was told: of a generation that did not commit. */
+function isWrittenDown({ members, protocol }: ClassicGroup, command: JoinGroup): boolean {
+  const metadata = members.get(command.memberId)?.subscription;
+  if (metadata === undefined || protocol === null) return false;
+  return isSaidAgain([{ name: protocol, metadata }], command.protocols);
 }
 
 /** Its answer was lost: all that is known of it is in its request, too. */
