@@ -1,5 +1,6 @@
 import type { Verdict } from "@sordini/sim";
 import { percentile } from "../figures.ts";
+import type { LoadOutcome } from "../load-run.ts";
 import type { TimedOptions } from "../options.ts";
 import {
   type CommonReport,
@@ -15,18 +16,12 @@ import type { CalmChange, Reign } from "./leader-watch.ts";
 import type { Skipped } from "./requirements.ts";
 
 /** What a run by the clock brought, as far as it came. */
-export interface TimedOutcome {
+export interface TimedOutcome extends LoadOutcome {
   readonly options: TimedOptions;
   readonly skipped: readonly Skipped[];
   readonly episodes: readonly EpisodeOutcome[];
   /** Calm phases in which nothing was acknowledged. */
   readonly idlePhases: number;
-  readonly startMs: number;
-  readonly durationMs: number;
-  readonly sent: number;
-  readonly failed: number;
-  readonly lastFailure: string;
-  readonly tailRestarts: number;
   readonly calmMs: number;
   readonly calmChanges: readonly CalmChange[];
   readonly leaders: ReadonlyMap<number, readonly Reign[]>;
@@ -34,12 +29,7 @@ export interface TimedOutcome {
   readonly seconds: readonly RateSecond[];
   /** Null when the run did not come that far. */
   readonly convergence: Convergence | null;
-  readonly historyPath: string;
   readonly reportPath: string;
-  /** Why the faults ended early; null when they did not. */
-  readonly stoppedBy: string | null;
-  /** Why not everything could be read; null when it could. */
-  readonly unreadBecause: string | null;
 }
 
 /** Times in milliseconds, of the faults of one kind or of one combination. */
