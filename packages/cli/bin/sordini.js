@@ -1,9 +1,8 @@
 #!/usr/bin/env node
-import module from "node:module";
 import "@sordini/server/needs-type-stripping";
-
 // Before anything else is loaded: with the cache warm, a command starts in a third of the time.
-module.enableCompileCache();
+import "@sordini/server/enable-compile-cache";
+
 void start(); // not awaited: the bundle is CommonJS
 
 async function start() {

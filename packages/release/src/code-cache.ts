@@ -2,7 +2,7 @@
 // holds what is compiled when a file is read, which is little, since V8 compiles a function when it
 // is first called. This one is also taken after the program has run for a while (docs/adr/0008).
 import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { createRequire, enableCompileCache, getCompileCacheDir } from "node:module";
+import { createRequire, getCompileCacheDir } from "node:module";
 import { dirname, join } from "node:path";
 import { debuglog } from "node:util";
 import { Script } from "node:vm";
@@ -30,10 +30,9 @@ const loaded = new Map<string, Loaded>();
 
 /**
  * Runs the CommonJS file at `path`, and those beside it that it requires. The cache lies in Node's
- * own, which has a folder for each user, version and set of flags, and obeys the same variables.
+ * own, which has a folder for each user, version and set of flags; if that is off, so is this.
  */
 export function run(path: string): void {
-  enableCompileCache();
   const cache = getCompileCacheDir();
   const ofNode = createRequire(path);
   // Node applies source maps only to what it has loaded itself.

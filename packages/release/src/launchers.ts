@@ -11,15 +11,18 @@ export async function writeLaunchers(product: Product, folder: string): Promise<
   const lib = join(folder, "lib");
   await build({
     cwd: root,
-    input: "packages/release/src/code-cache.ts",
+    input: ["packages/server/bin/enable-compile-cache.js", "packages/release/src/code-cache.ts"],
     platform: "node",
     tsconfig: false,
     onLog: failOnWarning,
     output: { dir: lib, format: "cjs", strict: true },
   });
   for (const name of Object.keys(product.entries)) {
-    const start = `require("./code-cache.js").run(require.resolve("./${name}-main.js"));`;
-    const text = `#!/usr/bin/env node\n${nodeVersionCheck(product)}\n${start}\n`;
+    const text = `#!/usr/bin/env node
+${nodeVersionCheck(product)}
+require("./enable-compile-cache.js");
+require("./code-cache.js").run(require.resolve("./${name}-main.js"));
+`;
     writeFileSync(join(lib, `${name}.js`), text, { mode: 0o755 });
   }
 }

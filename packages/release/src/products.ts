@@ -34,10 +34,12 @@ export const sordini: Product = {
   kind: "program",
   entries: { sordini: "packages/cli/bin/sordini.js", server: "packages/server/bin/server.js" },
   dependencies: ["@node-rs/crc32", "classic-level"],
-  // These are there to run TypeScript sources.
   leftOut: {
+    // These are there to run TypeScript sources.
     "packages/server/src/own-sources.ts": "export function resolveOwnSources() {}",
     "packages/server/bin/needs-type-stripping.js": "",
+    // The launchers see to these.
+    "packages/server/bin/enable-compile-cache.js": "",
     "packages/server/src/compile-cache.ts":
       'export { keepLoaded, keepUsed } from "./code-cache.js";',
   },

@@ -21,8 +21,8 @@ beforeEach(async () => {
 });
 
 /** What the program printed, and how much of part.js the cache had. */
-function start({ lib = "lib", cache = "cache" } = {}) {
-  const env = { NODE_COMPILE_CACHE: join(folder, cache), NODE_DEBUG: "sordini" };
+function start({ lib = "lib", temporary = "" } = {}) {
+  const env = { TMPDIR: join(folder, temporary), NODE_DEBUG: "sordini" };
   const ran = spawnSync(process.execPath, [join(folder, lib, "server.js")], {
     env,
     encoding: "utf8",
@@ -31,7 +31,7 @@ function start({ lib = "lib", cache = "cache" } = {}) {
   return [ran.stdout.trim(), /part\.js: (\w+)/.exec(ran.stderr)?.[1]];
 }
 
-const cached = () => fs.globSync(join(folder, "cache/*/sordini-*"));
+const cached = () => fs.globSync(join(folder, "node-compile-cache-*/*/sordini-*"));
 
 test("bytecode is used again, but not for another text of the same length", () => {
   expect(start()).toEqual(["1", "none"]);
@@ -51,7 +51,7 @@ test.each([
 });
 
 test("the program runs where nothing can be cached", () => {
-  expect(start({ cache: "lib/part.js/cache" })).toEqual(["1", undefined]);
+  expect(start({ temporary: "lib/part.js" })).toEqual(["1", undefined]);
   start();
   for (const file of cached()) {
     fs.rmSync(file);
@@ -59,6 +59,17 @@ test("the program runs where nothing can be cached", () => {
   }
   expect(start()).toEqual(["1", "none"]);
   expect(cached()).toHaveLength(2);
+});
+
+test("a cache that others could have written is not run", () => {
+  start();
+  const cache = join(folder, `node-compile-cache-${process.geteuid?.()}`);
+  fs.chmodSync(cache, 0o777);
+  expect(start()).toEqual(["1", undefined]);
+  fs.chmodSync(cache, 0o700);
+  fs.renameSync(cache, join(folder, "elsewhere"));
+  fs.symlinkSync("elsewhere", cache);
+  expect(start()).toEqual(["1", undefined]);
 });
 
 test("a stack names the file that runs, not the one of which the bytecode was made", () => {

@@ -1,10 +1,9 @@
 #!/usr/bin/env node
-import module from "node:module";
 import "./needs-type-stripping.js";
+import "./enable-compile-cache.js";
 
 // Plain JavaScript: to strip the types of an entry, Node would load its stripper, which costs every
 // start 10 MB and 30 ms. What is loaded from here on comes stripped and compiled from the cache.
-module.enableCompileCache();
 void start(); // not awaited: the bundle is CommonJS
 
 async function start() {
