@@ -145,6 +145,9 @@ export function refuseUnknown(options: unknown, { what, known, required = [] }: 
   }
   const unknown = Object.keys(options).find((name) => !known.includes(name));
   if (unknown !== undefined) {
+    if (["ssl", "tls", "sasl"].includes(unknown)) {
+      throw invalid(`${unknown} is no option of ${what}: Sordini has neither TLS nor SASL yet`);
+    }
     const meant = meantOption(unknown, known);
     const hint = meant === undefined ? "" : ` (did you mean ${meant}?)`;
     const all = known.toSorted().join(", ");

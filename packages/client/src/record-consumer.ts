@@ -108,7 +108,8 @@ export class RecordConsumer implements Consumer {
     }
     const how = runSettings(options);
     const subscription = new Subscription(listOf(topics));
-    const { deadLetter: topic, signal } = options;
+    const { signal } = options;
+    const topic = how.deadLetter;
     if (topic !== undefined && subscription.includes(topic)) {
       throw invalid(`deadLetter is "${topic}", which this consumer reads: name another topic`);
     }

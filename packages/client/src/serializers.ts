@@ -27,7 +27,10 @@ export function json(schema?: StandardSchema): Serde<unknown> {
   return {
     serialize: (value) => {
       check(schema, value);
-      return toJson(value);
+      const text = toJson(value);
+      // A Date or a Map comes back as something else, and no reader could take the record.
+      check(schema, JSON.parse(text), "would not follow its schema when it is read from JSON");
+      return text;
     },
     deserialize: (value) => check(schema, fromJson(value)),
   };
@@ -70,7 +73,11 @@ function fromJson(value: Uint8Array): unknown {
   }
 }
 
-function check(schema: StandardSchema, value: unknown): unknown {
+function check(
+  schema: StandardSchema,
+  value: unknown,
+  what = "does not follow its schema",
+): unknown {
   const result = schema["~standard"].validate(value);
   if (result instanceof Promise) {
     result.catch(() => {}); // its outcome comes too late to matter
@@ -80,7 +87,7 @@ function check(schema: StandardSchema, value: unknown): unknown {
   }
   if (result.issues === undefined) return result.value;
   const issues = result.issues.map(describeIssue).join("; ");
-  throw new SerializationError(`does not follow its schema: ${issues}`);
+  throw new SerializationError(`${what}: ${issues}`);
 }
 
 function describeIssue({ message, path }: SchemaIssue): string {

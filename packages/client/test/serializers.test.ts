@@ -39,6 +39,13 @@ describe("serdes", () => {
     expect(() => serde.deserialize(utf8Encode("4"))).toThrow(SerializationError);
   });
 
+  test("what JSON turns into something that its schema refuses is not sent", () => {
+    const validate = (value: unknown) =>
+      value instanceof Date ? { value } : { issues: [{ message: "no date" }] };
+    const date: StandardSchema = { "~standard": { version: 1, vendor: "test", validate } };
+    expect(() => json(date).serialize(new Date(0))).toThrow("when it is read from JSON: no date");
+  });
+
   test("a schema that validates asynchronously is refused", () => {
     const later: StandardSchema = {
       "~standard": { version: 1, vendor: "test", validate: async (value) => ({ value }) },

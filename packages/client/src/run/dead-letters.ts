@@ -10,6 +10,8 @@ export interface DeadLettersOptions {
   readonly producer: Producer;
 }
 
+const prefix = "sordini.dead-letter.";
+
 /** Where records go that cannot be processed, as they were, with headers that tell why. */
 export class DeadLetters {
   readonly #options: DeadLettersOptions;
@@ -35,10 +37,12 @@ export class DeadLetters {
     const facts = { topic, partition, offset, timestamp, group, attempts, error: name, message };
     const added = Object.entries(facts).map(([fact, said]) => {
       const text = String(said).slice(0, deadLetterTextLengthMax);
-      return [`sordini.dead-letter.${fact}`, text] as const;
+      return [prefix + fact, text] as const;
     });
     const { key, value } = FetchedRecord.bytesOf(record);
-    const headers = [...record.headers, ...added];
+    // One that was a dead letter before tells of its last failure.
+    const own = [...record.headers].filter(([header]) => !header.startsWith(prefix));
+    const headers = [...own, ...added];
     const sent = producer.send(this.#options.topic, { key, value, headers });
     await this.#explained(`did not take offset ${offset} of ${topic}-${partition}`, sent);
   }

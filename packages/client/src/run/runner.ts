@@ -137,7 +137,7 @@ export class Runner {
 
   /** False: the partition went before the record was finished; its next owner tries again. */
   async #process({ record, work }: Task): Promise<boolean> {
-    const { membership, handler, attempts, deadLetters } = this.#options;
+    const { membership, handler, attempts, deadLetters, onError } = this.#options;
     const { claim } = work;
     for (let attempt = 1; !claim.isRevoked; attempt++) {
       membership.inHand.begin(work);
@@ -145,9 +145,13 @@ export class Runner {
         await handler(record, { attempt, signal: claim.released.signal });
         return true;
       } catch (error) {
+        const isLast = attempt >= attempts || error instanceof SerializationError;
+        const { topic, partition, offset } = record;
+        // Still in hand: a hook that hangs is noticed as a handler is.
+        if (onError) await onError(error, { topic, partition, offset, attempt, isLast });
         membership.inHand.rest(work);
         if (claim.isReleased) return false;
-        if (attempt >= attempts || error instanceof SerializationError) {
+        if (isLast) {
           if (deadLetters === null) throw error;
           // A program that ends closes what its handlers need: that is no fault of the record.
           if (membership.iteration.isOver) return false;

@@ -3,6 +3,8 @@ import { checkNumbers, checkTypes, refuseUnknown } from "../options.ts";
 import type { RunOptions } from "../types/group.ts";
 
 export interface RunSettings extends Required<Pick<RunOptions, "concurrency" | "orderBy">> {
+  readonly deadLetter: string | undefined;
+  readonly onError: RunOptions["onError"];
   readonly attempts: number;
   readonly backoffMsFirst: number;
   readonly backoffMsMax: number;
@@ -10,9 +12,12 @@ export interface RunSettings extends Required<Pick<RunOptions, "concurrency" | "
 
 /** With defaults. Throws INVALID_CONFIG. */
 export function runSettings(options: RunOptions): RunSettings {
-  const known = ["concurrency", "orderBy", "retry", "deadLetter", "signal"];
+  const known = ["concurrency", "orderBy", "retry", "deadLetter", "onError", "signal"];
   refuseUnknown(options, { what: "run", known });
-  checkTypes(options, { orderBy: ["partition", "key"], deadLetter: "string", signal: "signal" });
+  checkTypes(options, { orderBy: ["partition", "key"], onError: "function", signal: "signal" });
+  const { deadLetter: topic, onError } = options;
+  const deadLetter = typeof topic === "string" ? topic : topic?.name;
+  checkTypes({ deadLetter: deadLetter ?? topic }, { deadLetter: "string" });
   const { concurrency = 1, orderBy = "partition", retry = { attempts: 1 } } = options;
   refuseUnknown(retry, { what: "retry", known: ["attempts", "backoffMs"], required: ["attempts"] });
   const { attempts, backoffMs = backoffMsDefault } = retry;
@@ -20,5 +25,5 @@ export function runSettings(options: RunOptions): RunSettings {
   checkNumbers({ concurrency, attempts }, { concurrency: 1, attempts: 1 });
   checkNumbers({ backoffMs: backoffMsFirst }, { backoffMs: 0 });
   checkNumbers({ backoffMs: backoffMsMax }, { backoffMs: backoffMsFirst });
-  return { concurrency, orderBy, attempts, backoffMsFirst, backoffMsMax };
+  return { concurrency, orderBy, attempts, backoffMsFirst, backoffMsMax, deadLetter, onError };
 }

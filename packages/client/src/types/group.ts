@@ -1,4 +1,4 @@
-import type { TopicPartition } from "./topic.ts";
+import type { Topic, TopicPartition } from "./topic.ts";
 
 /** Awaited; hooks never overlap each other. What one throws ends the iteration, or `run`. */
 export type RebalanceHook = (partitions: readonly TopicPartition[]) => unknown;
@@ -93,9 +93,22 @@ export interface RunOptions {
    * `timestamp`, `group`, `attempts`, `error` and `message`. Without it such a record ends `run`
    * with its error. A record that fails while `run` ends is left to the next member instead.
    */
-  readonly deadLetter?: string;
+  readonly deadLetter?: Topic;
+  /**
+   * Hears what a handler has thrown, before the record is tried again or becomes a dead letter: the
+   * place to log it. Awaited; what it throws ends `run`.
+   */
+  readonly onError?: (error: unknown, failed: FailedAttempt) => unknown;
   /** Abort ends it as `close` does, and makes it reject with `signal.reason`. */
   readonly signal?: AbortSignal | undefined;
+}
+
+export interface FailedAttempt extends TopicPartition {
+  readonly offset: number;
+  /** From 1. */
+  readonly attempt: number;
+  /** False: the record is tried again. */
+  readonly isLast: boolean;
 }
 
 export interface RetryOptions {

@@ -90,7 +90,13 @@ describe("consumer.run", () => {
         if (offset === 1) throw new Error(`attempt ${times.push(process.monotonicMs())}`);
       };
       const retry = { attempts: 4, backoffMs: [100, 300] } as const;
-      await expect(consumer.run(orders, handle, { retry })).rejects.toThrow("attempt 4");
+      const heard: unknown[] = [];
+      const ran = consumer.run(orders, handle, { retry, onError: (...told) => heard.push(told) });
+      await expect(ran).rejects.toThrow("attempt 4");
+      expect(heard.slice(2)).toMatchObject([
+        [{ message: "attempt 3" }, { topic: "orders", offset: 1, attempt: 3, isLast: false }],
+        [{ message: "attempt 4" }, { attempt: 4, isLast: true }],
+      ]);
       expect(times.map((ms) => Math.round(ms - (times[0] ?? 0)))).toEqual([0, 100, 300, 600]);
       expect(await shop.committed()).toEqual([1]);
     }),
@@ -99,11 +105,12 @@ describe("consumer.run", () => {
   test(
     "sends what cannot be decoded to the dead-letter topic, which has to be there",
     scene(1, async (shop) => {
-      await shop.sdk.producer().send(orders, { key: "k", value: "{", headers: { trace: "t" } });
+      const sent = { trace: "t", "sordini.dead-letter.offset": "7" }; // it has failed before
+      await shop.sdk.producer().send(orders, { key: "k", value: "{", headers: sent });
       const { consumer } = shop.service({ stopAtEnd: true });
-      const run = (deadLetter: string) =>
+      const run = (name: string) =>
         consumer.run({ ...orders, value: json() }, ({ value }) => value, {
-          deadLetter,
+          deadLetter: { name },
           retry: { attempts: 3 },
         });
       await expect(run("orders")).rejects.toThrow("which this consumer reads");
@@ -118,6 +125,7 @@ describe("consumer.run", () => {
         headers.get(`sordini.dead-letter.${fact}`),
       );
       expect([key, value, headers.get("trace")]).toEqual(["k", "{", "t"]);
+      expect([...headers]).toHaveLength(9);
       expect(facts).toEqual(["orders", "0", "1", "SerializationError"]);
       expect(await shop.committed()).toEqual([1]);
     }),
