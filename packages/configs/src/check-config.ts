@@ -56,8 +56,16 @@ function whyUnknown(owner: ConfigResourceType, key: string): Failure {
     const advice = "set it in server.properties and start the server anew";
     return failure("INVALID_CONFIG", `${key} cannot be changed while a server runs: ${advice}`);
   }
+  const aliased = [...serverConfigs].find(([, { aliases }]) => aliases?.some((a) => a.key === key));
+  if (owner !== "topic" && aliased !== undefined) {
+    return failure("INVALID_CONFIG", `${key} is for server.properties only: set ${aliased[0]}`);
+  }
   const known = owner === "topic" ? topicConfigs : serverConfigs;
   const near = sameByOtherName(owner, key) ?? nearestNames(key, [...known.keys()]);
+  if (owner !== "topic" && topicConfigs.has(key)) {
+    const forAll = near.length > 0 ? `; for all topics there is ${near.join(" or ")}` : "";
+    return failure("INVALID_CONFIG", `${key} is a setting of one topic: name the topic${forAll}`);
+  }
   const hint = near.length > 0 ? `: did you mean ${near.join(" or ")}?` : "";
   const kind = owner === "topic" ? "topic" : "broker";
   return failure("INVALID_CONFIG", `${key} is not the name of a ${kind} configuration${hint}`);

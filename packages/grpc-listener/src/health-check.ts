@@ -1,6 +1,6 @@
 import { type ServiceError, status as statusCode } from "@grpc/grpc-js";
 import type { Endpoint } from "@sordini/broker";
-import { grpc, healthService } from "@sordini/rpc";
+import { grpc, healthService, toCallError } from "@sordini/rpc";
 import { identify, type NodeIdentity } from "./identify.ts";
 import { addressOf, callOnce } from "./one-call.ts";
 
@@ -31,9 +31,9 @@ export async function checkHealth(
     const { status } = await callOnce(endpoint, { method, request: { service: "" }, timeoutMs });
     return status === SERVING ? null : `${address} does not serve yet`;
   } catch (error) {
-    const { code, details } = error as ServiceError;
+    const { code } = error as ServiceError;
     if (code === statusCode.UNIMPLEMENTED) return `${address} does not serve yet, or is no Sordini`;
-    return `${address} does not answer: ${details}`;
+    return `${address} does not answer: ${toCallError(error as ServiceError).message}`;
   }
 }
 

@@ -27,7 +27,7 @@ function start({ lib = "lib", temporary = "" } = {}) {
     env,
     encoding: "utf8",
   });
-  expect(ran.status, ran.stderr).toBe(0);
+  expect(ran).toMatchObject({ status: 0 });
   return [ran.stdout.trim(), /part\.js: (\w+)/.exec(ran.stderr)?.[1]];
 }
 

@@ -217,7 +217,7 @@ export class ControllerSession {
     this.#refusals.set(attempt.node, redirect.message);
     if (redirect.error !== "NOT_CONTROLLER" && !isKnown) {
       const { error, message } = redirect;
-      this.#options.log.warn("registration rejected", { node: attempt.node, error, message });
+      this.#options.log.warn("registration rejected", { controller: attempt.node, error, message });
     }
     if (redirect.error === "DUPLICATE_BROKER_REGISTRATION" && this.#isReplaced()) {
       this.stop();
@@ -248,7 +248,7 @@ export class ControllerSession {
 
   #ended(attempt: Attempt, reason: string, wasAccepted: boolean): void {
     if (wasAccepted) {
-      this.#options.log.warn("controller session broken", { node: attempt.node, reason });
+      this.#options.log.warn("controller session broken", { controller: attempt.node, reason });
     }
     this.#options.active.refute(attempt.node, -1);
     this.#refusals.set(attempt.node, reason);
@@ -333,7 +333,7 @@ class Attempt {
     if (this.#ended) return;
     this.#ended = true;
     this.#timer?.cancel();
-    this.#options.log.debug("controller stream closed", { node: this.node, reason });
+    this.#options.log.debug("controller stream closed", { controller: this.node, reason });
     this.#stream?.close();
   }
 
@@ -349,7 +349,10 @@ class Attempt {
         change();
       } catch (error) {
         if (!(error instanceof MalformedError)) throw error;
-        this.#options.log.error("unreadable metadata", { node: this.node, error: error.message });
+        this.#options.log.error("unreadable metadata", {
+          controller: this.node,
+          error: error.message,
+        });
         this.#fail(error.message);
       }
     });

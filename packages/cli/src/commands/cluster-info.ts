@@ -4,6 +4,7 @@ import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { type OutputFormat, outputOption, printObject } from "../output/listing.ts";
 import { type Column, formatTable } from "../output/table.ts";
+import { warnWithoutController } from "../quorum-state.ts";
 
 const columns: readonly Column<BrokerDescription>[] = [
   { title: "BROKER", value: ({ nodeId }) => nodeId, align: "right" },
@@ -24,6 +25,7 @@ export function clusterInfo(context: Context): Command {
     .action(async ({ output }: { readonly output: OutputFormat }, command: Command) => {
       await withAdmin(context, command, async (admin) => {
         const cluster = await admin.describeCluster();
+        warnWithoutController(context, cluster);
         const controller = cluster.controllerId ?? "none";
         const heading =
           `cluster ${cluster.clusterId}, active controller ${controller}, ` +

@@ -7,6 +7,7 @@ import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import { counted } from "../output/amounts.ts";
 import { write } from "../output/byte-sink.ts";
+import { isDown, replacedVoters } from "../quorum-state.ts";
 
 interface Options {
   readonly brokers?: number;
@@ -22,8 +23,8 @@ const pauseMsMax = 1_000;
 export function clusterWait(context: Context): Command {
   return adminCommand("wait", {
     summary:
-      "Wait until every broker is active and every replica is in sync.\n" +
-      "Then the next broker may be stopped. Exit code 1 if that is not so by --timeout.",
+      "Wait until every broker and controller is up and every replica is in sync.\n" +
+      "Then the next node may be stopped. Exit code 1 if that is not so by --timeout.",
     examples: ["sordini cluster wait --timeout 10m", "sordini cluster wait --brokers 3"],
   })
     .option("--brokers <count>", "also wait until this many have registered", wholeNumber(1))
@@ -52,7 +53,13 @@ async function look(admin: Admin, wanted: number): Promise<{ isReady: boolean; s
   if (controllerId === null) return notYet("there is no active controller");
   if (brokers.length < wanted) return notYet(`${brokers.length} of ${wanted} brokers registered`);
   const fenced = brokers.find((broker) => broker.fenced);
-  if (fenced !== undefined) return notYet(`broker ${fenced.nodeId} is fenced`);
+  if (fenced !== undefined) return notYet(`broker ${fenced.nodeId} is fenced (down, or starting)`);
+
+  const quorum = await admin.describeQuorum();
+  const [replaced] = replacedVoters(quorum);
+  if (replaced !== undefined) return notYet(replaced);
+  const down = quorum.voters.find(isDown);
+  if (down !== undefined) return notYet(`controller ${down.nodeId} is down`);
 
   const topics = await admin.describeTopics((await admin.listTopics()).map(({ name }) => name));
   const behind = topics.flatMap(({ name, partitions }) =>

@@ -37,7 +37,11 @@ export function configDescribe(context: Context): Command {
         const [described] = await admin.describeConfigs([resource]);
         const entries = described?.entries ?? [];
         const items = entries.filter(({ source }) => options.all === true || source !== "default");
-        const what = items.length === 0 ? "everything has its default" : "settings";
+        const nothing =
+          resource.type === "cluster"
+            ? "nothing was changed; --broker ID shows what a server's file sets"
+            : "everything has its default";
+        const what = items.length === 0 ? nothing : "settings";
         const heading = `${ownerText(resource)}: ${what}`;
         await printListing(context, options.output, { items, columns, heading });
       });

@@ -31,6 +31,7 @@ export function produce(context: Context): Command {
   const summary = "Send a record for each line of stdin. Exit 0: every one was acknowledged.";
   return withLineFormat(clusterCommand("produce", { summary, examples }))
     .argument("<topic>")
+    .allowExcessArguments()
     .addOption(
       new Option("--acks <acks>", "all: every in-sync replica; 1: the leader; 0: do not wait")
         .argParser(acknowledgements)
@@ -45,6 +46,9 @@ export function produce(context: Context): Command {
     .option("--timeout <time>", "give up what is not acknowledged by then (default: 2m)", duration)
     .option("-v, --verbose", "print 'partition offset' of each record as it is acknowledged")
     .action(async (topic: string, options: Options, command: Command) => {
+      if (command.args.length > 1) {
+        command.error(`error: records are read from stdin: echo hello | sordini produce ${topic}`);
+      }
       checkLineFormat(command);
       const { acks, compression, linger, timeout } = options;
       await using client = await connect(context, command, { timeoutMs: timeout });

@@ -4,6 +4,7 @@ import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { type OutputFormat, outputOption, printObject } from "../output/listing.ts";
 import { type Column, formatTable } from "../output/table.ts";
+import { isDown, replacedVoters, warnWithoutController } from "../quorum-state.ts";
 
 interface Row extends QuorumReplica {
   readonly role: "leader" | "follower" | "observer";
@@ -32,25 +33,19 @@ export function quorumStatus(context: Context): Command {
     .addOption(outputOption())
     .action(async ({ output }: { readonly output: OutputFormat }, command: Command) => {
       await withAdmin(context, command, async (admin) => {
+        warnWithoutController(context, await admin.describeCluster());
         const quorum = await admin.describeQuorum();
         const { leaderId, leaderEpoch, highWatermark } = quorum;
         const heading = `leader ${leaderId}, epoch ${leaderEpoch}, high watermark ${highWatermark}`;
         const down = quorum.voters.filter(isDown).map(({ nodeId }) => nodeId);
-        const top = heading + warningOf(down, quorum.voters.length);
+        const warned = heading + warningOf(down, quorum.voters.length);
+        const top = [warned, ...replacedVoters(quorum)].join("\n");
         await printObject(context, output, {
           object: { ...quorum, down },
           text: () => `${top}\n\n${formatTable(columns, rowsOf(quorum), context.stdout)}`,
         });
       });
     });
-}
-
-/** After this long the leader's own log says that it misses a voter. */
-const silentMsMax = 1_000;
-
-/** A new leader counts the time from its election, and knows no log end until it is answered. */
-function isDown({ lastContactMs, logEndOffset }: QuorumReplica): boolean {
-  return lastContactMs === null || lastContactMs > silentMsMax || logEndOffset === 0;
 }
 
 function warningOf(down: readonly number[], voterCount: number): string {

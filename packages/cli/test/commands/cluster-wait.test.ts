@@ -9,6 +9,9 @@ interface State {
   readonly fenced: readonly number[];
   readonly leader: number | null;
   readonly isr: readonly number[];
+  /** Of the voter on node 2. */
+  readonly lastContactMs?: number;
+  readonly observers?: readonly number[];
 }
 
 const well: State = { controllerId: 1, registered: [1, 2], fenced: [], leader: 1, isr: [1, 2] };
@@ -25,6 +28,12 @@ function wait(states: State[], timeout: string) {
         fenced: state.fenced.includes(nodeId),
       }));
       return { clusterId: "id", controllerId: state.controllerId, metadataVersion: 1, brokers };
+    },
+    describeQuorum: async () => {
+      const up = { directoryId: "d", logEndOffset: 9, lastContactMs: 0, lastCaughtUpMs: 0 };
+      const voters = [{ ...up, nodeId: 2, lastContactMs: state.lastContactMs ?? 0 }];
+      const observers = (state.observers ?? []).map((nodeId) => ({ ...up, nodeId }));
+      return { leaderId: 1, leaderEpoch: 1, highWatermark: 9, voters, observers };
     },
     listTopics: async () => [{ ...topic, partitions: 1, replicationFactor: 2 }],
     describeTopics: async () => [
@@ -46,6 +55,8 @@ test.each([
   [{ controllerId: null }, "there is no active controller"],
   [{ registered: [1] }, "1 of 2 brokers registered"],
   [{ fenced: [2] }, "broker 2 is fenced"],
+  [{ lastContactMs: 5_000 }, "controller 2 is down"],
+  [{ observers: [2] }, "controller 2 has a new disk and no vote (`sordini quorum remove 2`"],
   [{ isr: [1] }, "1 partition not in sync, such as orders-0"],
   [{ leader: null }, "1 partition not in sync, such as orders-0"],
 ])("gives up at its timeout, and says why: %j", async (trouble, why) => {

@@ -134,7 +134,10 @@ test("sordini quorum status shows how far each voter is behind", async () => {
     ],
     observers: [],
   });
-  const { stdout } = await runWith({ describeQuorum }, "quorum", "status");
+  const cluster = { clusterId: "c", controllerId: null, metadataVersion: 1, brokers: [] };
+  const admin = { describeQuorum, describeCluster: async () => cluster };
+  const { stdout, stderr } = await runWith(admin, "quorum", "status");
+  expect(stderr).toContain("there is no active controller"); // when it began to ask
   expect(stdout.split("\n")).toEqual([
     "leader 1, epoch 3, high watermark 40",
     "down: node 3; 2 of 3 voters are up, 2 are needed",
@@ -300,6 +303,7 @@ describe("errors", () => {
     [["help", "topic", "make"], "sordini: unknown command 'topic make'"],
     [["topic", "create"], "sordini: missing required argument 'name' (--help shows how)\n"],
     [["topic", "list", "--all"], "sordini: unknown option '--all' (--help shows how)\n"],
+    [["produce", "a", "b"], "sordini: records are read from stdin"],
     [["offsets", "a", "b"], "sordini: too many arguments for 'offsets'."],
     [["server"], "sordini: required option '--config <file>' not specified (--help shows how)\n"],
     [["dev", "--brokers", "0"], "sordini: option '--brokers <count>' argument '0' is invalid."],
