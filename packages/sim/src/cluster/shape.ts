@@ -55,6 +55,8 @@ export interface Shape {
   readonly timestampMsMax: { readonly before: Millis; readonly after: Millis };
   /** Administrators who delete records. */
   readonly deleters: number;
+  /** Readers stop in uncommitted records, and go on there later. */
+  readonly straggles: boolean;
   readonly timestampType: TopicConfig["timestampType"];
   readonly compression: TopicConfig["compression"];
   /** Somebody uses a compacted topic, whose logs are cleaned after so long a rest; 0: nobody. */
@@ -76,6 +78,7 @@ export function keepsRecords({ retention, deleters }: Shape): boolean {
 }
 
 const dayMs = 24 * 3_600_000;
+const shortTailBytes = 500;
 
 /** Draws a cluster: mostly as people run it, with now and then an extreme in each respect. */
 export function drawShape(chance: Chance): Shape {
@@ -132,8 +135,14 @@ export function drawShape(chance: Chance): Shape {
     racks: chance.pick([0, 2, 3]),
     groups: chance.pick([0, 0, 1, 1, 2]),
     cleanerBackoffMs: chance.pick([0, 0, 20, 300]),
+    straggles: chance.isHit(0.15),
   };
-  return { ...drawn, raft: { ...drawn.raft, electionTimeoutMs: timeToElect(drawn) } };
+  return {
+    ...drawn,
+    raft: { ...drawn.raft, electionTimeoutMs: timeToElect(drawn) },
+    // With a longer tail they would read nothing but memory.
+    straggles: drawn.straggles && drawn.storage.tailBytesMax === shortTailBytes,
+  };
 }
 
 /** Partitions of a crowded cluster: so many that none may be looked at without need. */
@@ -158,6 +167,7 @@ export function crowded(shape: Shape): Shape {
     recurs: false,
     idempotent: 0,
     deleters: 0,
+    straggles: false,
   };
   const cleaning = { cleanerBackoffMs: 0 };
   const logs = { storage: {}, segmentBytes: 1 << 20, segmentMs: dayMs, retention: keepsAll };
@@ -262,7 +272,7 @@ function drawStorage(chance: Chance): Partial<StorageLimits> {
     groupBytesMax: chance.pick([1 << 10, 4 << 10]),
     checkpointBytesPerLog: chance.pick([2 << 10, 16 << 10]),
     checkpointBytes: chance.pick([4 << 10, 64 << 10]),
-    tailBytesMax: chance.pick([500, 8_000, 4 << 20]),
+    tailBytesMax: chance.pick([shortTailBytes, 8_000, 4 << 20]),
     openFilesMax: chance.pick([2, 8, 100]),
     indexedBytesMin: chance.pick([0, 1 << 10]),
     reserveBytes: 4 << 10,

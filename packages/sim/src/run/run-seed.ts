@@ -31,6 +31,7 @@ import { RecordDeletions } from "../workload/record-deletions.ts";
 import { Recorder } from "../workload/recorder.ts";
 import { RecurringLoad } from "../workload/recurring-load.ts";
 import { SdkLoad } from "../workload/sdk-load.ts";
+import { Stragglers } from "../workload/stragglers.ts";
 import { Topics } from "../workload/topics.ts";
 import { withoutRealWorld } from "../world/forbidden.ts";
 import { World } from "../world/world.ts";
@@ -103,6 +104,7 @@ class Run {
   /** Null: no topic comes again while it is used. */
   readonly #recurring: RecurringLoad | null;
   readonly #deleters: RecordDeletions[];
+  readonly #stragglers: Stragglers[];
   readonly #groups: GroupLoads;
   /** On a compacted topic, if there is one. */
   readonly #keyed: KeyedLoad[];
@@ -168,6 +170,8 @@ class Run {
     });
     const hasKeyed = shape.cleanerBackoffMs > 0;
     this.#keyed = hasKeyed ? [new KeyedLoad({ cluster: this.#cluster, thinkMs })] : [];
+    const mayRot = this.#mayRot;
+    this.#stragglers = shape.straggles ? [new Stragglers(this.#cluster, { mayRot })] : [];
   }
 
   #newTurnChecker(): TurnChecker {
@@ -180,7 +184,13 @@ class Run {
 
   get #load(): readonly { start(): void; stop(): void }[] {
     const clients = [...this.#readers, ...this.#sdks, ...this.#deleters, this.#groups];
-    return [...this.#producers, ...this.#idempotent, ...clients, ...this.#keyed];
+    return [
+      ...this.#producers,
+      ...this.#idempotent,
+      ...clients,
+      ...this.#keyed,
+      ...this.#stragglers,
+    ];
   }
 
   async go(): Promise<SeedResult> {

@@ -3,7 +3,7 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "read-place-kept-across-a-truncation",
   what: "Where a read ended in a file is still believed after the log was truncated.",
-  breaks: ["I13"],
+  breaks: ["I45"],
   edits: [
     {
       file: "packages/storage/src/log/log-reader.ts",

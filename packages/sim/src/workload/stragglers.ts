@@ -1,0 +1,69 @@
+import type { Offset } from "@sordini/base";
+import { baseOffsetAt } from "@sordini/records";
+import { LogDamagedError, type PartitionLog, storageErrorOr } from "@sordini/storage";
+import { Chance } from "../chance.ts";
+import { InvariantViolation } from "../checkers/cluster-view.ts";
+import type { SimCluster } from "../cluster/sim-cluster.ts";
+import type { SimProcess } from "../world/sim-process.ts";
+import { LoadLoop } from "./load-loop.ts";
+
+/**
+ * Readers that stop in the uncommitted part of a log, and go on there when it is committed: by then
+ * a truncation may have put another leader's batches in its place. Slow followers do that, but too
+ * rarely to be a test, so these read the logs directly.
+ */
+export class Stragglers extends LoadLoop {
+  readonly #cluster: SimCluster;
+  readonly #process: SimProcess;
+  readonly #chance: Chance;
+  readonly #mayRot: boolean;
+  /** Where readers have stopped. */
+  readonly #stops = new WeakMap<PartitionLog, Set<Offset>>();
+
+  constructor(cluster: SimCluster, { mayRot }: { readonly mayRot: boolean }) {
+    super();
+    this.#cluster = cluster;
+    this.#process = cluster.newClient();
+    this.#chance = new Chance(cluster.world.stream("stragglers"));
+    this.#mayRot = mayRot;
+  }
+
+  protected override async next(): Promise<void> {
+    await this.#process.sleep(this.#chance.within(10, 60));
+    for (const { broker } of this.#cluster.nodes()) {
+      for (const { log, replica, isBusy } of broker?.replicas ?? []) {
+        if (log?.online === true && !isBusy) this.#visit(log, replica.highWatermark);
+      }
+    }
+  }
+
+  /** Waits for no read: that of a process that dies never ends. */
+  #visit(log: PartitionLog, highWatermark: Offset): void {
+    const stops = this.#stops.get(log) ?? new Set();
+    this.#stops.set(log, stops);
+    for (const stop of stops) {
+      if (stop >= highWatermark) continue;
+      stops.delete(stop);
+      void this.#readBatch(log, stop);
+    }
+    if (highWatermark >= log.logEnd) return;
+    const offset = this.#chance.between(highWatermark, log.logEnd - 1);
+    void this.#readBatch(log, offset).then((stop) => stops.add(stop));
+  }
+
+  /** Resolves to where the read ended. */
+  async #readBatch(log: PartitionLog, offset: Offset): Promise<Offset> {
+    if (offset < log.logStart || offset >= log.logEnd) return offset;
+    try {
+      const { runs, nextOffset } = await log.read({ offset, bytesMax: 1, end: log.logEnd });
+      const first = runs[0] === undefined ? offset : baseOffsetAt(runs[0], 0);
+      // Only the cleaner leaves gaps, here or on the replica that this one was copied from.
+      if (first <= offset || this.#cluster.shape.cleanerBackoffMs > 0) return nextOffset;
+      throw new InvariantViolation("I45", `a read at offset ${offset} began at ${first}`);
+    } catch (error) {
+      const trouble = storageErrorOr(error);
+      if (this.#mayRot || !(trouble instanceof LogDamagedError)) return offset;
+      throw new InvariantViolation("I45", `damaged on a sound disk: ${trouble.message}`);
+    }
+  }
+}
