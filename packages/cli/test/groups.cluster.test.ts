@@ -188,7 +188,8 @@ describe("a reset from the offsets 5 and 7", () => {
     await prepare();
     const file = join(cluster.folder, "offsets.json");
     writeFileSync(file, (await run("group lag g -o json")).stdout);
-    await shown(`group reset copy --from-file ${file}`);
+    const [heading] = await shown(`group reset copy --from-file ${file}`);
+    expect(heading).toBe("reset group copy, which had never committed here");
     expect(await offsetsOf("copy")).toEqual([5, 7]);
   });
 
@@ -202,6 +203,13 @@ describe("a reset from the offsets 5 and 7", () => {
     signals.emit("SIGINT", "SIGINT");
     expect(await watching).toMatchObject({ exitCode: 130, stderr: "" });
   });
+});
+
+test("a topic that exists is an error, unless a script says that it may", async () => {
+  await refused("topic create orders", "exists");
+  const said = await shown("topic create orders --if-not-exists");
+  expect(said).toEqual(["topic orders exists already"]);
+  await refused("topic create wide --replication-factor 9 --if-not-exists", "9");
 });
 
 test("log directories are shown with what a topic takes of them", async () => {

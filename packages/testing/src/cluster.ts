@@ -24,7 +24,10 @@ export interface ClusterOptions {
   readonly settings?: Readonly<Record<string, string>>;
   /** Settings of single nodes, over `settings`. */
   readonly nodeSettings?: (nodeId: number) => Readonly<Record<string, string>>;
-  /** Called with each line that a node logs: JSON, or words for people. */
+  /**
+   * Called with each line that a node logs: JSON, or words for people. Without it, a setting that
+   * no node knows becomes a warning of this process.
+   */
   readonly onLogLine?: (nodeId: number, line: string) => void;
   /** Words before the command that starts a node, as in `["nice"]`; it has to become the node. */
   readonly launcher?: readonly string[];
@@ -80,7 +83,7 @@ export async function createCluster(options: ClusterOptions = {}): Promise<Clust
 }
 
 async function configure(folder: string, options: ClusterOptions, leftovers: Leftovers) {
-  const count = options.brokers ?? 3;
+  const { brokers: count = 3, onLogLine = warnOfUnknownKey } = options;
   const places = await choosePlaces(count, options);
   const clusterId = chooseClusterId(folder);
   const voters = places.map(({ nodeId, outside }) => `${nodeId}@127.0.0.1:${outside.CONTROLLER}`);
@@ -113,11 +116,17 @@ async function configure(folder: string, options: ClusterOptions, leftovers: Lef
       onSpawn: (child) => leftovers.add(child),
       logFile: join(nodeFolder, "server.log"),
       dataDirectory: settings["log.dirs"] as string,
-      onLogLine: options.onLogLine && ((line) => options.onLogLine?.(place.nodeId, line)),
+      onLogLine: (line) => onLogLine(place.nodeId, line),
     });
   });
   const bootstrap = places.map(({ outside }) => `127.0.0.1:${outside.PLAINTEXT}`).join(",");
   return { bootstrap, nodes };
+}
+
+/** Nobody reads the log of a test's cluster, which would quietly run without a mistyped setting. */
+function warnOfUnknownKey(nodeId: number, line: string): void {
+  const [notice] = /unknown key [^"]+/.exec(line) ?? [];
+  if (notice !== undefined) process.emitWarning(`node ${nodeId}: ${notice}`, "SordiniWarning");
 }
 
 const knownOptions: Readonly<Record<keyof ClusterOptions, true>> = {

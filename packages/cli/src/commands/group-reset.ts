@@ -56,13 +56,19 @@ export function groupReset(context: Context): Command {
     .addOption(outputOption())
     .action(async (group: string, { dryRun = false, output }: Options, command: Command) => {
       const reset = await resetOf(context, command);
-      const heading = `${dryRun ? "would reset" : "reset"} group ${group}`;
+      const done = `${dryRun ? "would reset" : "reset"} group ${group}`;
       await withAdmin(context, command, async (admin) => {
         await printEach(admin.resetGroupOffsets(group, reset, { validateOnly: dryRun }), (items) =>
-          printListing(context, output, { items, columns, heading }),
+          printListing(context, output, { items, columns, heading: done + remarkOn(items) }),
         );
       });
     });
+}
+
+/** A mistyped name makes a new group, and the one that was meant stays where it was. */
+function remarkOn(offsets: readonly ResetOffset[]): string {
+  const isNew = offsets.every(({ previousOffset }) => previousOffset === null);
+  return isNew ? ", which had never committed here" : "";
 }
 
 function signedNumber(text: string): number {

@@ -1,4 +1,5 @@
 import type { Command } from "commander";
+import type { SordiniError } from "@sordini/client";
 import { collected, setting, wholeNumber } from "../arguments.ts";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
@@ -9,6 +10,7 @@ interface Options {
   readonly partitions?: number;
   readonly replicationFactor?: number;
   readonly config?: readonly (readonly [key: string, value: string])[];
+  readonly ifNotExists?: boolean;
   readonly dryRun?: boolean;
 }
 
@@ -29,6 +31,7 @@ export function topicCreate(context: Context): Command {
       wholeNumber(1, 32_767),
     )
     .option("--config <key=value>", "a setting of the topic; repeatable", collected(setting))
+    .option("--if-not-exists", "leave a topic of that name as it is, and succeed")
     .option("--dry-run", "check everything, create nothing")
     .action(async (name: string, options: Options, command: Command) => {
       await withAdmin(context, command, async (admin) => {
@@ -39,7 +42,13 @@ export function topicCreate(context: Context): Command {
           ...(replicationFactor === undefined ? {} : { replicationFactor }),
           config: Object.fromEntries(config),
         };
-        const created = await admin.createTopics([topic], { validateOnly: dryRun });
+        const creating = admin.createTopics([topic], { validateOnly: dryRun });
+        const created = await creating.catch(async (error: unknown) => {
+          const exists = (error as SordiniError).code === "TOPIC_ALREADY_EXISTS";
+          if (!exists || options.ifNotExists !== true) throw error;
+          await write(context.stdout, `topic ${name} exists already\n`);
+          return [];
+        });
         for (const each of created) {
           const parts = counted(each.partitions, "partition");
           const what = `${parts}, replication factor ${each.replicationFactor}`;

@@ -1,0 +1,11 @@
+import { expect, onTestFinished, test, vi } from "vitest";
+import { startCluster } from "../src/cluster.ts";
+
+test("a mistyped setting is a warning that names the right one", async () => {
+  const warn = vi.spyOn(process, "emitWarning").mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  await using _ = await startCluster({ brokers: 1, settings: { "num.partitons": "6" } });
+  await expect
+    .poll(() => warn.mock.lastCall?.[0])
+    .toBe("node 1: unknown key num.partitons: did you mean num.partitions?");
+});
