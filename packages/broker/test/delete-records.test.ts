@@ -1,5 +1,5 @@
 import type { PartitionRef } from "@sordini/metadata";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import type { DeletedRecords } from "../src/api.ts";
 import { batchOf, callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
@@ -204,6 +204,16 @@ describe("deleted records", () => {
     });
     const listed = await cluster.broker(1).listOffsets(asked, callFrom("test"));
     expect(listed).toMatchObject([{ offset: 1 }, { offset: 1 }, { offset: 2 }, { offset: 1 }]);
+  });
+
+  test("by many requests at once cost two rises of the log start, not one each", async () => {
+    const world = await replicated([1], ["a", "b", "c", "d", "e", "f"]);
+    const [replica] = world.cluster.broker(1).replicas;
+    const raise = vi.spyOn(replica!.log!, "raiseLogStart");
+    const deletions = [1, 2, 3, 5, 4].map((offset) => ask(world, offset));
+    await world.cluster.time.until(() => deletions.every(({ result }) => result !== undefined));
+    expect(raise.mock.calls).toEqual([[1], [5]]);
+    expect(deletions.at(-1)?.result).toEqual({ lowWatermark: 5 });
   });
 
   test("only where the partition is led", async () => {

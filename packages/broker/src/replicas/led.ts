@@ -84,6 +84,8 @@ export class Led implements Role, Leadership, Readable {
   readonly followers: Followers;
   readonly #observers = new Set<ReplicaObserver>();
   readonly #deletions = new Set<DeletionUnderWay>();
+  /** The highest log start that was asked for; null unless the start is being raised. */
+  #wantedStart: Offset | null = null;
 
   constructor(partition: Partition, state: Leader, host: LedHost) {
     assert(partition.log !== null, "only a replica with a log leads");
@@ -324,9 +326,27 @@ export class Led implements Role, Leadership, Readable {
   deleteBelow(start: Offset, deletion: DeletionUnderWay): void {
     this.#deletions.add(deletion);
     deletion.onNews();
-    this.#partition.raiseLogStart(start).catch((error: unknown) => {
-      deletion.fail(this.whyUnreadable(error));
-    });
+    const isRaising = this.#wantedStart !== null;
+    this.#wantedStart = Math.max(start, this.#wantedStart ?? 0);
+    if (!isRaising) void this.#raiseStart();
+  }
+
+  /**
+   * One rise at a time, for all who have asked by then. Each costs a scan and syncs, and goes on
+   * after its request has timed out: nothing would bound a queue of them (I47).
+   */
+  async #raiseStart(): Promise<void> {
+    try {
+      while (this.#wantedStart !== null && !this.#isOver && this.isWritable) {
+        const start = this.#wantedStart;
+        await this.#partition.raiseLogStart(start);
+        if (this.#wantedStart === start) break;
+      }
+    } catch (error) {
+      const why = this.whyUnreadable(error);
+      for (const each of [...this.#deletions]) each.fail(why);
+    }
+    this.#wantedStart = null;
   }
 
   /** False: the deletion was over. */
