@@ -74,3 +74,21 @@ test("a snapshot of the whole log does not say in which segment the rest will be
   await log.read({ offset: 5, bytesMax: 1, end: 6 });
   expect([...paths]).toEqual(["5.log"]);
 });
+
+test("a snapshot is loaded while deleted segments are still being removed", async () => {
+  const files = memoryFiles();
+  const log = await createLog(await openOn(files), logId(0), { segmentBytesMax: valueBytes });
+  appendMany(log, 5, { valueBytes });
+  await log.storeSnapshot(5, [utf8Encode("five")]);
+  const [begun, over] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  files.onOperation = ({ kind }) => {
+    if (kind !== "remove") return undefined;
+    begun.resolve();
+    return over.promise;
+  };
+  const raised = log.raiseLogStart(3);
+  await begun.promise;
+  expect((await log.loadSnapshot())?.end).toBe(5);
+  over.resolve();
+  await raised;
+});

@@ -14,7 +14,6 @@ import { type ControlEntry, headsCheckOf } from "../journal/journal-format.ts";
 import type { LogCut, LogState, SegmentState } from "../journal/log-state.ts";
 import { PlacedRun } from "../journal/placed-run.ts";
 import { limitedConfig, type StorageLimits } from "../limits.ts";
-import { FileError } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import type {
   AppendRun,
@@ -33,6 +32,7 @@ import { epochsAfter } from "./epochs-after.ts";
 import { LogReader, readTail, type SharedByReaders } from "./log-reader.ts";
 import { LogSegments } from "./log-segments.ts";
 import { LogSnapshots } from "./log-snapshots.ts";
+import { Maintenance } from "./maintenance.ts";
 import { logDirectoryName, segmentPath } from "./names.ts";
 import { retentionStart } from "./retention.ts";
 import type { Segment, SharedBySegments } from "./segment.ts";
@@ -75,8 +75,7 @@ export class SegmentedLog implements PartitionLog, TailedLog {
   #epochs: EpochHistory;
   /** A truncation decided in the journal and not yet done. */
   #cut: LogCut | null = null;
-  /** Maintenance in order, one at a time. */
-  #maintenance: Promise<void> = Promise.resolve();
+  readonly #maintenance = new Maintenance((error) => this.#shared.commits.goOffline(error));
   #syncing: Promise<void> = Promise.resolve();
   #truncations = 0;
   #wasCutInPass = false;
@@ -222,17 +221,17 @@ export class SegmentedLog implements PartitionLog, TailedLog {
 
   raiseLogStart(offset: Offset): Promise<void> {
     assert(offset <= this.#logEnd, `log start ${offset} beyond the log end ${this.#logEnd}`);
-    return this.#inOrder(async () => {
+    let removed: readonly Segment[] = [];
+    const raise = async () => {
       if (offset <= this.#logStart || offset > this.#logEnd) return; // truncated in the meantime
       if (this.isGone) return;
-      let removed: readonly Segment[] = [];
       await this.#shared.commits.commit({ kind: "log-start", id: this.id, offset }, () => {
         if (this.isGone) return; // found damaged just now
         removed = this.#raise(offset);
         this.#shared.noteLogStart(this);
       });
-      await this.#segments.remove(removed);
-    });
+    };
+    return this.#maintenance.change(raise, () => this.#segments.remove(removed));
   }
 
   sealExpired(highWatermark: Offset): Offset {
@@ -290,7 +289,7 @@ export class SegmentedLog implements PartitionLog, TailedLog {
    */
   async replace(sources: readonly Segment[], made: SegmentState): Promise<boolean> {
     let isReplaced = false;
-    await this.#inOrder(async () => {
+    const swap = async () => {
       const start = this.#segments.indexOf(sources);
       const next = this.segments[start + sources.length];
       if (!this.isCleanable || start < 0 || next === undefined) return;
@@ -307,14 +306,14 @@ export class SegmentedLog implements PartitionLog, TailedLog {
         this.#noteDirty(this);
         isReplaced = true;
       });
-      if (isReplaced) await this.#segments.remove(sources);
-    });
+    };
+    await this.#maintenance.change(swap, () => this.#segments.remove(isReplaced ? sources : []));
     return isReplaced;
   }
 
   // In order with truncations and rising starts, and with the removal of the log's directory.
   storeSnapshot(end: Offset, content: Iterable<Uint8Array>): Promise<void> {
-    return this.#inOrder(async () => {
+    return this.#maintenance.change(async () => {
       if (!this.online) return;
       if (end > this.#durableEnd) await this.#shared.commits.commit(null);
       await this.#snapshots.store(end, content);
@@ -322,7 +321,7 @@ export class SegmentedLog implements PartitionLog, TailedLog {
   }
 
   loadSnapshot({ ahead } = { ahead: false }): Promise<LogSnapshot | null> {
-    return this.#inOrder(() => this.#snapshots.load({ ahead }));
+    return this.#maintenance.look(() => this.#snapshots.load({ ahead }));
   }
 
   noteWritten(run: PlacedRun, { isCached }: { readonly isCached: boolean }): void {
@@ -343,7 +342,7 @@ export class SegmentedLog implements PartitionLog, TailedLog {
   /** Resolves when no truncation and nothing of the kind is under way. */
   async whenIdle(): Promise<void> {
     await this.#cleaning;
-    await this.#maintenance;
+    await this.#maintenance.whenIdle();
   }
 
   /**
@@ -399,7 +398,7 @@ export class SegmentedLog implements PartitionLog, TailedLog {
   }): Promise<void> {
     this.#isDeleting = true; // which a cleaner sees: it makes no file in a folder that goes
     if (this.#cleaning !== null) await this.#cleaning;
-    await this.#inOrder(async () => {
+    await this.#maintenance.change(async () => {
       if (options.kind === "set-aside") {
         await this.#shared.commits.commit(null);
         await this.sync(); // no journal will fill its files again
@@ -427,7 +426,7 @@ export class SegmentedLog implements PartitionLog, TailedLog {
   // earlier journal entries of this log are void. Recovery ends one that was only written down.
   #truncate(action: () => Promise<void>): Promise<void> {
     this.#truncations += 1;
-    return this.#inOrder(async () => {
+    const done = this.#maintenance.change(async () => {
       await this.#shared.commits.commit(null);
       await action();
       await this.sync();
@@ -436,7 +435,8 @@ export class SegmentedLog implements PartitionLog, TailedLog {
       // Damage found meanwhile was written down, and must not be void.
       if (!this.isGone) await this.#shared.commits.commit(this.syncedEntry());
       this.isJournaled = true;
-    }).finally(() => {
+    });
+    return done.finally(() => {
       this.#truncations -= 1;
     });
   }
@@ -481,16 +481,5 @@ export class SegmentedLog implements PartitionLog, TailedLog {
     this.#epochs = this.#epochs.startFrom(offset);
     this.#noteDirty(this);
     return this.#segments.takeBelow(offset);
-  }
-
-  /** What fails half-way leaves files that nobody may trust: the directory goes offline (I26). */
-  #inOrder<T>(action: () => Promise<T>): Promise<T> {
-    const done = this.#maintenance.then(action).catch((error: unknown) => {
-      if (error instanceof FileError) this.#shared.commits.goOffline(error);
-      throw error;
-    });
-    const ended = () => undefined; // whoever asked for it hears of it
-    this.#maintenance = done.then(ended, ended);
-    return done;
   }
 }

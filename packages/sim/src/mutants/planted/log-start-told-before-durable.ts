@@ -7,10 +7,10 @@ export default {
   edits: [
     {
       file: "packages/storage/src/log/segmented-log.ts",
-      fragment: "      let removed: readonly Segment[] = [];\n      await",
+      fragment: 'await this.#shared.commits.commit({ kind: "log-start",',
       replacement:
-        "      let removed = this.#raise(offset);\n" +
-        "      this.#shared.noteLogStart(this);\n      await",
+        "removed = this.#raise(offset); this.#shared.noteLogStart(this);\n" +
+        'await this.#shared.commits.commit({ kind: "log-start",',
     },
   ],
 } satisfies Mutant;
