@@ -1,3 +1,4 @@
+import { Prng } from "@sordini/base";
 import { expect, test } from "vitest";
 import { DirectoryOfflineError } from "../src/errors.ts";
 import { FileError, type PartitionLog } from "../src/index.ts";
@@ -70,6 +71,28 @@ test("a cleaned segment stays when its directory fails while the journal names i
   };
   await expect(log.clean(cleaningUpTo(log.logEnd))).rejects.toThrow(DirectoryOfflineError);
   expect(await lastValues(await restarted(files))).toEqual(before);
+});
+
+/** Resolves when such an operation begins, which never ends. */
+function haltAt(files: MemoryFiles, kind: string, name: string): Promise<void> {
+  return new Promise((resolve) => {
+    files.onOperation = (operation) => {
+      const isIt = operation.kind === kind && operation.path.includes(name);
+      return isIt ? new Promise(() => resolve()) : undefined;
+    };
+  });
+}
+
+test("a swap that recovery found in the page cache survives a loss of power in it", async () => {
+  for (let seed = 1; seed <= 30; seed++) {
+    const { files, log } = await dirtyLog();
+    const before = await lastValues(log);
+    await Promise.race([haltAt(files, "sync", "journal"), log.clean(cleaningUpTo(log.logEnd))]);
+    const killed = files.kill();
+    const halted = haltAt(killed, "write", "checkpoint");
+    await Promise.race([halted, openUntailed(killed, new TestClock())]);
+    expect(await lastValues(await restarted(killed.losePower(new Prng(seed))))).toEqual(before);
+  }
 });
 
 // After an unclean election a replica is truncated below what it took for committed.

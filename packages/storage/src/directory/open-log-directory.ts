@@ -3,7 +3,7 @@ import { checkpointFileName, readCheckpoint, writeCheckpoint } from "../journal/
 import { inParallel } from "../journal/checkpointer.ts";
 import { createJournalFiles, isJournalFileName } from "../journal/journal.ts";
 import type { Salt } from "../journal/journal-format.ts";
-import { scanJournal } from "../journal/journal-scan.ts";
+import { scanJournal, secureLastGroup } from "../journal/journal-scan.ts";
 import { emptyLogState, encodeLogState, type LogState } from "../journal/log-state.ts";
 import { defaultLimits, recoveriesMax, type StorageLimits } from "../limits.ts";
 import { logDirectoryName, parseLogDirectoryName, segmentPath } from "../log/names.ts";
@@ -275,6 +275,7 @@ async function recoverLogs(
   if (damage !== null) {
     return { ...nothing, logs: damagedLogs(entries, damage), wasClean: false, damage };
   }
+  await secureLastGroup(files, groups);
   const logs: RecoveredLog[] = [];
   // On a disk that is nearly full logs are synced: what they have takes no more room.
   const roomBytes = (await files.freeBytes(directory)) / 4;

@@ -25,6 +25,8 @@ export interface JournalScan {
 export interface ScannedGroup {
   readonly number: number;
   readonly path: string;
+  /** Of its head in the file. */
+  readonly position: number;
   /** Of the payload in the file. */
   readonly payloadPosition: number;
   /** Null when so much is in memory already that runs are read one by one. */
@@ -69,6 +71,22 @@ export async function scanJournal(
   return chainOf(found, bounds);
 }
 
+/**
+ * Makes what the last group decides durable. A killed process may have left it in the page cache
+ * alone, and recovery removes files on its word (seed 4359). It is written again, since after a
+ * sync that failed another one would find nothing to do (I26). Rejects with FileError.
+ */
+export async function secureLastGroup(files: Files, groups: JournalScan["groups"]): Promise<void> {
+  const last = groups.at(-1);
+  if (last === undefined || last.entries.every(({ kind }) => kind === "append")) return;
+  const { path, position, payloadPosition } = last;
+  await withFile(files, { path, mode: "write" }, async (file) => {
+    const head = await file.read({ position, length: payloadPosition - position });
+    await file.write([head], position);
+    await file.sync();
+  });
+}
+
 function chainOf(found: readonly ScannedGroup[], bounds: JournalBounds): JournalScan {
   let expected = bounds.firstGroup;
   for (const group of found) {
@@ -109,7 +127,7 @@ async function scanFile(
       const isHeld = payloadBytes <= budget.bytesLeft;
       const payload = isHeld ? (await window.bytes(payloadPosition, payloadBytes)).slice() : null;
       budget.bytesLeft -= payload?.length ?? 0;
-      found.push({ number, path, payloadPosition, payload, entries });
+      found.push({ number, path, position, payloadPosition, payload, entries });
     }
     position = payloadPosition + header.payloadBytes;
     position = Math.ceil(position / sectorBytes) * sectorBytes;
