@@ -85,7 +85,11 @@ function haltAt(files: MemoryFiles, kind: string, name: string): Promise<void> {
 
 test("a swap that recovery found in the page cache survives a loss of power in it", async () => {
   for (let seed = 1; seed <= 30; seed++) {
-    const { files, log } = await dirtyLog();
+    const { files, opened } = await dirtyLog();
+    await opened.directory.close(); // so that the journal cannot write the sources again
+    const { directory } = await openUntailed(files, new TestClock());
+    const log = directory.get(logId(0)) as PartitionLog;
+    log.reconfigure({ ...log.config, compaction });
     const before = await lastValues(log);
     await Promise.race([haltAt(files, "sync", "journal"), log.clean(cleaningUpTo(log.logEnd))]);
     const killed = files.kill();
