@@ -122,7 +122,10 @@ interface ClientEnd {
   fail(error: CallError): void;
 }
 
-/** Only tells connections apart; nothing depends on which is which. */
+/**
+ * Tells connections apart. It goes on from run to run, and groups write their members' addresses to
+ * a log: so all have one length, or what ran before would decide when a checkpoint is due.
+ */
 let wireCount = 0;
 
 /** One connection of the link, with the calls on it. */
@@ -139,7 +142,7 @@ class Wire {
 
   constructor(address: Address, options: InMemoryTransportOptions, onGone: () => void) {
     this.#address = address;
-    this.peer = `wire ${++wireCount}`;
+    this.peer = `wire ${String(++wireCount).padStart(10, "0")}`;
     this.#options = options;
     this.#onGone = onGone;
     this.#connection = options.link.connect({
