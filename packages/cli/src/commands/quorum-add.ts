@@ -1,5 +1,6 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import type { Command } from "commander";
-import type { Admin } from "@sordini/client";
+import type { Admin, QuorumDescription } from "@sordini/client";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
@@ -8,6 +9,7 @@ import { changeLine, type VoterOptions, withVoter } from "../quorum-voters.ts";
 
 /** A wait that lasts is told of. */
 const quietMsMax = 5_000;
+const lookPauseMs = 100;
 
 /** `sordini quorum add NODE` */
 export function quorumAdd(context: Context): Command {
@@ -39,7 +41,7 @@ export function quorumAdd(context: Context): Command {
  * quorum waits for it, and takes the directory that it comes with, or says what is wrong.
  */
 async function observedDirectory(admin: Admin, nodeId: number): Promise<string> {
-  const { observers, voters } = await admin.describeQuorum();
+  const { observers, voters } = await describeLiving(admin, nodeId);
   const found = observers.filter((observer) => observer.nodeId === nodeId);
   if (found.length === 1 && found[0] !== undefined) return found[0].directoryId;
   if (found.length > 1) {
@@ -51,4 +53,19 @@ async function observedDirectory(admin: Admin, nodeId: number): Promise<string> 
     throw new UserError(`controller ${nodeId} is a voter already: see \`sordini quorum status\``);
   }
   return "";
+}
+
+/**
+ * A dead voter that was just removed counts as an observer for an election timeout. So this waits
+ * until each directory of the node has been heard from again, or is forgotten.
+ */
+async function describeLiving(admin: Admin, nodeId: number): Promise<QuorumDescription> {
+  for (let waitedMs = 0; ; waitedMs += lookPauseMs) {
+    const quorum = await admin.describeQuorum();
+    const isInDoubt = quorum.observers.some(
+      (each) => each.nodeId === nodeId && (each.lastContactMs ?? Infinity) > waitedMs,
+    );
+    if (!isInDoubt || waitedMs >= quietMsMax) return quorum;
+    await sleep(lookPauseMs);
+  }
 }

@@ -49,6 +49,16 @@ describe("sordini quorum add", () => {
     expect([asked, exitCode]).toEqual([{ nodeId: 5, directoryId: "" }, 0]);
   });
 
+  test("does not take the dead directory of a voter that was just removed", async () => {
+    const seen = [[{ ...replica(5, "dead"), lastContactMs: 400 }], [replica(5, "fresh")]];
+    const admin: Partial<Admin> = {
+      describeQuorum: async () => ({ ...quorum, observers: seen.shift() ?? [] }),
+      addQuorumVoter: async (voter) => [voter],
+    };
+    const { stdout } = await runIn({ client: new FakeClient({ admin }) }, ["quorum", "add", "5"]);
+    expect(stdout).toContain("with directory fresh");
+  });
+
   test("says that a voter is one", async () => {
     const voter = await run("add", "2");
     expect(voter.stderr).toContain("controller 2 is a voter already");
