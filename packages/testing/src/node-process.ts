@@ -22,7 +22,7 @@ export interface NodeProcessOptions {
   /** Called with each process that is started. */
   readonly onSpawn: (child: ChildProcess) => void;
   /** Called with each line that the process logs, as it stands in the file. */
-  readonly onLogLine?: ((line: string) => void) | undefined;
+  readonly onLogLine: (line: string) => void;
 }
 
 /** How a process ended: by itself with `code`, or by `signal`. */
@@ -56,7 +56,7 @@ export class NodeProcess {
     this.#doors = doors;
     this.#onSpawn = options.onSpawn;
     this.#launcher = options.launcher;
-    this.#onLogLine = onLogLine ?? (() => undefined);
+    this.#onLogLine = onLogLine;
   }
 
   get isRunning(): boolean {
