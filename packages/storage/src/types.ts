@@ -14,7 +14,8 @@ import type { HashSecret } from "@sordini/records";
 // group (design: group commit over one journal) and then reports progress.
 
 /**
- * `fsync`: a batch counts once it is synced. `page-cache`: once the OS has it (Kafka's behaviour).
+ * `fsync`: a batch counts once it is synced. `page-cache`: once the OS has it (Kafka's behaviour),
+ * but for the first of a leader epoch, which is synced.
  */
 export type Durability = "fsync" | "page-cache";
 

@@ -202,6 +202,7 @@ describe("a failing disk (I26)", () => {
         const files = memoryFiles();
         const opened = await openOn(files);
         const log = await createLog(opened, logId(0), wide);
+        log.beginEpoch(0);
         files.onOperation = ({ kind, path: of }) => {
           if (kind === "sync" && of === path) throw new FileError("EIO", "the disk is failing");
         };

@@ -39,12 +39,14 @@ describe("cut at every byte", () => {
     const files = memoryFiles();
     const opened = await openOn(files);
     const log = await createLog(opened, logId(0), { ...wide, durability: "page-cache" });
-    appendMany(log, batches.length, { valueBytes: 10 });
+    appendMany(log, 1, { valueBytes: 10 }); // begins the epoch, so the journal has it
+    await opened.directory.flush();
+    appendMany(log, batches.length - 1, { valueBytes: 10 });
     await opened.directory.flush();
     const disk = files.kill();
     const bytes = disk.bytesOf(path);
     let previousEnd = 0;
-    for (let cut = 0; cut <= bytes.length; cut++) {
+    for (let cut = sizeOf(1); cut <= bytes.length; cut++) {
       const changed = withFileChanged(disk, { [path]: bytes.subarray(0, cut) });
       const again = (await openOn(changed)).directory.get(logId(0)) as PartitionLog;
       expect(again.logEnd).toBe(batches.filter((_, index) => sizeOf(index + 1) <= cut).length);
@@ -80,6 +82,39 @@ describe("cut at every byte", () => {
       expect(found).toEqual(concatenated(batches.slice(0, again?.logEnd ?? 0)));
     }
     expect(ends.size).toBe(batches.length + 2); // each prefix, and the log that is not yet created
+  });
+});
+
+describe("batches that the journal does not have", () => {
+  /** One in each epoch named, each reported durable before the next; then the process is killed. */
+  async function killedAfter(epochs: readonly number[], { logStart = 0 } = {}) {
+    const files = memoryFiles();
+    const opened = await openOn(files);
+    const segments = logStart === 0 ? wide : { segmentBytesMax: 1 };
+    const log = await createLog(opened, logId(0), { ...segments, durability: "page-cache" });
+    for (const epoch of epochs) {
+      appendMany(log, 1, { epoch });
+      await opened.directory.flush();
+    }
+    await log.raiseLogStart(logStart);
+    return files.kill();
+  }
+
+  // With an epoch that the cluster never reached, the replica waited for it for ever (seed 6937).
+  test("begin no epoch: no CRC would tell that it has rotted", async () => {
+    const disk = await killedAfter([3, 3]);
+    const rotten = concatenated([disk.bytesOf(path), batchAt(2, { epoch: 3 + 64 })]);
+    const again = await openOn(withFileChanged(disk, { [path]: rotten }));
+    const { logEnd, epochs } = again.directory.get(logId(0)) as PartitionLog;
+    expect([logEnd, epochs.lastEpoch]).toEqual([2, 3]);
+  });
+
+  test.each([
+    { epochs: [3, 3, 4, 4, 7, 7], logStart: 0 },
+    { epochs: [3, 3, 3], logStart: 2 },
+  ])("are kept through epochs $epochs from offset $logStart", async ({ epochs, logStart }) => {
+    const again = await openOn(await killedAfter(epochs, { logStart }));
+    expect(again.directory.get(logId(0))?.logEnd).toBe(epochs.length);
   });
 });
 

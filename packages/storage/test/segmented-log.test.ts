@@ -43,12 +43,14 @@ describe("append and its three ends", () => {
 
   test("page-cache: durable when written, and no byte in the journal", async () => {
     const { world, log, files } = await opened({ durability: "page-cache" });
+    appendMany(log, 1); // the first batch of an epoch is synced
+    await world.directory.flush();
     const before = files.bytesOf("/data/journal-0").length;
     const reports: string[] = [];
     world.onProgress = () => reports.push(`written ${log.writtenEnd} durable ${log.durableEnd}`);
     appendMany(log, 2);
     await world.directory.flush();
-    expect(reports).toEqual(["written 2 durable 2"]);
+    expect(reports).toEqual(["written 3 durable 3"]);
     expect(files.bytesOf("/data/journal-0").length).toBe(before);
   });
 

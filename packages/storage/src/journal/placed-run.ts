@@ -49,6 +49,11 @@ export class PlacedRun<Log extends CommittedLog = CommittedLog> implements Appen
   readonly baseOffset: Offset;
   readonly nextOffset: Offset;
   readonly headsCheck: number;
+  /**
+   * It holds the first batch of a leader epoch, and is synced whatever its log's durability: no CRC
+   * covers an epoch, so recovery believes none of which only a segment tells.
+   */
+  beginsEpoch = false;
   /** The operating system has it in the segment file. */
   isWritten = false;
   /** No longer part of its log's tail. */

@@ -165,6 +165,7 @@ export class SegmentedLog implements PartitionLog, TailedLog {
     const headsCheck = headsCheckOf(bytes);
     const { baseOffset, nextOffset } = run;
     const placed = new PlacedRun({ log: this, segment, bytes, baseOffset, nextOffset, headsCheck });
+    placed.beginsEpoch = (this.#epochs.entries.at(-1)?.start ?? 0) >= baseOffset;
     segment.place({ bytes, baseOffset });
     this.#logEnd = nextOffset;
     this.#shared.tail.add(placed);

@@ -83,6 +83,8 @@ class LogRecovery {
   readonly #scanned = new Map<Offset, SegmentState>();
   readonly #epochs: EpochStart[];
   #durableEnd: Offset;
+  /** The newest one that the checkpoint, the journal or a durable batch names. */
+  #newestEpoch: Epoch;
   /** Where a run begins that was durable, and is wrong in the journal and in its segment. */
   #soundEnd: Offset = Number.MAX_SAFE_INTEGER;
   #firstBase: Offset = 0;
@@ -102,6 +104,7 @@ class LogRecovery {
     this.#budget = budget;
     this.#epochs = [...plan.epochs];
     this.#durableEnd = plan.state.endOffset;
+    this.#newestEpoch = newestOf(plan.epochs, plan.state.epochs.lastEpoch);
   }
 
   async run(): Promise<RecoveredLog> {
@@ -141,9 +144,10 @@ class LogRecovery {
   async #replay(): Promise<void> {
     const endMax = this.#plan.cut?.offset ?? Number.MAX_SAFE_INTEGER;
     for (const { group, entry, isSurelyDurable } of this.#plan.runs) {
+      const run = await readRun(this.#context, group, entry);
+      if (run !== null) this.#newestEpoch = newestOf(epochsIn(run.bytes, 0), this.#newestEpoch);
       // Segments outside of the log's new bounds may be removed already.
       if (entry.segmentBase < this.#firstBase || entry.segmentBase >= endMax) continue;
-      const run = await readRun(this.#context, group, entry);
       if (run === null && !isSurelyDurable) return; // the last group is torn: it was never reported
       if (run !== null) await this.#segments.write(run.segmentBase, run);
       else if (!(await this.#isInSegment(entry))) {
@@ -277,6 +281,7 @@ class LogRecovery {
         this.#epochs.push({ epoch: batchEpoch, start: batch.offset });
       }
       epoch = batchEpoch;
+      this.#newestEpoch = Math.max(this.#newestEpoch, epoch);
       offset = batch.nextOffset;
       position = batch.position + batch.sizeBytes;
       maxTimestamp = Math.max(maxTimestamp, batch.maxTimestamp);
@@ -294,8 +299,12 @@ class LogRecovery {
     return { offset, segmentBase, position };
   }
 
-  /** Below the last synced point the log's history knows better than a batch, as for readers. */
+  /**
+   * Below the last synced point the log's history knows better than a batch, as for readers. Behind
+   * what was durable no epoch begins that anybody was told of (`PlacedRun.beginsEpoch`).
+   */
   #isOfKnownEpoch({ nextOffset }: ScannedBatch, epoch: Epoch): boolean {
+    if (nextOffset > this.#durableEnd) return epoch <= this.#newestEpoch;
     const { endOffset, epochs } = this.#plan.state;
     const known = nextOffset <= endOffset ? epochs.epochOf(nextOffset - 1) : -1;
     return known < 0 || known === epoch;
@@ -396,6 +405,10 @@ class LogRecovery {
     const within = this.#epochs.filter(({ start }) => start < end);
     return extended(state.epochs.truncateTo(cut.offset), within, end);
   }
+}
+
+function newestOf(starts: readonly EpochStart[], soFar: Epoch): Epoch {
+  return starts.reduce((newest, { epoch }) => Math.max(newest, epoch), soFar);
 }
 
 function startOf({ start }: EpochStart): Offset {
