@@ -3,6 +3,7 @@ import {
   partitionOf,
   type PartitionRef,
   partitionsOf,
+  type PartitionState,
   topicByName,
   topicsOf,
 } from "@sordini/metadata";
@@ -36,6 +37,7 @@ import { Topics } from "../workload/topics.ts";
 import { withoutRealWorld } from "../world/forbidden.ts";
 import { World } from "../world/world.ts";
 import { Excuses } from "./excuses.ts";
+import { notInSync } from "./not-in-sync.ts";
 import { drawScenario, type Scenario } from "./scenario.ts";
 import { type FoundViolation, violationOf } from "./violation.ts";
 
@@ -73,8 +75,6 @@ export async function runScenario(
 const startsInTime = { invariant: "L1", msMax: 30_000 };
 const isLedInTime = { invariant: "L1", msMax: 60_000 };
 const isInSyncInTime = { invariant: "L3", msMax: 60_000 };
-/** So long a disk may be behind without a rest before the load counts as more than it carries. */
-const busyMsMax = 30_000;
 const areVotersSettled = { invariant: "L9", msMax: 30_000 };
 const restMsMax = 30_000;
 const groupsSettle = { invariant: "L5", msMax: 30_000 };
@@ -268,9 +268,7 @@ class Run {
     this.#recurring?.calm();
     const isUsed = () => this.#recurring?.isDone !== false;
     await this.#until(endsInTime, isUsed, () => this.#recurring?.left ?? "");
-    this.#groups.calm();
-    const isWhole = () => this.#isLoadStopped || this.#groups.left === undefined;
-    await this.#until(groupsSettle, isWhole, () => this.#groups.left ?? "");
+    await this.#settleGroups();
     const chance = new Chance(this.#world.stream("retirement"));
     const retired = chance.isHit(0.5) ? this.#nemesis.retireSome(chance) : [];
     this.#world.note(`RETIRED ${retired.map(({ nodeId }) => `n${nodeId}`).join(" ")}`);
@@ -332,62 +330,53 @@ class Run {
   async #converge(): Promise<void> {
     const isLed = () => this.#cluster.active !== undefined;
     await this.#until(isLedInTime, isLed, () => "no controller leads");
-    let restedAtMs = this.#world.nowMs;
+    const parts = { cluster: this.#cluster, nemesis: this.#nemesis, excuses: this.#excuses };
+    const isOverloaded = this.#overloadWithin(isInSyncInTime);
     const isInSync = () => {
-      const left = this.#notInSync();
-      if (left?.waitsForDisk !== true) restedAtMs = this.#world.nowMs;
-      if (this.#world.nowMs - restedAtMs > busyMsMax) this.#relieve();
+      const left = notInSync(parts);
+      if (isOverloaded(left?.waitsForDisk === true)) this.#stopLoad();
       return left === null;
     };
-    await this.#until(isInSyncInTime, isInSync, () => this.#notInSync()?.text ?? "");
+    await this.#until(isInSyncInTime, isInSync, () => notInSync(parts)?.text ?? "");
+  }
+
+  async #settleGroups(): Promise<void> {
+    this.#groups.calm();
+    const isOverloaded = this.#overloadWithin(groupsSettle);
+    const waitsForDisk = (state: PartitionState) =>
+      state.isr.some((id) => this.#excuses.waitsForDisk(state, id));
+    const isWhole = () => {
+      if (isOverloaded(this.#groups.partitions.some(waitsForDisk))) {
+        for (const each of this.#load) if (each !== this.#groups) each.stop();
+      }
+      return this.#isLoadStopped || this.#groups.left === undefined;
+    };
+    await this.#until(groupsSettle, isWhole, () => this.#groups.left ?? "");
   }
 
   /**
-   * Producers wait for the disks of the ISR alone. When they keep those busy without a pause, a
-   * disk that is no faster carries the same load, but cannot make up for what it missed (seed
-   * 3294).
+   * Producers wait for the disks of the ISR alone. When they keep those busy, a disk that is no
+   * faster cannot make up for what it missed (seeds 3294, 5354), and a coordinator's commits take
+   * longer than its members wait (seed 19718). What is returned is to be told after each event
+   * whether a disk is behind. It says yes once, when that was so for half of the time allowed: the
+   * promise must be kept in the other half, with less load.
    */
-  #relieve(): void {
-    if (this.#isLoadStopped) return;
-    this.#world.note("RELIEVED of its load");
-    this.#cluster.counts.add("load stopped: more than a disk carries");
-    this.#stopLoad();
+  #overloadWithin({ msMax }: { readonly msMax: Millis }): (isBehind: boolean) => boolean {
+    let [leftMs, toldMs] = [msMax / 2, this.#world.nowMs];
+    return (isBehind) => {
+      if (leftMs < 0 || this.#isLoadStopped) return false;
+      if (isBehind) leftMs -= this.#world.nowMs - toldMs;
+      toldMs = this.#world.nowMs;
+      if (leftMs >= 0) return false;
+      this.#world.note("RELIEVED of its load");
+      this.#cluster.counts.add("load stopped: more than a disk carries");
+      return true;
+    };
   }
 
   #stopLoad(): void {
     this.#isLoadStopped = true;
     for (const each of this.#load) each.stop();
-  }
-
-  /** Whoever is not unfenced, or not in the ISR of its partitions; null: nobody. */
-  #notInSync(): NotInSync | null {
-    const because = (text: string): NotInSync => ({ text, waitsForDisk: false });
-    // What it gives away may leave too few in sync for somebody else to be retired (seed 882).
-    const stopping = this.#cluster.nodes().find(({ isStopping }) => isStopping);
-    if (stopping !== undefined) return because(`node ${stopping.nodeId} has not stopped yet`);
-    const { image, brokerIds, active } = this.#cluster;
-    // It may be about to fence brokers that were silent, and so may the image (seed 13266).
-    const core = active?.controller?.raft.core;
-    if (core !== undefined && core.log.last.index > core.commit) {
-      return because(`controller ${active?.nodeId} has not committed all that it decided`);
-    }
-    const live = new Set(brokerIds.filter((id) => this.#excuses.isUnfenced(id)));
-    const isExcused = (id: NodeId) => this.#excuses.isKeptOut(id) || this.#nemesis.isRetired(id);
-    const fenced = brokerIds.find((id) => !live.has(id) && !isExcused(id));
-    if (fenced !== undefined) return because(`broker ${fenced} is fenced`);
-    for (const topic of topicsOf(image)) {
-      for (const state of partitionsOf(topic)) {
-        const { partition, replicas, isr, leader } = state;
-        if (this.#excuses.isLost(state)) continue;
-        const name = `${topic.name}-${partition}`;
-        if (leader < 0) return because(`${name} has no leader, its ISR is ${isr.join(" ")}`);
-        const missing = replicas.filter((id) => !isr.includes(id) && live.has(id));
-        if (missing.length === 0) continue;
-        const waitsForDisk = missing.every((id) => this.#excuses.waitsForDisk(state, id));
-        return { text: `${missing.join(" ")} not in the ISR of ${name}`, waitsForDisk };
-      }
-    }
-    return null;
   }
 
   /** Readers that come anew read everything there is. */
@@ -470,13 +459,13 @@ class Run {
     return state !== undefined && !this.#excuses.isUnavailable(state) && !this.#unread.has(name);
   }
 
-  /** Runs until it is so; a violation of that promise when it does not come about in time. */
   async #ends(work: Promise<unknown>, otherwise: () => string): Promise<void> {
     let isDone = false;
     void work.then(() => (isDone = true));
     await this.#until(endsInTime, () => isDone, otherwise);
   }
 
+  /** Runs until it is so; a violation of that promise when it does not come about in time. */
   async #until(
     { invariant, msMax }: { readonly invariant: string; readonly msMax: Millis },
     isSo: () => boolean,
@@ -485,13 +474,6 @@ class Run {
     if (isSo() || (await this.#world.run(this.#world.nowMs + msMax, isSo))) return;
     throw new InvariantViolation(invariant, `${otherwise()} within ${msMax} ms`);
   }
-}
-
-/** Somebody who is not in sync. */
-interface NotInSync {
-  readonly text: string;
-  /** Each replica that is missing has yet to sync what it was sent. */
-  readonly waitsForDisk: boolean;
 }
 
 /** The run was asked to end here. */

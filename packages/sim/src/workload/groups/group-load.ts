@@ -119,6 +119,11 @@ export class GroupLoads {
     for (const group of this.#groups) group.calm();
   }
 
+  /** Where those are kept that have members. */
+  get partitions(): readonly PartitionState[] {
+    return this.#groups.flatMap(({ partition }) => partition ?? []);
+  }
+
   /** What is missing to a group that could be whole; undefined: nothing. */
   get left(): string | undefined {
     return this.#kept.map(({ left }) => left).find((text) => text !== null) ?? undefined;
