@@ -63,6 +63,8 @@ export interface Shape {
   readonly cleanerBackoffMs: Millis;
   /** Over which nodes and readers are spread, who then read nearby (KIP-392); 0: nobody does. */
   readonly racks: number;
+  /** Clients do often what is rare: send out of order, retry very late, read from any replica. */
+  readonly erratic: boolean;
 }
 
 /** Of a node, or of the reader with that number. */
@@ -136,6 +138,7 @@ export function drawShape(chance: Chance): Shape {
     groups: chance.pick([0, 0, 1, 1, 2]),
     cleanerBackoffMs: chance.pick([0, 0, 20, 300]),
     straggles: chance.isHit(0.15),
+    erratic: chance.isHit(0.2),
   };
   return {
     ...drawn,

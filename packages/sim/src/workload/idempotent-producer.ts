@@ -30,6 +30,10 @@ const againProbability = 0.3;
 const nextEpochProbability = 0.1;
 /** Of producer ids that give the place of their last batch to other records in the end. */
 const reuseProbability = 0.2;
+/** Of batches before which an erratic client sends one that comes too early, or very late. */
+const erraticProbability = 0.25;
+/** More than one producer id ever sends: however long a batch is on its way, the gap stays. */
+const sequenceGap = 10_000;
 /** Batches of which a partition knows that it has them (I27). */
 const rememberedMax = 5;
 
@@ -49,6 +53,8 @@ interface StoredBatch extends Batch {
 export class IdempotentProducer extends LoadLoop {
   readonly #options: LoadProducerOptions;
   #ids = 0;
+  /** Sends a batch again, for each producer id that is done. */
+  readonly #lateRetries: (() => Promise<void>)[] = [];
 
   constructor(options: LoadProducerOptions) {
     super();
@@ -88,6 +94,11 @@ export class IdempotentProducer extends LoadLoop {
       const startMs = process.wallMs() - ageMs;
       const bytes = batchOf(names, { startMs, producer: { ...producer, baseSequence } });
       recorder.pending += 1;
+      if (stored.length > 0 && this.#isErratic()) {
+        const ahead = { ...producer, baseSequence: (baseSequence + sequenceGap) % sequenceEnd };
+        await this.#sendOutOfTurn([recorder.sent(number)], ahead, { partition, topicId });
+      }
+      if (this.#lateRetries.length > 0 && this.#isErratic()) await chance.pick(this.#lateRetries)();
       const baseOffset = await this.#deliver({ names, bytes }, partition, topicId);
       if (baseOffset !== null) {
         if (late !== null) await this.#sendLate(late, partition, topicId);
@@ -101,21 +112,33 @@ export class IdempotentProducer extends LoadLoop {
       await process.sleep(chance.within(0, thinkMs));
     }
     const last = stored.at(-1);
-    if (last === undefined || !chance.isHit(reuseProbability)) return;
+    if (last === undefined) return;
+    this.#lateRetries.push(() => this.#again(stored, partition, topicId));
+    if (!chance.isHit(reuseProbability)) return;
     // Records that the broker packs anew cannot be told from others.
     if (!["producer", "uncompressed"].includes(client.cluster.shape.compression)) return;
     const names = last.names.map(() => recorder.sent(number));
     baseSequence = (baseSequence - names.length + sequenceEnd) % sequenceEnd;
-    const bytes = batchOf(names, { producer: { ...producer, baseSequence } });
-    await this.#reuse({ names, bytes }, partition, topicId);
+    await this.#sendOutOfTurn(names, { ...producer, baseSequence }, { partition, topicId });
+  }
+
+  #isErratic(): boolean {
+    const { cluster, chance } = this.#options.client;
+    return cluster.shape.erratic && chance.isHit(erraticProbability);
   }
 
   /**
-   * A client may not know that its last batch is stored, and give its place in the sequence to
-   * other records: they may be refused, but not answered as if they were there.
+   * A batch may overtake others; and a client may not know that its last batch is stored, and give
+   * its place in the sequence to other records. They may be refused, but not stored out of order,
+   * nor answered as if they were there.
    */
-  async #reuse({ names, bytes }: Batch, partition: PartitionName, topicId: string): Promise<void> {
+  async #sendOutOfTurn(
+    names: readonly RecordName[],
+    producer: { readonly id: number; readonly epoch: number; readonly baseSequence: number },
+    { partition, topicId }: { readonly partition: PartitionName; readonly topicId: string },
+  ): Promise<void> {
     const { recorder } = this.#options;
+    const bytes = batchOf(names, { producer });
     const location = await this.#locate(partition);
     const isThere = location?.topicId === topicId;
     const result = isThere ? await this.#send(bytes, location) : null;

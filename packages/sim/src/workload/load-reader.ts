@@ -53,7 +53,17 @@ export class LoadReader extends LoadLoop {
     const known = partitions();
     if (known.length === 0) return;
     if (client.chance.isHit(0.1)) await this.#list(client.chance.pick(known));
-    else await this.poll(client.chance.pick(known));
+    else await this.#pollSomewhere(client.chance.pick(known));
+  }
+
+  /** Advice that is out of date may lead to a replica that is far behind, or to none. */
+  async #pollSomewhere(name: PartitionName): Promise<void> {
+    const { client, rack } = this.#options;
+    const { chance, cluster } = client;
+    const strays = cluster.shape.erratic && rack !== null && chance.isHit(0.3);
+    const location = strays ? client.locateOnward(name) : null;
+    if (location !== null) this.#nearby.set(keyOf(location), chance.pick(cluster.brokerIds));
+    await this.poll(name);
   }
 
   /**

@@ -46,9 +46,16 @@ export class Stragglers extends LoadLoop {
       stops.delete(stop);
       void this.#readBatch(log, stop);
     }
+    if (this.#cluster.shape.erratic) void this.#readBehindSnapshot(log);
     if (highWatermark >= log.logEnd) return;
     const offset = this.#chance.between(highWatermark, log.logEnd - 1);
     void this.#readBatch(log, offset).then((stop) => stops.add(stop));
+  }
+
+  /** A snapshot says where the log went on when it was taken: that may have been cut since. */
+  async #readBehindSnapshot(log: PartitionLog): Promise<void> {
+    const kept = await log.loadSnapshot().catch((error: unknown) => void storageErrorOr(error));
+    if (kept && log.online) await this.#readBatch(log, kept.end);
   }
 
   /** Resolves to where the read ended. */

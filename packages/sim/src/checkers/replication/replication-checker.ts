@@ -27,6 +27,7 @@ import { RecoveredLogs } from "./recovered-logs.ts";
 import { PartitionGhost } from "./partition-ghost.ts";
 import { type ReplicaOwner, ReplicaSight, type ReplicaRule } from "./replica-sight.ts";
 import { ReplicationQuorum } from "./replication-quorum.ts";
+import { Truncations } from "./truncations.ts";
 
 interface Brought {
   readonly incarnation: number;
@@ -53,6 +54,7 @@ export class ReplicationChecker implements StateChecker {
     new ReplicationQuorum(),
     new HighWatermarks(),
     new CommittedPrefix(),
+    new Truncations(),
     new LogStarts(),
     new CleanedEnds(),
     new LeaderCandidates(),

@@ -8,7 +8,7 @@ export default {
     {
       file: "packages/storage/src/log/log-reader.ts",
       fragment: "isSame ? point : start",
-      replacement: "point.offset < segment.baseOffset ? start : point",
+      replacement: "point",
     },
   ],
 } satisfies Mutant;
