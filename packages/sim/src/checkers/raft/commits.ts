@@ -38,6 +38,7 @@ export class Commits implements RaftRule {
     const isElected =
       core.role.kind === "leader" && (before?.isLeader !== true || before.term !== term);
     if (isElected) this.#holdsAll(look);
+    else if (core.role.kind === "leader" && core.commit > floor) checkOwnTerm(look);
   }
 
   #commits(look: ControllerLook, index: Index): void {
@@ -111,4 +112,12 @@ export class Commits implements RaftRule {
     if (isSame(voter, peer)) return false;
     return this.#acknowledgements.of(voter, leaderTerm) >= index;
   }
+}
+
+/** Raft, section 5.4.2. To wait for the loss of figure 8 itself would take thousands of seeds. */
+function checkOwnTerm({ name, core, term }: ControllerLook): void {
+  const counted = core.log.termOf(core.commit);
+  if (counted === term) return;
+  const text = `leader ${name} of term ${term} commits ${core.commit}@${counted} by counting`;
+  throw new InvariantViolation("I4", text);
 }
