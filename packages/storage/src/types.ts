@@ -15,7 +15,7 @@ import type { HashSecret } from "@sordini/records";
 
 /**
  * `fsync`: a batch counts once it is synced. `page-cache`: once the OS has it (Kafka's behaviour),
- * but for the first of a leader epoch, which is synced.
+ * but for the first of a leader epoch or behind a gap, which is synced.
  */
 export type Durability = "fsync" | "page-cache";
 

@@ -131,6 +131,32 @@ describe("bit flips", () => {
     expect([log.online, opened.directory.damaged()]).toMatchObject([false, [{ id: logId(0) }]]);
   });
 
+  describe("in a batch's offsets", () => {
+    /** Four batches of four records; one bit of the second one is wrong. */
+    async function rotten({ at, bit }: { readonly at: number; readonly bit: number }) {
+      const files = memoryFiles();
+      const opened = await openOn(files);
+      appendMany(await createLog(opened, logId(0), wide), 4, { records: 4, valueBytes: 1 });
+      await opened.directory.close();
+      const bytes = files.bytesOf(path);
+      bytes[batchSizeAt(bytes, 0) + at]! ^= bit;
+      const again = await openOn(withFileChanged(files, { [path]: bytes }));
+      return again.directory.get(logId(0)) as PartitionLog;
+    }
+    const shorter = { at: lastOffsetDeltaAtByte + 3, bit: 2 };
+
+    test("make no truncation take more than it should (seed 3501)", async () => {
+      for (const flip of [shorter, { ...shorter, bit: 64 }, { at: 7, bit: 64 }]) {
+        await expect((await rotten(flip)).truncateTo(8)).rejects.toThrow(LogDamagedError);
+      }
+    });
+
+    test("make no reader pass over records", async () => {
+      const reading = readAll(await rotten(shorter), { from: 6 });
+      await expect(reading).rejects.toThrow(LogDamagedError);
+    });
+  });
+
   test("are not what a reader sees whose records are cut away meanwhile", async () => {
     const { files } = await twoSegments();
     const opened = await openOn(files);

@@ -156,7 +156,10 @@ export class Life {
       const model = this.#models.get(log.id.partition);
       const isCurrent = this.#opened?.directory.get(log.id) === log;
       if (model === undefined || !isCurrent || model.pending?.kind === "reset") continue;
-      model.floorOnKill = Math.max(model.floorOnKill, log.writtenEnd);
+      // Only followers are given gaps, and they tell of nothing before it is durable.
+      const gap = model.batches.find(({ from, base }) => base > from && from >= log.durableEnd);
+      const kept = Math.min(log.writtenEnd, gap?.from ?? Infinity);
+      model.floorOnKill = Math.max(model.floorOnKill, kept);
       if (model.durability === "page-cache" || log.durableEnd <= model.cachedEnd) continue;
       model.floorOnPowerLoss = Math.max(model.floorOnPowerLoss, log.durableEnd);
     }

@@ -1,4 +1,5 @@
 import { Prng } from "@sordini/base";
+import { crcAtByte } from "@sordini/records";
 import { describe, expect, test } from "vitest";
 import { type PartitionLog } from "../src/index.ts";
 import { MemoryFiles } from "../src/testing.ts";
@@ -107,6 +108,29 @@ describe("batches that the journal does not have", () => {
     const again = await openOn(withFileChanged(disk, { [path]: rotten }));
     const { logEnd, epochs } = again.directory.get(logId(0)) as PartitionLog;
     expect([logEnd, epochs.lastEpoch]).toEqual([2, 3]);
+  });
+
+  // A base offset that had risen looked like a cleaner's gap: what belonged there was never fetched.
+  test("are dropped for any wrong bit in front of their CRC", async () => {
+    const disk = await killedAfter([1, 3, 3]);
+    for (let bit = 0; bit < 8 * crcAtByte; bit++) {
+      const last = batchAt(3, { epoch: 3 });
+      last[bit >> 3]! ^= 1 << (bit & 7);
+      const rotten = concatenated([disk.bytesOf(path), last]);
+      const again = await openOn(withFileChanged(disk, { [path]: rotten }));
+      expect(again.directory.get(logId(0))?.logEnd, `bit ${bit}`).toBe(3);
+    }
+  });
+
+  test("are kept behind a gap that the leader's cleaner left", async () => {
+    const files = memoryFiles();
+    const opened = await openOn(files);
+    const log = await createLog(opened, logId(0), { ...wide, durability: "page-cache" });
+    for (const offset of [0, 1, 5, 6]) {
+      log.append({ ...runAt(offset), baseOffset: log.logEnd });
+      await opened.directory.flush();
+    }
+    expect((await openOn(files.kill())).directory.get(logId(0))?.logEnd).toBe(7);
   });
 
   test.each([

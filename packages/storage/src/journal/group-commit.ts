@@ -234,7 +234,7 @@ export class GroupCommit<Log extends CommittedLog> {
     let fileCount = 0;
     let sizeBytes = 0;
     for (const [log, runs] of byLog) {
-      if (log.config.durability === "page-cache" && !runs.some((run) => run.beginsEpoch)) {
+      if (log.config.durability === "page-cache" && !runs.some((run) => run.needsWitness)) {
         paths.set(log, "page-cache");
         continue;
       }

@@ -50,10 +50,10 @@ export class PlacedRun<Log extends CommittedLog = CommittedLog> implements Appen
   readonly nextOffset: Offset;
   readonly headsCheck: number;
   /**
-   * It holds the first batch of a leader epoch, and is synced whatever its log's durability: no CRC
-   * covers an epoch, so recovery believes none of which only a segment tells.
+   * It begins a leader epoch or leaves offsets out, and is synced whatever its log's durability: no
+   * CRC covers either, so recovery does not believe it of a segment alone.
    */
-  beginsEpoch = false;
+  needsWitness = false;
   /** The operating system has it in the segment file. */
   isWritten = false;
   /** No longer part of its log's tail. */

@@ -28,8 +28,7 @@ export interface ScannedFile {
 
 /**
  * The batches of a segment from `position`, where one stands that begins at or after `offset`, as
- * long as they are whole, ascend and, if asked for, have the right CRC. Ends at the first that does
- * not.
+ * long as they are whole, ascend and have the right CRC. Ends at the first that does not.
  */
 export async function* scanBatches(
   { crc32c }: { readonly crc32c: Crc32c },
@@ -39,7 +38,6 @@ export async function* scanBatches(
     readonly offset: Offset;
     /** Of the file. */
     readonly end: number;
-    readonly checksCrc: boolean;
   },
 ): AsyncGenerator<ScannedBatch, void> {
   let { position, offset } = from;
@@ -51,7 +49,7 @@ export async function* scanBatches(
     for (;;) {
       const batch = batchAt(bytes, { at, offset });
       if (batch === undefined) break;
-      if (from.checksCrc && !isBatchIntact(bytes, at, crc32c)) return;
+      if (!isBatchIntact(bytes, at, crc32c)) return;
       yield { ...batch, position: position + at };
       at += batch.sizeBytes;
       offset = batch.nextOffset;

@@ -19,3 +19,15 @@ export function epochsAfter(epochs: EpochHistory, run: AppendRun): EpochHistory 
   assert(offset === run.nextOffset, `the run ends at ${offset}, not at ${run.nextOffset}`);
   return history;
 }
+
+/** Whether each batch of `run` has the epoch of the one before it, and begins where that ends. */
+export function continuesLog(epochs: EpochHistory, { bytes, baseOffset }: AppendRun): boolean {
+  const last = epochs.entries.at(-1);
+  if (last === undefined || last.start >= baseOffset) return false;
+  let offset = baseOffset;
+  for (let at = 0; at < bytes.length; at += batchSizeAt(bytes, at)) {
+    if (baseOffsetAt(bytes, at) !== offset || leaderEpochAt(bytes, at) !== last.epoch) return false;
+    offset = nextOffsetAt(bytes, at);
+  }
+  return true;
+}

@@ -169,8 +169,13 @@ export class LogReader {
 
   async read(request: ReadRequest): Promise<ReadResult> {
     const found = await this.#trusting(request.offset, async () => {
-      const result = await this.#readFrom(await this.#placeOf(request.offset), request);
+      const { offset } = request;
+      const place = await this.#placeOf(offset);
+      const result = await this.#readFrom(place, request);
       this.#checkIntact(result);
+      // A cleaner's gap, unless a batch that was passed over claims too few offsets.
+      const isInGap = result.runs[0] === undefined || baseOffsetAt(result.runs[0], 0) > offset;
+      if (isInGap && place.offset < offset) await this.#walkTo(offset, place);
       return result;
     });
     return found ?? nothing(request);
@@ -178,13 +183,8 @@ export class LogReader {
 
   /** The place of the batch that contains `offset`, for a truncation: nothing else may cut now. */
   async batchAt(offset: Offset): Promise<Place> {
-    const found = await this.#trusting(offset, async () => {
-      const place = await this.#placeOf(offset);
-      for await (const batch of this.#scan(place)) {
-        if (batch.nextOffset > offset) return { segment: place.segment, ...batch };
-      }
-      throw new LogDamagedError(`${place.segment.path} should hold offset ${offset} and does not`);
-    });
+    const look = async () => this.#walkTo(offset, await this.#placeOf(offset));
+    const found = await this.#trusting(offset, look);
     assert(found !== undefined, `the log was cut at ${offset} while a truncation looked there`);
     return found;
   }
@@ -252,6 +252,18 @@ export class LogReader {
     const segment = this.#log.segments.findLast((each) => each.baseOffset <= offset);
     assert(segment !== undefined, `no segment holds offset ${offset}`);
     return segment;
+  }
+
+  /** The first batch that ends behind `offset`, believing no batch on the way without its CRC. */
+  async #walkTo(offset: Offset, from: Place): Promise<Place> {
+    const { segment } = from;
+    for await (const batch of this.#scan(from)) {
+      if (batch.nextOffset <= offset) continue;
+      const position = batch.position + batch.sizeBytes;
+      await this.#checkOrder({ segment, position, offset: batch.nextOffset });
+      return { segment, ...batch };
+    }
+    throw new LogDamagedError(`${segment.path} should hold offset ${offset} and does not`);
   }
 
   async #readFrom(place: Place, request: ReadRequest): Promise<ReadResult> {
@@ -353,7 +365,6 @@ export class LogReader {
     return scanBatches(this.#shared, {
       ...place,
       end: place.segment.writtenBytes,
-      checksCrc: false,
     });
   }
 

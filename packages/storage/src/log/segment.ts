@@ -251,12 +251,12 @@ export class Segment implements CommittedSegment {
   async #rebuildIndex(sizeBytes: number): Promise<SparseIndex> {
     const index = new SparseIndex(this.#indexOptions);
     const scan = { segment: this, position: 0, offset: this.baseOffset, end: sizeBytes };
-    for await (const batch of scanBatches(this.#shared, { ...scan, checksCrc: false })) {
+    for await (const batch of scanBatches(this.#shared, scan)) {
       index.add(batch);
     }
     if (index.coveredTo === sizeBytes) return index;
     throw new LogDamagedError(
-      `${this.path} holds no batch at byte ${index.coveredTo} of ${sizeBytes}`,
+      `${this.path} holds no valid batch at byte ${index.coveredTo} of ${sizeBytes}`,
     );
   }
 

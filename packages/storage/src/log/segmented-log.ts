@@ -28,7 +28,7 @@ import type {
   ReadResult,
   TimedOffset,
 } from "../types.ts";
-import { epochsAfter } from "./epochs-after.ts";
+import { continuesLog, epochsAfter } from "./epochs-after.ts";
 import { LogReader, readTail, type SharedByReaders } from "./log-reader.ts";
 import { LogSegments } from "./log-segments.ts";
 import { LogSnapshots } from "./log-snapshots.ts";
@@ -159,13 +159,14 @@ export class SegmentedLog implements PartitionLog, TailedLog {
     assert(this.online, "append to a log directory that is offline (I26)");
     assert(this.#truncations === 0, "append to a log that is being truncated");
     assert(run.baseOffset === this.#logEnd, `run at ${run.baseOffset}, log end ${this.#logEnd}`);
+    const needsWitness = !continuesLog(this.#epochs, run);
     this.#epochs = epochsAfter(this.#epochs, run);
     const bytes = this.#shared.tail.compacted(run.bytes);
     const segment = this.#segments.placeFor(run);
     const headsCheck = headsCheckOf(bytes);
     const { baseOffset, nextOffset } = run;
     const placed = new PlacedRun({ log: this, segment, bytes, baseOffset, nextOffset, headsCheck });
-    placed.beginsEpoch = (this.#epochs.entries.at(-1)?.start ?? 0) >= baseOffset;
+    placed.needsWitness = needsWitness;
     segment.place({ bytes, baseOffset });
     this.#logEnd = nextOffset;
     this.#shared.tail.add(placed);

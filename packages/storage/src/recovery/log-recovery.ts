@@ -1,5 +1,11 @@
 import type { Epoch, EpochHistory, EpochStart, Offset } from "@sordini/base";
-import { batchSizeAt, leaderEpochAt, nextOffsetAt } from "@sordini/records";
+import {
+  baseOffsetAt,
+  batchSizeAt,
+  leaderEpochAt,
+  magicAtByte,
+  nextOffsetAt,
+} from "@sordini/records";
 import { LogDamagedError } from "../errors.ts";
 import { headsCheckOf, isRunIntact, type JournalEntry } from "../journal/journal-format.ts";
 import { readRun } from "../journal/journal-scan.ts";
@@ -83,8 +89,6 @@ class LogRecovery {
   readonly #scanned = new Map<Offset, SegmentState>();
   readonly #epochs: EpochStart[];
   #durableEnd: Offset;
-  /** The newest one that the checkpoint, the journal or a durable batch names. */
-  #newestEpoch: Epoch;
   /** Where a run begins that was durable, and is wrong in the journal and in its segment. */
   #soundEnd: Offset = Number.MAX_SAFE_INTEGER;
   #firstBase: Offset = 0;
@@ -104,7 +108,6 @@ class LogRecovery {
     this.#budget = budget;
     this.#epochs = [...plan.epochs];
     this.#durableEnd = plan.state.endOffset;
-    this.#newestEpoch = newestOf(plan.epochs, plan.state.epochs.lastEpoch);
   }
 
   async run(): Promise<RecoveredLog> {
@@ -144,10 +147,14 @@ class LogRecovery {
   async #replay(): Promise<void> {
     const endMax = this.#plan.cut?.offset ?? Number.MAX_SAFE_INTEGER;
     for (const { group, entry, isSurelyDurable } of this.#plan.runs) {
-      const run = await readRun(this.#context, group, entry);
-      if (run !== null) this.#newestEpoch = newestOf(epochsIn(run.bytes, 0), this.#newestEpoch);
       // Segments outside of the log's new bounds may be removed already.
-      if (entry.segmentBase < this.#firstBase || entry.segmentBase >= endMax) continue;
+      if (entry.segmentBase >= endMax) continue;
+      const run = await readRun(this.#context, group, entry);
+      if (entry.segmentBase < this.#firstBase) {
+        // It may be the only witness of the epoch in which the log goes on.
+        if (run !== null) this.#epochs.push(...epochsIn(run.bytes, baseOffsetAt(run.bytes, 0)));
+        continue;
+      }
       if (run === null && !isSurelyDurable) return; // the last group is torn: it was never reported
       if (run !== null) await this.#segments.write(run.segmentBase, run);
       else if (!(await this.#isInSegment(entry))) {
@@ -272,16 +279,16 @@ class LogRecovery {
     const end = this.#segments.sizeOf(segmentBase) ?? 0;
     let epoch: Epoch | undefined;
     const begun = new Set([...this.#plan.state.epochs.entries, ...this.#plan.epochs].map(startOf));
-    const scan = { segment, position, offset, end, checksCrc: true };
+    const scan = { segment, position, offset, end };
     for await (const batch of scanBatches(this.#context, scan)) {
       if (batch.nextOffset > endMax) break;
       const batchEpoch = leaderEpochAt(batch.bytes, 0);
       if (!this.#isOfKnownEpoch(batch, batchEpoch)) break;
+      if (batch.nextOffset > this.#durableEnd && !this.#continuesLog(batch, epoch)) break;
       if (batchEpoch !== epoch || begun.has(batch.offset)) {
         this.#epochs.push({ epoch: batchEpoch, start: batch.offset });
       }
       epoch = batchEpoch;
-      this.#newestEpoch = Math.max(this.#newestEpoch, epoch);
       offset = batch.nextOffset;
       position = batch.position + batch.sizeBytes;
       maxTimestamp = Math.max(maxTimestamp, batch.maxTimestamp);
@@ -299,15 +306,23 @@ class LogRecovery {
     return { offset, segmentBase, position };
   }
 
-  /**
-   * Below the last synced point the log's history knows better than a batch, as for readers. Behind
-   * what was durable no epoch begins that anybody was told of (`PlacedRun.beginsEpoch`).
-   */
+  /** Below the last synced point the log's history knows better than a batch, as for readers. */
   #isOfKnownEpoch({ nextOffset }: ScannedBatch, epoch: Epoch): boolean {
-    if (nextOffset > this.#durableEnd) return epoch <= this.#newestEpoch;
     const { endOffset, epochs } = this.#plan.state;
     const known = nextOffset <= endOffset ? epochs.epochOf(nextOffset - 1) : -1;
     return known < 0 || known === epoch;
+  }
+
+  /**
+   * No CRC covers offset, epoch and format, so a batch of which only its segment tells must have
+   * those that follow from the log before it. Nobody was told of another (`PlacedRun.needsWitness`).
+   */
+  #continuesLog({ bytes, offset }: ScannedBatch, epochBefore: Epoch | undefined): boolean {
+    if (baseOffsetAt(bytes, 0) !== offset || bytes[magicAtByte] !== 2) return false;
+    const epoch = leaderEpochAt(bytes, 0);
+    if (epoch === epochBefore) return true;
+    const history = extended(this.#plan.state.epochs, this.#epochs, offset);
+    return history.lastEpoch >= 0 && epoch === history.lastEpoch;
   }
 
   #checkEnd(end: LogEnd): void {
@@ -407,10 +422,6 @@ class LogRecovery {
   }
 }
 
-function newestOf(starts: readonly EpochStart[], soFar: Epoch): Epoch {
-  return starts.reduce((newest, { epoch }) => Math.max(newest, epoch), soFar);
-}
-
 function startOf({ start }: EpochStart): Offset {
   return start;
 }
@@ -435,7 +446,8 @@ function epochsIn(run: Uint8Array, start: Offset): EpochStart[] {
   const found: EpochStart[] = [];
   let offset = start;
   for (let at = 0; at < run.length; at += batchSizeAt(run, at)) {
-    found.push({ epoch: leaderEpochAt(run, at), start: offset });
+    const epoch = leaderEpochAt(run, at);
+    if (epoch !== found.at(-1)?.epoch) found.push({ epoch, start: offset });
     offset = nextOffsetAt(run, at);
   }
   return found;
