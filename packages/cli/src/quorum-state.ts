@@ -20,6 +20,14 @@ export function replacedVoters({ voters, observers }: QuorumDescription): string
     });
 }
 
+/** A sentence if one more voter would let the quorum survive one more failure, and one is there. */
+export function missingVoter({ voters, observers }: QuorumDescription): string | undefined {
+  const id = observers.find((each) => !isDown(each))?.nodeId;
+  if (id === undefined || voters.length % 2 === 1) return undefined;
+  const cure = `\`sordini quorum add ${id}\``;
+  return `there are ${voters.length} voters, and controller ${id} has no vote (${cure})`;
+}
+
 /** Without a controller nobody is fenced, so that the dead look active and in sync. */
 export function warnWithoutController({ stderr }: Context, cluster: ClusterDescription): void {
   if (cluster.controllerId !== null) return;

@@ -186,12 +186,12 @@ describe("what is refused", () => {
     });
   });
 
-  test("a voter that the others need stays; one that is gone may go", async () => {
+  test.each([10, 300])("a voter that is needed stays; one dead for %i ms may go", async (ms) => {
     const world = await World.started();
     const [dead, alive] = await followers(world);
     const peer = dead.controller.self;
     await world.kill(dead);
-    await world.time.runFor(300);
+    await world.time.runFor(ms);
     expect(await remove(world, alive.controller.self)).toMatchObject({
       error: "INVALID_REQUEST",
       message: expect.stringContaining("too few voters"),
@@ -204,12 +204,11 @@ describe("what is refused", () => {
     const active = await world.active();
     const [follower] = await followers(world);
     await world.time.runFor(100);
+    const reply = active.controller.removeVoter(follower.controller.self);
+    while (active.controller.raft.core.log.voters.current.length === 3)
+      await world.time.runFor(0.1);
     world.cut(active.id);
-    const reply = await resolved(
-      world.time,
-      active.controller.removeVoter(follower.controller.self),
-    );
-    expect(reply).toMatchObject({ error: "REQUEST_TIMED_OUT" });
+    expect(await resolved(world.time, reply)).toMatchObject({ error: "REQUEST_TIMED_OUT" });
     world.heal();
     await commits(world, "1");
     await world.commitsAgree();

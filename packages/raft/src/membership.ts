@@ -17,7 +17,7 @@ export function leaderChangeVoters(work: Work, role: Leader, change: VoterChange
   const { state } = work;
   const voters = votersAfter(currentVoters(state), change);
   const reason =
-    refusalNow(state, role) ?? refusalOf(work, role, change) ?? refusalOfSet(work, role, voters);
+    refusalNow(state, role) ?? refusalOf(work, role, change) ?? refusalOfSet(work, role, change);
   if (reason !== null) return { accepted: false, refusal: { reason, leader: state.self } };
   const index = work.create([{ kind: "voters", voters }]);
   return { accepted: true, term: currentTerm(state), index };
@@ -60,10 +60,15 @@ function refusalOf(work: Work, role: Leader, { kind, peer }: VoterChange): Reaso
 }
 
 /** A set that could not commit its own entry would be the last one. */
-function refusalOfSet(work: Work, role: Leader, voters: readonly Voter[]): Reason | null {
+function refusalOfSet(work: Work, role: Leader, change: VoterChange): Reason | null {
+  const voters = votersAfter(currentVoters(work.state), change);
   if (voters.length === 0) return "lastVoter";
-  const counts = (voter: Voter): boolean =>
-    isSame(voter, work.state.self) || keepsUp(work, role.followers.get(peerKey(voter)));
+  const { askedAt = -Infinity } = change;
+  const counts = (voter: Voter): boolean => {
+    if (isSame(voter, work.state.self)) return true;
+    const progress = role.followers.get(peerKey(voter));
+    return progress !== undefined && progress.contactAt >= askedAt && keepsUp(work, progress);
+  };
   return isQuorum(voters, counts) ? null : "losesQuorum";
 }
 

@@ -236,6 +236,11 @@ export type Input =
 export interface VoterChange {
   readonly kind: "addVoter" | "removeVoter";
   readonly peer: Peer;
+  /**
+   * Only voters that have answered since then count for the next set's majority: one that has just
+   * died seems to keep up for an election timeout.
+   */
+  readonly askedAt?: Millis;
 }
 
 // ----------------------------------------------------------------------------------------- outputs

@@ -7,7 +7,7 @@ import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import { counted } from "../output/amounts.ts";
 import { write } from "../output/byte-sink.ts";
-import { isDown, replacedVoters } from "../quorum-state.ts";
+import { isDown, missingVoter, replacedVoters } from "../quorum-state.ts";
 
 interface Options {
   readonly brokers?: number;
@@ -56,8 +56,8 @@ async function look(admin: Admin, wanted: number): Promise<{ isReady: boolean; s
   if (fenced !== undefined) return notYet(`broker ${fenced.nodeId} is fenced (down, or starting)`);
 
   const quorum = await admin.describeQuorum();
-  const [replaced] = replacedVoters(quorum);
-  if (replaced !== undefined) return notYet(replaced);
+  const voteless = replacedVoters(quorum)[0] ?? missingVoter(quorum);
+  if (voteless !== undefined) return notYet(voteless);
   const down = quorum.voters.find(isDown);
   if (down !== undefined) return notYet(`controller ${down.nodeId} is down`);
 

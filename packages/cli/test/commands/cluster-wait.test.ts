@@ -31,7 +31,10 @@ function wait(states: State[], timeout: string) {
     },
     describeQuorum: async () => {
       const up = { directoryId: "d", logEndOffset: 9, lastContactMs: 0, lastCaughtUpMs: 0 };
-      const voters = [{ ...up, nodeId: 2, lastContactMs: state.lastContactMs ?? 0 }];
+      const voters = [
+        { ...up, nodeId: 1 },
+        { ...up, nodeId: 2, lastContactMs: state.lastContactMs ?? 0 },
+      ];
       const observers = (state.observers ?? []).map((nodeId) => ({ ...up, nodeId }));
       return { leaderId: 1, leaderEpoch: 1, highWatermark: 9, voters, observers };
     },
@@ -57,6 +60,7 @@ test.each([
   [{ fenced: [2] }, "broker 2 is fenced"],
   [{ lastContactMs: 5_000 }, "controller 2 is down"],
   [{ observers: [2] }, "controller 2 has a new disk and no vote (`sordini quorum remove 2`"],
+  [{ observers: [3] }, "there are 2 voters, and controller 3 has no vote (`sordini quorum add 3`)"],
   [{ isr: [1] }, "1 partition not in sync, such as orders-0"],
   [{ leader: null }, "1 partition not in sync, such as orders-0"],
 ])("gives up at its timeout, and says why: %j", async (trouble, why) => {

@@ -34,6 +34,8 @@ export interface VoterChangeOptions {
   readonly nodeId: NodeId;
   readonly node: {
     readonly core: RaftState;
+    /** The time of `core`. */
+    readonly now: Millis;
     changeVoters(change: VoterChange, done: (result: ChangeResult) => void): void;
   };
   readonly clock: Clock;
@@ -56,10 +58,11 @@ export async function changeVoters(
 ): Promise<QuorumVoters | Redirect> {
   const { nodeId, node, clock, timers } = options;
   const since = clock.monotonicMs();
+  const askedAt = node.now;
   for (;;) {
     const peer = peerMeant(node.core, change);
     if (peer === "several") return ambiguous(change, nodeId);
-    const result = await attempt(options, { ...change, peer });
+    const result = await attempt(options, { ...change, peer, askedAt });
     if (result.outcome === "committed") return { voters: currentVoters(node.core) as Peer[] };
     if (result.outcome === "unknown") return inDoubt(result.leader?.nodeId ?? null, nodeId);
     const { refusal } = result;
