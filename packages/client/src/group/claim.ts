@@ -35,6 +35,8 @@ export class Claim implements GroupPartition {
   readonly revoked = new AbortController();
   /** ... and when another member may have the partition. */
   readonly released = new AbortController();
+  /** `onAssigned` has returned: until then the program may choose another start. */
+  isAccepted = false;
   /** In the order of offsets. Invariant: the first is not finished. */
   readonly #open = new Fifo<Work>();
   #offset: number;

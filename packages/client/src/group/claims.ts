@@ -127,7 +127,7 @@ export class Claims {
   /** Commits what is finished, unless the program does that itself. */
   async autoCommit(claims: readonly Claim[]): Promise<void> {
     const { group, commits } = this.#options;
-    const due = group.autoCommitMs === false ? [] : claims;
+    const due = group.autoCommitMs === false ? [] : claims.filter(({ isAccepted }) => isAccepted);
     try {
       // Also of nothing: commits that the program has asked for come before what follows.
       await commits.add(due.map((claim) => ({ claim })));
@@ -193,6 +193,7 @@ export class Claims {
     }
     iteration.add(claims.map(({ assigned }) => assigned));
     await this.#tell("onAssigned", claims);
+    for (const claim of claims) claim.isAccepted = true;
     // Where a new group begins: after a crash "latest" would be another place.
     await this.autoCommit(claims);
     for (const { isRevoked, assigned } of claims) {

@@ -1,11 +1,11 @@
 import type { SordiniError } from "../errors.ts";
 import { commitMetadataLengthMax, groupOffsetsPerRequestMax } from "../limits.ts";
-import type { Claim } from "./claim.ts";
+import type { Claim, Progress } from "./claim.ts";
 
 export interface CommitEntry {
   readonly claim: Claim;
   /** Default: what is finished when the commit is sent. */
-  readonly offset?: number;
+  readonly given?: Progress;
   readonly metadata?: string;
 }
 
@@ -83,8 +83,8 @@ function inRequests(all: readonly CommitEntry[]): CommitEntry[][] {
 }
 
 function dueOf(entries: readonly CommitEntry[]) {
-  return entries.flatMap(({ claim, offset, metadata = "" }) => {
-    const progress = offset === undefined ? claim.uncommitted : { offset, round: claim.round };
+  return entries.flatMap(({ claim, given, metadata = "" }) => {
+    const progress = given ?? claim.uncommitted;
     return progress === null ? [] : [{ claim, progress, metadata }];
   });
 }

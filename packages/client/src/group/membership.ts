@@ -53,6 +53,8 @@ export class Membership {
   #isDone = false;
   #failure: { readonly reason: unknown } | null = null;
   #isHanging = false;
+  /** The loop was at a record when the member began to leave. */
+  #hasDroppedWork = false;
   #breakAtMs: Millis = 0;
 
   constructor(options: MembershipOptions) {
@@ -157,6 +159,7 @@ export class Membership {
   async commit(offsets: readonly OffsetToCommit[] | undefined): Promise<void> {
     const { isLoop, offsets: context } = this.#options;
     if (offsets !== undefined) checkArray(offsets, "offsets to commit");
+    else if (this.#hooks.running === null) this.#throwIfWorkIsVoid();
     for (const work of isLoop ? this.inHand.all : []) {
       work.claim.released.signal.throwIfAborted();
       if (offsets === undefined) work.claim.finish(work);
@@ -205,7 +208,8 @@ export class Membership {
   async #leave(): Promise<void> {
     this.iteration.stop();
     // It may be the loop's own body that waits for this.
-    if (this.#options.isLoop) for (const work of this.inHand.all) this.inHand.end(work);
+    this.#hasDroppedWork = this.isLoop && this.inHand.all.length > 0;
+    if (this.isLoop) for (const work of this.inHand.all) this.inHand.end(work);
     this.claims.leave();
     await Promise.race([this.#following, this.#overdue.promise]);
     this.#isDone = true;
@@ -272,6 +276,16 @@ export class Membership {
     return { name: `offset ${offset}`, place: claim, sinceMs, isWaitedFor: claim.isRevoked };
   }
 
+  /** A commit of nothing must not pass for one of the record that its caller is at. */
+  #throwIfWorkIsVoid(): void {
+    if (this.#hasDroppedWork) {
+      const what = "the consumer is leaving its group: the next owner reads this record again";
+      throw new SordiniError("CLIENT_CLOSED", what);
+    }
+    const { all } = this.inHand;
+    if (all.every(({ claim }) => claim.isReleased)) all[0]?.claim.released.signal.throwIfAborted();
+  }
+
   #entryOf(given: OffsetToCommit): CommitEntry {
     const required = ["topic", "partition", "offset"];
     refuseUnknown(given, {
@@ -284,7 +298,9 @@ export class Membership {
     const { offset, metadata = "" } = given;
     const claim = this.claims.find(given);
     if (claim === undefined) throw notOwned(given);
-    if (metadata.length <= groupTextLengthMax) return { claim, offset, metadata };
+    if (metadata.length <= groupTextLengthMax) {
+      return { claim, given: { offset, round: claim.round }, metadata };
+    }
     const what = `${metadata.length} characters of metadata exceed offset.metadata.max.bytes`;
     throw new SordiniError("OFFSET_METADATA_TOO_LARGE", what, claim);
   }

@@ -135,11 +135,11 @@ export class Runner {
     membership.changes.tell();
   }
 
-  /** False: the partition went before the record was finished; its next owner tries again. */
-  async #process({ record, work }: Task): Promise<boolean> {
+  /** False: unfinished. The partition went to another owner, or reading goes on elsewhere. */
+  async #process({ record, work, round }: Task): Promise<boolean> {
     const { membership, handler, attempts, deadLetters, onError } = this.#options;
     const { claim } = work;
-    for (let attempt = 1; !claim.isRevoked; attempt++) {
+    for (let attempt = 1; !claim.isRevoked && claim.round === round; attempt++) {
       membership.inHand.begin(work);
       try {
         await handler(record, { attempt, signal: claim.released.signal });
@@ -150,7 +150,7 @@ export class Runner {
         // Still in hand: a hook that hangs is noticed as a handler is.
         if (onError) await onError(error, { topic, partition, offset, attempt, isLast });
         membership.inHand.rest(work);
-        if (claim.isReleased) return false;
+        if (claim.isReleased || claim.round !== round) return false;
         if (isLast) {
           if (deadLetters === null) throw error;
           // A program that ends closes what its handlers need: that is no fault of the record.
