@@ -15,7 +15,9 @@ export class HighWatermarks implements ReplicaRule {
       const text = `${ghost.name} on ${nodeId}: the high watermark went from`;
       throw new InvariantViolation("I15", `${text} ${before.highWatermark} to ${highWatermark}`);
     }
-    if (highWatermark > now.logEnd && !now.isBusy) {
+    // Its disk may have failed in the middle of a truncation: it tells nobody (seed 14490).
+    const isOutOfService = now.role === "offline" && !now.online;
+    if (highWatermark > now.logEnd && !now.isBusy && !isOutOfService) {
       const text = `${ghost.name} on ${nodeId}: high watermark ${highWatermark}`;
       throw new InvariantViolation("I15", `${text}, but the log ends at ${now.logEnd}`);
     }
