@@ -110,7 +110,7 @@ describe("batches that the journal does not have", () => {
     expect([logEnd, epochs.lastEpoch]).toEqual([2, 3]);
   });
 
-  // A base offset that had risen looked like a cleaner's gap: what belonged there was never fetched.
+  // A risen base offset looked like a cleaner's gap: what belonged there was never fetched.
   test("are dropped for any wrong bit in front of their CRC", async () => {
     const disk = await killedAfter([1, 3, 3]);
     for (let bit = 0; bit < 8 * crcAtByte; bit++) {

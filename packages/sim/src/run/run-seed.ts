@@ -88,6 +88,8 @@ const usedInCrowd = 5;
  */
 const touchedInCrowdMax = 600;
 
+type OverloadWatch = (isBehind: boolean) => boolean;
+
 class Run {
   readonly #scenario: Scenario;
   readonly #world: World;
@@ -361,7 +363,7 @@ class Run {
    * whether a disk is behind. It says yes once, when that was so for half of the time allowed: the
    * promise must be kept in the other half, with less load.
    */
-  #overloadWithin({ msMax }: { readonly msMax: Millis }): (isBehind: boolean) => boolean {
+  #overloadWithin({ msMax }: { readonly msMax: Millis }): OverloadWatch {
     let [leftMs, toldMs] = [msMax / 2, this.#world.nowMs];
     return (isBehind) => {
       if (leftMs < 0 || this.#isLoadStopped) return false;

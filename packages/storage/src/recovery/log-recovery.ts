@@ -315,7 +315,7 @@ class LogRecovery {
 
   /**
    * No CRC covers offset, epoch and format, so a batch of which only its segment tells must have
-   * those that follow from the log before it. Nobody was told of another (`PlacedRun.needsWitness`).
+   * those that follow from the log before it. No other was durable (`PlacedRun.needsWitness`).
    */
   #continuesLog({ bytes, offset }: ScannedBatch, epochBefore: Epoch | undefined): boolean {
     if (baseOffsetAt(bytes, 0) !== offset || bytes[magicAtByte] !== 2) return false;
