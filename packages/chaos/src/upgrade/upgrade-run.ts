@@ -100,12 +100,15 @@ async function roll(parts: Roll): Promise<void> {
   await group.untilStable();
 }
 
+/** The second is that of a node from before there was a `metadata.version`. */
+const refusals: ReadonlySet<string> = new Set(["INVALID_UPDATE_VERSION", "UNSUPPORTED_VERSION"]);
+
 /** While a node is old, this is refused or changes nothing. */
 async function finalizeTooEarly({ client, view }: Roll): Promise<void> {
   try {
     await client.admin().finalizeMetadataVersion();
   } catch (error) {
-    if (!(error instanceof SordiniError && error.code === "INVALID_UPDATE_VERSION")) throw error;
+    if (!(error instanceof SordiniError && refusals.has(error.code))) throw error;
     view.tell(`finalizing is refused: ${error.message}`);
   }
 }
