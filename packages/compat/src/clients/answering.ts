@@ -24,7 +24,13 @@ async function answerTo(verb: string, asked: object): Promise<object> {
   try {
     return { answer: await call(asked) };
   } catch (error) {
-    const { message } = error as Error;
+    const message = messageOf(error);
     return error instanceof UnsupportedError ? { unsupported: message } : { error: message };
   }
+}
+
+/** What the broker said may stand only in the errors that this one gathers. */
+function messageOf(error: unknown): string {
+  const inner = error instanceof AggregateError ? error.errors.map(messageOf) : [];
+  return [(error as Error).message, ...inner].join(": ");
 }

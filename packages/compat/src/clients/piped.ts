@@ -44,12 +44,15 @@ export function openPiped(command: readonly string[], bootstrap: string): Adapte
         if (child.exitCode !== null || child.signalCode !== null) resolve();
         child.once("close", () => resolve());
         child.stdin.end();
+        // A library whose join has failed may go on with its heartbeats for ever.
+        setTimeout(() => child.kill("SIGKILL"), closeMsMax).unref();
       }),
     kill: () => void child.kill("SIGKILL"),
   };
 }
 
 const complaintsMax = 2_000;
+const closeMsMax = 60_000;
 
 const allVerbs: Readonly<Record<Verb, true>> = {
   ...{ produce: true, read: true, offsets: true, createTopic: true, deleteTopic: true },
