@@ -21,7 +21,8 @@ export const kcat: ClientUnderTest = {
     const [, own = "?", library = "?"] = /Version (\S+).*librdkafka (\S+)/s.exec(version) ?? [];
     return {
       version: `${own} (librdkafka ${library})`,
-      open: async (bootstrap) => open(bootstrap),
+      // The dead address last: kcat ends when the first is refused before it has noted the second.
+      open: async (bootstrap) => open(bootstrap.split(",").toReversed().join(",")),
     };
   },
 };
