@@ -8,12 +8,14 @@ const valueCount = 64;
 /** So many promises are awaited together where records are sent with a promise each. */
 const promisesAtOnce = 20_000;
 
+export const floodBatchBytes = 256 << 10;
+
 /** As Kafka's producer is set in the runs beside: full batches, a short linger, room for many. */
 export function floodProducer(
   client: Client,
   options: Pick<ProducerOptions, "acks" | "idempotent">,
 ): Producer {
-  const full = { batchBytes: 256 << 10, lingerMs: 5, bufferBytes: 32 << 20 };
+  const full = { batchBytes: floodBatchBytes, lingerMs: 5, bufferBytes: 32 << 20 };
   return client.producer({ ...full, ...options });
 }
 
@@ -44,9 +46,8 @@ export async function flood(producer: Producer, options: Flood): Promise<void> {
     };
   };
   for (let sent = 0; sent < count; ) {
-    const record = records[sent % valueCount] as MadeRecord;
     const callback = sent % timedOneIn === 0 ? timed() : onDelivery;
-    if (producer.enqueue(topic, record, callback)) sent++;
+    if (producer.enqueue(topic, records(sent), callback)) sent++;
     else await producer.ready(topic);
   }
   await producer.flush();
@@ -57,8 +58,7 @@ export async function flood(producer: Producer, options: Flood): Promise<void> {
 export async function floodByPromises(producer: Producer, options: Flood): Promise<void> {
   const { topic, recordBytes, count, latency } = options;
   const records = makeRecords(recordBytes);
-  const sendOne = (index: number): Promise<unknown> =>
-    producer.send(topic, records[index % valueCount] as MadeRecord);
+  const sendOne = (index: number): Promise<unknown> => producer.send(topic, records(index));
   const sendTimed = async (index: number): Promise<void> => {
     const sentMs = performance.now();
     await sendOne(index);
@@ -80,8 +80,10 @@ interface MadeRecord {
   readonly value: Uint8Array;
 }
 
-function makeRecords(recordBytes: number): readonly MadeRecord[] {
-  return Array.from({ length: valueCount }, (_, index) => ({
+/** The record to send in each place of a flood. */
+export function makeRecords(recordBytes: number): (index: number) => MadeRecord {
+  const records = Array.from({ length: valueCount }, (_, index) => ({
     value: new Uint8Array(recordBytes).fill(index),
   }));
+  return (index) => records[index % valueCount] as MadeRecord;
 }

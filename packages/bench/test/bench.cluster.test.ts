@@ -10,8 +10,12 @@ function bench(...args: readonly string[]): Promise<{ stdout: string; stderr: st
   return promisify(execFile)(process.execPath, [main, ...args]);
 }
 
-test("two rows of next to nothing: a JSON line each, then one object with all", async () => {
-  const names = ["rf3 acks=all 1KiB fsync", "consume 100B"];
+test("three rows of next to nothing: a JSON line each, then one object with all", async () => {
+  const names = [
+    "rf3 acks=all 1KiB fsync",
+    "rf3 acks=all 100B fsync Kafka's protocol",
+    "consume 100B",
+  ];
   const only = names.flatMap((name) => ["--only", name]);
   const { stdout, stderr } = await bench(...only, "--scale", "0.001", "--json");
   const lines = stdout
@@ -31,7 +35,8 @@ test("two rows of next to nothing: a JSON line each, then one object with all", 
       ...{ name: names[0], mbPerS: figure, recordsPerS: figure, p50Ms: figure, p99Ms: figure },
       clientCpuSPerGb: figure,
     }),
-    expect.objectContaining({ name: names[1], mbPerS: figure, p50Ms: null, p99Ms: null }),
+    expect.objectContaining({ name: names[1], mbPerS: figure, p50Ms: figure }),
+    expect.objectContaining({ name: names[2], mbPerS: figure, p50Ms: null, p99Ms: null }),
   ]);
   expect(stderr).toContain("records/s");
 });

@@ -1,5 +1,7 @@
+import type { Client } from "@sordini/client";
 import { createTopic, type Durability, withCluster } from "../bench-cluster.ts";
-import { flood, floodByPromises, floodProducer } from "../flood.ts";
+import { type Flood, flood, floodByPromises, floodProducer } from "../flood.ts";
+import { floodByKafka } from "../kafka-flood.ts";
 import { Latency, median } from "../latency.ts";
 import { CpuMeter } from "../processes.ts";
 import type { Benchmark, Figures } from "../row.ts";
@@ -11,23 +13,28 @@ export interface ProduceShape {
   readonly partitions: number;
   /** What is measured, at full scale. Half a repetition more is sent before, to warm up. */
   readonly totalBytes: number;
-  /** A promise a record instead of a callback. */
-  readonly byPromises?: boolean;
+  /** Other than the SDK with callbacks: with a promise a record, or by Kafka's protocol. */
+  readonly way?: "send()" | "Kafka's protocol";
 }
 
 const repetitions = 3;
 const mebi = 1 << 20;
 
-export const produceBenchmarks: readonly Benchmark[] = [
+const plainShapes = [
   ...shapes({ recordBytes: 1024, partitions: 3, totalBytes: 1500 * mebi }),
   ...shapes({ recordBytes: 100, partitions: 3, totalBytes: 500 * mebi }),
+];
+
+export const produceBenchmarks: readonly Benchmark[] = [
+  ...plainShapes,
   ...shapes({ recordBytes: 1024, partitions: 1000, totalBytes: 600 * mebi }).filter(
     ({ replicationFactor }) => replicationFactor === 3,
   ),
   {
-    ...({ replicationFactor: 1, durability: "page-cache", byPromises: true } as const),
+    ...({ replicationFactor: 1, durability: "page-cache", way: "send()" } as const),
     ...({ recordBytes: 100, partitions: 3, totalBytes: 200 * mebi } as const),
   },
+  ...plainShapes.map((shape) => ({ ...shape, way: "Kafka's protocol" }) as const),
 ].map((shape: ProduceShape) => ({ name: nameOf(shape), run: (scale) => measure(shape, scale) }));
 
 function shapes(
@@ -43,28 +50,27 @@ function shapes(
 }
 
 function nameOf(shape: ProduceShape): string {
-  const { replicationFactor, recordBytes, durability, partitions, byPromises = false } = shape;
+  const { replicationFactor, recordBytes, durability, partitions, way } = shape;
   const acks = replicationFactor === 1 ? "acks=1" : "acks=all";
   const size = recordBytes === 1024 ? "1KiB" : `${recordBytes}B`;
   const spread = partitions === 3 ? "" : ` ${partitions} partitions`;
-  const way = byPromises ? " send()" : "";
-  return `rf${replicationFactor} ${acks} ${size} ${durability}${spread}${way}`;
+  const how = way === undefined ? "" : ` ${way}`;
+  return `rf${replicationFactor} ${acks} ${size} ${durability}${spread}${how}`;
 }
 
 function measure(shape: ProduceShape, scale: number): Promise<Figures> {
-  const { recordBytes, replicationFactor } = shape;
+  const { recordBytes } = shape;
   const count = Math.ceil((shape.totalBytes * scale) / recordBytes / repetitions);
   return withCluster(async ({ client, pids }) => {
     const topic = await createTopic(client, shape);
-    const producer = floodProducer(client, { acks: replicationFactor === 1 ? 1 : "all" });
-    const send = shape.byPromises === true ? floodByPromises : flood;
-    await send(producer, { topic, recordBytes, count: Math.ceil(count / 2) });
+    const send = senderOf(client, shape);
+    await send({ topic, recordBytes, count: Math.ceil(count / 2) });
     const latency = new Latency();
     const cpu = new CpuMeter(pids);
     const rates: number[] = [];
     for (let i = 0; i < repetitions; i++) {
       const startedMs = performance.now();
-      await send(producer, { topic, recordBytes, count, latency });
+      await send({ topic, recordBytes, count, latency });
       rates.push((count * 1000) / (performance.now() - startedMs));
     }
     const recordsPerS = median(rates);
@@ -78,4 +84,13 @@ function measure(shape: ProduceShape, scale: number): Promise<Figures> {
       mbPerSMax: (Math.max(...rates) * recordBytes) / 1e6,
     };
   });
+}
+
+function senderOf(client: Client, shape: ProduceShape): (records: Flood) => Promise<void> {
+  const { replicationFactor, way } = shape;
+  if (way === "Kafka's protocol") {
+    return (records) => floodByKafka(client, replicationFactor === 1 ? 1 : -1, records);
+  }
+  const producer = floodProducer(client, { acks: replicationFactor === 1 ? 1 : "all" });
+  return (records) => (way === "send()" ? floodByPromises : flood)(producer, records);
 }
