@@ -1,13 +1,10 @@
 // `npm run bench`: see options.ts for what it takes, catalog.ts for what it measures.
 
 import "./tune-client.ts";
-import os from "node:os";
 import { type Calibration, calibrate, describeCalibration } from "./calibration.ts";
 import { benchmarks } from "./catalog.ts";
-import { rounded } from "./latency.ts";
 import { chooseByName, help, parseBenchOptions, UsageError } from "./options.ts";
-import { OthersMeter } from "./processes.ts";
-import { type Benchmark, isMet, type Row } from "./row.ts";
+import { type Benchmark, isMet, measureRow, type Row } from "./row.ts";
 import { detailsOf, floorsOf, tableOf } from "./table.ts";
 
 process.exitCode = await main(process.argv.slice(2));
@@ -51,15 +48,8 @@ interface Result {
 async function measureAll(chosen: readonly Benchmark[], scale: number): Promise<readonly Row[]> {
   const rows: Row[] = [];
   for (const { name, run } of chosen) {
-    const loadAverage = os.loadavg()[0] ?? 0;
-    const others = new OthersMeter();
     try {
-      const measured = { ...(await run(scale)), loadAverage, othersCores: others.cores() };
-      const figures = Object.entries(measured).map(([key, value]) => [
-        key,
-        typeof value === "number" ? rounded(value) : value,
-      ]);
-      const row: Row = { name, ...Object.fromEntries(figures) };
+      const row = await measureRow(name, () => run(scale));
       rows.push(row);
       print(JSON.stringify(row));
     } catch (error) {

@@ -1,4 +1,4 @@
-import { parseArgs } from "node:util";
+import { parseArgs, type ParseArgsOptionsConfig } from "node:util";
 
 export interface BenchOptions {
   /** Names, or parts of names, of the rows to measure; empty for all. */
@@ -39,7 +39,14 @@ export class UsageError extends Error {
 
 /** Throws UsageError. */
 export function parseBenchOptions(args: readonly string[]): BenchOptions {
-  const values = parse(args);
+  const values = parseFlags(args, {
+    only: { type: "string", multiple: true },
+    quick: { type: "boolean" },
+    scale: { type: "string" },
+    json: { type: "boolean" },
+    list: { type: "boolean" },
+    help: { type: "boolean", short: "h" },
+  });
   return {
     only: values.only ?? [],
     scale: scaleOf(values.scale, values.quick === true),
@@ -68,26 +75,20 @@ export function chooseByName<T extends { readonly name: string }>(
   return all.filter((each) => chosen.has(each));
 }
 
-function parse(args: readonly string[]) {
+/** The values of the flags in `args`. Throws UsageError. */
+export function parseFlags<const Options extends ParseArgsOptionsConfig>(
+  args: readonly string[],
+  options: Options,
+) {
   try {
-    const { values } = parseArgs({
-      args: [...args],
-      options: {
-        only: { type: "string", multiple: true },
-        quick: { type: "boolean" },
-        scale: { type: "string" },
-        json: { type: "boolean" },
-        list: { type: "boolean" },
-        help: { type: "boolean", short: "h" },
-      },
-    });
-    return values;
+    return parseArgs({ args: [...args], options }).values;
   } catch (error) {
     throw new UsageError((error as Error).message, { cause: error });
   }
 }
 
-function scaleOf(text: string | undefined, isQuick: boolean): number {
+/** The share of the work that `--scale` or `--quick` asks for. Throws UsageError. */
+export function scaleOf(text: string | undefined, isQuick: boolean): number {
   if (text === undefined) return isQuick ? quickScale : 1;
   if (isQuick) throw new UsageError("--quick and --scale: give one of them");
   const scale = Number(text);

@@ -15,6 +15,11 @@ export function cpuSecondsOf(pid: number): number | null {
   return secondsIn(pid, [userTicksField, systemTicksField]);
 }
 
+/** CPU seconds of the children of this process that have ended. */
+export function endedChildrenSeconds(): number | null {
+  return secondsIn(process.pid, [endedUserTicksField, endedSystemTicksField]);
+}
+
 function secondsIn(pid: number, ticksFields: readonly number[]): number | null {
   const stat = readProc(`/proc/${pid}/stat`);
   if (stat === null) return null;
@@ -103,16 +108,22 @@ export function sum(values: readonly (number | null)[]): number | null {
 
 /**
  * How many cores other programs of this machine kept busy, from its making on. Everything that this
- * process starts must have ended before.
+ * process starts must have ended before, or be one of `lasting`.
  */
 export class OthersMeter {
   readonly #startedMs = performance.now();
   readonly #busyBefore = busySeconds();
-  readonly #oursBefore = ourSeconds();
+  readonly #lasting: readonly number[];
+  readonly #oursBefore: number | null;
+
+  constructor(lasting: readonly number[] = []) {
+    this.#lasting = lasting;
+    this.#oursBefore = ourSeconds(lasting);
+  }
 
   /** To a hundredth, which is all that the kernel's counters give; null without /proc. */
   cores(): number | null {
-    const ours = ourSeconds();
+    const ours = ourSeconds(this.#lasting);
     if (ours === null || this.#oursBefore === null) return null;
     const others = busySeconds() - this.#busyBefore - (ours - this.#oursBefore);
     const cores = (others * 1000) / (performance.now() - this.#startedMs);
@@ -127,8 +138,7 @@ function busySeconds(): number {
     .reduce((total, seconds) => total + seconds, 0);
 }
 
-/** Of this process and of its children that have ended. */
-function ourSeconds(): number | null {
-  const ended = [endedUserTicksField, endedSystemTicksField];
-  return secondsIn(process.pid, [userTicksField, systemTicksField, ...ended]);
+/** Of this process, of its children that have ended, and of `lasting`. */
+function ourSeconds(lasting: readonly number[]): number | null {
+  return sum([...[process.pid, ...lasting].map(cpuSecondsOf), endedChildrenSeconds()]);
 }

@@ -1,3 +1,7 @@
+import os from "node:os";
+import { rounded } from "./latency.ts";
+import { OthersMeter } from "./processes.ts";
+
 /** What a benchmark brought. Null: the figure makes no sense for it, or cannot be had here. */
 export interface Figures {
   /** 10^6 bytes of record values a second. */
@@ -61,4 +65,23 @@ export interface Benchmark {
   readonly name: string;
   /** `scale` is the share of the full amount of work: 1, or less for a quick look. */
   readonly run: (scale: number) => Promise<Figures>;
+}
+
+/**
+ * What `measure` brings, rounded, and what else the machine did meanwhile. `lasting`: processes
+ * that it uses, which run before and after it.
+ */
+export async function measureRow(
+  name: string,
+  measure: () => Promise<Figures>,
+  lasting: readonly number[] = [],
+): Promise<Row> {
+  const loadAverage = os.loadavg()[0] ?? 0;
+  const others = new OthersMeter(lasting);
+  const measured = { ...(await measure()), loadAverage, othersCores: others.cores() };
+  const figures = Object.entries(measured).map(([key, value]) => [
+    key,
+    typeof value === "number" ? rounded(value) : value,
+  ]);
+  return { name, ...Object.fromEntries(figures) };
 }

@@ -13,8 +13,16 @@ const options = [
   "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
 ];
 
-/** The words before a class of Kafka's; its libraries are fetched once. */
+/** The words before a class of Kafka's, for programs that end before compiling would pay. */
 export async function javaCommand(): Promise<readonly string[]> {
+  return ["java", ...options, "-cp", await kafkaClassPath()];
+}
+
+/**
+ * Of Kafka's broker, clients and tools, which are fetched once. Throws MissingRuntimeError without
+ * Java or Maven.
+ */
+export async function kafkaClassPath(): Promise<string> {
   const libraries = installFolder(`kafka-${kafkaVersion}`);
   await run("java", ["-version"]);
   if (!existsSync(join(libraries, `kafka-clients-${kafkaVersion}.jar`))) {
@@ -22,7 +30,7 @@ export async function javaCommand(): Promise<readonly string[]> {
     const goal = ["dependency:copy-dependencies", `-DoutputDirectory=${libraries}`];
     await run("mvn", ["-q", "-B", "-f", pom, ...goal]);
   }
-  return ["java", ...options, "-cp", join(libraries, "*")];
+  return join(libraries, "*");
 }
 
 /** Kafka's own client. Its adapter is compiled each time that it starts. */
