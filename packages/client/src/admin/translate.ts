@@ -35,7 +35,15 @@ export function isTrialOnly(options: ChangeOptions): boolean {
   return options.validateOnly ?? false;
 }
 
-const newTopicKeys = ["name", "partitions", "replicationFactor", "assignments", "config"];
+const newTopicKeys = [
+  "name",
+  "key",
+  "value",
+  "partitions",
+  "replicationFactor",
+  "assignments",
+  "config",
+];
 
 export function toNewTopic(topic: NewTopic) {
   refuseUnknown(topic, { what: "a new topic", known: newTopicKeys, required: ["name"] });

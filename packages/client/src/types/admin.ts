@@ -1,5 +1,5 @@
 import type { SordiniError } from "../errors.ts";
-import type { TopicPartition } from "./topic.ts";
+import type { TopicDefinition, TopicPartition } from "./topic.ts";
 import type { StartPosition } from "./consumer.ts";
 import type {
   GroupDescription,
@@ -15,8 +15,8 @@ import type {
 // by one: if any fails, the call rejects with the code of the first, and `items` of that error
 // tells what became of each. Only where a result has an `error` of its own, the call resolves.
 
-export interface NewTopic {
-  readonly name: string;
+/** A typed topic is one, too: `{ ...orders, partitions: 3 }`. Brokers are not told its types. */
+export interface NewTopic extends TopicDefinition {
   /** Default: the broker's `num.partitions`. */
   readonly partitions?: number;
   /** Default: the broker's `default.replication.factor`. */

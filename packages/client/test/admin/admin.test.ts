@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from "vitest";
 import { Metadata } from "../../src/cluster/metadata.ts";
-import { Client } from "../../src/index.ts";
+import { Client, json, string } from "../../src/index.ts";
 import { FakeCluster } from "../fake/fake-cluster.ts";
 
 async function world() {
@@ -18,6 +18,14 @@ async function world() {
 }
 
 describe("topics", () => {
+  test("a typed topic is created from its definition", async () => {
+    await using w = await world();
+    const orders = { name: "orders", key: string, value: json<number>() } as const;
+    expect(await w.admin.createTopics([{ ...orders, partitions: 3 }])).toMatchObject([
+      { name: "orders", partitions: 3 },
+    ]);
+  });
+
   test("create, list, describe, delete", async () => {
     await using w = await world();
     const created = await w.admin.createTopics([
