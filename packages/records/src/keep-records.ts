@@ -30,7 +30,10 @@ export interface KeepQuestion {
   readonly kind: "keep";
   /** 1 for each record that stays, 0 for the others. */
   readonly isKept: Uint8Array;
-  /** When its tombstones may go: a batch says it from now on. Null: as before. */
+  /**
+   * When its tombstones may go: a batch says it from now on. Null: as before.
+   * Invariant: it differs from the time of each record by a safe integer.
+   */
   readonly deleteHorizonMs: Millis | null;
 }
 
@@ -62,8 +65,6 @@ export function keepRecords(
 ): KeptRecords {
   const reader = new ByteReader(recordBytes);
   const writer = new ByteWriter(recordBytes.length);
-  // Times are written as differences to the base, whose place the horizon takes.
-  const shift = deleteHorizonMs === null ? 0 : header.baseTimestamp - deleteHorizonMs;
   let count = 0;
   let maxTimestamp = -1;
   for (let i = 0; i < header.recordCount; i++) {
@@ -72,16 +73,17 @@ export function keepRecords(
     const end = reader.position + length;
     if (isKept[i] === 1) {
       const attributes = reader.int8();
-      const delta = reader.varlong();
+      const timestamp = header.baseTimestamp + reader.varlong();
       const rest = recordBytes.subarray(reader.position, end);
-      if (shift === 0) writer.raw(recordBytes.subarray(start, end));
+      if (deleteHorizonMs === null) writer.raw(recordBytes.subarray(start, end));
       else {
-        const deltaBytes = new ByteWriter(10).varlong(delta + shift).written;
+        // Times are written as differences to the base, whose place the horizon takes.
+        const deltaBytes = new ByteWriter(10).varlong(timestamp - deleteHorizonMs).written;
         writer.varint(1 + deltaBytes.length + rest.length).int8(attributes);
         writer.raw(deltaBytes).raw(rest);
       }
       count += 1;
-      maxTimestamp = Math.max(maxTimestamp, header.baseTimestamp + delta);
+      maxTimestamp = Math.max(maxTimestamp, timestamp);
     }
     reader.skip(end - reader.position);
   }

@@ -1,4 +1,4 @@
-import { ByteReader, MalformedError } from "@sordini/base";
+import { ByteReader, MalformedError, type Millis } from "@sordini/base";
 import { type BatchHeader } from "./header.ts";
 import { type HashSecret, hashKey, hashWords } from "./key-hash.ts";
 import { recordBytesMin } from "./limits.ts";
@@ -20,12 +20,14 @@ export interface RecordKeys {
   readonly offsetDeltas: Int32Array;
   /** One of `recordKinds` for each. */
   readonly kinds: Uint8Array;
+  /** The earliest of their times; Infinity without a record. */
+  readonly minTimestamp: Millis;
 }
 
 /** Throws MalformedError at a record that does not follow the format. */
 export function keysOf(
   recordBytes: Uint8Array,
-  { recordCount: count, lastOffsetDelta }: Pick<BatchHeader, "recordCount" | "lastOffsetDelta">,
+  { recordCount: count, lastOffsetDelta, baseTimestamp }: BatchHeader,
   secret: HashSecret,
 ): RecordKeys {
   if (count < 0 || count > recordBytes.length / recordBytesMin) {
@@ -36,11 +38,12 @@ export function keysOf(
   const kinds = new Uint8Array(count);
   const reader = new ByteReader(recordBytes);
   let before = -1;
+  let minTimestamp = Number.POSITIVE_INFINITY;
   for (let i = 0; i < count; i++) {
     const length = reader.varint();
     const next = reader.position + length;
     reader.skip(1); // attributes
-    reader.varlong(); // timestamp
+    minTimestamp = Math.min(minTimestamp, baseTimestamp + reader.varlong());
     const offsetDelta = reader.varint();
     if (offsetDelta <= before || offsetDelta > lastOffsetDelta) {
       throw new MalformedError(`offset delta ${offsetDelta} after ${before} of ${lastOffsetDelta}`);
@@ -58,5 +61,5 @@ export function keysOf(
     }
     reader.skip(next - reader.position);
   }
-  return { count, hashes, offsetDeltas, kinds };
+  return { count, hashes, offsetDeltas, kinds, minTimestamp };
 }

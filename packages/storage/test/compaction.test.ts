@@ -117,3 +117,23 @@ test("a cleaned log keeps what the story says", async () => {
   }
   await expect(`${rendered.join("\n")}\n`).toMatchFileSnapshot(script.pathname);
 });
+
+test.each([
+  { what: "is kept for ever", deleteRetentionMs: Number.MAX_SAFE_INTEGER, timestamp: 1000 },
+  { what: "is ages old", deleteRetentionMs: 500, timestamp: 1000 - Number.MAX_SAFE_INTEGER },
+])(
+  "a tombstone that $what stays, without a time to go",
+  async ({ deleteRetentionMs, timestamp }) => {
+    const clock = new TestClock();
+    clock.nowMs = 1000;
+    const world = await openUntailed(memoryFiles(), clock);
+    const config = { compaction: { ...compaction, deleteRetentionMs }, segmentAgeMsMax: -1 };
+    const log = await createLog(world, logId(0), config);
+    appendKeyed(log, [["a", "1"]], { timestamp: 1000 });
+    appendKeyed(log, [["a", null]], { timestamp });
+    appendKeyed(log, [["b", "2"]], { timestamp: 1000 });
+    await world.directory.flush();
+    await log.clean(cleaningUpTo(3));
+    expect(await renderLog(log)).toBe("1-1  1:a=-\n2-2  2:b=2");
+  },
+);

@@ -51,5 +51,15 @@ export function survivorsOf(
   }
   // What a tombstone beyond the end stands for is still there, and its time has not begun.
   const isNew = hasTombstone && horizonMs === null && header.nextOffset <= rules.end;
-  return { isKept, count, deleteHorizonMs: isNew ? rules.nowMs + rules.deleteRetentionMs : null };
+  return { isKept, count, deleteHorizonMs: isNew ? horizonFor(keys, rules) : null };
+}
+
+/**
+ * Null: a batch cannot say it, since it has the times of its records as differences to its horizon,
+ * and these would be beyond 2^53. Its tombstones stay, which is what Long.MAX_VALUE asks for.
+ */
+function horizonFor({ minTimestamp }: RecordKeys, rules: CleaningRules): Millis | null {
+  const horizonMs = rules.nowMs + rules.deleteRetentionMs;
+  const isSafe = Number.isSafeInteger(horizonMs) && Number.isSafeInteger(minTimestamp - horizonMs);
+  return isSafe ? horizonMs : null;
 }
