@@ -12,6 +12,12 @@ const repeatsMax = 100;
 /** Patterns that are kept compiled: each rebalance of their groups matches anew. */
 const patternsKeptMax = 1_000;
 
+/**
+ * Characters beyond ASCII, as they are, by number or by class. No topic has one in its name, and to
+ * compile a thousand bytes of them took seconds.
+ */
+const beyondAscii = /\P{ASCII}|\\x\{|\\[pP]/u;
+
 const require = createRequire(import.meta.url);
 const compiled = new Map<string, Re2.RE2JS>();
 
@@ -33,6 +39,9 @@ export const matchTopics: BrokerOptions["matchTopics"] = (pattern, names) => {
 function compile(pattern: string): Re2.RE2JS {
   const [oldest] = compiled.keys();
   if (compiled.size >= patternsKeptMax && oldest !== undefined) compiled.delete(oldest);
+  if (beyondAscii.test(pattern.replaceAll("\\\\", ""))) {
+    throw new Error("names of topics are ASCII: give characters as in [a-z], without \\p and \\x{");
+  }
   const counts = pattern.matchAll(/\{(?:\d*,)?(\d+)/g);
   const repeats = [...counts].reduce((sum, [, count]) => sum + Number(count), 0);
   if (repeats > repeatsMax) {

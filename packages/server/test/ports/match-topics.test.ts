@@ -8,6 +8,7 @@ test.each([
   { pattern: "flights", fits: ["flights"] },
   { pattern: "flights.*", fits: ["flights", "flights.late"] },
   { pattern: "(?i)TRAINS|ships", fits: ["trains"] },
+  { pattern: "\\x66lights|\\\\p", fits: ["flights"] },
   { pattern: "", fits: [] },
 ])("$pattern is matched as a whole", ({ pattern, fits }) => {
   expect(matchTopics(pattern, names)).toEqual(fits);
@@ -20,6 +21,10 @@ test.each([
   "a".repeat(1_001),
   "a".repeat(10_000_000),
   "(.?){99}",
+  "(?i)[B-\u{1e942}]",
+  "(?i)[B-\\x{1e942}]",
+  "\\pL",
+  "[\\P{Greek}]",
   "(.?){1000}".repeat(99),
 ])("%.20s is refused", (pattern) => {
   const answer = matchTopics(pattern, names);
