@@ -24,6 +24,19 @@ export function contentOf(topic: Topic, record: AnyRecord): RecordContent {
   };
 }
 
+/** For a record that has to wait: the program may use its memory again once it has given it. */
+export function copyOf({ key, value, headers }: RecordContent): RecordContent {
+  return {
+    key: copied(key),
+    value: copied(value),
+    headers: headers?.map((header) => ({ key: header.key, value: copied(header.value) })),
+  };
+}
+
+function copied<T>(bytes: T): T | Uint8Array {
+  return bytes instanceof Uint8Array ? new Uint8Array(bytes) : bytes;
+}
+
 interface Part {
   readonly topic: string;
   /** What of the record it is. */

@@ -4,7 +4,7 @@ import type { Connections } from "../cluster/connections.ts";
 import type { Metadata, TopicInfo } from "../cluster/metadata.ts";
 import { SordiniError } from "../errors.ts";
 import { closeTimeoutMsDefault, servedPerTurnMax } from "../limits.ts";
-import type { ProducerSettings } from "../options.ts";
+import { checkIterable, type ProducerSettings } from "../options.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type {
@@ -21,11 +21,11 @@ import { Wait, Waits } from "../waits.ts";
 import type { Batch } from "./batch.ts";
 import { BufferSpace } from "./buffer-space.ts";
 import { Builders } from "./builders.ts";
-import { contentOf, nameOf } from "./content.ts";
+import { contentOf, copyOf, nameOf } from "./content.ts";
+import { waitingMany } from "./many-sends.ts";
 import type { QueueContext } from "./partition-queue.ts";
 import { ProducerName } from "./producer-name.ts";
 import { moveToRecreated } from "./recreated.ts";
-import { sendEach } from "./send-each.ts";
 import { Sender } from "./sender.ts";
 import type { TopicEntry, Waiter, WaitingSend } from "./topic-entry.ts";
 import { TopicWriter } from "./topic-writer.ts";
@@ -105,34 +105,38 @@ export class RecordProducer implements Producer {
     try {
       const entry = this.#entryOf(topic);
       signal?.throwIfAborted();
-      const content = contentOf(topic, record);
-      const timestampMs = timestampOf(record, this.#clock);
-      const { partition } = record;
-      if (!this.#canTake(entry)) {
-        return this.#sendLater(entry, { content, timestampMs, partition, signal });
-      }
-      const sent = this.#put(entry.writer, { content, timestampMs, partition }).addAwaited();
+      const addressed = this.#addressed(topic, record);
+      const sent = this.#canTake(entry)
+        ? this.#put(entry.writer, addressed).addAwaited()
+        : this.#sendLater(entry, addressed, signal);
       return signal === undefined ? sent : abortable(sent, signal);
     } catch (error) {
       return rejected(error);
     }
   }
 
-  sendMany<const T extends Topic>(
+  async sendMany<const T extends Topic>(
     topic: T,
     records: Iterable<RecordFor<T>>,
-    options: SendOptions = {},
+    { signal }: SendOptions = {},
   ): Promise<RecordMetadata[]> {
-    return sendEach(this, { topic, records, options });
+    checkIterable(records, "records");
+    const entry = this.#entryOf(topic);
+    const put = (record: RecordFor<T>, onDelivery: OnDelivery): void => {
+      assert(entry.writer !== null, "records are taken once their topic is known");
+      this.#put(entry.writer, this.#addressed(topic, record)).add(onDelivery);
+    };
+    const many = waitingMany({ records, put, sinceMs: this.#clock.monotonicMs(), signal });
+    let isLeft = true;
+    while (isLeft && this.#canTake(entry)) isLeft = many.putNext();
+    if (isLeft) this.#wait(entry, many);
+    return abortable(many.outcome.promise, signal);
   }
 
   enqueue<const T extends Topic>(topic: T, record: RecordFor<T>, onDelivery: OnDelivery): boolean {
     const entry = this.#entryOf(topic);
     if (!this.#canTake(entry)) return false;
-    const content = contentOf(topic, record);
-    const timestampMs = timestampOf(record, this.#clock);
-    const { partition } = record;
-    this.#put(entry.writer, { content, timestampMs, partition }).add(onDelivery);
+    this.#put(entry.writer, this.#addressed(topic, record)).add(onDelivery);
     return true;
   }
 
@@ -205,6 +209,11 @@ export class RecordProducer implements Producer {
     return writer.info;
   }
 
+  #addressed<T extends Topic>(topic: T, record: RecordFor<T>): Addressed {
+    const content = contentOf(topic, record);
+    return { content, timestampMs: timestampOf(record, this.#clock), partition: record.partition };
+  }
+
   #put(writer: TopicWriter, { content, timestampMs, partition }: Addressed): Batch {
     const { metadata } = this.#context;
     // It may have been added since, for whoever sends the record again.
@@ -218,13 +227,14 @@ export class RecordProducer implements Producer {
 
   #sendLater(
     entry: TopicEntry,
-    send: Omit<WaitingSend, "kind" | "sinceMs" | "outcome">,
+    { content: given, timestampMs, partition }: Addressed,
+    signal: AbortSignal | undefined,
   ): Promise<RecordMetadata> {
     const outcome = Promise.withResolvers<RecordMetadata>();
-    const { content, timestampMs, partition, signal } = send;
+    const content = copyOf(given);
     const sinceMs = this.#clock.monotonicMs();
     this.#wait(entry, { kind: "send", sinceMs, content, timestampMs, partition, signal, outcome });
-    return send.signal === undefined ? outcome.promise : abortable(outcome.promise, send.signal);
+    return outcome.promise;
   }
 
   #wait(entry: TopicEntry, waiting: Waiter): void {
@@ -298,8 +308,11 @@ export class RecordProducer implements Producer {
     if (writer === null || entry.isResting) return;
     for (let count = 0; this.#space.hasRoom; count++) {
       if (count === servedPerTurnMax) return this.#rest(entry);
-      const next = waiting.shift();
+      const next = waiting.first;
       if (next === undefined) break;
+      if (next.kind === "many" && next.putNext()) continue;
+      waiting.shift();
+      if (next.kind === "many") continue;
       if (next.kind === "caller") next.outcome.resolve();
       else if (next.signal?.aborted === true) next.outcome.reject(next.signal.reason);
       else this.#take(writer, next);

@@ -14,7 +14,16 @@ export interface WaitingSend {
   readonly outcome: PromiseWithResolvers<RecordMetadata>;
 }
 
-export type Waiter = WaitingSend | WaitingCaller;
+export type Waiter = WaitingSend | WaitingMany | WaitingCaller;
+
+/** A `sendMany`, of which records are left. */
+export interface WaitingMany {
+  readonly kind: "many";
+  readonly sinceMs: Millis;
+  readonly outcome: PromiseWithResolvers<RecordMetadata[]>;
+  /** There is room for one more. False: there was none, or no more will be sent. Never throws. */
+  readonly putNext: () => boolean;
+}
 
 /** A caller of `ready`, in line with the sends. */
 export interface WaitingCaller {

@@ -115,6 +115,8 @@ export interface Producer extends AsyncDisposable {
 
   /**
    * Resolves in the order of `records` once all are acknowledged; rejects with the first failure.
+   * They are taken as there is room, before whatever is sent to the topic later: leave them as they
+   * are until it has settled.
    */
   sendMany<const T extends Topic>(
     topic: T,

@@ -485,3 +485,60 @@ describe("the end", () => {
     expect(outcome).toMatchObject({ status: "rejected", reason: { code: "CLIENT_CLOSED" } });
   });
 });
+
+describe("what has to wait for its topic or for room", () => {
+  const of = (values: readonly string[]) => values.map((value) => ({ value: value.padEnd(100) }));
+  const offsets = (places: readonly RecordMetadata[]) => places.map(({ offset }) => offset);
+
+  test.each([{}, { bufferBytes: 300, batchBytes: 200 }])("keeps its order: %o", async (options) => {
+    await using w = await world(options);
+    const sent = await Promise.all([
+      w.producer.sendMany("t", of(numbers(6))),
+      w.producer.send("t", { value: "6" }),
+      w.producer.sendMany("t", of(numbers(3, 7))),
+    ]);
+    expect(offsets(sent.flat())).toEqual(numbers(10).map(Number));
+  });
+
+  test.each(["flush", "close"] as const)("is waited for by %s", async (ending) => {
+    await using w = await world({ bufferBytes: 300, batchBytes: 200 });
+    const sent = w.producer.sendMany("t", of(numbers(6)));
+    await w.producer[ending]();
+    expect(w.cluster.log("t").values()).toHaveLength(6);
+    expect(await sent).toHaveLength(6);
+  });
+
+  test("is sent as it was when it was given", async () => {
+    await using w = await world();
+    const value = Buffer.alloc(1);
+    const sent: Promise<unknown>[] = ["a", "b"].map((letter) => {
+      value.write(letter);
+      return w.producer.send("t", { value });
+    });
+    const records = [{ value: "c" }, { value: "d" }];
+    sent.push(w.producer.sendMany("t", records));
+    records.length = 0;
+    await Promise.all(sent);
+    expect(w.cluster.log("t").values()).toEqual(["a", "b", "c", "d"]);
+  });
+
+  test("is given up by an abort: its iterable is closed, and the next one has its turn", async () => {
+    await using w = await world({ bufferBytes: 300, batchBytes: 200 });
+    const abort = new AbortController();
+    let isClosed = false;
+    function* endless() {
+      try {
+        for (let count = 0; ; count++) {
+          if (count === 10) abort.abort(new Error("enough"));
+          yield* of(["x"]);
+        }
+      } finally {
+        isClosed = true;
+      }
+    }
+    const many = w.producer.sendMany("t", endless(), { signal: abort.signal });
+    const next = w.producer.send("t", { value: "next" });
+    await expect(many).rejects.toThrow("enough");
+    expect([(await next).offset, isClosed]).toEqual([10, true]);
+  });
+});
