@@ -182,6 +182,7 @@ export function checkTypes(
   for (const [name, type] of Object.entries(types)) {
     const value: unknown = Reflect.get(options, name);
     if (value === undefined) continue;
+    if (typeof value === "string") checkWellFormed(value, name);
     const isList = typeof type !== "string";
     if (isList ? type.includes(value as string) : optionTypes[type].test(value)) continue;
     const allowed = isList ? type.map(shown).join(", ") : optionTypes[type].words;
@@ -194,7 +195,13 @@ export function checkNames(names: readonly unknown[], what: string): void {
   checkArray(names, what);
   for (const name of names) {
     if (typeof name !== "string") throw invalid(`${what} are names, not ${shown(name)}`);
+    checkWellFormed(name, `one of the ${what}`);
   }
+}
+
+/** Throws for a text that UTF-8 cannot say: no broker could read a request that has it. */
+export function checkWellFormed(text: string, what: string): void {
+  if (!text.isWellFormed()) throw invalid(`${what} is ${shown(text)}, with half of a character`);
 }
 
 /** Says what belongs in a topic's definition instead of `given`, such as a bare schema. */

@@ -170,10 +170,13 @@ export class RecordConsumer implements Consumer {
   async seek(target: TopicPartition & { readonly to: StartPosition }): Promise<void> {
     const { topic, partition, to } = target;
     const [iteration, assigned] = this.#assigned(target);
+    if (typeof to === "number") checkOffset(to);
+    const seek = ++assigned.seeks;
     const offset =
       typeof to === "number"
-        ? checkOffset(to)
+        ? to
         : await abortable(iteration.offsetOf({ topic, partition, from: to }), this.#closing.signal);
+    if (seek !== assigned.seeks) return;
     // Also while a member leaves: what it commits must not pass what it has gone back to.
     if (iteration.find(target) === assigned) iteration.moveTo(assigned, offset);
   }

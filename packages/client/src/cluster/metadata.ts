@@ -2,6 +2,7 @@ import type { Millis } from "@sordini/base";
 import { clientService, type CurrentLeaderMessage, type ReceivedResponseOf } from "@sordini/rpc";
 import { errorOf, SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax, lagMsMax, metadataRoundMs, namesPerRequestMax } from "../limits.ts";
+import { checkWellFormed } from "../options.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { PartitionDescription } from "../types/admin.ts";
 import { abortable, pause, retryDelayMs, wideRetryDelayMs, within } from "../waiting.ts";
@@ -118,6 +119,7 @@ export class Metadata {
    * `timeoutMs`.
    */
   async lookUp(name: string, options: LookUpOptions): Promise<TopicInfo> {
+    checkWellFormed(name, "the topic"); // it would be in every later question, too
     const { signal } = options;
     const search = new TopicSearch(this.#runtime.clock, options);
     this.#searches.add(search);

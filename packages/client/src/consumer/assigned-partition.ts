@@ -33,6 +33,8 @@ export class AssignedPartition implements TopicPartition {
   assignmentId = 0;
   /** Grows when the rest of a batch that the program is reading must not be given out. */
   version = 0;
+  /** How often the program has called `seek`: the last call counts, whichever ends last. */
+  seeks = 0;
   /** Nothing is fetched while there is one. */
   readonly pauses = new Set<PauseReason>();
   /** The stream that brings its batches; null while it waits to be placed on one. */

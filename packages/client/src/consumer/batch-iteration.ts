@@ -55,6 +55,8 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   readonly #partitions = new Map<string, AssignedPartition>();
   #isStarted = false;
   #chunk: Chunk | null = null;
+  /** The next batch is, on another thread: whoever else asks for one meanwhile comes after it. */
+  #isUnpacking = false;
   #failure: { readonly reason: unknown } | null = null;
   #isEnded = false;
   readonly #changes = new Changes();
@@ -203,6 +205,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
 
   /** The next batch of what has arrived; null when there is none, or all was read. */
   #nextArrived(): FetchedBatch | Promise<FetchedBatch | null> | null {
+    if (this.#isUnpacking) return null;
     for (;;) {
       this.#chunk ??= this.#chunks.shift() ?? null;
       if (this.#chunk === null) return null;
@@ -239,11 +242,15 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   async #unpacked(
     packed: Promise<FetchedBatch | null>,
   ): Promise<IteratorResult<FetchedBatch, undefined>> {
+    this.#isUnpacking = true;
     try {
       const batch = await packed;
       if (batch !== null && !this.isOver) return { done: false, value: batch };
     } catch (error) {
       this.fail(error);
+    } finally {
+      this.#isUnpacking = false;
+      this.wake();
     }
     return this.#nextLater();
   }
@@ -272,6 +279,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   }
 
   get #isAllRead(): boolean {
+    if (this.#isUnpacking) return false;
     for (const { isFinished } of this.#partitions.values()) if (!isFinished) return false;
     return true;
   }

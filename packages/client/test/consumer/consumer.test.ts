@@ -184,6 +184,31 @@ describe("seek, pause, resume, position", () => {
     }
   });
 
+  test("two loops over the same batches miss none while one is unpacked", async () => {
+    await using w = await world([]);
+    const producer = w.client.producer({ compression: "gzip", batchBytes: 1_000_000 });
+    for (let i = 0; i < 4; i++) await producer.send("t", { value: randomBytes(400_000) });
+    const shared = w.consumer({ stopAtEnd: true }).batches("t");
+    const seen: number[] = [];
+    const work = async (): Promise<void> => {
+      for await (const batch of shared) seen.push(batch.firstOffset);
+    };
+    await Promise.all([work(), work()]);
+    expect(seen).toEqual([0, 1, 2, 3]);
+  });
+
+  test("of two seeks that overlap the later one counts", async () => {
+    await using w = await world(batches);
+    const consumer = w.consumer();
+    await consumer.subscribe([topic]).next();
+    const place = { topic: "t", partition: 0 };
+    await Promise.all([
+      consumer.seek({ ...place, to: "latest" }),
+      consumer.seek({ ...place, to: 2 }),
+    ]);
+    expect(consumer.position(place)).toBe(2);
+  });
+
   test("a pause holds from the moment in which it is said", async () => {
     await using w = await world(batches);
     const consumer = w.consumer();
