@@ -51,7 +51,8 @@ export class FetchSession {
   readonly #answered = new Set<string>();
   #missing: FetchResult[] = [];
   #isFirst = true;
-  isUnderWay = false;
+  /** Of the round that is under way. */
+  #answer: ((results: readonly FetchResult[]) => void) | null = null;
 
   constructor(cursor: FetchCursor<Asked>, topicIdOf: TopicIdOf) {
     this.#cursor = cursor;
@@ -60,6 +61,10 @@ export class FetchSession {
 
   get size(): number {
     return this.#places.size;
+  }
+
+  get isUnderWay(): boolean {
+    return this.#answer !== null;
   }
 
   /** False: more partitions than this client, or all together, may read. */
@@ -84,13 +89,10 @@ export class FetchSession {
    * partitions stand. All that is answered counts as held until `sent`.
    */
   next(round: FetchRound): Promise<readonly FetchResult[]> {
-    this.isUnderWay = true;
     const maxWaitMs = this.#missing.length > 0 ? 0 : round.maxWaitMs;
     return new Promise((resolve) => {
-      this.#cursor.next({ ...round, maxWaitMs }, (results) => {
-        this.isUnderWay = false;
-        resolve(this.#toResults(results));
-      });
+      this.#answer = resolve;
+      this.#cursor.next({ ...round, maxWaitMs }, (found) => this.#endRound(this.#toResults(found)));
     });
   }
 
@@ -101,8 +103,15 @@ export class FetchSession {
     this.#cursor.sent(bytes);
   }
 
+  /** A round that is under way ends with nothing: later answers of its connection wait for it. */
   close(): void {
     this.#cursor.close();
+    this.#endRound([]);
+  }
+
+  #endRound(results: readonly FetchResult[]): void {
+    this.#answer?.(results);
+    this.#answer = null;
   }
 
   #assign(key: string, wanted: Wanted): void {
