@@ -1,6 +1,6 @@
-import { bounded, type Failure, failure, nearestNames } from "@sordini/base";
+import { bounded, type Failure, failure, nearestNames, utf8Encode } from "@sordini/base";
 import type { ConfigType } from "./config-types.ts";
-import { configKeyLengthMax, configValueLengthMax } from "./limits.ts";
+import { configKeyLengthMax, configValueBytesMax } from "./limits.ts";
 import { serverConfigs } from "./server-settings.ts";
 import { sameByOtherName } from "./similar-names.ts";
 import { type ConfigResourceType, topicConfigs } from "./topic-settings.ts";
@@ -42,9 +42,10 @@ function checkLengths(key: string, value: string | null): Failure | null {
     const what = `no configuration has a name of ${key.length} characters`;
     return failure("INVALID_CONFIG", `${what}: the longest allowed is ${configKeyLengthMax}`);
   }
-  if (value === null || value.length <= configValueLengthMax) return null;
-  const what = `${key} is given ${value.length} characters`;
-  return failure("INVALID_CONFIG", `${what}: a value has at most ${configValueLengthMax}`);
+  const bytes = utf8Encode(value ?? "").length;
+  if (bytes <= configValueBytesMax) return null;
+  const what = `${key} is given ${bytes} bytes`;
+  return failure("INVALID_CONFIG", `${what}: a value has at most ${configValueBytesMax}`);
 }
 
 function whyUnknown(owner: ConfigResourceType, key: string): Failure {

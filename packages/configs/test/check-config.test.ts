@@ -52,6 +52,9 @@ describe("checking a setting", () => {
   test("giants are refused before anything is made of them, a message included (B23)", () => {
     const key = "leader.replication.throttled.replicas";
     expect(checkConfig("topic", { key, value: "x".repeat(32_767) })).toBeNull();
+    expect(checkConfig("topic", { key, value: "€".repeat(11_000) })?.message).toContain(
+      "is given 33000 bytes",
+    );
     const giant = "x".repeat(10_000_000); // to look for similar names would take minutes
     for (const pair of [
       { key: giant, value: "1" },

@@ -1,4 +1,4 @@
-import { MalformedError } from "@sordini/base";
+import { AssertionError, MalformedError } from "@sordini/base";
 import type { Caller } from "@sordini/broker";
 import {
   type Api,
@@ -8,6 +8,7 @@ import {
   openRequest,
   type ResponseOf,
 } from "@sordini/wire";
+import { ClosingError } from "./connections/closing-error.ts";
 import type { Answer } from "./connections/connection.ts";
 import { unsupportedVersion } from "./handlers/18-api-versions.ts";
 import type { Context, Handler } from "./handlers/handler.ts";
@@ -50,11 +51,26 @@ export function dispatch(
   };
   const toAnswer = (response: ResponseOf<Api> | null): Answer | null => {
     if (response === null) return null;
-    const parts = encodeResponse(handler.api, incoming.header, response);
+    const parts = written(handler.api, incoming, response);
     return onSent === undefined ? { parts } : { parts, onSent };
   };
   const response = handler.handle(request, context);
   return response instanceof Promise ? response.then(toAnswer) : toAnswer(response);
+}
+
+/**
+ * Answers repeat what strangers have said, perhaps by the other door or in another version, and
+ * this one may have no way to say it. To write an answer changes nothing, so no invariant is at
+ * stake: it costs its connection, with a line in the log, and not the process.
+ */
+function written(api: Api, { header }: IncomingRequest, response: ResponseOf<Api>): Uint8Array[] {
+  try {
+    return encodeResponse(api, header, response);
+  } catch (error) {
+    if (!(error instanceof AssertionError)) throw error;
+    const what = `the answer to ${api.name} v${header.apiVersion}`;
+    throw new ClosingError(`${what} cannot be written: ${error.message}`);
+  }
 }
 
 /** Bytes of a request that the core does not count itself, as it does those of records. */

@@ -52,6 +52,9 @@ export class TopicCreator {
     const command = { kind: "createTopics", topics: [topic], validateOnly: false } as const;
     const call = { caller, timeoutMs: topicCreationMsMax };
     const reply = await this.#broker.submit(command, call);
-    if (!isFailure(reply)) await this.untilKnown([name]);
+    if (isFailure(reply)) return;
+    const refused = reply.topics.find((each) => "error" in each);
+    const isThere = refused === undefined || refused.error === "TOPIC_ALREADY_EXISTS";
+    if (isThere) await this.untilKnown([name]);
   }
 }

@@ -11,6 +11,7 @@ export class Conversation {
   readonly #chunks: AsyncIterator<Buffer>;
   #received = Buffer.alloc(0);
   #asked = 0;
+  #lastFrame: Promise<Uint8Array> = Promise.resolve(new Uint8Array(0));
 
   private constructor(socket: Socket) {
     this.#socket = socket;
@@ -25,12 +26,13 @@ export class Conversation {
     return new Conversation(socket);
   }
 
-  /** One question at a time. Rejects when the broker closes the connection instead. */
+  /** Questions may overlap. Rejects when the broker closes the connection instead. */
   async ask<A extends Api>(api: A, apiVersion: number, request: Question<A>): Promise<Reply<A>> {
     const correlationId = ++this.#asked;
     const header = { apiVersion, correlationId, clientId: "conversation" };
     this.#socket.write(Buffer.concat(encodeRequest(api, header, request)));
-    const reply = decodeResponse(api, apiVersion, await this.#frame());
+    this.#lastFrame = this.#lastFrame.then(() => this.#frame());
+    const reply = decodeResponse(api, apiVersion, await this.#lastFrame);
     if (reply.correlationId !== correlationId) throw new Error("an answer to another question");
     return reply.response;
   }

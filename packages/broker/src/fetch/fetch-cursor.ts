@@ -303,7 +303,8 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
       place.hadNews = true;
       return;
     }
-    if (place.foundBytes >= place.asked.bytesMax) {
+    // A partition gives its first batch, however little was asked of it (KIP-74).
+    if (place.foundBytes >= Math.max(1, place.asked.bytesMax)) {
       this.#later.add(place);
       return;
     }

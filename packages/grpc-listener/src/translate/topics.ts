@@ -69,7 +69,7 @@ export const deleteTopics: Translation<DeleteTopics, typeof adminService.deleteT
       errorCode === 0
         ? { name, topicId }
         : {
-            name: name || null,
+            name: name === "" && topicId !== "" ? null : name,
             topicId: topicId || null,
             error: errorName(errorCode),
             message: errorMessage,

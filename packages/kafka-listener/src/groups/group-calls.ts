@@ -8,7 +8,7 @@ import { requestMsDefault } from "../limits.ts";
  */
 export class GroupCalls {
   readonly #groups: GroupsApi;
-  readonly #open = new Set<Pick<GroupCall<AskedCommand>, "cancel">>();
+  readonly #open = new Set<GroupCall<AskedCommand>>();
 
   constructor(groups: GroupsApi) {
     this.#groups = groups;
@@ -20,6 +20,14 @@ export class GroupCalls {
     const reply = await call.reply;
     this.#open.delete(call);
     return reply;
+  }
+
+  /**
+   * Resolves once all that was asked so far is answered. A question does not wait for the
+   * coordinator's commands by itself, and its client counts on the order in which it has spoken.
+   */
+  async answered(): Promise<void> {
+    await Promise.all(Array.from(this.#open, ({ reply }) => reply));
   }
 
   /** The connection went away. What it has asked for is done, and nobody is told. */

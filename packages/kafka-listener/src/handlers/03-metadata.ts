@@ -119,15 +119,19 @@ function lookUpId(topicId: string, { metadata }: Context["broker"]): TopicState 
   return isFailure<TopicDescription>(topic) ? topic : metadata.topicState(topic.name);
 }
 
+/** A request may leave the name of a topic out two versions before an answer may. */
+const namelessSince = 12;
+
 type DescribeContext = Context & { readonly operations: number };
 
 async function describeAll(found: readonly Found[], context: DescribeContext) {
   const { broker, caller, operations: topicAuthorizedOperations } = context;
   const live = liveOn(broker, caller.listener);
+  const noName = context.version < namelessSince ? "" : null;
   const describe = (topic: Found) => {
     const { name, topicId } = topic;
     if (isFailure<TopicState>(topic)) {
-      return { errorCode: errorCode(topic.error), name, topicId, partitions: [] };
+      return { errorCode: errorCode(topic.error), name: name ?? noName, topicId, partitions: [] };
     }
     const partitions = broker.metadata.partitionsOf(topic).map((each) => toPartition(each, live));
     const isInternal = isInternalTopic(topic.name);

@@ -21,7 +21,8 @@ export const offsetFetch = handler({
   api: apis.offsetFetch,
   versions: [1, 10],
   async handle(request, context) {
-    const { broker, caller, version } = context;
+    const { broker, caller, version, groupCalls } = context;
+    await groupCalls.answered();
     const groups = version < batchedSince ? [onlyGroupOf(request)] : request.groups;
     const asked = groups.map((group) => toAsked(group, request.requireStable, context));
     const found = await broker.groups.fetchOffsets(asked, { caller, timeoutMs: requestMsDefault });

@@ -67,12 +67,13 @@ interface FetchOptions {
   readonly session?: readonly [id: number, epoch: number];
   readonly maxWaitMs?: number;
   readonly lastFetchedEpoch?: number;
+  readonly partitionMaxBytes?: number;
 }
 
 async function fetch(topicId: string | null, options: FetchOptions = {}) {
   const { offset = 0, partition = 0, session = [0, -1], maxWaitMs = 0 } = options;
-  const { lastFetchedEpoch = -1 } = options;
-  const place = { partition, fetchOffset: offset, partitionMaxBytes: 1 << 20, lastFetchedEpoch };
+  const { lastFetchedEpoch = -1, partitionMaxBytes = 1 << 20 } = options;
+  const place = { partition, fetchOffset: offset, partitionMaxBytes, lastFetchedEpoch };
   const answer = await broker.ask(apis.fetch, 17, {
     ...{ maxWaitMs, minBytes: 1, sessionId: session[0], sessionEpoch: session[1] },
     topics: topicId === null ? [] : [{ topicId, partitions: [place] }],
@@ -298,4 +299,34 @@ test("a topic decides whose time its records have, and refuses some by name", as
   const startMs = Date.now();
   const timeOf = async () => Number((await produce(topicId, batchOf("new"))).logAppendTimeMs);
   await expect.poll(timeOf).toBeGreaterThanOrEqual(startMs);
+});
+
+// Java's consumer does so when it closes.
+test.each([
+  { what: "ends", epoch: -1 },
+  { what: "begins anew", epoch: 0 },
+])("a fetch that waits is answered when its session $what", async ({ epoch }) => {
+  const topicId = await createTopic(`overtaken${epoch}`, 1);
+  const { sessionId } = await fetch(topicId, { session: [0, 0] });
+  const waiting = fetch(null, { session: [sessionId, 1], maxWaitMs: 600_000 });
+  const last = fetch(null, { session: [sessionId, epoch] });
+  expect(await waiting).toMatchObject({ errorCode: 0, partitions: [] });
+  expect(await last).toMatchObject({ errorCode: 0, sessionId: 0 });
+});
+
+test("a fetch gets the first batch, however little it asks for (KIP-74)", async () => {
+  const topicId = await createTopic("little", 1);
+  await produce(topicId, batchOf("a"));
+  const { partitions } = await fetch(topicId, { partitionMaxBytes: 0 });
+  expect(partitions[0]?.records).toHaveLength(batchOf("a").length);
+});
+
+test("a topic without a name is refused in versions that cannot say null", async () => {
+  const deleted = await broker.ask(apis.deleteTopics, 1, { topicNames: [""], timeoutMs: 5000 });
+  expect(deleted.responses).toMatchObject([{ name: "" }]);
+  expect(deleted.responses[0]?.errorCode).not.toBe(0);
+  const { topics } = await broker.ask(apis.metadata, 10, { topics: [{ name: null }] });
+  expect(topics.map(({ name, errorCode }) => [name, errorName(errorCode)])).toEqual([
+    ["", "INVALID_REQUEST"],
+  ]);
 });

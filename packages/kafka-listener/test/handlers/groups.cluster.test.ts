@@ -291,3 +291,19 @@ test("a small request does not become gigabytes by naming one thing again and ag
   expect.soft(errors).toEqual(times(3, "INVALID_REQUEST"));
   expect(named((await broker.ask(apis.offsetDelete, 0, request)).errorCode)).toBe("NONE");
 });
+
+test("offsets that are asked for behind a commit are those of the commit", async () => {
+  const groupId = "hasty";
+  for (const committedOffset of [1, 2, 3]) {
+    const partitions = [{ partitionIndex: 0, committedOffset, committedMetadata: "" }];
+    const [, fetched] = await Promise.all([
+      broker.ask(apis.offsetCommit, 8, {
+        groupId,
+        memberId: "",
+        topics: [{ name: topic, partitions }],
+      }),
+      broker.ask(apis.offsetFetch, 7, { groupId, topics: null }),
+    ]);
+    expect(fetched.topics).toMatchObject([{ partitions: [{ committedOffset }] }]);
+  }
+});
