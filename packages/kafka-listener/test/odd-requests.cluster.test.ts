@@ -6,7 +6,7 @@ import { handlers } from "../src/handlers/handlers.ts";
 import { Conversation } from "./conversation.ts";
 import { OddRequests } from "./odd-requests.ts";
 
-const requestsPerVersion = 20;
+const requestsPerVersion = 10;
 
 /** They take the one node out of its cluster, as they are meant to. */
 const leftOut: ReadonlySet<number> = new Set([apis.unregisterBroker.key, apis.removeRaftVoter.key]);

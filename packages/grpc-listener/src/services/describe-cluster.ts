@@ -1,5 +1,6 @@
 import type { BrokerApi, TopicState } from "@sordini/broker";
 import type { adminService, UnaryHandler } from "@sordini/rpc";
+import { needsMetadata } from "./needs-metadata.ts";
 import { inTurns } from "./wide-answers.ts";
 
 /** What one broker holds of a topic, or of all. */
@@ -22,6 +23,7 @@ export function describeClusterHandler(
   const known = new WeakMap<TopicState, HeldByBroker>();
 
   return async (_, origin) => {
+    needsMetadata(broker);
     const caller = origin.getPeer();
     const topics = metadata.topics();
     const entries = topics.reduce(

@@ -2,6 +2,7 @@ import { errorCode, isFailure } from "@sordini/base";
 import type { BrokerApi } from "@sordini/broker";
 import type { ConfigResource, DescribedConfig } from "@sordini/metadata";
 import { type adminService, EncodedMessage, sordini, type UnaryHandler } from "@sordini/rpc";
+import { needsMetadata } from "./needs-metadata.ts";
 import { inTurns, refuseTwice } from "./wide-answers.ts";
 
 const { DescribeConfigsResponse } = sordini.admin.v1;
@@ -13,6 +14,7 @@ export function describeConfigsHandler(
   broker: Pick<BrokerApi, "metadata" | "wide">,
 ): UnaryHandler<typeof adminService.describeConfigs> {
   return async ({ resources }, origin) => {
+    needsMetadata(broker);
     refuseTwice(resources.map(({ type, name }) => `${type} ${JSON.stringify(name)}`));
     const entries = resources.length * entriesPerTopic;
     return inTurns({ wide: broker.wide, caller: origin.getPeer(), entries }, async (pause) => {

@@ -1,6 +1,7 @@
 import type { BrokerApi } from "@sordini/broker";
 import type { adminService, UnaryHandler } from "@sordini/rpc";
 import { callersBy } from "./callers.ts";
+import { needsMetadata } from "./needs-metadata.ts";
 import { inTurns } from "./wide-answers.ts";
 
 /** Which replicas lie where on this broker's disks. Logs of deleted topics are left out. */
@@ -9,7 +10,8 @@ export function describeLogDirsHandler(
   listener: string,
 ): UnaryHandler<typeof adminService.describeLogDirs> {
   const callerOf = callersBy(listener);
-  return (_, origin) => {
+  return async (_, origin) => {
+    needsMetadata(broker);
     const directories = broker.describeDirectories(callerOf(origin));
     const entries = directories.reduce((sum, { logs }) => sum + logs.length, 0);
     return inTurns({ wide: broker.wide, caller: origin.getPeer(), entries }, async () => ({

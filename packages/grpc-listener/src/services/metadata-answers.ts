@@ -12,9 +12,9 @@ import {
   encodedField,
   type ReceivedRequestOf,
   sordini,
-  toStatusError,
 } from "@sordini/rpc";
 import { partitionsPerStep } from "../limits.ts";
+import { needsMetadata } from "./needs-metadata.ts";
 import { inTurns, refuseTwice } from "./wide-answers.ts";
 
 type MetadataRequest = ReceivedRequestOf<typeof clientService.getMetadata>;
@@ -40,7 +40,7 @@ export class MetadataAnswers {
 
   async answer(request: MetadataRequest, caller: string): Promise<EncodedMessage> {
     const { metadata } = this.#broker;
-    if (metadata.brokers().length === 0) throw notYet();
+    needsMetadata(this.#broker);
     // As it is now: what is looked up later may be newer, and may be called older than it is.
     const { metadataOffset } = metadata;
     if (request.allTopics) return this.#message(metadataOffset, [await this.#allTopics()]);
@@ -148,12 +148,6 @@ function encodeMissing(name: string, { error, message: errorMessage }: Failure):
 function toMessage({ partition, leader, leaderEpoch, replicas, isr }: PartitionDescription) {
   const members = { replicas: [...replicas], isr: [...isr] };
   return { partition, leaderId: leader, leaderEpoch, ...members };
-}
-
-// A broker that has not heard from the controllers yet knows no topic: to say so would be a lie.
-function notYet(): Error {
-  const details = "this broker is starting and has no metadata yet; ask another one";
-  return toStatusError("UNAVAILABLE", details);
 }
 
 /** The brokers that listen under `listener`, with their place on it. */

@@ -67,8 +67,10 @@ async function serveKafka(
 ): Promise<void> {
   const server = await kafka.server();
   const more = socket.read() as Buffer | null; // came while the server was loaded
-  if (server === null || socket.destroyed) {
-    socket.destroy();
+  if (socket.destroyed) return;
+  if (server === null) {
+    // Only after a reset does kafkajs try its next address: after an orderly end, this one again.
+    socket.resetAndDestroy();
     return;
   }
   const transport = readIntoFixedBuffer(socket, (bytes) => connection.receive(bytes));

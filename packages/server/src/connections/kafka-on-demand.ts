@@ -20,9 +20,9 @@ export class KafkaOnDemand {
     this.#broker = broker;
   }
 
-  /** Null before it is open. */
+  /** Null before it is open, and while no controller has told its broker anything. */
   server(): Promise<KafkaServer> | null {
-    if (this.#broker === null) return null;
+    if (this.#broker === null || this.#broker.metadata.brokers().length === 0) return null;
     this.#server ??= load(this.#options, this.#broker);
     return this.#server;
   }
