@@ -58,7 +58,7 @@ export interface FoundPartition {
   readonly replicas: readonly NodeId[];
   /** The one of them whose log goes furthest: the others follow it. */
   readonly best: NodeId;
-  /** The newest leader epoch in it. */
+  /** The leader epoch of the newest batch in it. */
   readonly leaderEpoch: number;
 }
 
@@ -76,7 +76,7 @@ export function recoveredRecords(
   const nextProducerId = image.nextProducerId + recoveryProducerIdGap;
   return [
     ...imageToRecords(image).map(behindGap),
-    ...found.topics.flatMap(topicRecords),
+    ...found.topics.flatMap((topic) => topicRecords(topic, lastBrokerEpoch)),
     { kind: "brokerEpochGiven", v: 1, lastBrokerEpoch },
     { kind: "producerIdsGiven", v: 1, nextProducerId },
   ];
@@ -92,8 +92,12 @@ function behindGap(record: MetadataRecord): MetadataRecord {
   };
 }
 
-/** Nobody leads until the broker with the longest log is back. */
-function topicRecords({ topicId, name, partitions }: FoundTopic): MetadataRecord[] {
+/**
+ * Nobody leads until the broker with the longest log is back. A log may have begun later epochs
+ * than its last batch tells, a whole gap later for each earlier recovery, and would take a smaller
+ * one for the past. Broker epochs have gone through all those gaps too: `gap` is the last one.
+ */
+function topicRecords({ topicId, name, partitions }: FoundTopic, gap: number): MetadataRecord[] {
   return [
     { kind: "topic", v: 1, topicId, name, internal: isInternalTopic(name) },
     ...partitions.map(
@@ -105,8 +109,8 @@ function topicRecords({ topicId, name, partitions }: FoundTopic): MetadataRecord
         replicas,
         isr: [best],
         leader: -1,
-        leaderEpoch: leaderEpoch + recoveryEpochGap,
-        partitionEpoch: recoveryEpochGap,
+        leaderEpoch: leaderEpoch + gap,
+        partitionEpoch: gap,
       }),
     ),
   ];

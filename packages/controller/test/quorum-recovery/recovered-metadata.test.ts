@@ -121,7 +121,19 @@ test("a recovered folder votes, and everything goes on behind a gap", async () =
   const after = applyBatch(emptyImage, read).image;
   expect(after.topics.get(topicId)?.partitions.get(0)).toMatchObject({ leaderEpoch: 10_003 });
   expect(after.topics.get(lost.topicId)?.partitions.get(0)).toMatchObject({
-    ...{ leader: -1, isr: [2], replicas: [1, 2], leaderEpoch: 10_007 },
+    ...{ leader: -1, isr: [2], replicas: [1, 2], leaderEpoch: 10_047 },
   });
   expect(after.lastBrokerEpoch).toBe(10_040);
+});
+
+test("a topic that is rebuilt again goes on behind epochs that it began without a batch", () => {
+  const partitions = [{ partition: 0, replicas: [1], best: 1, leaderEpoch: 0 }];
+  const topics = [{ topicId, name: "idle", partitions }];
+  const recovered = (brokerEpoch: number) =>
+    applyBatch(emptyImage, recoveredRecords(emptyImage, { brokerEpoch, topics })).image;
+  const epochIn = (image: typeof emptyImage) =>
+    image.topics.get(topicId)?.partitions.get(0)?.leaderEpoch ?? -1;
+  const first = recovered(3);
+  const second = recovered(first.lastBrokerEpoch + 1);
+  expect(epochIn(second)).toBeGreaterThanOrEqual(epochIn(first) + 10_000);
 });
