@@ -10,7 +10,7 @@ export function clusterFinalize(context: Context): Command {
     summary:
       "End an upgrade: every node runs the new version, and the metadata may use what it has.\n" +
       "Refused, by name, while one does not. After that no node can go back to the version before.",
-    examples: ["sordini cluster finalize", "sordini cluster finalize 2"],
+    examples: ["sordini cluster finalize", "sordini cluster finalize 1"],
   })
     .argument("[level]", "of metadata.version; default: the newest", wholeNumber(1))
     .action(async (level: number | undefined, _: object, command: Command) => {

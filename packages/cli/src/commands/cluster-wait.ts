@@ -1,6 +1,6 @@
 import { setTimeout } from "node:timers/promises";
 import type { Command } from "commander";
-import type { Admin } from "@sordini/client";
+import type { Admin, TopicDescription } from "@sordini/client";
 import { wholeNumber } from "../arguments.ts";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
@@ -70,6 +70,30 @@ async function look(admin: Admin, wanted: number): Promise<{ isReady: boolean; s
   if (behind.length > 0) {
     return notYet(`${counted(behind.length, "partition")} not in sync, such as ${behind[0]}`);
   }
+  const [unserved] = await replicasOutOfService(admin, topics);
+  if (unserved !== undefined) return notYet(`${unserved} is out of service, see that broker's log`);
   const state = `${counted(brokers.length, "broker")} active, all replicas in sync`;
   return { isReady: true, state };
+}
+
+/** A damaged replica that no other can stand in for stays in the ISR: only its broker knows. */
+async function replicasOutOfService(
+  admin: Admin,
+  topics: readonly TopicDescription[],
+): Promise<readonly string[]> {
+  const served = new Set<string>();
+  for (const { nodeId, logDirs } of await admin.describeLogDirs()) {
+    const replicas = logDirs.flatMap((each) => (each.online ? each.replicas : []));
+    for (const { topic, partition } of replicas) served.add(replicaName(topic, partition, nodeId));
+  }
+  const all = topics.flatMap(({ name, partitions }) =>
+    partitions.flatMap(({ partition, replicas }) =>
+      replicas.map((nodeId) => replicaName(name, partition, nodeId)),
+    ),
+  );
+  return all.filter((replica) => !served.has(replica));
+}
+
+function replicaName(topic: string, partition: number, nodeId: number): string {
+  return `${topic}-${partition} on broker ${nodeId}`;
 }

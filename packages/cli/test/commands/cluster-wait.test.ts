@@ -12,6 +12,8 @@ interface State {
   /** Of the voter on node 2. */
   readonly lastContactMs?: number;
   readonly observers?: readonly number[];
+  /** The broker whose replica is damaged. */
+  readonly damagedOn?: number;
 }
 
 const well: State = { controllerId: 1, registered: [1, 2], fenced: [], leader: 1, isr: [1, 2] };
@@ -38,6 +40,12 @@ function wait(states: State[], timeout: string) {
       const observers = (state.observers ?? []).map((nodeId) => ({ ...up, nodeId }));
       return { leaderId: 1, leaderEpoch: 1, highWatermark: 9, voters, observers };
     },
+    describeLogDirs: async () =>
+      state.registered.map((nodeId) => {
+        const held = { topic: "orders", partition: 0, sizeBytes: 0 };
+        const replicas = nodeId === state.damagedOn ? [] : [held];
+        return { nodeId, logDirs: [{ path: "/data", online: true, replicas }], error: null };
+      }),
     listTopics: async () => [{ ...topic, partitions: 1, replicationFactor: 2 }],
     describeTopics: async () => [
       { ...topic, partitions: [{ ...state, partition: 0, leaderEpoch: 0, replicas: [1, 2] }] },
@@ -62,6 +70,7 @@ test.each([
   [{ observers: [2] }, "controller 2 has a new disk and no vote (`sordini quorum remove 2`"],
   [{ observers: [3] }, "there are 2 voters, and controller 3 has no vote (`sordini quorum add 3`)"],
   [{ isr: [1] }, "1 partition not in sync, such as orders-0"],
+  [{ damagedOn: 2 }, "orders-0 on broker 2 is out of service"],
   [{ leader: null }, "1 partition not in sync, such as orders-0"],
 ])("gives up at its timeout, and says why: %j", async (trouble, why) => {
   const stderr = expect.stringContaining(why);
