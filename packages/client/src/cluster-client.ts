@@ -92,7 +92,7 @@ export class ClusterClient implements ClientApi {
       offsets: this.#leaders(settings.topicTimeoutMs),
       settings,
       group: groupSettings(options),
-      newProducer: () => this.producer(),
+      newProducer: (options) => this.producer(options),
       onClosed: (closed) => this.#consumers.delete(closed),
     });
     this.#consumers.add(consumer);

@@ -14,7 +14,7 @@ import { fetchCommitted } from "./group/starts.ts";
 import { Subscription } from "./group/subscription.ts";
 import { closeTimeoutMsDefault } from "./limits.ts";
 import { checkArray, checkIterable, invalid, notASerde, refuseUnknown, shown } from "./options.ts";
-import { DeadLetters } from "./run/dead-letters.ts";
+import { deadLetterOptions, DeadLetters } from "./run/dead-letters.ts";
 import { Runner } from "./run/runner.ts";
 import { runSettings } from "./run/settings.ts";
 import type {
@@ -34,14 +34,14 @@ import type {
   OffsetToCommit,
   RunOptions,
 } from "./types/group.ts";
-import type { CloseOptions, Producer } from "./types/producer.ts";
+import type { CloseOptions, Producer, ProducerOptions } from "./types/producer.ts";
 import type { Topic, TopicDefinition, TopicPartition } from "./types/topic.ts";
 import { abortable } from "./waiting.ts";
 
 export interface ConsumerContext extends Omit<IterationContext, "supply" | "signal" | "onEnd"> {
   readonly group: GroupSettings | null;
   /** For dead letters. */
-  readonly newProducer: () => Producer;
+  readonly newProducer: (options: ProducerOptions) => Producer;
   readonly onClosed: (consumer: RecordConsumer) => void;
 }
 
@@ -116,7 +116,11 @@ export class RecordConsumer implements Consumer {
     const deadLetters =
       topic === undefined
         ? null
-        : new DeadLetters({ topic, groupId: group.group, producer: newProducer() });
+        : new DeadLetters({
+            topic,
+            groupId: group.group,
+            producer: newProducer(deadLetterOptions),
+          });
     const { membership } = this.#join({ group, subscription, signal, isLoop: false });
     await new Runner({
       ...how,

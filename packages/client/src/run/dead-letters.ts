@@ -2,13 +2,16 @@ import { inspect } from "node:util";
 import { FetchedRecord } from "../consumer/record.ts";
 import { SordiniError } from "../errors.ts";
 import { deadLetterTextLengthMax } from "../limits.ts";
-import type { Producer } from "../types/producer.ts";
+import type { Producer, ProducerOptions } from "../types/producer.ts";
 
 export interface DeadLettersOptions {
   readonly topic: string;
   readonly groupId: string;
   readonly producer: Producer;
 }
+
+/** A record may have fitted its topic only because it was compressed. Every client reads gzip. */
+export const deadLetterOptions: ProducerOptions = { compression: "gzip" };
 
 const prefix = "sordini.dead-letter.";
 

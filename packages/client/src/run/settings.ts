@@ -22,7 +22,8 @@ export function runSettings(options: RunOptions): RunSettings {
   refuseUnknown(retry, { what: "retry", known: ["attempts", "backoffMs"], required: ["attempts"] });
   const { attempts, backoffMs = backoffMsDefault } = retry;
   const [backoffMsFirst = Number.NaN, backoffMsMax = backoffMsFirst] = [backoffMs].flat();
-  checkNumbers({ concurrency, attempts }, { concurrency: 1, attempts: 1 });
+  checkNumbers({ concurrency }, { concurrency: 1 });
+  if (attempts !== Number.POSITIVE_INFINITY) checkNumbers({ attempts }, { attempts: 1 });
   checkNumbers({ backoffMs: backoffMsFirst }, { backoffMs: 0 });
   checkNumbers({ backoffMs: backoffMsMax }, { backoffMs: backoffMsFirst });
   return { concurrency, orderBy, attempts, backoffMsFirst, backoffMsMax, deadLetter, onError };

@@ -158,7 +158,8 @@ export interface Consumer extends AsyncDisposable {
 
   /**
    * Commits `offsets`, or else all that is finished and the record that the loop is at; resolves
-   * once that is durable. Only while it is a member: in its loop, a handler or a hook. Rejects with
+   * once that is durable. The record of a handler is not finished before that has returned: name
+   * its offset + 1. Only while it is a member: in its loop, a handler or a hook. Rejects with
    * FENCED_MEMBER_EPOCH when the partitions were lost (the loop may go on), INVALID_REQUEST for a
    * partition that is not its own, OFFSET_METADATA_TOO_LARGE, and TimeoutError.
    */

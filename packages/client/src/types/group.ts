@@ -112,7 +112,7 @@ export interface FailedAttempt extends TopicPartition {
 }
 
 export interface RetryOptions {
-  /** The first one included. */
+  /** The first one included. Infinity: until the handler succeeds. */
   readonly attempts: number;
   /** The pause between attempts: fixed, or doubling from first to most. Default [100, 10_000]. */
   readonly backoffMs?: number | readonly [first: number, most: number];

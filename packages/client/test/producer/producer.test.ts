@@ -522,7 +522,7 @@ describe("what has to wait for its topic or for room", () => {
     expect(w.cluster.log("t").values()).toEqual(["a", "b", "c", "d"]);
   });
 
-  test("is given up by an abort: its iterable is closed, and the next one has its turn", async () => {
+  test("is given up by an abort: its iterable is closed, and the next has its turn", async () => {
     await using w = await world({ bufferBytes: 300, batchBytes: 200 });
     const abort = new AbortController();
     let isClosed = false;

@@ -132,6 +132,32 @@ describe("consumer.run", () => {
   );
 
   test(
+    "a record that fitted its topic only when compressed fits the dead-letter topic",
+    scene(1, async (shop) => {
+      const config = { "max.message.bytes": "2000" };
+      await shop.sdk.admin().createTopics([{ name: "dead", replicationFactor: 3, config }]);
+      await shop.sdk.producer({ compression: "gzip" }).send(orders, { value: "x".repeat(10_000) });
+      const { consumer } = shop.service({ stopAtEnd: true });
+      await consumer.run(orders, () => Promise.reject(new Error("no")), { deadLetter: "dead" });
+      expect(await shop.committed()).toEqual([1]);
+    }),
+  );
+
+  test(
+    "tries until it succeeds, where attempts have no end",
+    scene(1, async (shop) => {
+      await shop.send(1);
+      const { consumer } = shop.service({ stopAtEnd: true });
+      const retry = { attempts: Number.POSITIVE_INFINITY, backoffMs: 1 };
+      const handle = (_: Order, { attempt }: { readonly attempt: number }) => {
+        if (attempt < 100) throw new Error("the database is down");
+      };
+      await consumer.run(orders, handle, { retry });
+      expect(await shop.committed()).toEqual([1]);
+    }),
+  );
+
+  test(
     "tells of a handler that hangs, and then leaves its record to another member",
     scene(1, async (shop) => {
       await shop.send(2);
