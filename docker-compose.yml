@@ -15,10 +15,13 @@ x-environment: &environment
   KAFKA_LOG_DIRS: /var/lib/kafka/data
   KAFKA_DEFAULT_REPLICATION_FACTOR: "3"
   KAFKA_MIN_INSYNC_REPLICAS: "2"
+  # For `docker compose exec broker-1 sordini ...`.
+  SORDINI_BOOTSTRAP: broker-1:19092,broker-2:19092,broker-3:19092
 
 # No node waits for another: the quorum needs all of them to come up together.
 x-node: &node
   image: sordini
+  pull_policy: never # it is built here: an image of that name in a registry is somebody else's
   build:
     context: .
     dockerfile: deploy/Dockerfile

@@ -26,6 +26,7 @@ x-broker-environment: &broker-environment
 
 x-node: &node
   image: sordini
+  pull_policy: never
   build:
     context: ..
     dockerfile: deploy/Dockerfile

@@ -60,6 +60,7 @@ const serviceKeys = [
   "image",
   "init",
   "ports",
+  "pull_policy",
   "read_only",
   "restart",
   "security_opt",
