@@ -37,7 +37,7 @@ export function localEnvironment(
 ): Record<string, string> {
   const entries = Object.entries(service.environment).map(([key, value]) => {
     const placed = value.replaceAll(
-      /(\/\/|@)([\w.-]*:\d+)/g,
+      /(\/\/|@|^|,)([\w.-]*:\d+)/g,
       (_, before: string, address: string) => before + localAddress(key, address),
     );
     return [key, withFolders(placed)] as const;
