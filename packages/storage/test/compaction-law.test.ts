@@ -11,7 +11,7 @@ import {
   openUntailed,
   recordsIn,
 } from "./cleaning-world.ts";
-import { createLog, logId, TestClock } from "./world.ts";
+import { createLog, logId, openOn, TestClock, tinyLimits } from "./world.ts";
 
 // The law of I44: whatever a cleaner did, in however many passes, with however little memory, each
 // key has its last value where it was written, and what is left was written so.
@@ -49,10 +49,10 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 );
 
 test("each key has its last value, and all that is left was written there", async () => {
-  const check = async (steps: readonly Step[]): Promise<void> => {
+  const check = async (steps: readonly Step[], tailBytesMax: number): Promise<void> => {
     const clock = new TestClock();
     const files = new MemoryFiles();
-    const world = await openUntailed(files, clock);
+    const world = await openOn(files, { clock, limits: { ...tinyLimits, tailBytesMax } });
     const log = await createLog(world, logId(0), { compaction, segmentBytesMax: 400 });
     let committed = 0;
     for (const each of steps) {
@@ -90,16 +90,13 @@ test("each key has its last value, and all that is left was written there", asyn
       view(written.map(({ name, value }, offset) => ({ offset, timestamp: 0, key: name, value }))),
     );
   };
-  const run = async (steps: readonly Step[]): Promise<void> => {
+  const run = async (steps: readonly Step[], tailBytesMax: number): Promise<void> => {
     written.length = 0;
-    await check(steps);
+    await check(steps, tailBytesMax);
   };
-  await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 60, size: "max" }), run),
-    {
-      numRuns: 150,
-    },
-  );
+  const steps = fc.array(step, { minLength: 1, maxLength: 60, size: "max" });
+  const tailBytesMax = fc.constantFrom(0, 2048, 1 << 20);
+  await fc.assert(fc.asyncProperty(steps, tailBytesMax, run), { numRuns: 150 });
 });
 
 /** What a reader from the start ends up with: the place of each key's last value. */

@@ -10,7 +10,15 @@ import {
   openUntailed,
   renderLog,
 } from "./cleaning-world.ts";
-import { createLog, logId, memoryFiles, type Opened, TestClock } from "./world.ts";
+import {
+  createLog,
+  logId,
+  memoryFiles,
+  type Opened,
+  openOn,
+  TestClock,
+  tinyLimits,
+} from "./world.ts";
 
 const script = new URL("../testdata/compaction.txt", import.meta.url);
 
@@ -137,3 +145,27 @@ test.each([
     expect(await renderLog(log)).toBe("1-1  1:a=-\n2-2  2:b=2");
   },
 );
+
+test("a deleted key stays deleted that was in memory when it was cleaned", async () => {
+  const clock = new TestClock();
+  const limits = { ...tinyLimits, tailBytesMax: 1 << 20 };
+  const world = await openOn(memoryFiles(), { clock, limits });
+  const log = await createLog(world, logId(0), { compaction, segmentAgeMsMax: -1 });
+  const passes: readonly (readonly Keyed[])[] = [
+    [
+      ["user", "secret"],
+      ["user", null],
+      ["a", "1"],
+    ],
+    [["a", "2"]],
+    [["a", "3"]],
+  ];
+  for (const records of passes) {
+    for (const record of records) appendKeyed(log, [record], { timestamp: clock.nowMs });
+    await world.directory.flush();
+    await log.clean(cleaningUpTo(log.logEnd));
+    expect(await renderLog(log)).not.toContain("secret");
+    clock.nowMs += compaction.deleteRetentionMs;
+  }
+  expect(await renderLog(log)).not.toContain("user");
+});

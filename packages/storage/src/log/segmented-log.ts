@@ -304,6 +304,8 @@ export class SegmentedLog implements PartitionLog, TailedLog {
       await this.#shared.commits.commit({ kind: "cleaned", id: this.id, state }, () => {
         if (this.isGone) return; // found damaged just now
         this.#segments.replace(sources, made);
+        // Or the next pass would read what this one removed, and write it down again.
+        this.#shared.tail.drop(this.tail, endOffset);
         this.#reader.noteReplaced();
         this.#noteDirty(this);
         isReplaced = true;

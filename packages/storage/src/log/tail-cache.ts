@@ -67,9 +67,12 @@ export class TailCache {
     }
   }
 
-  /** Forgets all runs of a log. Their memory is counted until they are the oldest. */
-  drop(tail: Fifo<PlacedRun>): void {
-    for (let run = tail.shift(); run !== undefined; run = tail.shift()) run.isDropped = true;
+  /** Forgets a log's runs, all or below `end`. Their memory counts until they are the oldest. */
+  drop(tail: Fifo<PlacedRun>, end = Number.POSITIVE_INFINITY): void {
+    for (let run = tail.first; run !== undefined && run.baseOffset < end; run = tail.first) {
+      run.isDropped = true;
+      tail.shift();
+    }
   }
 }
 
