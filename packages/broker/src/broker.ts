@@ -100,7 +100,8 @@ export class Broker implements BrokerApi {
   readonly #isr: IsrKeeper;
   readonly #receivers: ReplicationReceivers;
   readonly #senders: ReplicationSenders;
-  readonly #keepers: readonly (RetentionKeeper | CleanerKeeper)[];
+  readonly #retention: RetentionKeeper;
+  readonly #cleaner: CleanerKeeper;
   #logs: ReplicaLogs | undefined;
   #manager: PartitionManager | undefined;
   #session: ControllerSession | undefined;
@@ -171,7 +172,8 @@ export class Broker implements BrokerApi {
       checkMs: config.retentionCheckMs,
       onOffline: (partition) => this.#manager?.settled(partition),
     });
-    this.#keepers = [retention, new CleanerKeeper({ ...kept, clock, rng })];
+    this.#retention = retention;
+    this.#cleaner = new CleanerKeeper({ ...kept, clock, rng });
   }
 
   /** -1 before the first session with a controller. */
@@ -221,7 +223,9 @@ export class Broker implements BrokerApi {
           manager.apply(change);
           this.#groups.onMetadata(change);
           const { configs } = change.delta;
-          if (configs.some(({ resource }) => resource.type !== "topic")) onSettings?.(this.#view);
+          if (configs.every(({ resource }) => resource.type === "topic")) return;
+          this.#cleaner.onSettings();
+          onSettings?.(this.#view);
         },
         (record) => log.error("passes over a record that no node can read", { ...record }),
       ),
@@ -247,7 +251,8 @@ export class Broker implements BrokerApi {
       onReplaced,
     });
     this.#session.start();
-    for (const keeper of this.#keepers) keeper.start();
+    this.#retention.start();
+    this.#cleaner.start();
     return null;
   }
 
@@ -275,7 +280,8 @@ export class Broker implements BrokerApi {
   /** Stops at once and leaves the log directories as they are. */
   stop(): void {
     this.#room.stop();
-    for (const keeper of this.#keepers) keeper.stop();
+    this.#retention.stop();
+    this.#cleaner.stop();
     this.#session?.stop();
     this.#manager?.stop();
     this.#receivers.stop();

@@ -90,8 +90,9 @@ test("consumers, followers and producers go on over what a cleaner has left", as
   await producer.produce(1, { d: "active" });
   await whenCleaned(cluster, [1, 2]);
   const left = ["7:b=3", "8:a=last", "9:c=null", "10:d=active"];
+  expect(await read(cluster.at(1), flights)).toEqual(left);
 
-  // From the disk, where the tail is not what was appended.
+  // And after a restart.
   for (const id of [1, 2]) {
     await cluster.shutdown(id);
     await cluster.startBroker(id);
@@ -117,4 +118,21 @@ test("consumers, followers and producers go on over what a cleaner has left", as
   }
   await producer.produce(3, { a: "next" });
   expect((await read(cluster.at(3), flights)).at(-1)).toBe("11:a=next");
+});
+
+test("a cleaner that was told to rest for ever goes on once that is taken back", async () => {
+  const cluster = await TestCluster.start([1]);
+  const backOff = (value: string | null) => {
+    const resource = { type: "cluster", name: "" } as const;
+    const changes = [{ resource, key: "log.cleaner.backoff.ms", value }];
+    cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  };
+  backOff("9223372036854775807");
+  await cluster.time.advance(2 * backoffMs);
+  const flights = await cluster.topic("flights", { replicas: [1], configs: compacted });
+  const producer = new KeyedProducer(cluster, flights);
+  for (const value of ["1", "2", "3"]) await producer.produce(1, { a: value });
+  backOff(null);
+  await whenCleaned(cluster, [1]);
+  expect(await read(cluster.at(1), flights)).toEqual(["1:a=2", "2:a=3"]);
 });

@@ -32,7 +32,8 @@ interface Candidate {
 export class CleanerKeeper {
   readonly #options: CleanerKeeperOptions;
   readonly #pace: Pace;
-  #timer: Timer | undefined;
+  /** Null during a round. */
+  #rest: { readonly ms: Millis; readonly timer: Timer } | null = null;
   #stopped = false;
 
   constructor(options: CleanerKeeperOptions) {
@@ -42,20 +43,32 @@ export class CleanerKeeper {
   }
 
   start(): void {
-    const { timers, view } = this.#options;
-    const restMs = Math.max(view.setting("log.cleaner.backoff.ms"), cleanerRestMsMin);
-    this.#timer = timers.after(restMs, () => {
+    const ms = this.#restMs;
+    const timer = this.#options.timers.after(ms, () => {
+      this.#rest = null;
       void this.#round().then(() => {
         if (!this.#stopped) this.start();
       });
     });
+    this.#rest = { ms, timer };
+  }
+
+  /** A rest that was meant to be longer than it may be now begins anew. */
+  onSettings(): void {
+    if (this.#stopped || this.#rest === null || this.#rest.ms <= this.#restMs) return;
+    this.#rest.timer.cancel();
+    this.start();
   }
 
   /** A pass that is under way ends soon. */
   stop(): void {
     this.#stopped = true;
-    this.#timer?.cancel();
+    this.#rest?.timer.cancel();
     this.#pace.stop();
+  }
+
+  get #restMs(): Millis {
+    return Math.max(this.#options.view.setting("log.cleaner.backoff.ms"), cleanerRestMsMin);
   }
 
   /** Until no log is worth it. One that gave trouble waits for the next round. */
