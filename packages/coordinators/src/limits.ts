@@ -12,6 +12,8 @@ export const promisedIdsMax = 10_000;
 export const newMemberWaitMsMax = 300_000;
 /** Offsets that one plan takes back: about a tenth of a megabyte. The rest follows in others. */
 export const offsetsPerPlanMax = 1_000;
+/** Fewer where the group's id, which each of them repeats, would take more characters. */
+export const groupIdLengthPerPlanMax = 250_000;
 /** Characters of a group's id in one commit, each record of which repeats it. */
 export const commitGroupIdsLengthMax = 4_000_000;
 /** Protocols that one member may name: clients know a handful, and each join compares them all. */

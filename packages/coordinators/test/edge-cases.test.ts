@@ -54,3 +54,22 @@ test("a commit that would repeat a long group id into megabytes is refused unpla
   const commit = `commit ${"g".repeat(10_000)} anna ${offsets.join(" ")}`;
   expect(play(newWorld(), commit)).toContain("INVALID_COMMIT_OFFSET_SIZE");
 });
+
+test("the offsets of a group with a long id are taken back in plans that fit a batch", () => {
+  const world = newWorld();
+  const group = "g".repeat(10_000);
+  play(world, "topic many 100");
+  for (let partition = 0; partition < 100; partition++) {
+    play(world, `commit ${group} anna many-${partition}=7`);
+  }
+  const plans = [...world.coordinator.pass(30 * 24 * 3_600_000)].map(({ plan }) => plan);
+  expect(Math.max(...plans.map(({ records }) => records.length))).toBe(25);
+  expect(play(world, `offsets ${group}`)).toBe("none");
+});
+
+test("an administrator removes a member of a consumer group by its instance id", () => {
+  const world = newWorld();
+  play(world, "enter g anna instance=a", "enter g bob");
+  expect(play(world, "leave g instances=a")).toContain("anna is gone");
+  expect(play(world, "leave g instances=a")).toContain("UNKNOWN_MEMBER_ID");
+});

@@ -137,13 +137,14 @@ export function planHeartbeatInMixedGroup(draft: Draft, command: Heartbeat): Don
   return mustJoin ? rebalancing(draft.groupId) : done;
 }
 
+/** Also how an administrator removes members, whichever protocol they speak. */
 export function planLeaveMixedGroup(draft: Draft, { members }: LeaveGroup): LeaveGroupReply {
   const gone = new Set<string>();
   const left = members.map((identity) => {
     const { instanceId } = identity;
     const holder = instanceId === null ? undefined : draft.consumerGroup?.instances.get(instanceId);
     const memberId = identity.memberId || (holder ?? "");
-    const refused = checkMember(draft, { memberId, instanceId });
+    const refused = checkAnyMember(draft, { memberId, instanceId });
     if (refused === null) gone.add(memberId);
     return { ...identity, failure: refused };
   });
@@ -151,13 +152,21 @@ export function planLeaveMixedGroup(draft: Draft, { members }: LeaveGroup): Leav
   return { kind: "leaveGroup", members: left };
 }
 
-function checkMember({ groupId, consumerGroup }: Draft, identity: Identity): Failure | null {
+/** Whether it is a member that speaks the classic protocol. */
+function checkMember(draft: Draft, identity: Identity): Failure | null {
+  const refused = checkAnyMember(draft, identity);
+  if (refused !== null) return refused;
+  const member = draft.consumerGroup?.members.get(identity.memberId);
+  const isClassic = (member?.classicMemberMetadata ?? null) !== null;
+  return isClassic ? null : unknownMember(draft.groupId, identity.memberId);
+}
+
+function checkAnyMember({ groupId, consumerGroup }: Draft, identity: Identity): Failure | null {
   const { memberId, instanceId } = identity;
   const holder = instanceId === null ? memberId : consumerGroup?.instances.get(instanceId);
   if (holder === undefined) return unknownMember(groupId, memberId);
   if (holder !== memberId) return fencedInstance(groupId, instanceId as string);
-  const member = consumerGroup?.members.get(memberId);
-  return (member?.classicMemberMetadata ?? null) === null ? unknownMember(groupId, memberId) : null;
+  return consumerGroup?.members.has(memberId) === true ? null : unknownMember(groupId, memberId);
 }
 
 function checkEpoch(draft: Draft, memberId: string, generation: number): Failure | null {

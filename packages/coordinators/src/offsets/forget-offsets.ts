@@ -2,18 +2,20 @@ import { type Failure, failure, quoted } from "@sordini/base";
 import type { DeleteOffsets, DeleteOffsetsReply, ForgetTopic, Remaining } from "../commands.ts";
 import { subscribedTopics } from "../consumer-protocol.ts";
 import type { Draft } from "../draft.ts";
-import { offsetsPerPlanMax } from "../limits.ts";
+import { groupIdLengthPerPlanMax, offsetsPerPlanMax } from "../limits.ts";
 import { noSuchGroup, notEmpty } from "../refusals.ts";
 import { stateOf } from "../state.ts";
 import { type KnownOffset, offsetsOf } from "./offsets.ts";
 
 /** Takes back as many as one plan has room for, and says how many are left. */
 export function forget(draft: Draft, offsets: readonly KnownOffset[]): number {
-  for (const { topic, partition } of offsets.slice(0, offsetsPerPlanMax)) {
+  const fitting = Math.ceil(groupIdLengthPerPlanMax / draft.groupId.length);
+  const countMax = Math.min(offsetsPerPlanMax, fitting);
+  for (const { topic, partition } of offsets.slice(0, countMax)) {
     const key = { group: draft.groupId, topic, partition };
     draft.add({ kind: "offsetCommit", key, value: null });
   }
-  return Math.max(0, offsets.length - offsetsPerPlanMax);
+  return Math.max(0, offsets.length - countMax);
 }
 
 /** Somebody wants the group to begin anew in some partitions. Not while it reads them. */
