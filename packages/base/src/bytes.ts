@@ -139,6 +139,12 @@ export class ByteReader {
     return readInt64(this.#view, this.#take(8));
   }
 
+  /** The safe integer that is nearest: who says Long.MAX_VALUE means "later than everything". */
+  saturatedInt64(): number {
+    const value = this.int32() * 0x1_0000_0000 + (this.int32() >>> 0);
+    return Math.max(Number.MIN_SAFE_INTEGER, Math.min(value, Number.MAX_SAFE_INTEGER));
+  }
+
   /** Zigzag varint of at most 32 bits. */
   varint(): number {
     const raw = this.uvarint();

@@ -89,7 +89,7 @@ function valueDecoder({ name, type }: Omit<Slot, "isNullable">, format: Format):
     case "int32":
       return (reader) => reader.int32();
     case "int64":
-      return (reader) => reader.int64();
+      return (reader) => reader.saturatedInt64();
     case "uuid":
       return (reader) => uuidOfBytes(reader.view(16));
     case "string":

@@ -170,3 +170,16 @@ describe("bytes from a stranger", () => {
     expect(read).toThrow(`more than ${entriesMax} entries`);
   });
 });
+
+test.each([
+  { said: 2n ** 63n - 1n, read: Number.MAX_SAFE_INTEGER },
+  { said: -(2n ** 63n), read: Number.MIN_SAFE_INTEGER },
+])("$said is read as the nearest safe integer", ({ said, read }) => {
+  const header = { apiVersion: 1, correlationId: 1, clientId: "" };
+  const topics = [{ name: "t", partitions: [{ partitionIndex: 0, timestamp: 0 }] }];
+  const pieces = encodeRequest(apis.listOffsets, header, { replicaId: -1, topics });
+  const body = Buffer.from(bodyOf(pieces));
+  body.writeBigInt64BE(said, body.length - 8);
+  const request = decodeRequest(apis.listOffsets, openRequest(body));
+  expect(request.topics[0]?.partitions[0]?.timestamp).toBe(read);
+});
