@@ -8,13 +8,12 @@ import { SordiniError } from "./errors.ts";
 import { groupSettings } from "./group/settings.ts";
 import {
   answerWaitMsMax,
-  closeTimeoutMsDefault,
   connectTimeoutMsDefault,
   metadataMaxAgeMsDefault,
   requestTimeoutMsDefault,
   topicTimeoutMsDefault,
 } from "./limits.ts";
-import { checkNumbers, consumerSettings, producerSettings } from "./options.ts";
+import { checkNumbers, closeTimeoutMs, consumerSettings, producerSettings } from "./options.ts";
 import { RecordProducer } from "./producer/producer.ts";
 import { RecordConsumer } from "./record-consumer.ts";
 import type { Runtime } from "./runtime/runtime.ts";
@@ -111,7 +110,8 @@ export class ClusterClient implements ClientApi {
   }
 
   /** A later call with less time shortens the wait of an earlier one. */
-  async close({ timeoutMs = closeTimeoutMsDefault }: CloseOptions = {}): Promise<void> {
+  async close(options: CloseOptions = {}): Promise<void> {
+    const timeoutMs = closeTimeoutMs(options);
     this.#isClosed = true;
     // Whatever befalls one of them, the others end too. Handlers that are waited for may still
     // send.

@@ -3,6 +3,8 @@ import { unpackedBytesMax } from "@sordini/records";
 // Defaults of options, and bounds that are not options. Bytes and milliseconds.
 
 export const clientIdDefault = "sordini-client";
+/** It travels in the headers of each call, for which brokers have little room. */
+export const clientIdLengthMax = 1_000;
 export const connectTimeoutMsDefault = 3_000;
 export const requestTimeoutMsDefault = 30_000;
 export const closeTimeoutMsDefault = 30_000;

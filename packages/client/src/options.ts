@@ -5,6 +5,8 @@ import {
   batchBytesDefault,
   batchBytesMax,
   bufferBytesDefault,
+  clientIdLengthMax,
+  closeTimeoutMsDefault,
   decompressedBytesMaxDefault,
   deliveryTimeoutMsDefault,
   fetchBytesDefault,
@@ -17,7 +19,7 @@ import type { ClientOptions } from "./types/client.ts";
 import type { OnWaiting } from "./types/waiting.ts";
 import type { ConsumerOptions } from "./types/consumer.ts";
 import type { GroupOptions } from "./types/group.ts";
-import type { Acks, Partitioner, ProducerOptions } from "./types/producer.ts";
+import type { Acks, CloseOptions, Partitioner, ProducerOptions } from "./types/producer.ts";
 
 // Options with their defaults, checked. What is wrong throws a SordiniError that names the option,
 // its value and what it may be.
@@ -34,6 +36,16 @@ const clientOptionNames: readonly (keyof ClientOptions)[] = [
 export function checkClientOptions(options: ClientOptions): void {
   refuseUnknown(options, { what: "a client", known: clientOptionNames });
   checkTypes(options, { clientId: "string", onWaiting: "function" });
+  const length = options.clientId?.length ?? 0;
+  if (length > clientIdLengthMax) {
+    throw invalid(`clientId has ${length} characters; it may have ${clientIdLengthMax}`);
+  }
+}
+
+/** How long a `close` waits. Throws INVALID_CONFIG: nonsense must not give records up. */
+export function closeTimeoutMs({ timeoutMs = closeTimeoutMsDefault }: CloseOptions): number {
+  if (typeof timeoutMs === "number" && timeoutMs >= 0) return timeoutMs;
+  throw invalid(`timeoutMs is ${shown(timeoutMs)}; it may be a number from 0 on`);
 }
 
 export interface ProducerSettings

@@ -12,8 +12,15 @@ import { Membership, type MembershipOptions } from "./group/membership.ts";
 import { type GroupSettings, needsGroup } from "./group/settings.ts";
 import { fetchCommitted } from "./group/starts.ts";
 import { Subscription } from "./group/subscription.ts";
-import { closeTimeoutMsDefault } from "./limits.ts";
-import { checkArray, checkIterable, invalid, notASerde, refuseUnknown, shown } from "./options.ts";
+import {
+  checkArray,
+  checkIterable,
+  closeTimeoutMs,
+  invalid,
+  notASerde,
+  refuseUnknown,
+  shown,
+} from "./options.ts";
 import { deadLetterOptions, DeadLetters } from "./run/dead-letters.ts";
 import { Runner } from "./run/runner.ts";
 import { runSettings } from "./run/settings.ts";
@@ -207,7 +214,8 @@ export class RecordConsumer implements Consumer {
     return iteration?.find(place)?.position;
   }
 
-  async close({ timeoutMs = closeTimeoutMsDefault }: CloseOptions = {}): Promise<void> {
+  async close(options: CloseOptions = {}): Promise<void> {
+    const timeoutMs = closeTimeoutMs(options);
     this.#closing.abort(new SordiniError("CLIENT_CLOSED", "the consumer is closed"));
     this.#running?.iteration.stop();
     await this.#running?.membership?.leave(timeoutMs);

@@ -3,8 +3,14 @@ import type { Brokers } from "../cluster/brokers.ts";
 import type { Connections } from "../cluster/connections.ts";
 import type { Metadata, TopicInfo } from "../cluster/metadata.ts";
 import { SordiniError } from "../errors.ts";
-import { closeTimeoutMsDefault, servedPerTurnMax } from "../limits.ts";
-import { checkIterable, type ProducerSettings } from "../options.ts";
+import { servedPerTurnMax } from "../limits.ts";
+import {
+  checkIterable,
+  closeTimeoutMs,
+  invalid,
+  shown,
+  type ProducerSettings,
+} from "../options.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type {
@@ -134,6 +140,9 @@ export class RecordProducer implements Producer {
   }
 
   enqueue<const T extends Topic>(topic: T, record: RecordFor<T>, onDelivery: OnDelivery): boolean {
+    if (typeof onDelivery !== "function") {
+      throw invalid(`the callback is ${shown(onDelivery)}; give a function, or use send`);
+    }
     const entry = this.#entryOf(topic);
     if (!this.#canTake(entry)) return false;
     this.#put(entry.writer, this.#addressed(topic, record)).add(onDelivery);
@@ -156,7 +165,8 @@ export class RecordProducer implements Producer {
   }
 
   /** A later call with less time shortens the wait of an earlier one. */
-  async close({ timeoutMs = closeTimeoutMsDefault }: CloseOptions = {}): Promise<void> {
+  async close(options: CloseOptions = {}): Promise<void> {
+    const timeoutMs = closeTimeoutMs(options);
     if (this.#ended !== null) return;
     this.#flushing ??= this.flush();
     try {
