@@ -21,6 +21,7 @@ import {
   maxTimestampAtByte,
   recordCountAtByte,
 } from "./header.ts";
+import { unpackedBytesMax } from "./limits.ts";
 
 // What compaction leaves of a batch: fewer records, at the offsets that they had, in a header that
 // still covers those of all. So nothing moves, and a producer's sequence stays known.
@@ -42,6 +43,8 @@ export interface KeptRecords {
   readonly count: number;
   /** Of those that are kept; -1 when there are none. */
   readonly maxTimestamp: Millis;
+  /** The one that was asked for, unless the records would be too many bytes with it. */
+  readonly deleteHorizonMs: Millis | null;
 }
 
 /** Null: none of its records is a tombstone that waits, as far as is known. */
@@ -87,18 +90,23 @@ export function keepRecords(
     }
     reader.skip(end - reader.position);
   }
+  if (deleteHorizonMs !== null && writer.written.length > unpackedBytesMax) {
+    // Nobody would unpack it any more: its tombstones stay.
+    const question = { kind: "keep", isKept, deleteHorizonMs: null } as const;
+    return keepRecords(recordBytes, header, { question, compression });
+  }
   const isPacked = count > 0 && header.compression !== "none";
   const records = writer.written;
   const block = isPacked ? compression.compress(header.compression, records) : records;
   if (count > 0 && header.timestampType === "logAppendTime") maxTimestamp = header.maxTimestamp;
-  return { block, count, maxTimestamp };
+  return { block, count, maxTimestamp, deleteHorizonMs };
 }
 
 /** The batch with what `keepRecords` has left of it, in memory of its own. */
 export function withKept(
   bytes: Uint8Array,
   { position }: LocatedBatch,
-  kept: KeptRecords & { readonly deleteHorizonMs: Millis | null; readonly crc32c: Crc32c },
+  kept: KeptRecords & { readonly crc32c: Crc32c },
 ): Uint8Array {
   const { block, count, maxTimestamp, deleteHorizonMs, crc32c } = kept;
   const batch = new Uint8Array(batchOverheadBytes + block.length);

@@ -7,6 +7,7 @@ import { closedBatch, inspectRecords } from "../src/inspect.ts";
 import { isCompacted, type KeptRecords, withKept } from "../src/keep-records.ts";
 import { type HashSecret, hashKey, hashWords } from "../src/key-hash.ts";
 import { isBatchIntact } from "../src/batches.ts";
+import { unpackedBytesMax } from "../src/limits.ts";
 import { iterateRecords, recordBytesOf } from "../src/records.ts";
 import { firstBatch } from "./batch-arbitraries.ts";
 
@@ -65,7 +66,7 @@ test("what is kept of a batch is as it was, also when its tombstones are given a
     const question = { kind: "keep", isKept, deleteHorizonMs } as const;
     const kept = inspectRecords(closedBatch(bytes, batch), question, unpack);
     if (isFailure<KeptRecords>(kept)) throw new Error(kept.message);
-    const left = withKept(bytes, batch, { ...kept, deleteHorizonMs, crc32c });
+    const left = withKept(bytes, batch, { ...kept, crc32c });
     const found = firstBatch(left);
     expect(isBatchIntact(left, 0, crc32c)).toBe(true);
     expect(found.header.nextOffset).toBe(batch.header.nextOffset);
@@ -90,4 +91,17 @@ test("what is kept of a batch is as it was, also when its tombstones are given a
       check,
     ),
   );
+});
+
+test("tombstones are given no time with which nobody would unpack their batch any more", () => {
+  const builder = new BatchBuilder({ bytesMax: 2 * unpackedBytesMax });
+  for (let i = 0; i < 100; i++) builder.append({ key: `${i}`, value: null }, 0);
+  builder.append({ value: new Uint8Array(unpackedBytesMax - builder.sizeBytes) }, 0);
+  const bytes = builder.build({ crc32c });
+  const isKept = new Uint8Array(101).fill(1);
+  const question = { kind: "keep", isKept, deleteHorizonMs: 2 ** 40 } as const;
+  const kept = inspectRecords(closedBatch(bytes, firstBatch(bytes)), question, unpack);
+  if (isFailure<KeptRecords>(kept)) throw new Error(kept.message);
+  expect([kept.count, kept.deleteHorizonMs]).toEqual([101, null]);
+  expect(kept.block.length).toBeLessThanOrEqual(unpackedBytesMax);
 });

@@ -169,3 +169,18 @@ test("a deleted key stays deleted that was in memory when it was cleaned", async
   }
   expect(await renderLog(log)).not.toContain("user");
 });
+
+test("a tombstone gets its whole time when compaction is switched off in the pass", async () => {
+  const clock = new TestClock();
+  const world = await openUntailed(memoryFiles(), clock);
+  const log = await createLog(world, logId(0), { compaction, segmentAgeMsMax: -1 });
+  for (const key of ["a", "b"]) appendKeyed(log, [[key, null]], { timestamp: 0 });
+  await world.directory.flush();
+  const pace = (): Promise<boolean> => {
+    log.reconfigure({ ...log.config, compaction: null });
+    return Promise.resolve(true);
+  };
+  await log.clean(cleaningUpTo(2, { pace }));
+  const horizon = clock.nowMs + compaction.deleteRetentionMs;
+  expect(await renderLog(log)).toContain(`0:a=-  tombstones until ${horizon}`);
+});

@@ -81,10 +81,11 @@ export class CleaningPass<Segment extends PassedSegment> {
   /** Null: it was stopped, or the log was cut. Rejects with FileError or LogDamagedError. */
   async run(part: DirtyPart): Promise<CleaningReport | null> {
     const { mapBytesMax: bytesMax } = this.#options;
+    // Now: once the keys are read, the topic may be compacted no more.
+    const deleteRetentionMs = this.#log.config.compaction?.deleteRetentionMs ?? 0;
     const latest = new KeyMap({ base: part.from, keysMax: part.to - part.from, bytesMax });
     const end = await this.#fill(latest, part);
     const nowMs = this.#ports.clock.wallMs();
-    const deleteRetentionMs = this.#log.config.compaction?.deleteRetentionMs ?? 0;
     const rules = { latest, end, nowMs, deleteRetentionMs };
     const { segmentBytesMax } = this.#log.config;
     const limits = { end, bytesMax: segmentBytesMax, offsetsMax: segmentOffsetsLimit };
@@ -189,7 +190,7 @@ export class CleaningPass<Segment extends PassedSegment> {
     if (count === 0) return isKnown ? emptied(bytes, batch, crc32c) : null;
     const question = { kind: "keep", isKept, deleteHorizonMs } as const;
     const kept = await this.#ask(found, question);
-    return kept === null ? whole : withKept(bytes, batch, { ...kept, deleteHorizonMs, crc32c });
+    return kept === null ? whole : withKept(bytes, batch, { ...kept, crc32c });
   }
 
   #keysOf(found: FoundBatch): Promise<RecordKeys | null> {

@@ -343,7 +343,9 @@ class LogRecovery {
     ].filter((each) => this.#segments.has(each.baseOffset));
     segments.sort((a, b) => a.baseOffset - b.baseOffset);
     const epochs = this.#historyUpTo(end.offset).startFrom(logStart);
-    const recovered = { ...state, logStart, endOffset: end.offset, epochs, segments, cut: null };
+    // What is appended behind a cut was never cleaned.
+    const ends = { endOffset: end.offset, cleanedEnd: Math.min(state.cleanedEnd, end.offset) };
+    const recovered = { ...state, logStart, ...ends, epochs, segments, cut: null };
     const rest = await this.#takeRest(recovered);
     if (rest !== null) return { state: recovered, synced: state, rest };
     await this.#sync();

@@ -1,0 +1,42 @@
+import { expect, test } from "vitest";
+import type { PartitionLog } from "../src/index.ts";
+import { MemoryFiles } from "../src/testing.ts";
+import { appendKeyed, cleaningUpTo, compaction, recordsIn } from "./cleaning-world.ts";
+import { config, createLog, logId, memoryFiles, openOn, TestClock } from "./world.ts";
+
+const settings = { ...config, compaction, segmentBytesMax: 200 };
+
+/** The disk before each operation of cutting a cleaned log of k0 to k19 at offset 4. */
+async function disksDuringCut(): Promise<MemoryFiles[]> {
+  const files = memoryFiles();
+  const first = await openOn(files, { clock: new TestClock() });
+  const log = await createLog(first, logId(0), settings);
+  for (let i = 0; i < 20; i++) appendKeyed(log, [[`k${i}`, "v"]], { timestamp: 1 });
+  await first.directory.flush();
+  await log.clean(cleaningUpTo(log.logEnd));
+  await first.directory.close();
+  const { directory } = await openOn(files, { clock: new TestClock() });
+  const disks: MemoryFiles[] = [];
+  files.onOperation = () => void disks.push(new MemoryFiles(files.image()));
+  await (directory.get(logId(0)) as PartitionLog).truncateTo(4);
+  return disks;
+}
+
+test("wherever the cut of a cleaned log is killed, a key deleted later stays deleted", async () => {
+  for (const [operation, disk] of (await disksDuringCut()).entries()) {
+    const clock = new TestClock();
+    const { directory } = await openOn(disk, { clock });
+    const log = directory.get(logId(0)) as PartitionLog;
+    log.reconfigure(settings);
+    await log.truncateTo(4);
+    appendKeyed(log, [["k0", null]], { timestamp: 1, epoch: 1 });
+    for (let pass = 0; pass < 3; pass++) {
+      for (let i = 0; i < 20; i++) appendKeyed(log, [["z", "v"]], { timestamp: 1, epoch: 1 });
+      await directory.flush();
+      await log.clean(cleaningUpTo(log.logEnd));
+      clock.nowMs += 2 * compaction.deleteRetentionMs;
+    }
+    const left = (await recordsIn(log)).filter(({ key }) => key === "k0");
+    expect(left, `killed before operation ${operation}`).toEqual([]);
+  }
+});
