@@ -61,8 +61,8 @@ export interface BrokerApi {
   /**
    * Deletes the records below an offset, for good, and answers when no replica that may lead has
    * them any more. In the order of `partitions`. Never rejects. OFFSET_OUT_OF_RANGE: the offset
-   * lies above the high watermark (I43). REQUEST_TIMED_OUT: they are deleted here, and not yet, or
-   * not for certain, on each of the others.
+   * lies above the high watermark (I43). POLICY_VIOLATION: the topic is only compacted.
+   * REQUEST_TIMED_OUT: they are deleted here, and not yet, or not for certain, on the others.
    */
   deleteRecords(
     partitions: readonly DeleteRecordsPartition[],

@@ -73,6 +73,11 @@ function logOf(cluster: TestCluster, nodeId: number): PartitionLog {
   return [...cluster.broker(nodeId).replicas][0]?.log as PartitionLog;
 }
 
+function configure(cluster: TestCluster, key: string, value: string | null): void {
+  const changes = [{ resource: { type: "cluster", name: "" } as const, key, value }];
+  cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+}
+
 /** Until every broker that runs has cleaned its log up to its active segment. */
 async function whenCleaned(cluster: TestCluster, nodeIds: readonly number[]): Promise<void> {
   const isClean = (id: number) => logOf(cluster, id).dirtyPart(logOf(cluster, id).logEnd) === null;
@@ -122,17 +127,35 @@ test("consumers, followers and producers go on over what a cleaner has left", as
 
 test("a cleaner that was told to rest for ever goes on once that is taken back", async () => {
   const cluster = await TestCluster.start([1]);
-  const backOff = (value: string | null) => {
-    const resource = { type: "cluster", name: "" } as const;
-    const changes = [{ resource, key: "log.cleaner.backoff.ms", value }];
-    cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
-  };
-  backOff("9223372036854775807");
+  configure(cluster, "log.cleaner.backoff.ms", "9223372036854775807");
   await cluster.time.advance(2 * backoffMs);
   const flights = await cluster.topic("flights", { replicas: [1], configs: compacted });
   const producer = new KeyedProducer(cluster, flights);
   for (const value of ["1", "2", "3"]) await producer.produce(1, { a: value });
-  backOff(null);
+  configure(cluster, "log.cleaner.backoff.ms", null);
   await whenCleaned(cluster, [1]);
   expect(await read(cluster.at(1), flights)).toEqual(["1:a=2", "2:a=3"]);
+});
+
+test("a producer that was forgotten is not known by an earlier batch after a restart", async () => {
+  const cluster = await TestCluster.start([1]);
+  configure(cluster, "producer.id.expiration.ms", "60000");
+  const flights = await cluster.topic("flights", { replicas: [1], configs: compacted });
+  const producer = new KeyedProducer(cluster, flights);
+  await producer.produce(1, { a: "1" });
+  await producer.produce(1, { b: "1" });
+  for (let checks = 0; checks < 2; checks++) {
+    await cluster.time.standStill(300_000);
+    await cluster.time.advance(1_000);
+  }
+  for (const key of ["b", "z"]) {
+    await producer.send(1, keyedBatch({ [key]: "of somebody else" }));
+    await cluster.time.advance(5);
+  }
+  await whenCleaned(cluster, [1]);
+  await cluster.shutdown(1);
+  await cluster.startBroker(1);
+  await cluster.time.advance(100);
+  await producer.produce(1, { a: "2" });
+  expect((await read(cluster.at(1), flights)).at(-1)).toBe("4:a=2");
 });

@@ -231,3 +231,13 @@ describe("deleted records", () => {
     expect(fenced.result).toMatchObject({ error: "NOT_LEADER_OR_FOLLOWER" });
   });
 });
+
+test.each([
+  { policy: "compact", answer: { error: "POLICY_VIOLATION" } },
+  { policy: "compact,delete", answer: { lowWatermark: 0 } },
+])("with cleanup.policy=$policy the answer is $answer", async ({ policy, answer }) => {
+  const cluster = await TestCluster.start([1]);
+  const configs = { "cleanup.policy": policy };
+  const flights = await cluster.topic("flights", { replicas: [1], configs });
+  expect(await deleteBefore({ cluster, flights }, -1)).toMatchObject(answer);
+});

@@ -46,6 +46,7 @@ export class RecordDeleter {
     const led = findLed(this.#whereabouts, asked);
     if (isFailure<Led>(led)) return led;
     if (led.whyNotForClients !== null) return led.whyNotForClients;
+    if (led.whyNotDeletable !== null) return led.whyNotDeletable;
     // Of a damaged log a person may keep what can be read: it is not the time to remove files.
     if (!led.isWritable) return led.whyUnchanging();
     const start = startFor(led, asked.beforeOffset);

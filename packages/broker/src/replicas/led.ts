@@ -180,6 +180,13 @@ export class Led implements Role, Leadership, Readable {
     return failure("INVALID_TOPIC_EXCEPTION", message);
   }
 
+  /** As in Kafka: a topic that is only compacted promises the last value of every key. */
+  get whyNotDeletable(): Failure | null {
+    if (this.#partition.config.cleanupPolicy !== "compact") return null;
+    const what = `${this.name} has cleanup.policy=compact: records may go with compact,delete`;
+    return failure("POLICY_VIOLATION", what);
+  }
+
   // What producers ask.
 
   /** Why nothing can be appended now with these `acks`; a definite error (I23). */

@@ -182,6 +182,8 @@ export class ProducerHistory {
     if (this.#mark !== null && now - this.#mark.atMs < idleMsMax) return;
     const before = table.size;
     if (this.#mark !== null) table.forgetBelow(this.#mark.end);
+    // A cleaner may take their last batches now, and leave earlier ones for a scan to believe.
+    if (table.size < before) this.#unkeptBytes = Number.POSITIVE_INFINITY;
     this.#mark = { atMs: now, end: table.end };
     this.#census.changed(this, table.size - before);
   }

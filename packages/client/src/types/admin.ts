@@ -165,7 +165,10 @@ export interface RecordDeletion extends TopicPartition {
 export interface DeletedRecords extends TopicPartition {
   /** Where every replica in sync starts by now, or later. Null when there is an `error`. */
   readonly lowWatermark: number | null;
-  /** OFFSET_OUT_OF_RANGE: so much is not committed yet, and nothing was deleted. */
+  /**
+   * Nothing was deleted with OFFSET_OUT_OF_RANGE, since so much is not committed yet, and with
+   * POLICY_VIOLATION, since `cleanup.policy` is `compact` alone.
+   */
   readonly error: SordiniError | null;
 }
 
