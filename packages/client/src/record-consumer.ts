@@ -1,4 +1,4 @@
-import { listOffsets, offsetKinds } from "./cluster/offsets.ts";
+import { listOffsets, offsetKinds, timestampOf } from "./cluster/offsets.ts";
 import { toPlace } from "./cluster/places.ts";
 import type { AssignedPartition } from "./consumer/assigned-partition.ts";
 import { BatchIteration, type IterationContext } from "./consumer/batch-iteration.ts";
@@ -181,7 +181,7 @@ export class RecordConsumer implements Consumer {
   async seek(target: TopicPartition & { readonly to: StartPosition }): Promise<void> {
     const { topic, partition, to } = target;
     const [iteration, assigned] = this.#assigned(target);
-    if (typeof to === "number") checkOffset(to);
+    if (timestampOf(to) === undefined) checkOffset(to as number); // what is refused overtakes none
     const seek = ++assigned.seeks;
     const offset =
       typeof to === "number"

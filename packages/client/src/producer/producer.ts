@@ -59,9 +59,10 @@ export class RecordProducer implements Producer {
   readonly #space: BufferSpace;
   readonly #queueContext: QueueContext;
   readonly #topics = new Map<string, TopicEntry>();
-  /** Topics with sends that wait, the longest waiting first. */
+  /** Topics with sends that wait, in the order of their turns. */
   readonly #starved = new Set<TopicEntry>();
   readonly #stopListening: () => void;
+  #isServingSoon = false;
   #flushing: Promise<void> | null = null;
   /** Why nothing is taken any more. */
   #ended: SordiniError | null = null;
@@ -72,7 +73,7 @@ export class RecordProducer implements Producer {
     const runtime = { ...context.runtime, timers: guard.timers(context.runtime.timers) };
     this.#context = { ...context, runtime };
     this.#clock = runtime.clock;
-    this.#space = new BufferSpace(settings.bufferBytes, () => this.#serveStarved());
+    this.#space = new BufferSpace(settings.bufferBytes, () => this.#serveSoon());
     this.#waits = new Waits(runtime, settings.onWaiting);
     const { brokers } = context;
     const onAnswer = (): void => this.#sender.hasReady();
@@ -128,6 +129,7 @@ export class RecordProducer implements Producer {
   ): Promise<RecordMetadata[]> {
     checkIterable(records, "records");
     const entry = this.#entryOf(topic);
+    if (Array.isArray(records) && records.length === 0) return [];
     const put = (record: RecordFor<T>, onDelivery: OnDelivery): void => {
       assert(entry.writer !== null, "records are taken once their topic is known");
       this.#put(entry.writer, this.#addressed(topic, record)).add(onDelivery);
@@ -306,10 +308,22 @@ export class RecordProducer implements Producer {
     this.#serve(entry);
   }
 
+  /** Not at once: who frees room is in the middle of a queue, and may fail all that it holds. */
+  #serveSoon(): void {
+    if (this.#isServingSoon || this.#starved.size === 0) return;
+    this.#isServingSoon = true;
+    this.#context.runtime.timers.soon(() => {
+      this.#isServingSoon = false;
+      this.#serveStarved();
+    });
+  }
+
+  /** In turns: a topic that was served goes behind the others. */
   #serveStarved(): void {
-    for (const entry of this.#starved) {
+    for (const entry of Array.from(this.#starved)) {
       if (!this.#space.hasRoom) return;
       this.#serve(entry);
+      if (this.#starved.delete(entry)) this.#starved.add(entry);
     }
   }
 

@@ -39,7 +39,10 @@ export class DeadLetters {
     const { name, message } = error instanceof Error ? error : new Error(inspect(error));
     const facts = { topic, partition, offset, timestamp, group, attempts, error: name, message };
     const added = Object.entries(facts).map(([fact, said]) => {
-      const text = String(said).slice(0, deadLetterTextLengthMax);
+      const text = (typeof said === "string" ? said : inspect(said)).slice(
+        0,
+        deadLetterTextLengthMax,
+      );
       return [prefix + fact, text] as const;
     });
     const { key, value } = FetchedRecord.bytesOf(record);

@@ -87,7 +87,10 @@ export interface ConsumedBatch<R = ConsumedRecord> extends TopicPartition, Itera
 }
 
 export interface ConsumerOptions extends GroupOptions {
-  /** Default "latest". In a group only for partitions in which it has committed nothing. */
+  /**
+   * Default "latest". In a group only for partitions in which it has committed nothing, such as
+   * those that were added while no member ran: say "earliest" where no record may be passed over.
+   */
   readonly from?: StartPosition;
   /** Ends the iteration where each partition ended when it began, instead of waiting for more. */
   readonly stopAtEnd?: boolean;

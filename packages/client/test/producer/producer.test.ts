@@ -522,6 +522,41 @@ describe("what has to wait for its topic or for room", () => {
     expect(w.cluster.log("t").values()).toEqual(["a", "b", "c", "d"]);
   });
 
+  test("holds up no other topic, however long it is", async () => {
+    await using w = await world({ bufferBytes: 300, batchBytes: 200 });
+    w.cluster.createTopic("other", 1);
+    let isWanted = true;
+    function* whileWanted() {
+      for (let count = 0; isWanted && count < 2_000; count++) yield* of(["x"]);
+    }
+    const many = w.producer.sendMany("t", whileWanted());
+    await w.producer.send("other", { value: "1" });
+    await w.producer.send("other", { value: "2" });
+    isWanted = false;
+    expect((await many).length).toBeLessThan(2_000);
+  });
+
+  test("does not fill a queue again while that fails all it holds", async () => {
+    await using w = await world({ bufferBytes: 300, batchBytes: 200, topicTimeoutMs: 0 });
+    await w.producer.ready("t");
+    w.cluster.deleteTopic("t");
+    let [inTurn, inTurnMax] = [0, 0];
+    function* counted() {
+      for (let count = 0; count < 30; count++) {
+        if (inTurn === 0) setImmediate(() => (inTurn = 0));
+        inTurnMax = Math.max(inTurnMax, ++inTurn);
+        yield* of(["x"]);
+      }
+    }
+    await expect(w.producer.sendMany("t", counted())).rejects.toThrow();
+    expect(inTurnMax).toBeLessThan(10);
+  });
+
+  test("is nothing where there are no records", async () => {
+    await using w = await world();
+    expect(await w.producer.sendMany("missing", [])).toEqual([]);
+  });
+
   test("is given up by an abort: its iterable is closed, and the next has its turn", async () => {
     await using w = await world({ bufferBytes: 300, batchBytes: 200 });
     const abort = new AbortController();
