@@ -1,6 +1,11 @@
 import { setTimeout } from "node:timers/promises";
 import type { Command } from "commander";
-import type { Admin, TopicDescription } from "@sordini/client";
+import {
+  type Admin,
+  type PartitionDescription,
+  SordiniError,
+  type TopicDescription,
+} from "@sordini/client";
 import { wholeNumber } from "../arguments.ts";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
@@ -61,11 +66,11 @@ async function look(admin: Admin, wanted: number): Promise<{ isReady: boolean; s
   const down = quorum.voters.find(isDown);
   if (down !== undefined) return notYet(`controller ${down.nodeId} is down`);
 
-  const topics = await admin.describeTopics((await admin.listTopics()).map(({ name }) => name));
-  const behind = topics.flatMap(({ name, partitions }) =>
-    partitions
-      .filter(({ leader, isr, replicas }) => leader === null || isr.length < replicas.length)
-      .map(({ partition }) => `${name}-${partition}`),
+  const topics = await allTopics(admin);
+  if (topics === null) return notYet("topics are being deleted");
+  const behind = partitionsWhere(
+    topics,
+    ({ leader, isr, replicas }) => leader === null || isr.length < replicas.length,
   );
   if (behind.length > 0) {
     return notYet(`${counted(behind.length, "partition")} not in sync, such as ${behind[0]}`);
@@ -76,24 +81,42 @@ async function look(admin: Admin, wanted: number): Promise<{ isReady: boolean; s
   return { isReady: true, state };
 }
 
-/** A damaged replica that no other can stand in for stays in the ISR: only its broker knows. */
+/** Null: one was deleted meanwhile. */
+async function allTopics(admin: Admin): Promise<readonly TopicDescription[] | null> {
+  const names = (await admin.listTopics()).map(({ name }) => name);
+  try {
+    return await admin.describeTopics(names);
+  } catch (error) {
+    if (error instanceof SordiniError && error.code === "UNKNOWN_TOPIC_OR_PARTITION") return null;
+    throw error;
+  }
+}
+
+/**
+ * A damaged replica that no other can stand in for stays in the ISR: only its broker knows. One
+ * that cannot be reached from here, as behind a forwarded port, is not held to have any.
+ */
 async function replicasOutOfService(
   admin: Admin,
   topics: readonly TopicDescription[],
 ): Promise<readonly string[]> {
-  const served = new Set<string>();
-  for (const { nodeId, logDirs } of await admin.describeLogDirs()) {
-    const replicas = logDirs.flatMap((each) => (each.online ? each.replicas : []));
-    for (const { topic, partition } of replicas) served.add(replicaName(topic, partition, nodeId));
-  }
-  const all = topics.flatMap(({ name, partitions }) =>
-    partitions.flatMap(({ partition, replicas }) =>
-      replicas.map((nodeId) => replicaName(name, partition, nodeId)),
-    ),
-  );
-  return all.filter((replica) => !served.has(replica));
+  const answers = (await admin.describeLogDirs()).filter(({ error }) => error === null);
+  return answers.flatMap(({ nodeId, logDirs }) => {
+    const online = logDirs.flatMap((each) => (each.online ? each.replicas : []));
+    const served = new Set(online.map(({ topic, partition }) => `${topic}-${partition}`));
+    const missing = partitionsWhere(topics, ({ replicas }) => replicas.includes(nodeId)).filter(
+      (name) => !served.has(name),
+    );
+    return missing.map((name) => `${name} on broker ${nodeId}`);
+  });
 }
 
-function replicaName(topic: string, partition: number, nodeId: number): string {
-  return `${topic}-${partition} on broker ${nodeId}`;
+/** Their names. */
+function partitionsWhere(
+  topics: readonly TopicDescription[],
+  holds: (partition: PartitionDescription) => boolean,
+): readonly string[] {
+  return topics.flatMap(({ name, partitions }) =>
+    partitions.filter(holds).map(({ partition }) => `${name}-${partition}`),
+  );
 }

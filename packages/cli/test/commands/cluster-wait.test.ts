@@ -1,4 +1,4 @@
-import type { Admin } from "@sordini/client";
+import { type Admin, SordiniError } from "@sordini/client";
 import { expect, test } from "vitest";
 import { runIn } from "../support/console.ts";
 import { FakeClient } from "../support/fake-client.ts";
@@ -14,7 +14,14 @@ interface State {
   readonly observers?: readonly number[];
   /** The broker whose replica is damaged. */
   readonly damagedOn?: number;
+  /** The broker that the command line cannot reach. */
+  readonly hidden?: number;
+  /** The topic goes between two questions. */
+  readonly isDeleted?: boolean;
 }
+
+const refused = new SordiniError("NETWORK_EXCEPTION", "connection refused");
+const gone = new SordiniError("UNKNOWN_TOPIC_OR_PARTITION", 'there is no topic "orders"');
 
 const well: State = { controllerId: 1, registered: [1, 2], fenced: [], leader: 1, isr: [1, 2] };
 
@@ -42,24 +49,36 @@ function wait(states: State[], timeout: string) {
     },
     describeLogDirs: async () =>
       state.registered.map((nodeId) => {
+        if (nodeId === state.hidden) return { nodeId, logDirs: [], error: refused };
         const held = { topic: "orders", partition: 0, sizeBytes: 0 };
         const replicas = nodeId === state.damagedOn ? [] : [held];
         return { nodeId, logDirs: [{ path: "/data", online: true, replicas }], error: null };
       }),
     listTopics: async () => [{ ...topic, partitions: 1, replicationFactor: 2 }],
-    describeTopics: async () => [
-      { ...topic, partitions: [{ ...state, partition: 0, leaderEpoch: 0, replicas: [1, 2] }] },
-    ],
+    describeTopics: async () => {
+      if (state.isDeleted === true) throw gone;
+      const partitions = [{ ...state, partition: 0, leaderEpoch: 0, replicas: [1, 2] }];
+      return [{ ...topic, partitions }];
+    },
   };
   const words = ["cluster", "wait", "--brokers", "2", "--timeout", timeout];
   return runIn({ client: new FakeClient({ admin }) }, words);
 }
 
 test("ends once the last replica has caught up", async () => {
-  const states = [{ ...well, fenced: [2] }, { ...well, isr: [1] }, well];
+  const states = [
+    { ...well, fenced: [2] },
+    { ...well, isDeleted: true },
+    { ...well, isr: [1] },
+    well,
+  ];
   const stdout = "2 brokers active, all replicas in sync\n";
   expect(await wait(states, "30s")).toMatchObject({ exitCode: 0, stdout });
   expect(states).toEqual([]);
+});
+
+test("a broker that cannot be asked from here is judged by what the controllers say", async () => {
+  expect(await wait([{ ...well, hidden: 2 }], "1ms")).toMatchObject({ exitCode: 0 });
 });
 
 test.each([
