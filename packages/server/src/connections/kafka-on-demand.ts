@@ -1,6 +1,8 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import type { BrokerApi } from "@sordini/broker";
 import type { KafkaServer, KafkaServerOptions } from "@sordini/kafka-listener";
 import { keepCompiled } from "../keep-compiled.ts";
+import { metadataLookMs, metadataWaitMsMax } from "./limits.ts";
 
 /**
  * Kafka's protocol on one listener, loaded with its first client: its schemas and handlers are a
@@ -20,11 +22,16 @@ export class KafkaOnDemand {
     this.#broker = broker;
   }
 
-  /** Null before it is open, and while no controller has told its broker anything. */
-  server(): Promise<KafkaServer> | null {
-    if (this.#broker === null || this.#broker.metadata.brokers().length === 0) return null;
-    this.#server ??= load(this.#options, this.#broker);
-    return this.#server;
+  /** Null: also after a while it is not open, or no controller has told its broker anything. */
+  async server(): Promise<KafkaServer | null> {
+    for (let waitedMs = 0; waitedMs < metadataWaitMsMax; waitedMs += metadataLookMs) {
+      if (this.#broker !== null && this.#broker.metadata.brokers().length > 0) {
+        this.#server ??= load(this.#options, this.#broker);
+        return this.#server;
+      }
+      await sleep(metadataLookMs);
+    }
+    return null;
   }
 
   /** Ends every connection at once. */

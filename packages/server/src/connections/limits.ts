@@ -10,3 +10,7 @@ export const idleMsMin = 2_000;
 export const refusalLogMs = 10_000;
 /** Connections that the kernel keeps until they are accepted. */
 export const backlogMax = 512;
+/** A Kafka client waits so long for a broker that starts: some give up when all refuse them ... */
+export const metadataWaitMsMax = 2_000;
+/** ... and it is looked this often whether the broker has heard of its cluster. */
+export const metadataLookMs = 20;
