@@ -525,14 +525,14 @@ describe("what has to wait for its topic or for room", () => {
   test("holds up no other topic, however long it is", async () => {
     await using w = await world({ bufferBytes: 300, batchBytes: 200 });
     w.cluster.createTopic("other", 1);
-    let isWanted = true;
+    const wish = { isOn: true };
     function* whileWanted() {
-      for (let count = 0; isWanted && count < 2_000; count++) yield* of(["x"]);
+      for (let count = 0; wish.isOn && count < 2_000; count++) yield* of(["x"]);
     }
     const many = w.producer.sendMany("t", whileWanted());
     await w.producer.send("other", { value: "1" });
     await w.producer.send("other", { value: "2" });
-    isWanted = false;
+    wish.isOn = false;
     expect((await many).length).toBeLessThan(2_000);
   });
 
@@ -548,7 +548,7 @@ describe("what has to wait for its topic or for room", () => {
         yield* of(["x"]);
       }
     }
-    await expect(w.producer.sendMany("t", counted())).rejects.toThrow();
+    await expect(w.producer.sendMany("t", counted())).rejects.toMatchObject({ topic: "t" });
     expect(inTurnMax).toBeLessThan(10);
   });
 
