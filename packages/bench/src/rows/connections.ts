@@ -5,7 +5,8 @@ import { rssMbOf } from "../processes.ts";
 import { type Benchmark, type Figures, type Floor, noFigures } from "../row.ts";
 
 const warmUpCount = 1_000;
-const idleCount = 8_000;
+/** With those before, no more than one address may have where 20,000 files may be open. */
+const idleCount = 4_000;
 const visitsPerSecond = 500;
 const visitSeconds = 60;
 const atOnceMax = 100;
@@ -36,7 +37,9 @@ function measureIdle(scale: number): Promise<Figures> {
       limit: 16,
       ...kibibytesEach(rssMb() - before, count),
     };
+    const isAnyGone = clients.some(({ destroyed }) => destroyed);
     for (const client of clients) client.destroy();
+    if (isAnyGone) throw new Error("idle connections had to make room: raise `ulimit -n`");
     return floor;
   });
 }
