@@ -42,10 +42,13 @@ export function checkClientOptions(options: ClientOptions): void {
   }
 }
 
-/** How long a `close` waits. Throws INVALID_CONFIG: nonsense must not give records up. */
+/**
+ * How long a `close` waits: not at all where what is left of a deadline is negative. Throws
+ * INVALID_CONFIG for what is no number, which must not give records up.
+ */
 export function closeTimeoutMs({ timeoutMs = closeTimeoutMsDefault }: CloseOptions): number {
-  if (typeof timeoutMs === "number" && timeoutMs >= 0) return timeoutMs;
-  throw invalid(`timeoutMs is ${shown(timeoutMs)}; it may be a number from 0 on`);
+  if (typeof timeoutMs === "number" && !Number.isNaN(timeoutMs)) return Math.max(0, timeoutMs);
+  throw invalid(`timeoutMs is ${shown(timeoutMs)}; it may be a number`);
 }
 
 export interface ProducerSettings

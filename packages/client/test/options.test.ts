@@ -48,7 +48,7 @@ test.each<[keyof typeof calls, unknown, string]>([
   ["topic", "t\ud800", "with half of a character"],
   ["client", { bootstrap: "a:1", clientId: "x".repeat(20_000) }, "clientId has 20000 characters"],
   ["enqueue", undefined, "the callback is undefined; give a function"],
-  ["close", { timeoutMs: Number.NaN }, "timeoutMs is NaN; it may be a number from 0 on"],
+  ["close", { timeoutMs: Number.NaN }, "timeoutMs is NaN; it may be a number"],
   ["consumer", { group_id: "g" }, "did you mean group?"],
   ["consumer", { fromBeginning: true }, "did you mean from?"],
   ["consumer", { outOfRange: "none" }, 'it may be "earliest", "latest", "error"'],

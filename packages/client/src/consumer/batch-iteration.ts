@@ -55,7 +55,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   readonly #partitions = new Map<string, AssignedPartition>();
   #isStarted = false;
   #chunk: Chunk | null = null;
-  /** The next batch is, on another thread: whoever else asks for one meanwhile comes after it. */
+  /** Another thread unpacks the next batch: whoever else asks for one comes after it. */
   #isUnpacking = false;
   #failure: { readonly reason: unknown } | null = null;
   #isEnded = false;
