@@ -334,9 +334,11 @@ export class RecordProducer implements Producer {
       if (count === servedPerTurnMax) return this.#rest(entry);
       const next = waiting.first;
       if (next === undefined) break;
-      if (next.kind === "many" && next.putNext()) continue;
+      if (next.kind === "many") {
+        if (!next.putNext()) waiting.shift(); // it keeps its place while it has records
+        continue;
+      }
       waiting.shift();
-      if (next.kind === "many") continue;
       if (next.kind === "caller") next.outcome.resolve();
       else if (next.signal?.aborted === true) next.outcome.reject(next.signal.reason);
       else this.#take(writer, next);

@@ -39,11 +39,8 @@ export class DeadLetters {
     const { name, message } = error instanceof Error ? error : new Error(inspect(error));
     const facts = { topic, partition, offset, timestamp, group, attempts, error: name, message };
     const added = Object.entries(facts).map(([fact, said]) => {
-      const text = (typeof said === "string" ? said : inspect(said)).slice(
-        0,
-        deadLetterTextLengthMax,
-      );
-      return [prefix + fact, text] as const;
+      const text = typeof said === "string" ? said : inspect(said);
+      return [prefix + fact, text.slice(0, deadLetterTextLengthMax)] as const;
     });
     const { key, value } = FetchedRecord.bytesOf(record);
     // One that was a dead letter before tells of its last failure.
