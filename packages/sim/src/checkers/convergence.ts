@@ -2,7 +2,7 @@ import type { NodeId, Offset } from "@sordini/base";
 import type { Broker, ReplicaView } from "@sordini/broker";
 import type { Controller } from "@sordini/controller";
 import { nodeCompression } from "@sordini/compression";
-import { type Image, type PartitionState, topicsOf } from "@sordini/metadata";
+import { type Image, type PartitionRef, type PartitionState, topicsOf } from "@sordini/metadata";
 import { iterateBatches, iterateRecords, recordBytesOf, unpackedBytesMax } from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
 import { type ClusterView, InvariantViolation } from "./cluster-view.ts";
@@ -53,9 +53,13 @@ export function whyNotAtRest(cluster: ClusterView, exceptions: Exceptions = none
 /**
  * I20 in bytes: whatever runs and is in sync holds the same batches below the high watermark, from
  * the same epochs; but for a log that is being cut at present. Call at rest; throws
- * `InvariantViolation`, and what a log's `read` rejects with.
+ * `InvariantViolation`, and what a log's `read` rejects with. Below `staleEndOf` a partition its
+ * replicas may differ.
  */
-export async function checkLogsAgree(cluster: ClusterView): Promise<void> {
+export async function checkLogsAgree(
+  cluster: ClusterView,
+  staleEndOf: (ref: PartitionRef) => Offset = () => 0,
+): Promise<void> {
   const replicas = new Map<string, ReplicaView[]>();
   for (const { broker } of cluster.nodes()) {
     for (const partition of broker?.replicas ?? []) {
@@ -65,7 +69,7 @@ export async function checkLogsAgree(cluster: ClusterView): Promise<void> {
       else others.push(partition);
     }
   }
-  for (const partitions of replicas.values()) await compareReplicas(partitions);
+  for (const partitions of replicas.values()) await compareReplicas(partitions, staleEndOf);
 }
 
 function whyControllersDiffer(
@@ -147,7 +151,10 @@ function nameOf(ref: { readonly topicId: string; readonly partition: number }): 
   return `${ref.topicId} ${ref.partition}`;
 }
 
-async function compareReplicas(partitions: readonly ReplicaView[]): Promise<void> {
+async function compareReplicas(
+  partitions: readonly ReplicaView[],
+  staleEndOf: (ref: PartitionRef) => Offset,
+): Promise<void> {
   const open = partitions.flatMap((partition) => {
     const { log, replica, isBusy } = partition;
     return log?.online === true && replica.role !== "offline" && !isBusy
@@ -157,7 +164,7 @@ async function compareReplicas(partitions: readonly ReplicaView[]): Promise<void
   const [first, ...others] = open;
   const name = partitions[0]?.name ?? "";
   if (first === undefined) return;
-  const from = Math.max(...open.map(({ log }) => log.logStart));
+  const from = Math.max(staleEndOf(first.partition.ref), ...open.map(({ log }) => log.logStart));
   const to = Math.min(...open.map(({ replica }) => replica.highWatermark));
   // Retention goes on, and where nobody leads a log may be cut: then what was read says nothing.
   const hasMoved = () => open.some((it) => it.partition.isBusy || it.log.logStart > from);
@@ -166,7 +173,7 @@ async function compareReplicas(partitions: readonly ReplicaView[]): Promise<void
   const expected = await digest(first.log, { from, to });
   for (const { log } of others) {
     const found = await digest(log, { from, to });
-    if (hasMoved()) return compareReplicas(partitions);
+    if (hasMoved()) return compareReplicas(partitions, staleEndOf);
     // Of offsets that nobody has a record at any more replicas may have learnt different epochs.
     const offset = isCompacted ? null : firstDifference(first.log.epochs, log.epochs, { from, to });
     if (offset !== null) {
@@ -203,6 +210,7 @@ async function digestOf(log: PartitionLog, range: OffsetRange): Promise<string |
 /** I44: each replica is cleaned by its own broker, and only the last value of a key is in all. */
 async function lastValuesOf(log: PartitionLog, range: OffsetRange): Promise<string | null> {
   const last = new Map<string, string>();
+  const { sizeBytes } = log;
   const isWhole = await readEach(log, range, (run) => {
     for (const batch of iterateBatches(run)) {
       const { leaderEpoch } = batch.header;
@@ -214,6 +222,8 @@ async function lastValuesOf(log: PartitionLog, range: OffsetRange): Promise<stri
       }
     }
   });
+  // A cleaner that overtakes the reader takes the tombstone of a value that it has read.
+  if (log.sizeBytes !== sizeBytes) return lastValuesOf(log, range);
   return isWhole ? JSON.stringify([...last]) : null;
 }
 

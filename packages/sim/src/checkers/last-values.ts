@@ -25,3 +25,38 @@ export function whyKeyIsLost(
   }
   return null;
 }
+
+/** What may have happened where tombstones go. */
+export interface Deletions {
+  /** Keys of which a tombstone got no answer: it may stand anywhere, or nowhere. */
+  readonly inDoubt: ReadonlySet<string>;
+  /** Below it a replica may have missed a tombstone, as in Kafka (ADR 25). */
+  readonly staleEnd: Offset;
+}
+
+/**
+ * I44 where tombstones go: a key is gone only if it was deleted last, and none shows what stood
+ * before an acknowledged record. A sentence names one that does; null: all is well.
+ */
+export function whyKeyIsWrong(
+  records: Iterable<KeyedRecord>,
+  acknowledged: Iterable<KeyedRecord>,
+  { inDoubt, staleEnd }: Deletions,
+): string | null {
+  const shown = lastOf(records);
+  for (const [key, { value, offset }] of lastOf(acknowledged)) {
+    const found = shown.get(key);
+    const what = `${key}=${value ?? "nothing"} was acknowledged at ${offset}`;
+    if (found !== undefined && found.offset < offset && found.offset >= staleEnd) {
+      return `${what}, and ${found.value ?? "nothing"} of ${found.offset} is back`;
+    }
+    const isMissing = (found?.offset ?? -1) < offset;
+    if (isMissing && value !== null && !inDoubt.has(key)) return `${what}, and is gone`;
+  }
+  return null;
+}
+
+function lastOf(records: Iterable<KeyedRecord>): ReadonlyMap<string, KeyedRecord> {
+  const ascending = [...records].sort((a, b) => a.offset - b.offset);
+  return new Map(ascending.map((record) => [record.key, record]));
+}

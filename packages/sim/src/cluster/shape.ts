@@ -61,6 +61,8 @@ export interface Shape {
   readonly compression: TopicConfig["compression"];
   /** Somebody uses a compacted topic, whose logs are cleaned after so long a rest; 0: nobody. */
   readonly cleanerBackoffMs: Millis;
+  /** Its `delete.retention.ms`. */
+  readonly tombstoneMs: Millis;
   /** Over which nodes and readers are spread, who then read nearby (KIP-392); 0: nobody does. */
   readonly racks: number;
   /** Clients do often what is rare: send out of order, retry very late, read from any replica. */
@@ -81,6 +83,11 @@ export function keepsRecords({ retention, deleters }: Shape): boolean {
 
 const dayMs = 24 * 3_600_000;
 const shortTailBytes = 500;
+
+/** No run lasts a day. */
+export function dropsTombstones({ tombstoneMs }: Shape): boolean {
+  return tombstoneMs < dayMs;
+}
 
 /** Draws a cluster: mostly as people run it, with now and then an extreme in each respect. */
 export function drawShape(chance: Chance): Shape {
@@ -139,6 +146,7 @@ export function drawShape(chance: Chance): Shape {
     cleanerBackoffMs: chance.pick([0, 0, 20, 300]),
     straggles: chance.isHit(0.15),
     erratic: chance.isHit(0.2),
+    tombstoneMs: chance.pick([dayMs, dayMs, dayMs, 0, 300]),
   };
   return {
     ...drawn,

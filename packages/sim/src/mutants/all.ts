@@ -6,6 +6,7 @@ import checkpointRenameNotSynced from "./planted/checkpoint-rename-not-synced.ts
 import cleanedSegmentNotSynced from "./planted/cleaned-segment-not-synced.ts";
 import cleanerDiscardsWhatIsInDoubt from "./planted/cleaner-discards-what-is-in-doubt.ts";
 import cleanerPassesTheHighWatermark from "./planted/cleaner-passes-the-high-watermark.ts";
+import cleanerReadsWhatItRemoved from "./planted/cleaner-reads-what-it-removed.ts";
 import cleanerSwapsWithoutTheJournal from "./planted/cleaner-swaps-without-the-journal.ts";
 import compressionTypeIgnored from "./planted/compression-type-ignored.ts";
 import consumerGivesOutStaleBatches from "./planted/consumer-gives-out-stale-batches.ts";
@@ -123,6 +124,7 @@ import segmentFileNotSynced from "./planted/segment-file-not-synced.ts";
 import snapshotPlaceInAnotherSegment from "./planted/snapshot-place-in-another-segment.ts";
 import staleLeaderAcknowledges from "./planted/stale-leader-acknowledges.ts";
 import tombstoneDroppedAtOnce from "./planted/tombstone-dropped-at-once.ts";
+import tombstoneLeavesItsValue from "./planted/tombstone-leaves-its-value.ts";
 import truncatesToHighWatermark from "./planted/truncates-to-high-watermark.ts";
 import truncationNotClosed from "./planted/truncation-not-closed.ts";
 import uncleanLeaderElected from "./planted/unclean-leader-elected.ts";
@@ -220,6 +222,8 @@ export const mutants: readonly Mutant[] = [
   cleanerSwapsWithoutTheJournal,
   cleanedSegmentNotSynced,
   tombstoneDroppedAtOnce,
+  tombstoneLeavesItsValue,
+  cleanerReadsWhatItRemoved,
   recoveryWritesToReplacedSegments,
   recoveryCutsBelowSynced,
   restsNeverReachSegments,

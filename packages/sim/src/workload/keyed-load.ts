@@ -10,7 +10,8 @@ import {
   unpackedBytesMax,
 } from "@sordini/records";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
-import { type KeyedRecord, whyKeyIsLost } from "../checkers/last-values.ts";
+import { type KeyedRecord, whyKeyIsLost, whyKeyIsWrong } from "../checkers/last-values.ts";
+import { dropsTombstones } from "../cluster/shape.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { callerNamed, ClusterClient, type Location } from "./cluster-client.ts";
 import { loadCodecs } from "./load-batches.ts";
@@ -21,11 +22,6 @@ const partition = { topic: keyedTopic, partition: 0 };
 const keyCount = 8;
 const submitMs = 2_000;
 const unpack = { compression: nodeCompression, bytesMax: unpackedBytesMax };
-/**
- * Longer than any run: a replica that was away for longer than a tombstone stays has missed it, as
- * in Kafka. That they go, and not too early, is the storage's own law.
- */
-const deleteRetentionMs = 24 * 3_600_000;
 
 /**
  * One producer that writes values of a few keys again and again, and one consumer that reads them
@@ -37,6 +33,8 @@ export class KeyedLoad {
   readonly #reader: ClusterClient;
   readonly #thinkMs: number;
   readonly #acknowledged = new Map<Offset, KeyedRecord>();
+  /** Keys of which a tombstone got no answer. */
+  readonly #inDoubt = new Set<string>();
   #count = 0;
   #isStopped = false;
   /** Of calls that have no answer yet. */
@@ -59,19 +57,37 @@ export class KeyedLoad {
     this.#isStopped = true;
   }
 
-  /** Reads everything once more, and throws when a key has lost what was acknowledged last. */
-  async judge(): Promise<void> {
-    const state = topicByName(this.#cluster.image, keyedTopic);
-    if (state === undefined) return;
-    let records: readonly KeyedRecord[] | null = null;
-    while (records === null) {
-      records = await this.#readThrough();
-      await this.#reader.process.sleep(5);
-    }
-    const why = whyKeyIsLost(records, this.#acknowledged.values());
+  /**
+   * Reads everything once more, and throws when a key has not what was acknowledged last. Below
+   * `staleEnd` a replica may have missed a tombstone.
+   */
+  async judge(staleEnd: Offset): Promise<void> {
+    const acknowledged = this.#acknowledged.values();
+    const drops = dropsTombstones(this.#cluster.shape);
+    const records = await (drops ? this.#readUntilSteady() : this.#readSurely());
+    const why = drops
+      ? whyKeyIsWrong(records, acknowledged, { inDoubt: this.#inDoubt, staleEnd })
+      : whyKeyIsLost(records, acknowledged);
     if (why !== null) throw new InvariantViolation("I44", `${keyedTopic}: ${why}`);
     this.#cluster.counts.add("keyed records acknowledged", this.#acknowledged.size);
     this.#cluster.counts.add("keyed records left", records.length);
+  }
+
+  async #readSurely(): Promise<readonly KeyedRecord[]> {
+    for (;;) {
+      const records = await this.#readThrough();
+      await this.#reader.process.sleep(5);
+      if (records !== null) return records;
+    }
+  }
+
+  /** A cleaner that overtakes the reader takes the tombstone of a value that it has read. */
+  async #readUntilSteady(): Promise<readonly KeyedRecord[]> {
+    for (let count = -1; ; ) {
+      const records = await this.#readSurely();
+      if (records.length === count) return records;
+      count = records.length;
+    }
   }
 
   async #write(): Promise<void> {
@@ -86,7 +102,7 @@ export class KeyedLoad {
     const configs = Object.entries({
       "cleanup.policy": "compact",
       "min.cleanable.dirty.ratio": "0.01",
-      "delete.retention.ms": `${deleteRetentionMs}`,
+      "delete.retention.ms": `${this.#cluster.shape.tombstoneMs}`,
     }).map(([key, value]) => ({ key, value }));
     const { replicationFactor } = this.#cluster.shape;
     const topic = { name: keyedTopic, partitions: 1, replicationFactor, assignments: [], configs };
@@ -102,8 +118,10 @@ export class KeyedLoad {
       await this.#writer.learn(keyedTopic);
       return;
     }
+    // Where tombstones go, keys go out of use: a later value would hide that one has come back.
+    const first = dropsTombstones(this.#cluster.shape) ? Math.floor(this.#count / 3) : 0;
     const records = Array.from({ length: chance.between(1, 2) }, () => ({
-      key: `k${chance.between(0, keyCount - 1)}`,
+      key: `k${first + chance.between(0, keyCount - 1)}`,
       value: chance.isHit(0.15) ? null : `${this.#count++}`,
     }));
     const builder = new BatchBuilder({ bytesMax: 1 << 20 });
@@ -111,6 +129,7 @@ export class KeyedLoad {
     const packing = { codec: chance.pick(loadCodecs), compression: nodeCompression };
     const result = await this.#produce(location, builder.build({ crc32c, packing }));
     if (result === null || isFailure<ProduceSuccess>(result)) {
+      for (const { key, value } of records) if (value === null) this.#inDoubt.add(key);
       this.#writer.forget(keyedTopic);
       return;
     }
