@@ -46,7 +46,7 @@ export function utf8EncodeInto(
 
 /** Invalid sequences become U+FFFD, as in Kafka's Java clients. */
 export function utf8Decode(bytes: Uint8Array): string {
-  return decoder.decode(bytes);
+  return bytes.length === 0 ? "" : decoder.decode(bytes);
 }
 
 /** All parts in a row. A single one is given back as it is, not copied. */
@@ -80,6 +80,10 @@ export function wordAt(bytes: Uint8Array, at: number): number {
 /** Reads a big-endian int64 as a number. Throws MalformedError beyond 2^53 - 1 (docs/adr/0003). */
 export function readInt64(view: DataView, position: number): number {
   const value = view.getInt32(position) * 0x1_0000_0000 + view.getUint32(position + 4);
+  return safeInt64(value, position);
+}
+
+function safeInt64(value: number, position: number): number {
   if (!Number.isSafeInteger(value)) {
     throw new MalformedError(`64-bit value at byte ${position} is beyond 2^53 - 1`);
   }
@@ -98,16 +102,17 @@ function refuseNumber(value: number, expected: string): never {
   throw new AssertionError(`not ${expected}: ${value}`);
 }
 
-/** Reads big-endian fields in order; every read checks the remaining bytes first. */
+/**
+ * Reads big-endian fields in order; every read checks the remaining bytes first. It has no
+ * DataView: most readers are made for a few fields, which take less time than to make one.
+ */
 export class ByteReader {
   readonly bytes: Uint8Array;
-  readonly #view: DataView;
   /** Index of the next byte to read. */
   position: number;
 
   constructor(bytes: Uint8Array, position = 0) {
     this.bytes = bytes;
-    this.#view = viewOf(bytes);
     this.position = position;
   }
 
@@ -116,7 +121,7 @@ export class ByteReader {
   }
 
   int8(): number {
-    return this.#view.getInt8(this.#take(1));
+    return (this.#byte() << 24) >> 24;
   }
 
   uint8(): number {
@@ -124,19 +129,21 @@ export class ByteReader {
   }
 
   int16(): number {
-    return this.#view.getInt16(this.#take(2));
+    const at = this.#take(2);
+    return (((this.bytes[at] as number) << 24) >> 16) | (this.bytes[at + 1] as number);
   }
 
   int32(): number {
-    return this.#view.getInt32(this.#take(4));
+    return this.#int32At(this.#take(4));
   }
 
   uint32(): number {
-    return this.#view.getUint32(this.#take(4));
+    return this.int32() >>> 0;
   }
 
   int64(): number {
-    return readInt64(this.#view, this.#take(8));
+    const at = this.#take(8);
+    return safeInt64(this.#int32At(at) * 0x1_0000_0000 + (this.#int32At(at + 4) >>> 0), at);
   }
 
   /** The safe integer that is nearest: who says Long.MAX_VALUE means "later than everything". */
@@ -179,6 +186,16 @@ export class ByteReader {
 
   string(length: number): string {
     return utf8Decode(this.view(length));
+  }
+
+  #int32At(at: number): number {
+    const { bytes } = this;
+    return (
+      ((bytes[at] as number) << 24) |
+      ((bytes[at + 1] as number) << 16) |
+      ((bytes[at + 2] as number) << 8) |
+      (bytes[at + 3] as number)
+    );
   }
 
   #take(length: number): number {

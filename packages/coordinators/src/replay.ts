@@ -22,12 +22,51 @@ export function replay(image: Image, record: CoordinatorRecord): Image {
   }
 }
 
+/**
+ * As `replay` of one after the other. Neighbours that commit offsets of one group in one topic,
+ * which is most of a log, change the image once.
+ */
+export function replayAll(before: Image, records: Iterable<CoordinatorRecord>): Image {
+  let image = before;
+  let run: { readonly of: GroupTopic; readonly offsets: [number, CommittedOffset][] } | null = null;
+  const endRun = (): void => {
+    if (run === null) return;
+    const { of, offsets } = run;
+    image = changeOffsets(image, of, (ofTopic) => ofTopic.setAll(offsets));
+    run = null;
+  };
+  for (const record of records) {
+    if (record.kind !== "offsetCommit" || record.value === null) {
+      endRun();
+      image = replay(image, record);
+      continue;
+    }
+    const { key, value } = record;
+    if (run?.of.group !== key.group || run.of.topic !== key.topic) endRun();
+    run ??= { of: key, offsets: [] };
+    run.offsets.push([key.partition, committedOffsetOf(value)]);
+  }
+  endRun();
+  return image;
+}
+
+type GroupTopic = Pick<RecordOf<"offsetCommit">["key"], "group" | "topic">;
+type TopicOffsets = PersistentMap<number, CommittedOffset>;
+
 function replayOffsetCommit(image: Image, { key, value }: RecordOf<"offsetCommit">): Image {
-  const { group, topic, partition } = key;
+  const { partition } = key;
+  return changeOffsets(image, key, (ofTopic) =>
+    value === null ? ofTopic.delete(partition) : ofTopic.set(partition, committedOffsetOf(value)),
+  );
+}
+
+function changeOffsets(
+  image: Image,
+  { group, topic }: GroupTopic,
+  change: (ofTopic: TopicOffsets) => TopicOffsets,
+): Image {
   const ofGroup: GroupOffsets = image.offsets.get(group) ?? PersistentMap.empty();
-  const ofTopic = ofGroup.get(topic) ?? PersistentMap.empty<number, CommittedOffset>();
-  const left =
-    value === null ? ofTopic.delete(partition) : ofTopic.set(partition, committedOffsetOf(value));
+  const left = change(ofGroup.get(topic) ?? PersistentMap.empty());
   const offsets = left.size > 0 ? ofGroup.set(topic, left) : ofGroup.delete(topic);
   return {
     ...image,

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { decodeRecord, emptyImage, replay, stateOf } from "../src/index.ts";
+import { decodeRecord, emptyImage, replayAll, stateOf } from "../src/index.ts";
 import { Clients, type Event, events, groupId, partitions } from "./classic-clients.ts";
 
 const runs = { numRuns: 40 };
@@ -28,7 +28,7 @@ describe("whatever clients, time and coordinators do", () => {
         before = now;
       }
       const { log, state } = clients.coordinator;
-      expect(log.map(decodeRecord).reduce(replay, emptyImage)).toEqual(state.image);
+      expect(replayAll(emptyImage, log.map(decodeRecord))).toEqual(state.image);
     });
     fc.assert(law, runs);
   });

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { decodeRecord, emptyImage, keysOf, replay, stateOf } from "../src/index.ts";
+import { decodeRecord, emptyImage, keysOf, replayAll, stateOf } from "../src/index.ts";
 import { Clients, events, groupId, readBy } from "./consumer-clients.ts";
 
 describe("whatever members, time and coordinators do", () => {
@@ -13,7 +13,7 @@ describe("whatever members, time and coordinators do", () => {
         expect(new Set(read).size).toBe(read.length);
       }
       const { log, state } = clients.coordinator;
-      expect(log.map(decodeRecord).reduce(replay, emptyImage)).toEqual(state.image);
+      expect(replayAll(emptyImage, log.map(decodeRecord))).toEqual(state.image);
     });
     fc.assert(law, { numRuns: 40 });
   });

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { decodeRecord, emptyImage, replay, stateOf } from "../src/index.ts";
+import { decodeRecord, emptyImage, replayAll, stateOf } from "../src/index.ts";
 import * as classic from "./classic-clients.ts";
 import { uuidOf } from "./cluster.ts";
 import * as consumer from "./consumer-clients.ts";
@@ -70,7 +70,7 @@ describe("whatever members of both kinds do", () => {
         expect(new Set(read).size).toBe(read.length);
       }
       const { log, state } = mixed.classic.coordinator;
-      expect(log.map(decodeRecord).reduce(replay, emptyImage)).toEqual(state.image);
+      expect(replayAll(emptyImage, log.map(decodeRecord))).toEqual(state.image);
     });
     fc.assert(law, { numRuns: 10 });
   });

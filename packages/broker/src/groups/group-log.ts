@@ -4,7 +4,7 @@ import {
   decodeRecord,
   emptyImage,
   type Image,
-  replay,
+  replayAll,
 } from "@sordini/coordinators";
 import type { AppendEnd, Refused, ReplicatedLog } from "@sordini/pipeline";
 import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
@@ -168,7 +168,7 @@ export class GroupLog implements ReplicatedLog<Image>, ReplicaObserver {
 
   #take({ runs, nextOffset }: ReadResult): void {
     try {
-      for (const run of runs) this.#image = replayRun(this.#image, run);
+      for (const run of runs) this.#image = replayAll(this.#image, recordsOf(run));
     } catch (error) {
       return this.#unreadable(error);
     }
@@ -204,15 +204,13 @@ export class GroupLog implements ReplicatedLog<Image>, ReplicaObserver {
   }
 }
 
-function replayRun(before: Image, run: Uint8Array): Image {
-  let image = before;
+function* recordsOf(run: Uint8Array): Generator<CoordinatorRecord> {
   for (const batch of iterateBatches(run)) {
     if (batch.header.isControl) continue;
     for (const { key, value } of iterateRecords(recordBytesOf(run, batch), batch.header)) {
-      if (key !== null) image = replay(image, decodeRecord({ key, value }));
+      if (key !== null) yield decodeRecord({ key, value });
     }
   }
-  return image;
 }
 
 /** Takes back what nobody has ever said. */
