@@ -98,7 +98,7 @@ export class CleanerKeeper {
   async #clean({ partition, part }: Candidate): Promise<boolean> {
     const { log: sink, view, rng, clock } = this.#options;
     const { log } = partition;
-    if (log === null) return false;
+    if (log === null || partition.isBusy) return false; // turns have passed since it was chosen
     const startedMs = clock.monotonicMs();
     try {
       await partition.learnProducers(log);
