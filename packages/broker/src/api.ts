@@ -110,6 +110,8 @@ export interface MetadataView {
   readonly version: object;
   /** How much of the metadata log this view holds. */
   readonly metadataOffset: Offset;
+  /** No controller has told this broker anything: it starts, or they refuse it. */
+  readonly isEmpty: boolean;
   brokers(): readonly BrokerDescription[];
   /** Sorted by name. */
   topics(): readonly TopicState[];

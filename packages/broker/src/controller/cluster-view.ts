@@ -75,6 +75,10 @@ export class ClusterView implements MetadataView {
     return metadataVersionOf(this.image);
   }
 
+  get isEmpty(): boolean {
+    return this.image.brokers.size === 0;
+  }
+
   brokers(): readonly BrokerDescription[] {
     return brokersOf(this.image).map(({ brokerId, rack, fenced, endpoints }) => ({
       nodeId: brokerId,

@@ -25,7 +25,7 @@ export class KafkaOnDemand {
   /** Null: also after a while it is not open, or no controller has told its broker anything. */
   async server(): Promise<KafkaServer | null> {
     for (let waitedMs = 0; waitedMs < metadataWaitMsMax; waitedMs += metadataLookMs) {
-      if (this.#broker !== null && this.#broker.metadata.brokers().length > 0) {
+      if (this.#broker !== null && !this.#broker.metadata.isEmpty) {
         this.#server ??= load(this.#options, this.#broker);
         return this.#server;
       }

@@ -246,6 +246,7 @@ export class ScriptedBrokers {
       controllerId: 1,
       metadataVersion: 1,
       metadataOffset: 1,
+      isEmpty: false,
       brokers: () =>
         this.brokerIds.map((nodeId) => ({
           nodeId,

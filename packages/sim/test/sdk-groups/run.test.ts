@@ -144,6 +144,20 @@ describe("consumer.run", () => {
   );
 
   test(
+    "an error whose message is no string makes a dead letter like any other",
+    scene(1, async (shop) => {
+      await shop.create("dead");
+      await shop.send(1);
+      const error = Object.assign(new Error("no"), { message: { status: 503 } });
+      const { consumer } = shop.service({ stopAtEnd: true });
+      await consumer.run(orders, () => Promise.reject(error), { deadLetter: "dead" });
+      const letters = shop.sdk.consumer({ from: "earliest" }).subscribe("dead");
+      const { headers } = (await letters.next()).value as Order;
+      expect(headers.get("sordini.dead-letter.message")).toBe("{ status: 503 }");
+    }),
+  );
+
+  test(
     "tries until it succeeds, where attempts have no end",
     scene(1, async (shop) => {
       await shop.send(1);
