@@ -1,4 +1,4 @@
-import { MalformedError } from "@sordini/base";
+import { MalformedError, utf8Encode } from "@sordini/base";
 import { defaultsOf, type Format, layoutOf, type PlacedField } from "./layout.ts";
 import { stringBytesMax } from "./limits.ts";
 import type { MessageReader } from "./message-reader.ts";
@@ -118,12 +118,15 @@ function compactString(reader: MessageReader): string | null {
   return length < 0 ? null : text(reader, length);
 }
 
-/** What is read here can be written again: an answer may have to repeat it. */
+/**
+ * What is read here can be written again: an answer may have to repeat it. And what was written can
+ * be read again: a coordinator's log may keep it.
+ */
 function text(reader: MessageReader, length: number): string {
   if (length > stringBytesMax) throw new MalformedError(`a string of ${length} bytes`);
   const value = reader.string(length);
   // Each byte that is no UTF-8 has become U+FFFD, which takes three.
-  if (3 * length > stringBytesMax && value.includes("\uFFFD")) {
+  if (3 * length > stringBytesMax && utf8Encode(value).length > stringBytesMax) {
     throw new MalformedError(`a string of ${length} bytes that is no UTF-8`);
   }
   return value;

@@ -75,3 +75,17 @@ test(
     expect([shop.seen.join(""), await shop.committed()]).toEqual(["0123", [4]]);
   }),
 );
+
+test(
+  "metadata that was no UTF-8 does not make the log of its coordinator unreadable",
+  scene(1, async (shop) => {
+    await shop.send(1);
+    const { consumer } = shop.service();
+    const metadata = Buffer.alloc(4_000, 0xff).toString();
+    for await (const _ of consumer.subscribe(orders)) {
+      await consumer.commit([{ ...place(0), offset: 1, metadata }]);
+      expect(await consumer.committed()).toMatchObject([{ offset: 1, metadata }]);
+      break;
+    }
+  }),
+);
