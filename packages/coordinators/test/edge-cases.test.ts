@@ -73,3 +73,10 @@ test("an administrator removes a member of a consumer group by its instance id",
   expect(play(world, "leave g instances=a")).toContain("anna is gone");
   expect(play(world, "leave g instances=a")).toContain("UNKNOWN_MEMBER_ID");
 });
+
+test("a subscription of as many topics as a request may name is loaded again", () => {
+  const world = newWorld();
+  const topics = `flights${",t".repeat(249_999)}`;
+  play(world, `join g anna old topics=${topics}`, "sync g anna anna=flights-0", "enter g bob");
+  expect(play(world, "failover")).toContain("anna");
+});

@@ -22,8 +22,11 @@ export interface DataDefinition<F extends Fields = Fields> {
 }
 
 export interface Data<F extends Fields = Fields> extends DataDefinition<F> {
-  /** Throws MalformedError. Bytes in it are views of `bytes`. */
-  decode(bytes: Uint8Array): Message<F>;
+  /**
+   * Throws MalformedError. Bytes in it are views of `bytes`. `isOwn`: a broker has written them,
+   * and whatever it could write must be read, also beyond `entriesMax`.
+   */
+  decode(bytes: Uint8Array, how?: { readonly isOwn: boolean }): Message<F>;
   encode(value: Draft<F>, version?: number): Uint8Array;
 }
 
@@ -40,8 +43,9 @@ export function data<F extends Fields>(definition: DataDefinition<F>): Data<F> {
   };
   return {
     ...definition,
-    decode(bytes) {
+    decode(bytes, how) {
       const reader = new MessageReader(bytes);
+      if (how?.isOwn === true) reader.trust();
       const version = readableVersion(definition, reader.int16());
       const value = (decoders[version] ??= structDecoder(fields, formatOf(version)))(reader);
       if (reader.remaining > 0 && definition.isExtensible !== true) {

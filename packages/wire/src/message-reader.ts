@@ -5,6 +5,11 @@ import { entriesMax } from "./limits.ts";
 export class MessageReader extends ByteReader {
   #entriesLeft = entriesMax;
 
+  /** For bytes that are no stranger's: they may have any number of entries. */
+  trust(): void {
+    this.#entriesLeft = Number.POSITIVE_INFINITY;
+  }
+
   /** Comes before entries are made: each has a byte or more, and a message has a limit. */
   expectEntries(count: number): void {
     if (count > this.remaining) {

@@ -104,6 +104,6 @@ export function decodeRecord({ key, value }: KeyAndValue): CoordinatorRecord {
   return {
     kind,
     key: format.key.decode(key),
-    value: kept === null ? null : format.value.decode(kept),
+    value: kept === null ? null : format.value.decode(kept, { isOwn: true }),
   } as CoordinatorRecord;
 }
