@@ -80,3 +80,11 @@ test("a subscription of as many topics as a request may name is loaded again", (
   play(world, `join g anna old topics=${topics}`, "sync g anna anna=flights-0", "enter g bob");
   expect(play(world, "failover")).toContain("anna");
 });
+
+test("a static member that was taken for away is not told that its epoch is -2", () => {
+  const world = newWorld();
+  play(world, "enter g anna", "enter g bob instance=b", "tell g anna", "tell g anna", "tell g bob");
+  // Its coordinator says so for a member whose stream broke.
+  play(world, "tell g bob", "pause g bob", "enter g clara", "enter g dora");
+  expect(play(world, "tell g bob epoch=2")).toContain("bob: FENCED_MEMBER_EPOCH");
+});

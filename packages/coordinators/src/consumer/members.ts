@@ -84,7 +84,8 @@ export function checkMemberEpoch(
   if (memberEpoch === part.epoch) return null;
   // The answer that told it of its new epoch was lost: it has nothing yet that is new.
   const isBehind = memberEpoch === part.previousEpoch && owned !== null;
-  if (isBehind && isWithin(owned, part.assigned)) return null;
+  // One that is away has no epoch to go on from.
+  if (isBehind && part.epoch !== awayEpoch && isWithin(owned, part.assigned)) return null;
   return failure(
     "FENCED_MEMBER_EPOCH",
     `member ${quoted(memberId)} of group ${quoted(groupId)} is in epoch ${part.epoch}, not in ` +
