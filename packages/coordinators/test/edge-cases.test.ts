@@ -88,3 +88,9 @@ test("a static member that was taken for away is not told that its epoch is -2",
   play(world, "tell g bob", "pause g bob", "enter g clara", "enter g dora");
   expect(play(world, "tell g bob epoch=2")).toContain("bob: FENCED_MEMBER_EPOCH");
 });
+
+test("an upgrade by a static member that takes its own place shares out", () => {
+  const world = newWorld();
+  play(world, "join g anna instance=a", "sync g anna anna=flights-0,1");
+  expect(play(world, "enter g anna2 instance=a")).toContain("anna2: epoch 2, has flights-0,1,2,3");
+});

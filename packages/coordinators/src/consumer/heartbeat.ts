@@ -23,6 +23,7 @@ export function withMemberId(draft: Draft, command: ConsumerHeartbeat): Consumer
 export function planConsumerHeartbeat(
   draft: Draft,
   command: ConsumerHeartbeat,
+  { isUpgrade } = { isUpgrade: false },
 ): ConsumerHeartbeatReply | Failure {
   const refused = checkHeartbeat(draft, command);
   if (refused !== null) return refused;
@@ -33,7 +34,8 @@ export function planConsumerHeartbeat(
   const unfit = isJoining ? admit(draft, command) : checkMemberEpoch(draft, command, owned);
   if (unfit !== null) return unfit;
   const before = assignedTo(draft, memberId);
-  if (subscribe(draft, command)) beginEpoch(draft);
+  // A static member that takes its own place says nothing new, but nobody has shared out yet.
+  if (subscribe(draft, command) || isUpgrade) beginEpoch(draft);
   // One without members has made way.
   forgetClassicGroup(draft);
   reconcile(draft, memberId, owned);

@@ -35,7 +35,7 @@ export function planUpgrade(
   const { consumerGroupSizeMax } = draft.context.settings;
   if (members.length >= consumerGroupSizeMax) return groupIsFull(draft.groupId, members.length);
   convert(draft, members as readonly Converted[]);
-  return planConsumerHeartbeat(draft, command);
+  return planConsumerHeartbeat(draft, command, { isUpgrade: true });
 }
 
 interface Converted {
