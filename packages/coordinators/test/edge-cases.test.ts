@@ -94,3 +94,11 @@ test("an upgrade by a static member that takes its own place shares out", () => 
   play(world, "join g anna instance=a", "sync g anna anna=flights-0,1");
   expect(play(world, "enter g anna2 instance=a")).toContain("anna2: epoch 2, has flights-0,1,2,3");
 });
+
+test("an upgrade hands on nothing that a cooperative member has yet to let go of (I39)", () => {
+  const world = newWorld();
+  play(world, "join g anna old owned=flights-0,1,2,3", "sync g anna anna=flights-0,1");
+  expect(play(world, "enter g bob")).toContain("bob: epoch 2, has nothing");
+  play(world, "join g anna owned=flights-0,1");
+  expect(play(world, "tell g bob")).toContain("bob: epoch 2, has flights-2,3");
+});

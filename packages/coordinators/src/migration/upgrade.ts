@@ -2,7 +2,7 @@ import { type Failure, failure, quoted } from "@sordini/base";
 import { type Assignment, filtered, keysOf, noPartitions } from "../assignment.ts";
 import type { ConsumerHeartbeat, ConsumerHeartbeatReply } from "../commands.ts";
 import { checkHeartbeat } from "../consumer/checks.ts";
-import { type ConsumerMember, newPart } from "../consumer/group.ts";
+import type { ConsumerMember } from "../consumer/group.ts";
 import { planConsumerHeartbeat } from "../consumer/heartbeat.ts";
 import { renewSession } from "../consumer/sessions.ts";
 import { writeMember, writePart, writeTarget } from "../consumer/write.ts";
@@ -41,6 +41,8 @@ export function planUpgrade(
 interface Converted {
   readonly member: ConsumerMember;
   readonly owned: Assignment;
+  /** What it had when it last joined: a cooperative member joins again once it has let go. */
+  readonly claimed: Assignment;
 }
 
 /** Null: nobody knows what it wants, or has. */
@@ -65,6 +67,7 @@ function converted({ group, roster, context }: Draft, member: RosterMember): Con
       classicMemberMetadata,
     },
     owned: withIds(context.cluster, owned),
+    claimed: withIds(context.cluster, subscription.ownedPartitions),
   };
 }
 
@@ -81,14 +84,20 @@ function convert(draft: Draft, members: readonly Converted[]): void {
   disbandRoster(draft);
   draft.add({ kind: "consumerGroupMetadata", key: { groupId }, value: { epoch } });
   const taken = new Set<string>();
-  for (const { member, owned } of members) {
+  // Whoever assigned may have given one partition to two: the first of them has it from now on.
+  const take = (wanted: Assignment): Assignment => {
+    const free = filtered(wanted, (topicId, partition) => !taken.has(`${topicId}:${partition}`));
+    for (const key of keysOf(free)) taken.add(key);
+    return free;
+  };
+  const parts = members.map((each) => ({ ...each, assigned: take(each.owned) }));
+  for (const { member, assigned, claimed } of parts) {
     const { memberId } = member;
-    // Whoever assigned may have given one partition to two: the first of them has it from now on.
-    const assigned = filtered(owned, (topicId, partition) => !taken.has(`${topicId}:${partition}`));
-    for (const key of keysOf(assigned)) taken.add(key);
+    const revoking = take(claimed);
+    const state = revoking.size > 0 ? "unrevoked" : "stable";
     writeMember(draft, memberId, member);
     if (assigned !== noPartitions) writeTarget(draft, memberId, assigned);
-    writePart(draft, memberId, { ...newPart, epoch, previousEpoch: epoch, assigned });
+    writePart(draft, memberId, { epoch, previousEpoch: epoch, state, assigned, revoking });
     renewSession(draft, memberId);
   }
 }
