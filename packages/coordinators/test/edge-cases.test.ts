@@ -1,4 +1,5 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
+import { consumerSubscription } from "../src/consumer-protocol.ts";
 import { withoutTopic } from "./cluster.ts";
 import { newWorld, play } from "./story.ts";
 
@@ -101,4 +102,15 @@ test("an upgrade hands on nothing that a cooperative member has yet to let go of
   expect(play(world, "enter g bob")).toContain("bob: epoch 2, has nothing");
   play(world, "join g anna owned=flights-0,1");
   expect(play(world, "tell g bob")).toContain("bob: epoch 2, has flights-2,3");
+});
+
+test("a wide deletion of offsets reads the subscriptions once, not for each partition", () => {
+  const world = newWorld();
+  const topics = Array.from({ length: 5_000 }, (_, i) => `topic${i}`);
+  play(world, `join g anna old topics=${topics.join()}`);
+  const offsets = Array.from({ length: 2_000 }, (_, partition) => ({ topic: "trains", partition }));
+  const decode = vi.spyOn(consumerSubscription, "decode");
+  world.coordinator.submit({ kind: "deleteOffsets", groupId: "g", offsets });
+  expect(decode.mock.calls.length).toBe(1);
+  decode.mockRestore();
 });

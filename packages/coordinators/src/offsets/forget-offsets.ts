@@ -26,8 +26,9 @@ export function planDeleteOffsets(
   const { groupId, roster } = draft;
   if (stateOf(draft, groupId) === "Dead") return noSuchGroup(groupId);
   if (roster.members.size > 0 && roster.protocolType !== "consumer") return notEmpty(groupId);
+  const isSubscribed = subscribedIn(draft);
   const offsets = command.offsets.map(({ topic, partition }) => {
-    if (isSubscribed(draft, topic)) return { topic, partition, failure: isRead(groupId, topic) };
+    if (isSubscribed(topic)) return { topic, partition, failure: isRead(groupId, topic) };
     // As it is by now: a partition that is named again gets no second tombstone.
     const committed = draft.image.offsets.get(groupId)?.get(topic)?.get(partition);
     if (committed !== undefined) forget(draft, [{ topic, partition, committed }]);
@@ -37,12 +38,14 @@ export function planDeleteOffsets(
 }
 
 /** A member whose subscription nobody can read may have subscribed to anything. */
-function isSubscribed({ roster, consumerGroup }: Draft, topic: string): boolean {
-  if (consumerGroup?.topics.has(topic) === true) return true;
-  return roster.members
-    .values()
-    .flatMap(({ protocols }) => protocols)
-    .some(({ metadata }) => subscribedTopics(metadata)?.includes(topic) !== false);
+function subscribedIn({ roster, consumerGroup }: Draft): (topic: string) => boolean {
+  const topics = new Set(consumerGroup?.topics.keys());
+  for (const { metadata } of roster.members.values().flatMap(({ protocols }) => protocols)) {
+    const named = subscribedTopics(metadata);
+    if (named === null) return () => true;
+    for (const topic of named) topics.add(topic);
+  }
+  return (topic) => topics.has(topic);
 }
 
 function isRead(groupId: string, topic: string): Failure {
