@@ -197,6 +197,9 @@ export class Session {
     // A join is fenced too, when it commits too slowly; but a group of another kind takes none.
     const isUnwelcome = !isMember && error.code === "GROUP_ID_NOT_FOUND";
     if (isFencing(error) && !isUnwelcome) return this.#fenced(error);
+    // A coordinator that was long in coming has only just begun to wait for the last process.
+    const isUnreleased = error.code === "UNRELEASED_INSTANCE_ID";
+    if (isUnreleased && this.trouble?.stuck[0]?.error?.code !== error.code) this.trouble = null;
     this.trouble ??= new Wait(runtime.clock);
     this.trouble.failed(error);
     if (this.#nowMs - this.trouble.sinceMs >= this.#patienceMs(error)) throw error;

@@ -104,6 +104,24 @@ describe("members", () => {
   );
 
   test(
+    "with a name come back also when their last process was lost with its coordinator",
+    scene(1, async (shop) => {
+      const named = shop.reader({ instanceId: "a" });
+      await shop.untilEachHas(1, named);
+      const { cluster } = shop.small;
+      // No successor is chosen for a while.
+      const controllers = cluster.controllerIds.map((id) => cluster.node(id).process);
+      for (const process of controllers) process?.pause();
+      shop.coordinator.kill();
+      shop.kill(named);
+      const again = shop.reader({ instanceId: "a" });
+      await shop.process.sleep(2_000);
+      for (const process of controllers) process?.resume();
+      await Promise.race([again.ended, shop.untilEachHas(1, again)]);
+    }),
+  );
+
+  test(
     "read a topic that their pattern matches later from its first record",
     scene(1, async (shop) => {
       await shop.send(3);
