@@ -3,7 +3,7 @@ import type { PartitionRef } from "@sordini/metadata";
 import { BatchBuilder, iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
 import { expect, test } from "vitest";
-import type { Idempotence, Sent, TestClient } from "./client.ts";
+import { callFrom, type Idempotence, type Sent, type TestClient } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 
 /** Each batch gets a segment of its own, as long as some time passes in between. */
@@ -158,4 +158,31 @@ test("a producer that was forgotten is not known by an earlier batch after a res
   await cluster.time.advance(100);
   await producer.produce(1, { a: "2" });
   expect((await read(cluster.at(1), flights)).at(-1)).toBe("4:a=2");
+});
+
+test("a follower that is told a high watermark in one of its holes deletes up to it", async () => {
+  const cluster = await TestCluster.start([1, 2]);
+  const retained = { "cleanup.policy": "compact,delete", "retention.ms": "-1" };
+  const configs = { ...retained, "segment.ms": "1000", "min.insync.replicas": "2" };
+  const flights = await cluster.topic("flights", { replicas: [1, 2], configs });
+  const producer = new KeyedProducer(cluster, flights);
+  await producer.produce(1, { first: "1" });
+  for (const value of ["1", "2", "3"]) await producer.send(1, keyedBatch({ a: value }));
+  await cluster.time.advance(2_000);
+  await producer.send(1, keyedBatch({ z: "active" }));
+  await whenCleaned(cluster, [1, 2]);
+  await cluster.shutdown(2);
+  const asked = { ...flights, leaderEpoch: -1, beforeOffset: 2 };
+  void cluster.broker(1).deleteRecords([asked], callFrom("test"));
+  await cluster.time.until(() => logOf(cluster, 1).logStart === 2);
+
+  // Alone it knows of nothing that is committed but for what is deleted.
+  await cluster.shutdown(1);
+  await cluster.startBroker(1);
+  await cluster.startBroker(2);
+  await cluster.time.until(() => logOf(cluster, 2).logStart === 2);
+  await cluster.time.until(() => cluster.state(flights).isr.length === 2);
+  cluster.killAndFence(1);
+  await cluster.time.advance(100);
+  expect(await logOf(cluster, 2).loadSnapshot()).not.toBeNull();
 });

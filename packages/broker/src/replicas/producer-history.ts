@@ -229,18 +229,20 @@ export class ProducerHistory {
         continue;
       }
       if (offset >= end()) return take(table);
-      const read = log.read({ offset, bytesMax: producerScanBytes, end: end() });
+      // `end` may lie in a cleaner's hole. The batch behind that is committed, and is taken too.
+      const read = log.read({ offset, bytesMax: producerScanBytes, end: log.logEnd });
       const { runs, nextOffset } = read instanceof Promise ? await read : read;
       if (this.#generation !== generation) return null;
       if (offset < log.logStart) continue;
+      assert(nextOffset > offset, `the log has nothing at ${offset}, below its end`);
       for (const run of runs) {
         for (const { header } of iterateBatches(run)) {
+          if (offset >= end()) return take(table);
           table.replay(producerBatch(header));
           this.#unkeptBytes += header.sizeBytes + producerScanOverheadBytes;
+          offset = header.nextOffset;
         }
       }
-      assert(nextOffset > offset, `the log has nothing at ${offset}, below its end`);
-      offset = nextOffset;
     }
   }
 }
