@@ -241,3 +241,22 @@ test.each([
   const flights = await cluster.topic("flights", { replicas: [1], configs });
   expect(await deleteBefore({ cluster, flights }, -1)).toMatchObject(answer);
 });
+
+test("a deletion that an unclean election overtakes comes to nothing", async () => {
+  const cluster = await TestCluster.start([1, 2]);
+  const configs = { "unclean.leader.election.enable": "true" };
+  const flights = await cluster.topic("flights", { replicas: [1, 2], configs });
+  await cluster.at(1).produce(flights, ["a"]);
+  cluster.network.cut(1, 2);
+  for (const value of ["b", "c"]) await cluster.at(1).produce(flights, [value]);
+  const slow = () => new Promise<void>((resolve) => void cluster.time.after(5_000, resolve));
+  cluster.disks.get(1)!.onOperation = ({ kind }) => (kind === "list" ? slow() : undefined);
+  ask({ cluster, flights }, 3);
+  await cluster.time.settle();
+  cluster.controller.fence(1);
+  await cluster.time.until(() => cluster.state(flights).leader === 2);
+  cluster.network.heal();
+  await cluster.time.advance(11_000);
+  expect([...cluster.broker(1).replicas][0]?.log).toMatchObject({ logStart: 0, logEnd: 1 });
+  expect(await cluster.at(2).read(flights)).toEqual(["a"]);
+});

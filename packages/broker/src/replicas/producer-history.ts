@@ -133,6 +133,7 @@ export class ProducerHistory {
   ): Promise<boolean> {
     const generation = this.#generation;
     const kept = await log.loadSnapshot({ ahead: role !== "leader" });
+    if (this.#generation !== generation) return false; // the high watermark may be beyond its end
     if (kept === null || kept.end < start) {
       const range = { role, end: () => highWatermark };
       const snapshot = await this.#scan(log, range, (table) => table.snapshot());
