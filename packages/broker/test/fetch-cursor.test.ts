@@ -7,7 +7,7 @@ import {
   fetchHeldBytesPerCallerMax,
   fetchLooksPerTurnMax,
 } from "../src/limits.ts";
-import { callerAt, valuesOf } from "./client.ts";
+import { callerAt, callFrom, valuesOf } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 
 type Results = readonly CursorResult<FetchPartition>[];
@@ -360,3 +360,29 @@ function countReads(cluster: TestCluster): () => number {
   }
   return () => count;
 }
+
+test("a reader whose records are deleted while they come from the disk is told so", async () => {
+  const { cluster, at, open } = await start();
+  for (const value of ["a", "b"]) await cluster.at(1).produce(at(0), [value]);
+  await cluster.shutdown(1);
+  await cluster.startBroker(1);
+  await cluster.time.advance(100);
+  const disk = cluster.disks.get(1)!;
+  disk.onOperation = ({ kind }) => {
+    if (kind !== "read") return undefined;
+    disk.onOperation = undefined;
+    return new Promise<void>((resolve) => void cluster.time.after(200, resolve));
+  };
+  const cursor = open();
+  cursor.assign(place(at(0)));
+  const begun = begin(cursor);
+  await cluster.time.settle();
+  const asked = { ...at(0), leaderEpoch: -1, beforeOffset: 1 };
+  void cluster.broker(1).deleteRecords([asked], callFrom("test"));
+  await cluster.time.until(() => begun.results !== undefined);
+  const next = begin(cursor);
+  await cluster.time.until(() => next.results !== undefined);
+  expect([begun, next].flatMap(({ results }) => valuesIn(results))).toEqual([
+    "OFFSET_OUT_OF_RANGE",
+  ]);
+});

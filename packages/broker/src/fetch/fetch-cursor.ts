@@ -238,6 +238,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
       this.#pendingReads -= 1;
       this.#pendingBytes -= bytes;
       place.isBeingRead = false;
+      place.hadNews ||= place.isOvertaken; // of which nobody else tells
       if (this.#round !== null) this.#round.isRead = true;
       if (!place.isForgotten) this.#looked(place, result);
       if (this.#round !== null) this.#host.lookSoon(this);
@@ -370,6 +371,11 @@ class Place<P extends FetchPartition> implements ReplicaObserver {
 
   get foundBytes(): number {
     return this.found?.sizeBytes ?? 0;
+  }
+
+  /** What it is to read next has been deleted. */
+  get isOvertaken(): boolean {
+    return this.nextOffset < (this.#replica?.logStart ?? 0);
   }
 
   /** Hears of what is new there from now on. */
