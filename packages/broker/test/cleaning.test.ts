@@ -186,3 +186,27 @@ test("a follower that is told a high watermark in one of its holes deletes up to
   await cluster.time.advance(100);
   expect(await logOf(cluster, 2).loadSnapshot()).not.toBeNull();
 });
+
+test("a replica that was copied from a cleaned log knows where each epoch ended", async () => {
+  const cluster = await TestCluster.start([1, 2]);
+  const configs = { "cleanup.policy": "compact", "segment.ms": "60000" };
+  const flights = await cluster.topic("flights", { replicas: [1, 2], configs });
+  cluster.killAndFence(2);
+  const producer = new KeyedProducer(cluster, flights);
+  for (const key of ["first", "a", "a"]) await producer.send(1, keyedBatch({ [key]: "old" }));
+  const lastEpoch = cluster.state(flights).leaderEpoch;
+  await cluster.shutdown(1);
+  await cluster.startBroker(1);
+  await cluster.time.advance(100);
+  await producer.send(1, keyedBatch({ a: "new" }));
+  await cluster.time.advance(61_000);
+  await producer.send(1, keyedBatch({ z: "active" }));
+  await whenCleaned(cluster, [1]);
+  await cluster.startBroker(2);
+  await cluster.time.until(() => cluster.state(flights).isr.length === 2);
+  await cluster.shutdown(1);
+
+  // Who had read all of that epoch is not told that it was lost.
+  const partitions = [{ ...flights, leaderEpoch: -1, offset: 3, lastEpoch, bytesMax: 1 << 20 }];
+  expect(await cluster.at(2).fetch(flights, { partitions })).toMatchObject({ highWatermark: 5 });
+});

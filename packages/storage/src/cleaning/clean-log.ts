@@ -164,6 +164,11 @@ export class CleaningPass<Segment extends PassedSegment> {
       if (!(await this.#options.pace(bytes.length))) this.#isStopped = true;
     };
     for await (const found of this.#batches(from, to)) {
+      // Who copies the log learns from its batches alone where each epoch ended (I21).
+      const { leaderEpoch } = found.batch.header;
+      if (dropped !== null && dropped.batch.header.leaderEpoch !== leaderEpoch) {
+        await add(emptied(dropped.bytes, dropped.batch, crc32c));
+      }
       const kept = await this.#keptOf(found, rules);
       dropped = kept === null ? found : null;
       hasChanged ||= kept?.buffer !== found.bytes.buffer;
