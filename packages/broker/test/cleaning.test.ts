@@ -140,7 +140,8 @@ test("a cleaner that was told to rest for ever goes on once that is taken back",
 test("a producer that was forgotten is not known by an earlier batch after a restart", async () => {
   const cluster = await TestCluster.start([1]);
   configure(cluster, "producer.id.expiration.ms", "60000");
-  const flights = await cluster.topic("flights", { replicas: [1], configs: compacted });
+  const configs = { "segment.ms": "1", "retention.ms": "-1" };
+  const flights = await cluster.topic("flights", { replicas: [1], configs });
   const producer = new KeyedProducer(cluster, flights);
   await producer.produce(1, { a: "1" });
   await producer.produce(1, { b: "1" });
@@ -148,6 +149,9 @@ test("a producer that was forgotten is not known by an earlier batch after a res
     await cluster.time.standStill(300_000);
     await cluster.time.advance(1_000);
   }
+  const resource = { type: "topic", name: "flights" } as const;
+  const changes = [{ resource, key: "cleanup.policy", value: "compact" }];
+  cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
   for (const key of ["b", "z"]) {
     await producer.send(1, keyedBatch({ [key]: "of somebody else" }));
     await cluster.time.advance(5);
@@ -209,4 +213,27 @@ test("a replica that was copied from a cleaned log knows where each epoch ended"
   // Who had read all of that epoch is not told that it was lost.
   const partitions = [{ ...flights, leaderEpoch: -1, offset: 3, lastEpoch, bytesMax: 1 << 20 }];
   expect(await cluster.at(2).fetch(flights, { partitions })).toMatchObject({ highWatermark: 5 });
+});
+
+test("an idle producer goes on at a replica that was copied from a cleaned log", async () => {
+  const cluster = await TestCluster.start([1, 2]);
+  configure(cluster, "producer.id.expiration.ms", "60000");
+  const configs = { "cleanup.policy": "compact", "segment.ms": "1200000" };
+  const flights = await cluster.topic("flights", { replicas: [1, 2], configs });
+  cluster.killAndFence(2);
+  const producer = new KeyedProducer(cluster, flights);
+  await producer.produce(1, { a: "1" });
+  await producer.produce(1, { b: "1" });
+  await producer.send(1, keyedBatch({ b: "of somebody else" }));
+  for (let checks = 0; checks < 4; checks++) {
+    await cluster.time.standStill(300_000);
+    await cluster.time.advance(1_000);
+  }
+  await producer.send(1, keyedBatch({ z: "active" }));
+  await whenCleaned(cluster, [1]);
+  await cluster.startBroker(2);
+  await cluster.time.until(() => cluster.state(flights).isr.length === 2);
+  await cluster.shutdown(1);
+  await producer.produce(2, { a: "2" });
+  expect((await read(cluster.at(2), flights)).at(-1)).toBe("4:a=2");
 });

@@ -221,8 +221,12 @@ export class Led implements Role, Leadership, Readable {
     return producers.isKnown ? null : this.#partition.learnProducers(this.#log);
   }
 
-  /** Now and then: forgets idempotent producers that have not written for long. */
+  /**
+   * Now and then: forgets idempotent producers that have not written for long. Not in a compacted
+   * log: their last batches would go, and who copies it would know them by earlier ones.
+   */
   forgetIdleProducers(idleMsMax: Millis): void {
+    if (this.#log.config.compaction !== null) return;
     const now = this.#host.clock.monotonicMs();
     this.#partition.producers.forgetIdle({ now, idleMsMax });
   }
