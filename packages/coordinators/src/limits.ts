@@ -27,3 +27,8 @@ export const memberIdPrefixLengthMax = 255;
 export const rebalanceTimeoutMsMin = 1_000;
 /** Of the memory for members, what newcomers may fill: the rest lets present groups rebalance. */
 export const newcomersShareMax = 0.75;
+/**
+ * Bytes of the keys of a consumer group's members, each of which repeats the group's id: ten
+ * thousand usual ones. One plan may write each four times, and must fit a batch of ten megabytes.
+ */
+export const memberKeysBytesMax = 1_500_000;

@@ -6,6 +6,7 @@ import { planLeaveGroup } from "./classic/leave-group.ts";
 import { planSyncGroup } from "./classic/sync-group.ts";
 import type { GroupCommand, GroupReply } from "./commands.ts";
 import { planConsumerHeartbeat, withMemberId } from "./consumer/heartbeat.ts";
+import { checkKeyBytes } from "./consumer/key-bytes.ts";
 import { Draft, type Plan, type PlanContext } from "./draft.ts";
 import { checkRoom } from "./member-bytes.ts";
 import { downgrade, isClassicAgain } from "./migration/downgrade.ts";
@@ -37,7 +38,9 @@ export function plan(state: CoordinatorState, command: GroupCommand, context: Pl
     if (isClassicAgain(consumerGroup)) downgrade(draft, consumerGroup);
   }
   const planned = draft.plan(reply);
-  const refused = checkRoom(command, { before: state, after: planned.state }, context);
+  const refused =
+    checkKeyBytes(draft, before) ??
+    checkRoom(command, { before: state, after: planned.state }, context);
   return refused === null ? planned : new Draft(state, command.groupId, context).plan(refused);
 }
 

@@ -1,7 +1,16 @@
 import { expect, test, vi } from "vitest";
 import { consumerSubscription } from "../src/consumer-protocol.ts";
+import { encodeRecord, type Plan } from "../src/index.ts";
 import { withoutTopic } from "./cluster.ts";
 import { newWorld, play } from "./story.ts";
+
+/** As a broker has it. */
+const batchBytesMax = 10 * 1024 * 1024;
+
+function bytesOf({ records }: Plan): number {
+  const encoded = records.map(encodeRecord);
+  return encoded.reduce((sum, { key, value }) => sum + key.length + (value?.length ?? 0), 0);
+}
 
 test("a group of static members with a rebalance timeout of 0 comes to rest", () => {
   const world = newWorld();
@@ -113,4 +122,27 @@ test("a wide deletion of offsets reads the subscriptions once, not for each part
   world.coordinator.submit({ kind: "deleteOffsets", groupId: "g", offsets });
   expect(decode.mock.calls.length).toBe(1);
   decode.mockRestore();
+});
+
+test("a group has no more members with long ids than one batch can take back", () => {
+  const { coordinator } = newWorld();
+  const joins = Array.from({ length: 65 }, (_, i) => {
+    return coordinator.submit({
+      ...{ kind: "consumerHeartbeat", groupId: "€".repeat(10_000), memberEpoch: 0, owned: [] },
+      ...{ memberId: `${i}`.padEnd(10_000, "€"), instanceId: null, rackId: null },
+      ...{ clientId: "", clientHost: "", rebalanceTimeoutMs: 1_000, serverAssignor: null },
+      ...{ subscribedTopicNames: [], subscribedTopicRegex: null },
+    });
+  });
+  coordinator.failOver();
+  const plans = [...coordinator.pass(60_000)].map(({ plan }) => plan);
+  expect(Math.max(...plans.map(bytesOf))).toBeLessThan(batchBytesMax);
+  expect(joins.at(-1)?.plan.reply).toMatchObject({ error: "GROUP_MAX_SIZE_REACHED" });
+});
+
+test("an upgrade that would repeat a long group id into megabytes is refused", () => {
+  const world = newWorld();
+  const group = "€".repeat(10_000);
+  play(world, ...Array.from({ length: 60 }, (_, i) => `join ${group} m${i} old`));
+  expect(play(world, `enter ${group} bob`).includes("bob: GROUP_MAX_SIZE_REACHED")).toBe(true);
 });
