@@ -32,3 +32,5 @@ export const newcomersShareMax = 0.75;
  * thousand usual ones. One plan may write each four times, and must fit a batch of ten megabytes.
  */
 export const memberKeysBytesMax = 1_500_000;
+/** Bytes of what the generation says of its members with which a group becomes classic again. */
+export const downgradeBytesMax = 3_000_000;

@@ -146,3 +146,13 @@ test("an upgrade that would repeat a long group id into megabytes is refused", (
   play(world, ...Array.from({ length: 60 }, (_, i) => `join ${group} m${i} old`));
   expect(play(world, `enter ${group} bob`).includes("bob: GROUP_MAX_SIZE_REACHED")).toBe(true);
 });
+
+test("the last member of KIP-848 can leave classic ones that no generation has room for", () => {
+  const world = newWorld();
+  const topics = Array.from({ length: 40 }, (_, i) => `${i}`.padEnd(30_000, "t")).join();
+  play(world, "enter g bob");
+  for (let i = 0; i < 9; i++) play(world, `join g m${i} old session=60000 topics=${topics}`);
+  const plans = [...world.coordinator.pass(50_000)].map(({ plan }) => plan);
+  expect(Math.max(...plans.map(bytesOf))).toBeLessThan(batchBytesMax);
+  expect(play(world, "join g m0 old")).toContain("in generation");
+});
