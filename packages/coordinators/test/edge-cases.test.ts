@@ -156,3 +156,9 @@ test("the last member of KIP-848 can leave classic ones that no generation has r
   expect(Math.max(...plans.map(bytesOf))).toBeLessThan(batchBytesMax);
   expect(play(world, "join g m0 old")).toContain("in generation");
 });
+
+test("nothing is kept of a group whose commit was refused, or that was deleted", () => {
+  const world = newWorld();
+  play(world, "commit g anna nowhere-0=7", "commit h anna flights-0=7", "delete-group h", "wait 1");
+  expect(world.coordinator.state.rosters.keys()).toEqual([]);
+});

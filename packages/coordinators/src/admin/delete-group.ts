@@ -13,6 +13,9 @@ export function planDeleteGroup(draft: Draft): Remaining | Failure {
   if (stateOf(draft, groupId) === "Dead") return noSuchGroup(groupId);
   if (draft.hasMembers) return notEmpty(groupId);
   const remaining = forget(draft, offsetsOf(image, groupId));
-  if (remaining === 0) forgetGroup(draft);
+  if (remaining === 0) {
+    forgetGroup(draft);
+    draft.wakeWithin(0); // its roster goes then, and not when its offsets would have expired
+  }
   return { kind: "remaining", remaining };
 }

@@ -26,7 +26,8 @@ export function planCommitOffsets(
   });
   const { offsetsRetentionMs } = draft.context.settings;
   const retentionMs = command.retentionMs < 0 ? offsetsRetentionMs : command.retentionMs;
-  if (!draft.hasMembers) draft.wakeWithin(retentionMs);
+  const isWritten = offsets.some((each) => each.failure === null);
+  if (isWritten && !draft.hasMembers) draft.wakeWithin(retentionMs);
   return { kind: "commitOffsets", offsets };
 }
 
