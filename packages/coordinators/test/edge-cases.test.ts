@@ -162,3 +162,9 @@ test("nothing is kept of a group whose commit was refused, or that was deleted",
   play(world, "commit g anna nowhere-0=7", "commit h anna flights-0=7", "delete-group h", "wait 1");
   expect(world.coordinator.state.rosters.keys()).toEqual([]);
 });
+
+test("an upgrade takes over no partitions that there are not", () => {
+  const world = newWorld();
+  play(world, "join g anna old owned=flights-8,9", "sync g anna anna=flights-0,4,5", "enter g bob");
+  expect(world.coordinator.state.image.consumerGroups.get("g")?.owners.size).toBe(3);
+});

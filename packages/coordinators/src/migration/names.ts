@@ -4,12 +4,14 @@ import { consumerAssignment, type TopicNamePartitions } from "../consumer-protoc
 
 // Classic members know topics by name, the coordinator by id.
 
-/** What is no more is left out. */
+/** What is no more is left out, and so is what never was: clients may name any number. */
 export function withIds(cluster: ClusterImage, named: readonly TopicNamePartitions[]): Assignment {
   return assignmentOf(
     named.flatMap(({ topic, partitions }) => {
-      const topicId = topicByName(cluster, topic)?.topicId;
-      return topicId === undefined ? [] : [{ topicId, partitions }];
+      const known = topicByName(cluster, topic);
+      if (known === undefined) return [];
+      const present = partitions.filter((partition) => known.partitions.has(partition));
+      return [{ topicId: known.topicId, partitions: present }];
     }),
   );
 }
