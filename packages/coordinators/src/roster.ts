@@ -14,7 +14,7 @@ export interface Roster {
   /** Index: member ids of the static members, by instance id (I42). */
   readonly instances: PersistentMap<string, string>;
   /** Index: how many members know a protocol. */
-  readonly supporters: ReadonlyMap<string, number>;
+  readonly supporters: PersistentMap<string, number>;
   /** Index: the sum of the members' footprints. */
   readonly memberBytes: number;
   /** Ids that were given out and not used yet, and until when they are kept (KIP-394). */
@@ -89,7 +89,7 @@ export const emptyRoster: Roster = {
   protocolType: "",
   members: PersistentMap.empty(),
   instances: PersistentMap.empty(),
-  supporters: new Map(),
+  supporters: PersistentMap.empty(),
   memberBytes: 0,
   promised: PersistentMap.empty(),
   round: null,
@@ -145,11 +145,10 @@ function counted(
   { protocols }: RosterMember,
   change: 1 | -1,
 ): Roster["supporters"] {
-  const counts = new Map(supporters);
+  let counts = supporters;
   for (const name of new Set(protocols.map((protocol) => protocol.name))) {
     const count = (counts.get(name) ?? 0) + change;
-    if (count > 0) counts.set(name, count);
-    else counts.delete(name);
+    counts = count > 0 ? counts.set(name, count) : counts.delete(name);
   }
   return counts;
 }

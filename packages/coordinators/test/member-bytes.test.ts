@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { decodeRecord, memberBytesOf, type Protocol } from "../src/index.ts";
+import { decodeRecord, emptyState, memberBytesOf, plan, type Protocol } from "../src/index.ts";
+import { emptyRoster, withMember } from "../src/roster.ts";
 import { newWorld, play } from "./story.ts";
 import type { World } from "./world.ts";
 
@@ -59,4 +60,21 @@ test("a member may not name protocols by the thousand", () => {
   const metadata = new Uint8Array(0);
   const protocols = Array.from({ length: 1_000 }, (_, i) => ({ name: `${i}`, metadata }));
   expect(join(newWorld(), protocols).reply).toMatchObject({ error: "INVALID_REQUEST" });
+});
+
+test("members with protocols of their own expire in a time that is not their square", () => {
+  const world = newWorld();
+  const { coordinator } = world;
+  const metadata = new Uint8Array(0);
+  let roster = emptyRoster;
+  for (let i = 0; i < 1_000; i++) {
+    const protocols = Array.from({ length: 64 }, (_, j) => ({ name: `${i}.${j}`, metadata }));
+    const identity = { memberId: `m${i}`, instanceId: null, clientId: "", clientHost: "" };
+    const times = { sessionTimeoutMs: 0, rebalanceTimeoutMs: 0, deadline: 0 };
+    roster = withMember(roster, { ...identity, ...times, protocols });
+  }
+  const state = { ...emptyState, rosters: emptyState.rosters.set("g", roster) };
+  const before = process.cpuUsage();
+  plan(state, { kind: "wakeGroup", groupId: "g" }, coordinator.context);
+  expect(process.cpuUsage(before).user).toBeLessThan(2_000_000);
 });

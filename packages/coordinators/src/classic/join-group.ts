@@ -96,10 +96,10 @@ function checkFits(draft: Draft, command: JoinGroup): Failure | null {
     );
   }
   if (protocols.some(({ name }) => supporters.get(name) === members.size)) return null;
-  const common = [...supporters].filter(([, count]) => count === members.size);
+  const common = supporters.keys().filter((name) => supporters.get(name) === members.size);
   return failure(
     "INCONSISTENT_GROUP_PROTOCOL",
-    `all members of group ${quoted(groupId)} know ${common.map(([name]) => name).join(", ")}, ` +
+    `all members of group ${quoted(groupId)} know ${common.sort().join(", ")}, ` +
       "and this one does not: add it to partition.assignment.strategy",
   );
 }
