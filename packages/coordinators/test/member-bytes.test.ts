@@ -6,9 +6,9 @@ import type { World } from "./world.ts";
 
 const long = "x".repeat(9_000);
 
-function join({ coordinator }: World, protocols: readonly Protocol[]) {
+function join({ coordinator }: World, protocols: readonly Protocol[], memberId = "") {
   return coordinator.submit({
-    ...{ kind: "joinGroup", groupId: "g", memberId: "", instanceId: null },
+    ...{ kind: "joinGroup", groupId: "g", memberId, instanceId: null },
     ...{ clientId: "anna", clientHost: "", sessionTimeoutMs: 10_000, rebalanceTimeoutMs: 10_000 },
     ...{ protocolType: "connect", protocols, takesMemberId: false, canSkipAssignment: false },
   }).plan;
@@ -77,4 +77,15 @@ test("members with protocols of their own expire in a time that is not their squ
   const before = process.cpuUsage();
   plan(state, { kind: "wakeGroup", groupId: "g" }, coordinator.context);
   expect(process.cpuUsage(before).user).toBeLessThan(2_000_000);
+});
+
+test("a join that names one protocol many times is not compared in all pairs", () => {
+  const world = newWorld();
+  const protocols = Array.from({ length: 64 }, (_, i) => {
+    return { name: "range", metadata: new Uint8Array(100_000).fill(i, -1) };
+  });
+  const [memberId] = join(world, protocols).state.rosters.get("g")?.members.keys() ?? [];
+  const before = process.cpuUsage();
+  join(world, protocols, memberId);
+  expect(process.cpuUsage(before).user).toBeLessThan(1_000_000);
 });

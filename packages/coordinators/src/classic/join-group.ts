@@ -169,9 +169,11 @@ function isWrittenDown({ members, protocol }: ClassicGroup, command: JoinGroup):
 
 /** Its answer was lost: all that is known of it is in its request, too. */
 function isSaidAgain(known: readonly Protocol[], said: readonly Protocol[]): boolean {
-  return known.every(({ name, metadata }) =>
-    said.some((protocol) => protocol.name === name && hasSameBytes(protocol.metadata, metadata)),
-  );
+  return known.every(({ name, metadata }) => {
+    // Of several with one name the first counts, as in `memberOf`.
+    const again = said.find((protocol) => protocol.name === name);
+    return again !== undefined && hasSameBytes(again.metadata, metadata);
+  });
 }
 
 function hasSameBytes(a: Uint8Array, b: Uint8Array): boolean {
