@@ -3,5 +3,6 @@
 
 export type { Address } from "./runtime/address.ts";
 export { ClusterClient } from "./cluster-client.ts";
+export { Starts } from "./group/starts.ts";
 export type { Runtime } from "./runtime/runtime.ts";
 export type { Connection, OpenStream, StreamHandlers, Transport } from "./runtime/transport.ts";

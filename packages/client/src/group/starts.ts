@@ -5,7 +5,7 @@ import type { LeadersContext } from "../cluster/leader-questions.ts";
 import { offsetKinds } from "../cluster/offsets.ts";
 import { byPlace, placeName } from "../cluster/places.ts";
 import { findStarts, partitionsOf } from "../consumer/start.ts";
-import { attemptTimeoutMsMax, namesPerRequestMax } from "../limits.ts";
+import { attemptTimeoutMsMax, namesPerRequestMax, startTogetherMs } from "../limits.ts";
 import type { ConsumerSettings } from "../options.ts";
 import type { StartPosition } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
@@ -62,9 +62,11 @@ export class Starts {
   /** Asks until nothing is left. A partition without a leader holds up no other. */
   async find(context: LeadersContext, { left, onFound }: StartSearch): Promise<void> {
     const { runtime, metadata, signal, wait } = context;
+    // A topic that is not there is waited for by asking again: it may be taken away meanwhile.
+    const topicTimeoutMs = Math.min(context.topicTimeoutMs, startTogetherMs);
     for (let attempt = 1; left().length > 0; attempt++) {
       try {
-        await this.#ask(context, left(), onFound);
+        await this.#ask({ ...context, topicTimeoutMs }, left(), onFound);
       } catch (error) {
         if (!mayPass(error)) throw error;
         wait?.failed(error);

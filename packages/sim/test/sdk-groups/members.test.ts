@@ -1,6 +1,7 @@
 import { memberGraceMs } from "@sordini/broker";
+import { Starts } from "@sordini/client/internal";
 import { topicByName } from "@sordini/metadata";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { sessionMs } from "../../src/cluster/shape.ts";
 import { orders, place, scene } from "./scene.ts";
 
@@ -314,5 +315,27 @@ test(
     for (const { process } of frozen) process?.resume();
     await Promise.race([member.ended, shop.untilEachHas(1, member)]);
     expect(member.heard).toEqual(["assigned 1"]);
+  }),
+);
+
+test(
+  "a topic that is deleted while it is assigned holds up no other",
+  scene(1, async (shop) => {
+    await shop.create("orders-old");
+    const { find } = Starts.prototype;
+    const spy = vi.spyOn(Starts.prototype, "find");
+    spy.mockImplementationOnce(async function (this: Starts, context, search) {
+      const early = [search.left(), search.left()];
+      await shop.sdk.admin().deleteTopics(["orders-old"]);
+      await shop.process.sleep(200);
+      // It began to look when both were assigned.
+      return find.call(this, context, { ...search, left: () => early.pop() ?? search.left() });
+    });
+    const member = shop.service({ topicTimeoutMs: 10_000 });
+    const running = member.consumer.run(/^orders/, () => {});
+    expect(await shop.untilEachHas(1, member)).toBeLessThan(5_000);
+    spy.mockRestore();
+    await member.consumer.close();
+    await running;
   }),
 );
