@@ -242,7 +242,11 @@ export class RecordConsumer implements Consumer {
   }
 
   #join(how: Pick<MembershipOptions, "group" | "subscription" | "signal" | "isLoop">) {
-    const membership = new Membership({ ...this.#context, ...how, onEnd: this.#onEnd });
+    // One that is void may end when the next one has begun.
+    const onEnd = (): void => {
+      if (this.#running?.membership === membership) this.#onEnd();
+    };
+    const membership: Membership = new Membership({ ...this.#context, ...how, onEnd });
     const running = { iteration: membership.iteration, membership };
     this.#running = running;
     return running;
@@ -250,7 +254,7 @@ export class RecordConsumer implements Consumer {
 
   #refuseUnlessFree(): void {
     this.#closing.signal.throwIfAborted();
-    if (this.#running === null) return;
+    if (this.#running === null || this.#running.membership?.isVoid === true) return;
     const what = "the consumer's last iteration has not ended; use another consumer beside it";
     throw new SordiniError("INVALID_REQUEST", what);
   }

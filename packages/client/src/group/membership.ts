@@ -52,6 +52,7 @@ export class Membership {
   /** It has no partitions any more: nothing that goes wrong matters to the program. */
   #isDone = false;
   #failure: { readonly reason: unknown } | null = null;
+  #hasBegun = false;
   #isHanging = false;
   /** The loop was at a record when the member began to leave. */
   #hasDroppedWork = false;
@@ -118,6 +119,11 @@ export class Membership {
     return this.#options.isLoop;
   }
 
+  /** It was aborted before it began to join: it never will, and has nothing to leave. */
+  get isVoid(): boolean {
+    return !this.#hasBegun && this.iteration.isOver;
+  }
+
   /** Whether the program may be given a record now; `changes` tells when to ask again. */
   get mayHandOut(): boolean {
     return !this.claims.isExclusive && this.#nowMs < this.#session.sureUntilMs;
@@ -140,6 +146,7 @@ export class Membership {
   /** Begins to join, once `ready` has resolved. What goes wrong ends the iteration. */
   async join(ready?: (signal: AbortSignal | undefined) => Promise<void>): Promise<void> {
     const { autoCommitMs, maxProcessingMs } = this.#options.group;
+    this.#hasBegun = true;
     try {
       await this.iteration.asking(async (context) => {
         await this.#starts.prepare(context);

@@ -240,3 +240,19 @@ test.each(["run", "loop"])("an abort does not hide what fails while a %s ends", 
     await expect(ended).rejects.toThrow("not saved");
   })(),
 );
+
+test(
+  "a loop that was aborted before it began leaves the consumer free",
+  scene(1, async (shop) => {
+    await shop.send(1);
+    const { consumer } = shop.service();
+    const stop = new AbortController();
+    const unused = consumer.subscribe(orders, { signal: stop.signal });
+    stop.abort(new Error("not needed"));
+    const running = consumer.run(orders, ({ value }) => void shop.seen.push(value));
+    await Promise.race([running, shop.until(() => shop.seen.length === 1)]);
+    await expect(unused.next()).rejects.toThrow("not needed");
+    expect(consumer.assignment).toHaveLength(1);
+    await consumer.close();
+  }),
+);
