@@ -237,3 +237,30 @@ test("an idle producer goes on at a replica that was copied from a cleaned log",
   await producer.produce(2, { a: "2" });
   expect((await read(cluster.at(2), flights)).at(-1)).toBe("4:a=2");
 });
+
+test("a producer whose last five batches are cut away is known by the one before", async () => {
+  const cluster = await TestCluster.start([1, 2]);
+  const configs = { ...compacted, "segment.ms": "1000", "min.insync.replicas": "2" };
+  const flights = await cluster.topic("flights", { replicas: [1, 2], configs });
+  const producer = new KeyedProducer(cluster, flights);
+  await producer.produce(1, { a: "1" });
+  await producer.produce(1, { b: "1" });
+  await producer.send(1, keyedBatch({ b: "of somebody else" }));
+  await cluster.time.advance(2_000);
+  for (const other of [2, 101, 102]) cluster.network.cut(1, other);
+  for (let baseSequence = 2; baseSequence < 7; baseSequence++) {
+    cluster.at(1).sendBatches(flights, keyedBatch({ c: "cut" }, { id: 7, epoch: 0, baseSequence }));
+  }
+  await cluster.time.advance(100);
+  await whenCleaned(cluster, [1]);
+  cluster.killAndFence(1);
+  await cluster.time.until(() => cluster.state(flights).leader === 2);
+  cluster.network.heal();
+  await cluster.startBroker(1);
+  await cluster.time.until(() => cluster.state(flights).isr.length === 2);
+  expect(logOf(cluster, 1).logEnd).toBe(3);
+  cluster.controller.run({ kind: "electLeaders", election: "preferred", partitions: null });
+  await cluster.time.advance(100);
+  await producer.produce(1, { c: "again" });
+  expect((await read(cluster.at(1), flights)).at(-1)).toBe("3:c=again");
+});

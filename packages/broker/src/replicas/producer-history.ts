@@ -19,6 +19,7 @@ import {
   encodeProducers,
   type LoggedBatch,
   producerBytesMax,
+  type ProducerEntry,
   type ProducerSnapshot,
   ProducerTable,
   type ProducerVerdict,
@@ -141,6 +142,19 @@ export class ProducerHistory {
       if (!isEmpty) await log.storeSnapshot(snapshot.end, encodeProducers(snapshot));
     }
     return this.#generation === generation;
+  }
+
+  /**
+   * Who wrote what is committed, which is what a truncation may leave. Null: not known before
+   * `learn`, or the log was cut meanwhile.
+   */
+  async committed(
+    log: PartitionLog,
+    { role, highWatermark }: HistoryOwner,
+  ): Promise<readonly ProducerEntry[] | null> {
+    const known = this.remembered?.entries ?? null;
+    if (known === null || known.every(({ end }) => end <= highWatermark)) return known;
+    return this.#scan(log, { role, end: () => highWatermark }, (table) => table.snapshot().entries);
   }
 
   /** Nobody ever wrote to the log, so all is known from here on. */

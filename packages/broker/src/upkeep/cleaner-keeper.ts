@@ -1,4 +1,5 @@
 import type { Clock, LogSink, Millis, Offset, Rng, Timer, Timers } from "@sordini/base";
+import type { ProducerEntry } from "@sordini/replication";
 import {
   type CleaningReport,
   type DirtyPart,
@@ -102,11 +103,12 @@ export class CleanerKeeper {
     const startedMs = clock.monotonicMs();
     try {
       await partition.learnProducers(log);
-      const keptBatches = batchesKnownBy(partition);
-      if (keptBatches === null) return false; // the log was cut meanwhile
+      const { role, highWatermark } = partition.replica;
+      const producers = await partition.producers.committed(log, { role, highWatermark });
+      if (producers === null) return false; // the log was cut meanwhile
       const report = await log.clean({
-        highWatermark: partition.replica.highWatermark,
-        keptBatches,
+        highWatermark,
+        keptBatches: lastBatchesOf(producers),
         mapBytesMax: view.setting("log.cleaner.dedupe.buffer.size"),
         secret: [rng.uint32(), rng.uint32(), rng.uint32(), rng.uint32()],
         pace: (bytes) => this.#pace.take(bytes, () => log.online),
@@ -135,14 +137,9 @@ function partWorthCleaning({ log, isBusy, replica }: Partition): DirtyPart | nul
   return part.isOverdue || dirtyRatioOf(part) > compaction.dirtyRatioMin ? part : null;
 }
 
-/**
- * Without these a leader or a follower that begins anew would take a retry for a new batch. Null:
- * it is not known who wrote.
- */
-function batchesKnownBy({ producers }: Partition): ReadonlySet<Offset> | null {
-  const known = producers.remembered?.entries;
-  if (known === undefined) return null;
-  return new Set(known.flatMap(({ batches }) => batches.map(({ baseOffset }) => baseOffset)));
+/** Without these a leader or a follower that begins anew would take a retry for a new batch. */
+function lastBatchesOf(producers: readonly ProducerEntry[]): ReadonlySet<Offset> {
+  return new Set(producers.flatMap(({ batches }) => batches.map(({ baseOffset }) => baseOffset)));
 }
 
 /** What is overdue comes before all that is not. */
