@@ -92,3 +92,15 @@ test("a snapshot is loaded while deleted segments are still being removed", asyn
   over.resolve();
   await raised;
 });
+
+test("a snapshot of what was cut away is not ahead of a log that went on otherwise", async () => {
+  const opened = await openOn(memoryFiles());
+  const log = await createLog(opened, logId(0));
+  appendMany(log, 50, { epoch: 1 });
+  await log.storeSnapshot(5, [utf8Encode("five")]);
+  await log.storeSnapshot(50, [utf8Encode("fifty")]);
+  await log.truncateTo(10);
+  appendMany(log, 1, { epoch: 2 });
+  await opened.directory.flush();
+  expect((await log.loadSnapshot({ ahead: true }))?.end).toBe(5);
+});

@@ -104,6 +104,8 @@ export class LogSnapshots {
     const { logStart, writtenEnd, epochs } = this.#log; // as it is now
     const isThere = logStart < end && end <= writtenEnd;
     if (isThere && epochs.epochOf(end - 1) !== epoch) return null;
+    // Epochs only rise: it is of records that were cut away, and the log will never fit it.
+    if (end > writtenEnd && epochs.epochOf(writtenEnd - 1) > epoch) return null;
     if (end < writtenEnd) this.#reader.expect(end, { segmentBase, offset, position });
     return { end, epoch, content: body.subarray(reader.position) };
   }
