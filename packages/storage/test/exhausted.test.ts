@@ -183,6 +183,25 @@ describe("a directory whose disk is full", () => {
     expect(last.directory.get(other.id)?.logEnd).toBe(2);
   });
 
+  test("does not fail for a snapshot that is read while its log is deleted", async () => {
+    const files = new MemoryFiles();
+    const world = await openOn(files);
+    const log = await createLog(world, logId(0));
+    appendMany(log, 3);
+    await log.storeSnapshot(3, []);
+    fill(files);
+    appendMany(log, 1);
+    await world.directory.flush().catch(() => undefined);
+    let loading: Promise<unknown> | undefined;
+    files.onOperation = async ({ kind }) => {
+      if (kind === "rename") loading = log.loadSnapshot().catch(() => null);
+      if (kind === "rename" || kind === "open") await untilNextTurn();
+    };
+    await world.directory.delete(log.id);
+    await loading;
+    expect(world.directory.outage).toBe("exhausted");
+  });
+
   test("at the start: a sentence, and nothing is changed", async () => {
     const files = new MemoryFiles();
     const world = await openOn(files);
@@ -289,6 +308,24 @@ describe("what is left of a log", () => {
     const again = await openOn(files);
     expect(again.directory.get(log.id)?.logEnd).toBe(0);
     expect(folders(files)).toEqual([`${path}/${"0".repeat(20)}.log`]);
+  });
+
+  test("a damaged log is moved aside under its snapshot, and the directory goes on", async () => {
+    const { files, world, log: written } = await withRecords();
+    await world.directory.close();
+    const again = await openOn(files);
+    const log = again.directory.get(written.id) as PartitionLog;
+    const isAside = Promise.withResolvers<void>();
+    files.onOperation = ({ kind, path }) =>
+      kind === "sync" && path.endsWith(".producers") ? isAside.promise : undefined;
+    const storing = log.storeSnapshot(5, []).catch(() => undefined);
+    const [segment] = folders(files) as [string];
+    files.plant(segment, new Uint8Array(files.bytesOf(segment).length));
+    await expect(readAll(log)).rejects.toThrow();
+    await again.directory.setAside(log.id, "damaged");
+    isAside.resolve();
+    await storing;
+    expect(again.directory.outage).toBeNull();
   });
 
   test("a crash while it is moved aside loses none of its files", async () => {

@@ -75,7 +75,11 @@ export class SegmentedLog implements PartitionLog, TailedLog {
   #epochs: EpochHistory;
   /** A truncation decided in the journal and not yet done. */
   #cut: LogCut | null = null;
-  readonly #maintenance = new Maintenance((error) => this.#shared.commits.goOffline(error));
+  readonly #maintenance = new Maintenance((error) => {
+    // The folder of a log that is out of service may be moved under work that is under way.
+    const wasRemoved = error.code === "ENOENT" && this.isGone;
+    if (!wasRemoved) this.#shared.commits.goOffline(error);
+  });
   #syncing: Promise<void> = Promise.resolve();
   #truncations = 0;
   #wasCutInPass = false;
