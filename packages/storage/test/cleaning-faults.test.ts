@@ -130,3 +130,21 @@ test("a snapshot's position in a segment that was cleaned since hides no record"
     expect(recordsOf(await readAll(again, { from: end }))).toEqual(rest);
   }
 });
+
+test("a log in the place of a damaged one is not read from that one's files", async () => {
+  const { files, opened, log: damaged } = await dirtyLog();
+  await damaged.clean(cleaningUpTo(12));
+  const cleaned = files.paths().find((path) => path.endsWith("0.1.log")) as string;
+  const file = await files.open(cleaned, "write");
+  await file.write([new Uint8Array(100)], 0);
+  await file.close();
+  await expect(readAll(damaged)).rejects.toThrow();
+  await opened.directory.setAside(damaged.id, "damaged");
+
+  const log = await createLog(opened, logId(0), { compaction, segmentBytesMax: 400 });
+  fill(log, { epoch: 0, end: 12 });
+  await opened.directory.flush();
+  const before = await lastValues(log);
+  await log.clean(cleaningUpTo(12));
+  expect(await lastValues(log)).toEqual(before);
+});

@@ -334,7 +334,16 @@ export class DiskLogDirectory implements LogDirectory {
       this.#damaged.delete(key);
       this.#checkpointer.forget(id);
     });
-    await this.#guarded(dispose);
+    await this.#guarded(async () => {
+      await dispose();
+      await this.#closeFilesOf(id);
+    });
+  }
+
+  /** Of a damaged log, which is read until its folder is gone. */
+  #closeFilesOf(id: LogId): Promise<void> {
+    const { cache, directory } = this.#shared;
+    return cache.forgetFolder(`${directory}/${logDirectoryName(id)}`);
   }
 
   #removeFolder(id: LogId): Promise<void> {
@@ -359,6 +368,7 @@ export class DiskLogDirectory implements LogDirectory {
     await log?.closeFiles();
     const name = deletedName(id);
     await moveAside(this.#shared, { id, name });
+    if (log === undefined) await this.#closeFilesOf(id);
     this.#logs.delete(key);
     this.#damaged.delete(key);
     await removeContent(this.#shared.files, `${this.#shared.directory}/${name}`);
