@@ -161,7 +161,7 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
   ],
   GROUP_MAX_SIZE_REACHED: [
     "The group is full.",
-    "Raise `group.max.size` or `group.consumer.max.size`.",
+    "Raise `group.max.size` or `group.consumer.max.size`; with very long ids, shorten them.",
   ],
   FENCED_INSTANCE_ID: [
     "Another consumer has taken over this static instance id.",

@@ -254,7 +254,8 @@ export const dynamicSettings = {
     type: integer("int", { min: 1 }),
     doc:
       "An idempotent producer that has written nothing to a partition for one to two times this " +
-      "long is forgotten there: a batch of before that, sent again, would be taken for a new one.",
+      "long is forgotten there: a batch of before that, sent again, would be taken for a new " +
+      "one. Not in compacted topics, which forget only the least recent of too many.",
   }),
   "log.cleaner.enable": define("per-broker", {
     fallback: "true",

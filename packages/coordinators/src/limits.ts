@@ -14,8 +14,8 @@ export const newMemberWaitMsMax = 300_000;
 export const offsetsPerPlanMax = 1_000;
 /** Fewer where the group's id, which each of them repeats, would take more characters. */
 export const groupIdLengthPerPlanMax = 250_000;
-/** Characters of a group's id in one commit, each record of which repeats it. */
-export const commitGroupIdsLengthMax = 4_000_000;
+/** The same of what a client commits or deletes, which cannot go in steps: more is refused. */
+export const groupIdLengthPerRequestMax = 4_000_000;
 /** Protocols that one member may name: clients know a handful, and each join compares them all. */
 export const protocolsMax = 64;
 /** Characters of a client id, or of an instance id, with which a new member id begins. */

@@ -8,6 +8,7 @@ import {
   replay,
   takeOver,
 } from "../src/index.ts";
+import { emptyRoster, type Roster, withMember } from "../src/roster.ts";
 import { smallCluster } from "./cluster.ts";
 import { matchTopics } from "./coordinator.ts";
 
@@ -49,7 +50,7 @@ function stateWith({ groups, members }: { groups: number; members: number }) {
   return takeOver(image, context);
 }
 
-/** Objects in `after` that are not in `before`. */
+/** Objects in `after` that are not in `before`; a map counts with its entries. */
 function madeAnew(before: object, after: object): number {
   const known = new Set<unknown>();
   const walk = (value: unknown, visit: (value: object) => boolean): void => {
@@ -62,7 +63,7 @@ function madeAnew(before: object, after: object): number {
   walk(after, (value) => {
     if (known.has(value)) return false;
     known.add(value);
-    count += 1;
+    count += value instanceof Map ? value.size : 1;
     return true;
   });
   return count;
@@ -131,4 +132,15 @@ test.each([4, 3_000])("so does one in a consumer group of %i members", (members)
   const { state, reply, records } = plan(before, heartbeat, context);
   expect([reply, records]).toMatchObject([{ memberEpoch: 1, assignment: null }, []]);
   expect(madeAnew(before, state)).toBeLessThan(30);
+});
+
+test("a member that comes does not copy the protocols of all others", () => {
+  const joined = (roster: Roster, memberId: string): Roster => {
+    const protocols = [{ name: memberId, metadata: new Uint8Array(0) }];
+    const identity = { memberId, instanceId: null, clientId: "", clientHost: "" };
+    const times = { sessionTimeoutMs: 0, rebalanceTimeoutMs: 0, deadline: 0 };
+    return withMember(roster, { ...identity, ...times, protocols });
+  };
+  const before = Array.from({ length: 1_000 }, (_, i) => `m${i}`).reduce(joined, emptyRoster);
+  expect(madeAnew(before, joined(before, "new"))).toBeLessThan(50);
 });

@@ -65,6 +65,15 @@ test("a commit that would repeat a long group id into megabytes is refused unpla
   expect(play(newWorld(), commit)).toContain("INVALID_COMMIT_OFFSET_SIZE");
 });
 
+test("so is such a deletion of offsets", () => {
+  const world = newWorld();
+  const groupId = "g".repeat(10_000);
+  play(world, `commit ${groupId} anna flights-0=7`);
+  const offsets = Array.from({ length: 500 }, (_, partition) => ({ topic: "flights", partition }));
+  const { plan } = world.coordinator.submit({ kind: "deleteOffsets", groupId, offsets });
+  expect(plan.reply).toMatchObject({ error: "INVALID_REQUEST" });
+});
+
 test("the offsets of a group with a long id are taken back in plans that fit a batch", () => {
   const world = newWorld();
   const group = "g".repeat(10_000);

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import { decodeRecord, emptyState, memberBytesOf, plan, type Protocol } from "../src/index.ts";
-import { emptyRoster, withMember } from "../src/roster.ts";
+import { decodeRecord, memberBytesOf, type Protocol } from "../src/index.ts";
 import { newWorld, play } from "./story.ts";
 import type { World } from "./world.ts";
 
@@ -62,30 +61,18 @@ test("a member may not name protocols by the thousand", () => {
   expect(join(newWorld(), protocols).reply).toMatchObject({ error: "INVALID_REQUEST" });
 });
 
-test("members with protocols of their own expire in a time that is not their square", () => {
-  const world = newWorld();
-  const { coordinator } = world;
-  const metadata = new Uint8Array(0);
-  let roster = emptyRoster;
-  for (let i = 0; i < 1_000; i++) {
-    const protocols = Array.from({ length: 64 }, (_, j) => ({ name: `${i}.${j}`, metadata }));
-    const identity = { memberId: `m${i}`, instanceId: null, clientId: "", clientHost: "" };
-    const times = { sessionTimeoutMs: 0, rebalanceTimeoutMs: 0, deadline: 0 };
-    roster = withMember(roster, { ...identity, ...times, protocols });
-  }
-  const state = { ...emptyState, rosters: emptyState.rosters.set("g", roster) };
-  const before = process.cpuUsage();
-  plan(state, { kind: "wakeGroup", groupId: "g" }, coordinator.context);
-  expect(process.cpuUsage(before).user).toBeLessThan(2_000_000);
-});
-
 test("a join that names one protocol many times is not compared in all pairs", () => {
   const world = newWorld();
-  const protocols = Array.from({ length: 64 }, (_, i) => {
-    return { name: "range", metadata: new Uint8Array(100_000).fill(i, -1) };
-  });
+  let looks = 0;
+  const protocols = Array.from({ length: 64 }, (_, i) => ({
+    name: "range",
+    get metadata() {
+      looks += 1;
+      return Uint8Array.of(i);
+    },
+  }));
   const [memberId] = join(world, protocols).state.rosters.get("g")?.members.keys() ?? [];
-  const before = process.cpuUsage();
+  looks = 0;
   join(world, protocols, memberId);
-  expect(process.cpuUsage(before).user).toBeLessThan(1_000_000);
+  expect(looks).toBeLessThan(10 * protocols.length);
 });

@@ -1,5 +1,5 @@
 import { zeroUuid } from "@sordini/wire/data";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type CoordinatorRecord, emptyImage, replay, replayAll } from "../src/index.ts";
 

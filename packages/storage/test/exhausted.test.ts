@@ -1,6 +1,6 @@
 import { isFailure, Prng } from "@sordini/base";
 import { describe, expect, test } from "vitest";
-import { FileError, type PartitionLog, withFile } from "../src/index.ts";
+import { FileError, LogDamagedError, type PartitionLog, withFile } from "../src/index.ts";
 import { type FileOperation, MemoryFiles } from "../src/testing.ts";
 import {
   appendMany,
@@ -321,7 +321,7 @@ describe("what is left of a log", () => {
     const storing = log.storeSnapshot(5, []).catch(() => undefined);
     const [segment] = folders(files) as [string];
     files.plant(segment, new Uint8Array(files.bytesOf(segment).length));
-    await expect(readAll(log)).rejects.toThrow();
+    await expect(readAll(log)).rejects.toThrow(LogDamagedError);
     await again.directory.setAside(log.id, "damaged");
     isAside.resolve();
     await storing;

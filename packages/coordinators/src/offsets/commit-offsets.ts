@@ -4,7 +4,7 @@ import { checkGeneration, checkMember, renewSession } from "../classic/membershi
 import type { CommitOffsets, CommitOffsetsReply, NewOffset } from "../commands.ts";
 import { checkReader } from "../consumer/check-reader.ts";
 import type { Draft } from "../draft.ts";
-import { commitGroupIdsLengthMax, nameLengthMax } from "../limits.ts";
+import { groupIdLengthPerRequestMax, nameLengthMax } from "../limits.ts";
 import { rebalancing } from "../refusals.ts";
 
 /**
@@ -39,7 +39,7 @@ function checkGroupId(groupId: string): Failure | null {
 
 /** Before its records are made: those of a request of some megabytes could take gigabytes. */
 function checkSize({ groupId, offsets }: CommitOffsets): Failure | null {
-  const countMax = Math.floor(commitGroupIdsLengthMax / groupId.length);
+  const countMax = Math.floor(groupIdLengthPerRequestMax / groupId.length);
   if (offsets.length <= countMax) return null;
   return failure(
     "INVALID_COMMIT_OFFSET_SIZE",

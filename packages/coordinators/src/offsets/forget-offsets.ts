@@ -2,7 +2,11 @@ import { type Failure, failure, quoted } from "@sordini/base";
 import type { DeleteOffsets, DeleteOffsetsReply, ForgetTopic, Remaining } from "../commands.ts";
 import { subscribedTopics } from "../consumer-protocol.ts";
 import type { Draft } from "../draft.ts";
-import { groupIdLengthPerPlanMax, offsetsPerPlanMax } from "../limits.ts";
+import {
+  groupIdLengthPerPlanMax,
+  groupIdLengthPerRequestMax,
+  offsetsPerPlanMax,
+} from "../limits.ts";
 import { noSuchGroup, notEmpty } from "../refusals.ts";
 import { stateOf } from "../state.ts";
 import { type KnownOffset, offsetsOf } from "./offsets.ts";
@@ -26,6 +30,8 @@ export function planDeleteOffsets(
   const { groupId, roster } = draft;
   if (stateOf(draft, groupId) === "Dead") return noSuchGroup(groupId);
   if (roster.members.size > 0 && roster.protocolType !== "consumer") return notEmpty(groupId);
+  const countMax = Math.floor(groupIdLengthPerRequestMax / groupId.length);
+  if (command.offsets.length > countMax) return tooMany(groupId, countMax);
   const isSubscribed = subscribedIn(draft);
   const offsets = command.offsets.map(({ topic, partition }) => {
     if (isSubscribed(topic)) return { topic, partition, failure: isRead(groupId, topic) };
@@ -46,6 +52,11 @@ function subscribedIn({ roster, consumerGroup }: Draft): (topic: string) => bool
     for (const topic of named) topics.add(topic);
   }
   return (topic) => topics.has(topic);
+}
+
+function tooMany(groupId: string, countMax: number): Failure {
+  const limit = `with a group id of ${groupId.length} characters there may be ${countMax}`;
+  return failure("INVALID_REQUEST", `too many offsets to delete at once; ${limit}`);
 }
 
 function isRead(groupId: string, topic: string): Failure {

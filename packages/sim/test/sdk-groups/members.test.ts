@@ -322,14 +322,13 @@ test(
   "a topic that is deleted while it is assigned holds up no other",
   scene(1, async (shop) => {
     await shop.create("orders-old");
-    const { find } = Starts.prototype;
     const spy = vi.spyOn(Starts.prototype, "find");
     spy.mockImplementationOnce(async function (this: Starts, context, search) {
       const early = [search.left(), search.left()];
       await shop.sdk.admin().deleteTopics(["orders-old"]);
       await shop.process.sleep(200);
       // It began to look when both were assigned.
-      return find.call(this, context, { ...search, left: () => early.pop() ?? search.left() });
+      return this.find(context, { ...search, left: () => early.pop() ?? search.left() });
     });
     const member = shop.service({ topicTimeoutMs: 10_000 });
     const running = member.consumer.run(/^orders/, () => {});
