@@ -68,7 +68,7 @@ export function ratio(): ConfigType<number> {
     allowed: "a number from 0 to 1",
     check(text) {
       const value = Number(text);
-      const good = /^\s*\d*\.?\d+\s*$/.test(text) && value <= 1;
+      const good = /^\s*(\d*\.)?\d+\s*$/.test(text) && value <= 1;
       return good ? { value } : { wrong: "is not a number from 0 to 1" };
     },
   };

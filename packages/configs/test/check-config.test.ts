@@ -67,3 +67,12 @@ describe("checking a setting", () => {
     }
   });
 });
+
+test("a ratio is read in one go, however long it is (B23)", () => {
+  const check = (value: string) =>
+    checkConfig("topic", { key: "min.cleanable.dirty.ratio", value })?.error;
+  for (const value of ["0", "1", ".5", " 0.25 ", "001.0"]) expect(check(value)).toBeUndefined();
+  for (const value of ["", ".", "1.", "0..5", "1e-1"]) expect(check(value)).toBe("INVALID_CONFIG");
+  const long = `${"1".repeat(32_000)}x`; // to try each place for its point would take minutes
+  for (let i = 0; i < 200; i++) expect(check(long)).toBe("INVALID_CONFIG");
+});
