@@ -178,12 +178,12 @@ function described(
   return { key, value, source, type: type.type, documentation: doc, isReadOnly, synonyms };
 }
 
-/** The items of a list as they are in force, to add to them or to take from them. */
+/** A list as it is in force, to add to its items or to take from them. */
 export function listInForce(
   image: Image,
   { resource, key }: { readonly resource: ConfigResource; readonly key: string },
   defaults: ConfigDefaults,
-): readonly string[] {
+): string {
   const { type, name } = resource;
   const layers =
     type === "topic"
@@ -193,7 +193,7 @@ export function listInForce(
           key,
           type === "broker" ? { ...defaults, brokerId: Number(name) } : defaults,
         );
-  return itemsOf(inForce(layers).value);
+  return inForce(layers).value;
 }
 
 export function itemsOf(list: string): readonly string[] {

@@ -22,6 +22,11 @@ export const topicsPerPlanMax = 10_000;
 export const registeredBrokersMax = 1_000;
 /** Configuration changes in one request. */
 export const configChangesPerPlanMax = 10_000;
+/**
+ * Characters of the lists that one request adds to or takes from, and of the items that it names:
+ * each edit reads and writes a whole list, also one that thousands of topics only inherit (B23).
+ */
+export const editedLengthPerPlanMax = 1 << 20;
 /** As in Kafka: a partition's directory name must fit into a file name. */
 export const topicNameLengthMax = 249;
 /** Ids that a broker is given at once (I29). What it has not used when it stops is never used. */

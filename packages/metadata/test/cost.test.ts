@@ -5,6 +5,7 @@ import {
   changesPerPlanMax,
   type Command,
   emptyImage,
+  encodeRecords,
   type Image,
   leadershipsOf,
   type MetadataRecord,
@@ -162,6 +163,52 @@ test("a request that names a million topics is refused before it looks at them (
   const command = { kind: "createTopics", topics, validateOnly: false } as const;
   const refused = plan(emptyImage, command, contextWith(new Prng(1)));
   expect(refused).toMatchObject({ error: "POLICY_VIOLATION" });
+});
+
+describe("a long list that all topics inherit (B23)", () => {
+  const key = "leader.replication.throttled.replicas";
+  const names = Array.from({ length: 3_000 }, (_, i) => `t${i}`);
+
+  /** Plans the same edit for each of `topics`, and tells how many were refused. */
+  function edited(topics: readonly string[], values: { inherited: string; added: string }) {
+    const resource = { type: "cluster", name: "" } as const;
+    const value = values.inherited;
+    let image = replay(emptyImage, { kind: "configSet", v: 1, resource, key, value });
+    for (const name of new Set(topics)) {
+      const topicId = uuidOf(`${name}-`);
+      image = replay(image, { kind: "topic", v: 1, topicId, name, internal: false });
+    }
+    const changes = topics.map((name) => {
+      const resource = { type: "topic", name } as const;
+      return { resource, key, value: values.added, items: "append" } as const;
+    });
+    const command = { kind: "alterConfigs", changes, validateOnly: false } as const;
+    const planned = plan(image, command, contextWith(new Prng(1)));
+    assert(!isFailure(planned), "each resource has its own result");
+    const errors = planned.reply.results.flatMap((each) => ("error" in each ? each.error : []));
+    return { records: planned.records, errors: [...new Set(errors)] };
+  }
+
+  test("is not written once for each of them: no string would hold that", () => {
+    const { records, errors } = edited(names, { inherited: "\x01".repeat(32_000), added: "a" });
+    expect(encodeRecords(records).length).toBeLessThan(8 << 20);
+    expect(errors).toEqual(["POLICY_VIOLATION"]);
+  });
+
+  test("is not read again for each of thousands of edits", () => {
+    const same = names.map(() => "t0");
+    const { errors } = edited(same, { inherited: ",".repeat(32_000), added: "a" });
+    expect(errors).toEqual(["POLICY_VIOLATION"]);
+  });
+
+  test("is not compared item by item with another one", () => {
+    const values = { inherited: "a,".repeat(16_000), added: "b,".repeat(500_000) };
+    expect(edited(["t0"], values).errors).toEqual(["INVALID_CONFIG"]);
+  });
+
+  test("a short one is edited for all of them", () => {
+    expect(edited(names, { inherited: "0:1,1:2", added: "2:3" }).errors).toEqual([]);
+  });
 });
 
 test("topics of more partitions than one plan may change are not deleted in one (B23)", () => {

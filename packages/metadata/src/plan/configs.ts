@@ -12,7 +12,7 @@ import type {
 } from "../commands.ts";
 import { itemsOf, listInForce } from "../configs-in-force.ts";
 import { configResourceKey, configsOf, type Image } from "../image.ts";
-import { configChangesPerPlanMax } from "../limits.ts";
+import { configChangesPerPlanMax, editedLengthPerPlanMax } from "../limits.ts";
 import type { ConfigResource } from "../records.ts";
 import { isInternalTopic } from "../topic-names.ts";
 import { notRegistered } from "./brokers.ts";
@@ -34,8 +34,9 @@ export function planAlterConfigs(
   const resources = new Map(named.map((resource) => [configResourceKey(resource), resource]));
   const changesOf = Map.groupBy(changes, ({ resource }) => configResourceKey(resource));
   const replacedIds = new Set(replaced.map(configResourceKey));
+  const edits = { context, lengthLeft: editedLengthPerPlanMax };
   const results = [...resources].map(([id, resource]): AlteredConfigs | ConfigFailure => {
-    const pairs = pairsOf(image, { resource, changes: changesOf.get(id) ?? [] }, context);
+    const pairs = pairsOf(image, { resource, changes: changesOf.get(id) ?? [] }, edits);
     if (isFailure<readonly ConfigPair[]>(pairs)) return { ...pairs, resource };
     const isReplaced = replacedIds.has(id) && !isOfInternalTopic(resource);
     const resets = isReplaced ? resetsBeside(pairs, configsOf(image, resource)) : [];
@@ -58,17 +59,23 @@ interface Alteration {
   readonly changes: readonly ConfigChange[];
 }
 
+/** What all edits of lists in one request share. */
+interface Edits {
+  readonly context: PlanContext;
+  lengthLeft: number;
+}
+
 /** What the resource is to have, or why it stays as it is. */
 function pairsOf(
   image: Image,
   { resource, changes }: Alteration,
-  context: PlanContext,
+  edits: Edits,
 ): readonly ConfigPair[] | Failure {
   const refused = checkConfigResource(image, resource);
   if (refused !== null) return refused;
   const pairs: ConfigPair[] = [];
   for (const change of changes) {
-    const pair = change.items === undefined ? change : editedList(image, change, context);
+    const pair = change.items === undefined ? change : editedList(image, change, edits);
     if (isFailure<ConfigPair>(pair)) return pair;
     pairs.push(pair);
   }
@@ -92,7 +99,7 @@ function checkKept(resource: ConfigResource, pairs: readonly ConfigPair[]): Fail
 function editedList(
   image: Image,
   { resource, key, value, items }: ConfigChange,
-  context: PlanContext,
+  edits: Edits,
 ): ConfigPair | Failure {
   const unknown = checkConfig(resource.type, { key, value: null });
   if (unknown !== null) return unknown;
@@ -100,10 +107,15 @@ function editedList(
     const what = `${key} is not a list: nothing can be added to it or taken away, only set`;
     return failure("INVALID_CONFIG", what);
   }
+  const list = edits.lengthLeft < 0 ? "" : listInForce(image, { resource, key }, edits.context);
+  edits.lengthLeft -= list.length + (value ?? "").length;
+  if (edits.lengthLeft < 0) {
+    const most = `one request edits lists of at most ${editedLengthPerPlanMax} characters in all`;
+    return failure("POLICY_VIOLATION", `${most}: spread them over several`);
+  }
   const named = itemsOf(value ?? "");
-  const others = listInForce(image, { resource, key }, context).filter(
-    (item) => !named.includes(item),
-  );
+  const isNamed = new Set(named);
+  const others = itemsOf(list).filter((item) => !isNamed.has(item));
   return { key, value: (items === "append" ? [...others, ...named] : others).join(",") };
 }
 
