@@ -7,9 +7,11 @@ import {
   nextOffsetAt,
   stampBatch,
 } from "@sordini/records";
-import type { PartitionLog } from "@sordini/storage";
+import type { PartitionLog, ReadRequest, ReadResult } from "@sordini/storage";
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
+import { GroupLog } from "../src/groups/group-log.ts";
+import type { Led } from "../src/replicas/led.ts";
 import { batchOf, type TestClient } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 
@@ -67,4 +69,37 @@ test("a log with holes is replicated as it is, and read from any offset", async 
   const holes = fc.record({ before: fc.nat(5), behind: fc.nat(5) });
   const layouts = fc.array(holes, { minLength: 1, maxLength: 6 });
   await fc.assert(fc.asyncProperty(layouts, check), { numRuns: 15 });
+});
+
+test("a log of groups waits while its high watermark lies in a hole", async () => {
+  /** The only batch is at offset 5. */
+  const read = async ({ offset, end }: ReadRequest): Promise<ReadResult> => {
+    asked.push(`${offset} to ${end}`);
+    return { runs: [], sizeBytes: 0, nextOffset: end > 5 ? 6 : offset };
+  };
+  const asked: string[] = [];
+  const turns: (() => void)[] = [];
+  const led = { logStart: 0, logEnd: 6, highWatermark: 3, read, observe: vi.fn() };
+  const onLoaded = vi.fn();
+  const log = new GroupLog({
+    led: led as unknown as Led,
+    timers: { soon: (turn) => void turns.push(turn) },
+    ...{ encode: vi.fn(), isInTouch: vi.fn(), onLoaded, onUnreadable: vi.fn(), onEnded: vi.fn() },
+  });
+  const commit = (highWatermark: number): void => {
+    led.highWatermark = highWatermark;
+    log.onCommitted();
+  };
+  const takeTurns = async (): Promise<void> => {
+    for (let i = 0; i < 10; i++) await Promise.resolve().then(() => turns.shift()?.());
+  };
+  log.start();
+  await takeTurns();
+  expect(asked).toEqual(["0 to 3"]);
+  commit(4);
+  commit(6); // while it reads
+  expect(onLoaded).not.toHaveBeenCalled();
+  await takeTurns();
+  expect(asked).toEqual(["0 to 3", "0 to 4", "0 to 6"]);
+  expect(onLoaded).toHaveBeenCalledOnce();
 });

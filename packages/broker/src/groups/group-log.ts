@@ -152,12 +152,12 @@ export class GroupLog implements ReplicatedLog<Image>, ReplicaObserver {
     try {
       const request = { offset: this.#position, bytesMax: groupLogBytesPerTurn, end };
       const read = this.#led.read(request);
-      if (!(read instanceof Promise)) return this.#take(read);
+      if (!(read instanceof Promise)) return this.#take(read, end);
       this.#isBusy = true;
       void read.then(
         (result) => {
           this.#isBusy = false;
-          if (!this.#isOver) this.#take(result);
+          if (!this.#isOver) this.#take(result, end);
         },
         (error: unknown) => this.#unreadable(error),
       );
@@ -166,15 +166,17 @@ export class GroupLog implements ReplicatedLog<Image>, ReplicaObserver {
     }
   }
 
-  #take({ runs, nextOffset }: ReadResult): void {
+  #take({ runs, nextOffset }: ReadResult, end: Offset): void {
     try {
       for (const run of runs) this.#image = replayAll(this.#image, recordsOf(run));
     } catch (error) {
       return this.#unreadable(error);
     }
+    // In a cleaner's hole no batch begins below `end`: only another commit brings one.
+    const seenEnd = nextOffset > this.#position ? nextOffset : end;
     this.#position = nextOffset;
     this.#settle();
-    if (this.#position >= this.#led.highWatermark) return;
+    if (seenEnd >= this.#led.highWatermark) return;
     this.#isBusy = true;
     this.#options.timers.soon(() => {
       this.#isBusy = false;
