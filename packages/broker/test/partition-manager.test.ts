@@ -1,7 +1,9 @@
 import { isFailure } from "@sordini/base";
-import type { MetadataRecord } from "@sordini/metadata";
+import { applyBatch, type MetadataRecord } from "@sordini/metadata";
 import { FileError } from "@sordini/storage";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { PartitionManager } from "../src/upkeep/partition-manager.ts";
+import { ReplicaLogs } from "../src/upkeep/replica-logs.ts";
 import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 import { ScriptedController } from "./scripted-controller.ts";
@@ -39,6 +41,27 @@ describe("topics come and go", () => {
     expect(await cluster.at(1).produce(flights, ["c"])).toMatchObject({
       error: "UNKNOWN_TOPIC_ID",
     });
+  });
+
+  test("a topic that comes and goes in one turn leaves no work that never ends", async () => {
+    const cluster = await TestCluster.start([1]);
+    const deletes = vi.spyOn(ReplicaLogs.prototype, "delete");
+    onTestFinished(() => deletes.mockRestore());
+    const topicId = "AAAAAAAAAAAAAAAAAAAAbA";
+    const applies = vi.spyOn(PartitionManager.prototype, "apply");
+    onTestFinished(() => applies.mockRestore());
+    await cluster.topic("flights");
+    const manager = applies.mock.contexts[0] as PartitionManager;
+    let { image } = cluster.controller;
+    const nextOffset = cluster.controller.entries.length + 1;
+    for (const records of [oneReplicaOn(1), [{ kind: "topicRemoved", v: 1, topicId } as const]]) {
+      const applied = applyBatch(image, records);
+      manager.apply({ ...applied, nextOffset });
+      image = applied.image;
+    }
+    await cluster.time.advance(50);
+    expect(deletes.mock.settledResults).toEqual([{ type: "fulfilled", value: undefined }]);
+    expect(dataFiles(cluster, 1, topicId)).toEqual([]);
   });
 
   test("a topic of the same name is another one (I46)", async () => {

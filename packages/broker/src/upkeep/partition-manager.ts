@@ -356,8 +356,10 @@ export class PartitionManager {
       });
       return;
     }
+    // Now: it waits for deletions that came before, and one that comes after waits for it.
+    const creating = logs.create(partition.ref, logConfigOf(partition.config));
     partition.exclusively(async () => {
-      const created = await logs.create(partition.ref, logConfigOf(partition.config));
+      const created = await creating;
       if (isFailure<PartitionLog>(created)) this.#openLater(partition, created);
       else partition.open(created);
     });
