@@ -241,3 +241,15 @@ describe("a wrong leader epoch behind the last checkpoint", () => {
     },
   );
 });
+
+test("a log that recovery finds damaged keeps the start that only the journal knew", async () => {
+  const { files, bases } = await written();
+  const start = (bases[1] as number) + 1;
+  const world = await openOn(files);
+  await (world.directory.get(logId(0)) as PartitionLog).raiseLogStart(start);
+  const disk = files.kill();
+  await disk.remove(segment(bases[2] as number));
+  const again = await openOn(disk);
+  const { report } = await repaired(again.directory);
+  expect(report).toMatchObject({ logStart: start, gone: [{ from: bases[2] }] });
+});

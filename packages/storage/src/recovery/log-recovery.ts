@@ -125,11 +125,11 @@ class LogRecovery {
   }
 
   /**
-   * The log for a repair, which has no journal any more: where it ended, and the epochs of which
-   * the checkpoint or a sound run in the journal knows. No CRC of a batch covers its epoch.
+   * The log for a repair, which has no journal any more: where it began and ended, and the epochs
+   * of which the checkpoint or a sound run in the journal knows. No batch's CRC covers its epoch.
    */
   async damaged(damage: string): Promise<LogState> {
-    const { state, runs, epochs } = this.#plan;
+    const { state, runs, epochs, logStart } = this.#plan;
     const known = [...epochs];
     let { endOffset } = state;
     for (const { group, entry, isSurelyDurable } of runs) {
@@ -138,7 +138,9 @@ class LogRecovery {
       if (run !== null) known.push(...epochsIn(run.bytes, endOffset));
       endOffset = entry.nextOffset;
     }
-    return { ...state, endOffset, epochs: extended(state.epochs, known, endOffset), damage };
+    endOffset = Math.max(endOffset, logStart);
+    const history = extended(state.epochs, known, endOffset);
+    return { ...state, logStart, endOffset, epochs: history, damage };
   }
 
   /**
