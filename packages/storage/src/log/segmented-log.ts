@@ -301,6 +301,7 @@ export class SegmentedLog implements PartitionLog, TailedLog {
       if (!this.isCleanable || start < 0 || next === undefined) return;
       this.#segments.noteFileMade();
       await this.sync();
+      if (this.isGone) return; // the entry would be taken for one of the log in its place
       const before = this.segments.slice(0, start).map((segment) => segment.writtenState);
       const endOffset = next.baseOffset;
       const epochs = this.#epochs.truncateTo(endOffset);
