@@ -183,3 +183,10 @@ test("the swap in a damaged log is not written down for the log in its place", a
   );
   expect(await recordsIn(await restarted(files))).toEqual(records);
 });
+
+test("who tidies up in a damaged log removes nothing of the log in its place", async () => {
+  const { log, records } = await replacedUnderCleaner(
+    ({ kind, path }) => kind === "remove" && path.endsWith(".timeindex"),
+  );
+  expect(await recordsIn(log)).toEqual(records);
+});

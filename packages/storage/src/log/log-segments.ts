@@ -134,6 +134,12 @@ export class LogSegments {
     if (segments.length > 0) this.#isFolderDirty = true;
   }
 
+  /** The same while the log is in service: then its folder may become another log's. */
+  async tidyUp(segments: readonly Segment[]): Promise<void> {
+    for (const segment of segments) if (!this.#owner.isGone) await segment.remove();
+    if (segments.length > 0) this.#isFolderDirty = true;
+  }
+
   /** Makes everything written durable in the segments themselves. */
   async sync(): Promise<void> {
     const written = this.#all.filter((segment) => segment.isDirty);

@@ -237,7 +237,7 @@ export class SegmentedLog implements PartitionLog, TailedLog {
         this.#shared.noteLogStart(this);
       });
     };
-    return this.#maintenance.change(raise, () => this.#segments.remove(removed));
+    return this.#maintenance.change(raise, () => this.#segments.tidyUp(removed));
   }
 
   sealExpired(highWatermark: Offset): Offset {
@@ -316,7 +316,7 @@ export class SegmentedLog implements PartitionLog, TailedLog {
         isReplaced = true;
       });
     };
-    await this.#maintenance.change(swap, () => this.#segments.remove(isReplaced ? sources : []));
+    await this.#maintenance.change(swap, () => this.#segments.tidyUp(isReplaced ? sources : []));
     return isReplaced;
   }
 
