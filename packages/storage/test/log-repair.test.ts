@@ -1,4 +1,4 @@
-import { isFailure } from "@sordini/base";
+import { isFailure, Prng } from "@sordini/base";
 import { baseOffsetAt, batchSizeAt, iterateBatches } from "@sordini/records";
 import { describe, expect, test } from "vitest";
 import type { LogDirectory, PartitionLog, RepairReport } from "../src/index.ts";
@@ -252,4 +252,17 @@ test("a log that recovery finds damaged keeps the start that only the journal kn
   const again = await openOn(disk);
   const { report } = await repaired(again.directory);
   expect(report).toMatchObject({ logStart: start, gone: [{ from: bases[2] }] });
+});
+
+test.each([1, 2, 3, 4])("a repair finds what only the journal had (%i)", async (seed) => {
+  const { files, bases } = await written();
+  const world = await openOn(files);
+  appendMany(world.directory.get(logId(0)) as PartitionLog, 20, { epoch: 3 });
+  await world.directory.flush();
+  const disk = files.losePower(new Prng(seed));
+  await disk.remove(segment(bases[1] as number));
+  await openOn(disk); // which begins another journal
+  const again = await openOn(disk.losePower(new Prng(seed)));
+  const { report } = await repaired(again.directory);
+  expect(report).toMatchObject({ gone: [{ from: bases[1], to: bases[2] }], endOffset: 60 });
 });

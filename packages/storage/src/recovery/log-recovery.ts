@@ -48,7 +48,7 @@ export interface RestBudget {
 /**
  * Brings one log's files to what `plan` says: journaled runs are written again, everything is
  * checked from the last synced point on, and what follows the first bad batch is cut away, unless
- * bytes that were durable would go with it: then the log is damaged and its files are left alone.
+ * bytes that were durable would go with it: then the log is damaged and nothing of it is removed.
  * Can be repeated: a crash at any point leaves a log that the same plan recovers.
  *
  * Of thousands of logs most have a few batches more than at the last synced point. To sync each
@@ -127,6 +127,7 @@ class LogRecovery {
   /**
    * The log for a repair, which has no journal any more: where it began and ended, and the epochs
    * of which the checkpoint or a sound run in the journal knows. No batch's CRC covers its epoch.
+   * Those runs go to their segments first: the journal may have their only copy.
    */
   async damaged(damage: string): Promise<LogState> {
     const { state, runs, epochs, logStart } = this.#plan;
@@ -136,11 +137,21 @@ class LogRecovery {
       const run = await readRun(this.#context, group, entry);
       if (run === null && !isSurelyDurable) break;
       if (run !== null) known.push(...epochsIn(run.bytes, endOffset));
+      if (run !== null && this.#hasPlaceFor(entry))
+        await this.#segments.write(run.segmentBase, run);
       endOffset = entry.nextOffset;
     }
+    await this.#segments.sync({ hasNewNames: false });
     endOffset = Math.max(endOffset, logStart);
     const history = extended(state.epochs, known, endOffset);
     return { ...state, logStart, endOffset, epochs: history, damage };
+  }
+
+  /** Not behind a gap: that a file is short may be all that tells of its damage. */
+  #hasPlaceFor({ segmentBase, position }: PlannedRun["entry"]): boolean {
+    const endMax = this.#plan.cut?.offset ?? Number.MAX_SAFE_INTEGER;
+    const isWithin = segmentBase >= this.#firstBase && segmentBase < endMax;
+    return isWithin && position <= (this.#segments.sizeOf(segmentBase) ?? 0);
   }
 
   /**
