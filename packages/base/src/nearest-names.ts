@@ -2,25 +2,33 @@
 export function nearestNames(name: string, known: readonly string[]): readonly string[] {
   const distanceMax = Math.max(2, Math.floor(name.length / 4));
   return known
-    .toSorted()
     .filter((candidate) => Math.abs(candidate.length - name.length) <= distanceMax)
-    .map((candidate) => ({ candidate, distance: editDistance(name, candidate) }))
+    .sort()
+    .map((candidate) => ({ candidate, distance: editDistance(name, candidate, distanceMax) }))
     .filter(({ distance }) => distance <= distanceMax)
     .sort((a, b) => a.distance - b.distance)
     .slice(0, 3)
     .map(({ candidate }) => candidate);
 }
 
-/** Levenshtein's distance, one row of the table at a time. */
-function editDistance(from: string, to: string): number {
-  let row = Array.from({ length: to.length + 1 }, (_, i) => i);
+/**
+ * Levenshtein's distance, one row of the table at a time; Infinity as soon as it must be above
+ * `distanceMax`. One request may have thousands of unknown names.
+ */
+function editDistance(from: string, to: string, distanceMax: number): number {
+  const row: number[] = [];
+  for (let j = 0; j <= to.length; j++) row.push(j);
   for (let i = 1; i <= from.length; i++) {
-    const next = [i];
+    let diagonal = i - 1;
+    let least = i;
+    row[0] = i;
     for (let j = 1; j <= to.length; j++) {
-      const changed = (row[j - 1] as number) + (from[i - 1] === to[j - 1] ? 0 : 1);
-      next.push(Math.min(changed, (row[j] as number) + 1, (next[j - 1] as number) + 1));
+      const changed = diagonal + (from[i - 1] === to[j - 1] ? 0 : 1);
+      diagonal = row[j] as number;
+      row[j] = Math.min(changed, diagonal + 1, (row[j - 1] as number) + 1);
+      least = Math.min(least, row[j] as number);
     }
-    row = next;
+    if (least > distanceMax) return Number.POSITIVE_INFINITY;
   }
   return row[to.length] as number;
 }
