@@ -23,7 +23,8 @@ function parseCsv(text: string): GivenOffset[] {
     if (line.trim() === "") return [];
     const [, topic, partition, offset] = /^"?([\w.-]+)"?, *(\d+), *(\d+)$/.exec(line.trim()) ?? [];
     if (topic === undefined) {
-      throw new SyntaxError(`line ${index + 1} is not TOPIC,PARTITION,OFFSET, as in orders,0,1200`);
+      const right = "as in orders,0,1200; what `group lag -o json` prints is taken too";
+      throw new SyntaxError(`line ${index + 1} is not TOPIC,PARTITION,OFFSET, ${right}`);
     }
     return [{ topic, partition: Number(partition), offset: Number(offset) }];
   });

@@ -179,6 +179,7 @@ export class RecordConsumer implements Consumer {
   }
 
   async seek(target: TopicPartition & { readonly to: StartPosition }): Promise<void> {
+    if (target?.to === undefined) throw invalid("seek takes one { topic, partition, to }");
     const { topic, partition, to } = target;
     const [iteration, assigned] = this.#assigned(target);
     if (timestampOf(to) === undefined) checkOffset(to as number); // what is refused overtakes none

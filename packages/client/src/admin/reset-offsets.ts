@@ -106,7 +106,9 @@ async function refuseActive(context: LeadersContext, group: string): Promise<voi
   if (first === undefined) return;
   const more = others.length === 0 ? "" : ` and ${others.length} more`;
   const who = `${quoted(first.clientId)} at ${first.host}${more}`;
-  const what = `group ${quoted(group)} has members, ${who}: stop them first`;
+  const isStatic = described.value.members.some(({ instanceId }) => instanceId !== null);
+  const wait = isStatic ? "; one with an instance id stays until its session has timed out" : "";
+  const what = `group ${quoted(group)} has members, ${who}: stop them first${wait}`;
   throw new SordiniError("NON_EMPTY_GROUP", what);
 }
 

@@ -239,6 +239,7 @@ describe("seek, pause, resume, position", () => {
     const consumer = w.consumer();
     const place = { topic: "t", partition: 0 };
     await expect(consumer.seek({ ...place, to: 0 })).rejects.toThrow("t-0 is not being read");
+    await expect(consumer.seek({ ...place, offset: 0 } as never)).rejects.toThrow("partition, to");
     expect(() => consumer.pause([place])).toThrow("t-0 is not being read");
     expect(consumer.position(place)).toBeUndefined();
     expect(consumer.assignment).toEqual([]);
