@@ -15,7 +15,7 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
   ],
   OFFSET_OUT_OF_RANGE: [
     "The offset was deleted, or lies beyond the end of the partition.",
-    "Check `sordini offsets`. Set `outOfRange` (SDK) or `auto.offset.reset` to continue.",
+    "Check `sordini offsets`. `outOfRange` (SDK) or `auto.offset.reset` says how to go on.",
   ],
   CORRUPT_MESSAGE: [
     "A batch has a wrong checksum or is malformed.",

@@ -1,7 +1,7 @@
 import { Prng } from "@sordini/base";
 import { expect, test } from "vitest";
 import { DirectoryOfflineError } from "../src/errors.ts";
-import { FileError, type PartitionLog } from "../src/index.ts";
+import { FileError, LogDamagedError, type PartitionLog } from "../src/index.ts";
 import type { MemoryFiles } from "../src/testing.ts";
 import {
   appendKeyed,
@@ -138,7 +138,7 @@ test("a log in the place of a damaged one is not read from that one's files", as
   const file = await files.open(cleaned, "write");
   await file.write([new Uint8Array(100)], 0);
   await file.close();
-  await expect(readAll(damaged)).rejects.toThrow();
+  await expect(readAll(damaged)).rejects.toThrow(LogDamagedError);
   await opened.directory.setAside(damaged.id, "damaged");
 
   const log = await createLog(opened, logId(0), { compaction, segmentBytesMax: 400 });
@@ -166,7 +166,7 @@ async function replacedUnderCleaner(isSlow: (what: { kind: string; path: string 
   const file = await files.open(active, "write");
   await file.write([new Uint8Array(100)], 0);
   await file.close();
-  await expect(readAll(damaged)).rejects.toThrow();
+  await expect(readAll(damaged)).rejects.toThrow(LogDamagedError);
   await opened.directory.setAside(damaged.id, "damaged");
   const log = await createLog(opened, logId(0), { compaction, segmentBytesMax: 200 });
   fill(log, { epoch: 0, end: 12 });
