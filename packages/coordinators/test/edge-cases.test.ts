@@ -68,8 +68,14 @@ test("a commit that would repeat a long group id into megabytes is refused unpla
 test("so is such a deletion of offsets", () => {
   const world = newWorld();
   const groupId = "g".repeat(10_000);
-  play(world, `commit ${groupId} anna flights-0=7`);
-  const offsets = Array.from({ length: 500 }, (_, partition) => ({ topic: "flights", partition }));
+  const offsets = Array.from({ length: 500 }, (_, partition) => ({ topic: "many", partition }));
+  const said = offsets.map(({ partition }) => `many-${partition}=7`);
+  const halves = [said.slice(0, 250), said.slice(250)];
+  play(
+    world,
+    "topic many 500",
+    ...halves.map((half) => `commit ${groupId} anna ${half.join(" ")}`),
+  );
   const { plan } = world.coordinator.submit({ kind: "deleteOffsets", groupId, offsets });
   expect(plan.reply).toMatchObject({ error: "INVALID_REQUEST" });
 });

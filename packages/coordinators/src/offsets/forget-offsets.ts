@@ -9,7 +9,7 @@ import {
 } from "../limits.ts";
 import { noSuchGroup, notEmpty } from "../refusals.ts";
 import { stateOf } from "../state.ts";
-import { type KnownOffset, offsetsOf } from "./offsets.ts";
+import { type KnownOffset, offsetsOf, type PartitionName } from "./offsets.ts";
 
 /** Takes back as many as one plan has room for, and says how many are left. */
 export function forget(draft: Draft, offsets: readonly KnownOffset[]): number {
@@ -31,12 +31,15 @@ export function planDeleteOffsets(
   if (stateOf(draft, groupId) === "Dead") return noSuchGroup(groupId);
   if (roster.members.size > 0 && roster.protocolType !== "consumer") return notEmpty(groupId);
   const countMax = Math.floor(groupIdLengthPerRequestMax / groupId.length);
-  if (command.offsets.length > countMax) return tooMany(groupId, countMax);
+  const committedAt = ({ topic, partition }: PartitionName) =>
+    draft.image.offsets.get(groupId)?.get(topic)?.get(partition);
+  const present = new Set(command.offsets.flatMap((each) => committedAt(each) ?? []));
+  if (present.size > countMax) return tooMany(groupId, countMax);
   const isSubscribed = subscribedIn(draft);
   const offsets = command.offsets.map(({ topic, partition }) => {
     if (isSubscribed(topic)) return { topic, partition, failure: isRead(groupId, topic) };
     // As it is by now: a partition that is named again gets no second tombstone.
-    const committed = draft.image.offsets.get(groupId)?.get(topic)?.get(partition);
+    const committed = committedAt({ topic, partition });
     if (committed !== undefined) forget(draft, [{ topic, partition, committed }]);
     return { topic, partition, failure: null };
   });
