@@ -4,8 +4,9 @@ import { checkGeneration, checkMember, renewSession } from "../classic/membershi
 import type { CommitOffsets, CommitOffsetsReply, NewOffset } from "../commands.ts";
 import { checkReader } from "../consumer/check-reader.ts";
 import type { Draft } from "../draft.ts";
-import { groupIdLengthPerRequestMax, nameLengthMax } from "../limits.ts";
+import { nameLengthMax } from "../limits.ts";
 import { rebalancing } from "../refusals.ts";
+import { offsetsPerRequestMax } from "./offsets.ts";
 
 /**
  * Writes down how far the group has come. Only a member of the present generation may, or anybody
@@ -39,7 +40,7 @@ function checkGroupId(groupId: string): Failure | null {
 
 /** Before its records are made: those of a request of some megabytes could take gigabytes. */
 function checkSize({ groupId, offsets }: CommitOffsets): Failure | null {
-  const countMax = Math.floor(groupIdLengthPerRequestMax / groupId.length);
+  const countMax = offsetsPerRequestMax(groupId);
   if (offsets.length <= countMax) return null;
   return failure(
     "INVALID_COMMIT_OFFSET_SIZE",

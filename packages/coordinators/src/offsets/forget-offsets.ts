@@ -2,14 +2,15 @@ import { type Failure, failure, quoted } from "@sordini/base";
 import type { DeleteOffsets, DeleteOffsetsReply, ForgetTopic, Remaining } from "../commands.ts";
 import { subscribedTopics } from "../consumer-protocol.ts";
 import type { Draft } from "../draft.ts";
-import {
-  groupIdLengthPerPlanMax,
-  groupIdLengthPerRequestMax,
-  offsetsPerPlanMax,
-} from "../limits.ts";
+import { groupIdLengthPerPlanMax, offsetsPerPlanMax } from "../limits.ts";
 import { noSuchGroup, notEmpty } from "../refusals.ts";
 import { stateOf } from "../state.ts";
-import { type KnownOffset, offsetsOf, type PartitionName } from "./offsets.ts";
+import {
+  type KnownOffset,
+  offsetsOf,
+  offsetsPerRequestMax,
+  type PartitionName,
+} from "./offsets.ts";
 
 /** Takes back as many as one plan has room for, and says how many are left. */
 export function forget(draft: Draft, offsets: readonly KnownOffset[]): number {
@@ -30,7 +31,7 @@ export function planDeleteOffsets(
   const { groupId, roster } = draft;
   if (stateOf(draft, groupId) === "Dead") return noSuchGroup(groupId);
   if (roster.members.size > 0 && roster.protocolType !== "consumer") return notEmpty(groupId);
-  const countMax = Math.floor(groupIdLengthPerRequestMax / groupId.length);
+  const countMax = offsetsPerRequestMax(groupId);
   const committedAt = ({ topic, partition }: PartitionName) =>
     draft.image.offsets.get(groupId)?.get(topic)?.get(partition);
   const present = new Set(command.offsets.flatMap((each) => committedAt(each) ?? []));

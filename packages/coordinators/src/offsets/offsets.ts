@@ -2,6 +2,7 @@ import type { TopicId } from "@sordini/base";
 import { type Image as ClusterImage, compareText } from "@sordini/metadata";
 import { zeroUuid } from "@sordini/wire/data";
 import type { CommittedOffset, Image } from "../image.ts";
+import { groupIdLengthPerRequestMax } from "../limits.ts";
 
 export interface PartitionName {
   readonly topic: string;
@@ -40,6 +41,11 @@ export function fetchOffsets(
     const isOther = topicId !== null && (committed?.topicId ?? topicId) !== topicId;
     return { topic, topicId, partition, committed: isOther ? null : committed };
   });
+}
+
+/** How many offsets one request may commit or delete: each record repeats the group's id. */
+export function offsetsPerRequestMax(groupId: string): number {
+  return Math.floor(groupIdLengthPerRequestMax / groupId.length);
 }
 
 /** All that the group has committed, in order of topic and partition. */

@@ -147,10 +147,14 @@ class LogRecovery {
     return { ...state, logStart, endOffset, epochs: history, damage };
   }
 
+  /** From here on a truncation takes everything; without one, beyond every offset. */
+  get #cutOffset(): Offset {
+    return this.#plan.cut?.offset ?? Number.MAX_SAFE_INTEGER;
+  }
+
   /** Not behind a gap: that a file is short may be all that tells of its damage. */
   #hasPlaceFor({ segmentBase, position }: PlannedRun["entry"]): boolean {
-    const endMax = this.#plan.cut?.offset ?? Number.MAX_SAFE_INTEGER;
-    const isWithin = segmentBase >= this.#firstBase && segmentBase < endMax;
+    const isWithin = segmentBase >= this.#firstBase && segmentBase < this.#cutOffset;
     return isWithin && position <= (this.#segments.sizeOf(segmentBase) ?? 0);
   }
 
@@ -158,10 +162,9 @@ class LogRecovery {
    * Writes the journaled runs to their segments again; those there already become the same bytes.
    */
   async #replay(): Promise<void> {
-    const endMax = this.#plan.cut?.offset ?? Number.MAX_SAFE_INTEGER;
     for (const { group, entry, isSurelyDurable } of this.#plan.runs) {
       // Segments outside of the log's new bounds may be removed already.
-      if (entry.segmentBase >= endMax) continue;
+      if (entry.segmentBase >= this.#cutOffset) continue;
       const run = await readRun(this.#context, group, entry);
       if (entry.segmentBase < this.#firstBase) {
         // It may be the only witness of the epoch in which the log goes on.
@@ -270,7 +273,7 @@ class LogRecovery {
   /** Follows valid batches from segment to segment, as far as they go or the truncation allows. */
   async #scan(): Promise<LogEnd> {
     let end = this.#scanStart;
-    const endMax = Math.min(this.#soundEnd, this.#plan.cut?.offset ?? Number.MAX_SAFE_INTEGER);
+    const endMax = Math.min(this.#soundEnd, this.#cutOffset);
     for (;;) {
       end = await this.#scanSegment(end, endMax);
       const isWhole = (this.#segments.sizeOf(end.segmentBase) ?? 0) === end.position;
