@@ -258,7 +258,10 @@ export interface LogDirectoryEvents {
    * or they were found damaged and are out of service (`online` is false).
    */
   onProgress(logs: ReadonlySet<PartitionLog>): void;
-  /** An append or a sync failed: no further append to this directory (I26). Called once. */
+  /**
+   * An append or a sync failed, and the directory takes no further appends (I26). It is called for
+   * each change of `outage`: a second time only if an exhausted directory turns out to have failed.
+   */
   onOffline(reason: string): void;
 }
 

@@ -86,6 +86,59 @@ describe("a directory whose disk is full", () => {
     expect((await readAll(log, { end: log.durableEnd })).length).toBeGreaterThan(30 * 40);
   });
 
+  test("stays exhausted when a group commit was waiting for journal space", async () => {
+    const files = new MemoryFiles();
+    await files.makeDirectory(directory);
+    const world = await openOn(files);
+    const log = await createLog(world, logId(0));
+    // The journal cannot reuse a file until a checkpoint ends, so holding one fills the journal.
+    const diskFills = Promise.withResolvers<void>();
+    files.onOperation = async ({ kind, path }) => {
+      if (kind !== "write" || !path.includes("checkpoint")) return;
+      await diskFills.promise;
+      throw new FileError("ENOSPC", `${path}: no space left on device`);
+    };
+    do {
+      appendMany(log, 3);
+      for (let turn = 0; turn < 20 && log.durableEnd < log.logEnd; turn++) await untilNextTurn();
+    } while (log.durableEnd === log.logEnd);
+    const flushed = world.directory.flush();
+    diskFills.resolve();
+    await expect(flushed).rejects.toThrow("no space left on device");
+    await untilNextTurn();
+    expect(world.directory.outage).toBe("exhausted");
+    expect(world.offline).toHaveLength(1);
+  });
+
+  test("reports a second outage when its device fails afterwards", async () => {
+    const files = new MemoryFiles();
+    await files.makeDirectory(directory);
+    const world = await openOn(files);
+    const log = await createLog(world, logId(0));
+    appendMany(log, 3);
+    await world.directory.flush();
+    const isSyncing = Promise.withResolvers<void>();
+    const deviceFails = Promise.withResolvers<void>();
+    files.onOperation = async ({ kind, path }) => {
+      if (kind === "write" && path.endsWith(".producers")) throw new FileError("ENOSPC", path);
+      if (kind !== "sync" || !path.includes("journal")) return;
+      isSyncing.resolve();
+      await deviceFails.promise;
+      throw new FileError("EIO", `${path}: input/output error`);
+    };
+    const creating = world.directory.create(logId(1), config);
+    await isSyncing.promise;
+    await expect(log.storeSnapshot(3, [])).rejects.toThrow(FileError);
+    await untilNextTurn();
+    deviceFails.resolve();
+    await creating;
+    expect(world.directory.outage).toBe("failed");
+    expect(world.offline).toEqual([
+      expect.stringContaining(".producers"),
+      expect.stringContaining("input/output error"),
+    ]);
+  });
+
   test("gives up its reserve, so that others can write what leads out of it", async () => {
     const { files } = await fullDirectory();
     expect(files.paths()).not.toContain(`${directory}/reserve`);

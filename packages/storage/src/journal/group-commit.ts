@@ -58,7 +58,7 @@ interface Evictable {
 export interface CommitEvents<Log> {
   /** writtenEnd or durableEnd of these logs moved; after each group, in the order of the groups. */
   onProgress(logs: ReadonlySet<Log>): void;
-  /** A write or a sync failed: nothing more is written (I26). Called once. */
+  /** A write or a sync failed, and nothing more is written (I26). See `LogDirectoryEvents`. */
   onOffline(reason: string): void;
 }
 
@@ -157,9 +157,10 @@ export class GroupCommit<Log extends CommittedLog> {
    */
   goOffline(error: FileError): void {
     const isFirst = this.#outage === null;
-    if (isFirst || !isExhaustion(error)) this.#outage = outageOf(error);
-    if (!isFirst) return;
-    this.#refuse(`the log directory is offline: ${error.message}`);
+    const isWorse = this.#outage === "exhausted" && !isExhaustion(error);
+    if (!isFirst && !isWorse) return;
+    this.#outage = outageOf(error);
+    if (isFirst) this.#refuse(`the log directory is offline: ${error.message}`);
     this.#events.onOffline(error.message);
   }
 
@@ -193,8 +194,10 @@ export class GroupCommit<Log extends CommittedLog> {
         await this.#commit(group);
         this.#checkpointIfDue();
       } catch (error) {
-        if (!(error instanceof FileError)) throw error;
-        this.goOffline(error);
+        // Only the file system's own errors decide the kind of outage. A refusal is the result
+        // of an earlier error, and says nothing new about the disk.
+        if (error instanceof FileError) this.goOffline(error);
+        else if (!(error instanceof DirectoryOfflineError)) throw error;
         const offline = this.#refusal as DirectoryOfflineError;
         for (const control of group.controls) control.onFailed(offline);
       }
@@ -271,7 +274,7 @@ export class GroupCommit<Log extends CommittedLog> {
     while (!this.#journalOrFail.hasRoom(entries)) {
       this.#noteCheckpoint();
       await this.#checkpointerOrFail.run();
-      if (this.#refusal !== undefined) throw new FileError("OTHER", this.#refusal.message);
+      if (this.#refusal !== undefined) throw this.#refusal;
     }
   }
 
