@@ -34,6 +34,16 @@ import type { WideWork } from "./callers/wide-work.ts";
 /** What a listener may call. `Broker` is the one implementation; listeners' tests have others. */
 export interface BrokerApi {
   /**
+   * Prepares a request whose protocol has no topic ids or no leader epochs, from which the broker
+   * could tell that the client has newer metadata. If a partition is not assigned to this broker,
+   * the broker first catches up with the controller; then it waits for the logs that it is opening.
+   * Both waits are bounded. Returns null when there is nothing to wait for. Never rejects.
+   *
+   * The listener resolves topic names afterwards. `produce`, cursors, `listOffsets` and
+   * `deleteRecords` wait in the same way for the topic ids and leader epochs that they are given.
+   */
+  awaitLeaders(topics: readonly RequestedTopic[], call: Call): Promise<void> | null;
+  /**
    * Appends each partition's batches and calls `done` once for each of them, when they are as safe
    * as `acks` asks or cannot become so. Takes the batches' memory over.
    */
@@ -87,7 +97,10 @@ export interface BrokerApi {
   readonly groups: GroupsApi;
   /** A follower broker has opened its replication stream to us. */
   acceptReplication(hello: ReplicationHello, stream: SenderStream): SenderEvents | Failure;
-  /** Hands a command to the active controller, wherever it is. Never rejects. */
+  /**
+   * Forwards a command to the active controller, and resolves when this broker's own metadata shows
+   * its effect. Never rejects.
+   */
   submit<C extends Command>(command: C, call: Call): Promise<ReplyTo<C> | Failure>;
   describeQuorum(call: Call): Promise<QuorumDescription | Failure>;
   /** Adds or removes one of the controllers' voters. Never rejects. */
@@ -97,6 +110,16 @@ export interface BrokerApi {
   readonly wide: WideWork;
   /** The same for those that the active controller answers, and may let wait. */
   readonly wideCommands: WideWork;
+}
+
+/** The partitions of one topic that a request names. */
+export interface RequestedTopic {
+  /** Empty if the request names the topic by its id. */
+  readonly name: string;
+  readonly topicId?: TopicId;
+  readonly partitions: readonly number[];
+  /** Whether a follower may serve the request (KIP-392). */
+  readonly allowsFollower?: boolean;
 }
 
 /** The cluster as this broker knows it: reads of its metadata image. */

@@ -38,6 +38,7 @@ import type {
   ProducerIdentity,
   ProduceDone,
   ProduceRequest,
+  RequestedTopic,
 } from "./api.ts";
 import type { BrokerOptions } from "./broker-options.ts";
 import { CallerBudget } from "./callers/caller-budget.ts";
@@ -46,6 +47,7 @@ import { ControllerSession } from "./controller/controller-session.ts";
 import { DeadlineWheel } from "./callers/deadlines.ts";
 import { RecordDeleter } from "./replicas/delete-records.ts";
 import { type AskedPartition, findLed } from "./replicas/find-led.ts";
+import { LeaderWaits } from "./replicas/leader-waits.ts";
 import type { Led } from "./replicas/led.ts";
 import { FetchPath } from "./fetch/fetch.ts";
 import type { GroupsApi } from "./groups/api.ts";
@@ -63,6 +65,7 @@ import { ReplicationReceivers } from "./replicate/receivers.ts";
 import { ReplicationSenders } from "./replicate/senders.ts";
 import { OffsetLister } from "./fetch/list-offsets.ts";
 import { MetadataFeed } from "./controller/metadata-feed.ts";
+import { MetadataSync } from "./controller/metadata-sync.ts";
 import { ClusterView } from "./controller/cluster-view.ts";
 import type { Partition, PartitionHost, ReplicaView } from "./replicas/partition.ts";
 import type { ReplicaHosts } from "./replicas/take-role.ts";
@@ -86,6 +89,8 @@ export class Broker implements BrokerApi {
   readonly #census = new ProducerCensus();
   readonly #view: ClusterView;
   readonly #client: ControllerClient;
+  readonly #sync: MetadataSync;
+  readonly #waits: LeaderWaits;
   readonly #active: ActiveController;
   readonly #producerIds: ProducerIds;
   readonly #produce: ProducePath;
@@ -109,7 +114,7 @@ export class Broker implements BrokerApi {
 
   constructor(options: BrokerOptions) {
     this.#options = options;
-    const { config, clock, timers, rng, peers, crc32c, log } = options;
+    const { config, clock, timers, rng, peers, log } = options;
     const partitions = this.#partitions;
     this.#budget = new CallerBudget({
       totalMax: config.produceInFlightBytesMax,
@@ -123,23 +128,23 @@ export class Broker implements BrokerApi {
     this.wide = new WideWork({ clock, timers });
     this.wideCommands = new WideWork({ clock, timers, atOnceMax: 1 });
     this.#client = new ControllerClient({ peers, active: this.#active, clock, timers, rng });
-    const { inspector } = options;
-    const budget = this.#budget;
+    const isInTouch = () => this.#session?.isInTouch === true;
+    this.#sync = new MetadataSync({ client: this.#client, clock, timers, hasSession: isInTouch });
     const wheel = this.#wheel;
-    this.#produce = new ProducePath({ partitions, view, budget, crc32c, inspector, clock, wheel });
+    const shared = { partitions, view, clock, timers, wheel };
+    const waits = new LeaderWaits({ ...shared, nodeId: brokerId, sync: this.#sync });
+    this.#waits = waits;
+    this.#produce = new ProducePath({ ...options, ...shared, waits, budget: this.#budget });
     this.#produceTurns = new ProduceTurns({
       timers,
       append: (...slice) => this.#produce.produce(...slice),
     });
     const { rack, selectsByRack } = config;
-    this.#fetch = new FetchPath({ partitions, view, timers, wheel, rack, selectsByRack });
+    this.#fetch = new FetchPath({ ...shared, waits, rack, selectsByRack });
     this.#offsets = new OffsetLister({ partitions, view, clock, timers });
     this.#deleter = new RecordDeleter({ partitions, view, wheel });
-    this.#groups = new Groups({
-      ...{ ...options, nodeId: brokerId, view, client: this.#client, wheel },
-      isInTouch: () => this.#session?.isInTouch === true,
-    });
     const { clusterId, nodeId, incarnationId, replicationListener } = config;
+    this.#groups = new Groups({ ...options, nodeId, view, client: this.#client, wheel, isInTouch });
     const brokerEpoch = (): BrokerEpoch => this.brokerEpoch;
     this.#producerIds = new ProducerIds({
       allocate: () => {
@@ -228,6 +233,7 @@ export class Broker implements BrokerApi {
           onSettings?.(this.#view);
         },
         (record) => log.error("passes over a record that no node can read", { ...record }),
+        (nextOffset) => this.#sync.onReplayed(nextOffset),
       ),
       clock,
       timers,
@@ -299,6 +305,10 @@ export class Broker implements BrokerApi {
     this.#budget.onceRoom(address, callback);
   }
 
+  awaitLeaders(topics: readonly RequestedTopic[], call: Call): Promise<void> | null {
+    return this.#waits.awaitLeaders(topics, call);
+  }
+
   produce(request: ProduceRequest, done: ProduceDone): void {
     this.#produceTurns.produce(request, done);
   }
@@ -315,10 +325,11 @@ export class Broker implements BrokerApi {
     return this.#fetch.openCursor(caller, rack);
   }
 
-  listOffsets(
+  async listOffsets(
     asked: readonly ListOffsetsPartition[],
     call: Call,
   ): Promise<readonly (ListedOffset | PartitionFailure)[]> {
+    await this.#waits.waitForAll(asked, call);
     return this.#offsets.list(asked, call);
   }
 
@@ -327,10 +338,11 @@ export class Broker implements BrokerApi {
     return isFailure<Led>(led) ? led : led.endOf(asked.epoch);
   }
 
-  deleteRecords(
+  async deleteRecords(
     partitions: readonly DeleteRecordsPartition[],
     call: Call,
   ): Promise<readonly DeletedRecords[]> {
+    await this.#waits.waitForAll(partitions, call);
     return this.#deleter.delete(partitions, call);
   }
 
@@ -352,7 +364,7 @@ export class Broker implements BrokerApi {
   }
 
   submit<C extends Command>(command: C, { timeoutMs }: Call): Promise<ReplyTo<C> | Failure> {
-    return this.#client.submit(command, timeoutMs);
+    return this.#sync.submit(command, timeoutMs);
   }
 
   describeQuorum({ timeoutMs }: Call): Promise<QuorumDescription | Failure> {
@@ -414,6 +426,7 @@ export class Broker implements BrokerApi {
       receivers: this.#receivers,
       senders: this.#senders,
       isr: this.#isr,
+      waits: this.#waits,
       hosts: this.#createHosts((partition) => manager.settled(partition)),
       clock,
       timers,

@@ -41,6 +41,16 @@ export const producerScanBytes = 1024 * 1024;
 /** Longest wait that a produce request may ask for. */
 export const produceTimeoutMsMax = 300_000;
 
+/** How long a request waits for a leader that is not ready yet. */
+export const leaderWaitMsMax = 5_000;
+/** Partitions of requests that wait for their leader, over all callers and of one caller. */
+export const leaderWaitsMax = 100_000;
+export const leaderWaitsPerCallerMax = 20_000;
+/** How long a request waits for the broker to catch up with the controller's metadata. */
+export const metadataSyncMsMax = 1_000;
+/** The pause before the broker asks for the controller's high watermark again after an error. */
+export const metadataSyncRetryMs = 20;
+
 /** Readers with a cursor, over all callers and of one: as many as it may have streams. */
 export const fetchCursorsMax = 20_000;
 export const fetchCursorsPerCallerMax = 1_000;

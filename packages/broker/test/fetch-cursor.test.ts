@@ -179,7 +179,7 @@ describe("a cursor", () => {
     cursor.assign(place(at(9)));
     cursor.assign(place(at(0)));
     const begun = begin(cursor);
-    await cluster.time.settle();
+    await cluster.time.advance(1);
     expect(valuesIn(begun.results)).toEqual(["UNKNOWN_TOPIC_OR_PARTITION"]);
     expect(cursor.size).toBe(1);
   });
@@ -214,7 +214,7 @@ describe("a cursor", () => {
     await cluster.at(1).produce(at(0), ["a"]);
     cursor.next(round, () => order.push("wide"));
     other.next(round, () => order.push("narrow"));
-    await cluster.time.settle();
+    await cluster.time.advance(1);
     expect(order).toEqual(["narrow", "wide"]);
   });
 });

@@ -126,7 +126,7 @@ describe("long poll", () => {
         { ...flights, partition: 9, leaderEpoch: -1, offset: 0, bytesMax: 1000 },
       ],
     });
-    await cluster.time.settle();
+    await cluster.time.advance(1);
     expect(await handle.response).toMatchObject([
       { sizeBytes: 0 },
       { error: "UNKNOWN_TOPIC_OR_PARTITION" },

@@ -7,7 +7,7 @@ import type {
   ReceiverStream,
 } from "../src/replication-stream.ts";
 import { failure, isFailure, type NodeId } from "@sordini/base";
-import type { CommandReply, Redirect, Registration } from "@sordini/metadata";
+import type { CommandReply, QuorumDescription, Redirect, Registration } from "@sordini/metadata";
 import type { Broker } from "../src/broker.ts";
 import type { ControllerSessionStream, Peers, SessionEvents } from "../src/ports.ts";
 import type { ScriptedController } from "./scripted-controller.ts";
@@ -85,7 +85,13 @@ export class MemoryNetwork {
         const asked = this.#ask({ from: node, to: controller }, timeoutMs, answer);
         return asked as Promise<CommandReply | Redirect>;
       },
-      describeQuorum: () => Promise.resolve(this.#redirect()),
+      describeQuorum: (controller, timeoutMs) => {
+        const highWatermark = () => this.#active().entries.length + 1;
+        const quorum = { leaderId: controller, leaderEpoch: 1, voters: [], observers: [] };
+        const answer = () => ({ ...quorum, highWatermark: highWatermark() });
+        const asked = this.#ask({ from: node, to: controller }, timeoutMs, answer);
+        return asked as Promise<QuorumDescription | Redirect>;
+      },
       changeQuorum: () => Promise.resolve(this.#redirect()),
     };
   }

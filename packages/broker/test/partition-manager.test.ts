@@ -89,8 +89,9 @@ describe("topics come and go", () => {
     await cluster.time.advance(10);
     expect(fetched.response).toMatchObject([unknown]);
     const asked = [-1, -2, 0].map((timestampMs) => ({ ...before, timestampMs, leaderEpoch: -1 }));
-    const listed = await cluster.broker(1).listOffsets(asked, callFrom("test"));
-    expect(listed).toMatchObject([unknown, unknown, unknown]);
+    const listed = cluster.broker(1).listOffsets(asked, callFrom("test"));
+    await cluster.time.advance(1);
+    expect(await listed).toMatchObject([unknown, unknown, unknown]);
     expect(cluster.broker(1).metadata.topicById(before.topicId)).toMatchObject(unknown);
     expect(await cluster.at(1).read(after)).toEqual(["new"]);
   });

@@ -97,7 +97,7 @@ describe("produce is refused", () => {
       acks,
       leaderEpoch,
     });
-    await cluster.time.settle();
+    await cluster.time.advance(1);
     const log = await cluster.at(1).fetch(topic);
     expect(log).toMatchObject({ highWatermark: 0 });
     return sent.answers.map((answer) => ("error" in answer ? { error: answer.error } : answer));

@@ -40,6 +40,8 @@ export class ScriptedController {
   alterPartitions: "answer" | "hold" | "contradict" = "answer";
   /** Every registration is answered with this. */
   rejection: Failure | null = null;
+  /** Brokers to which no metadata is pushed until `resumeMetadata`. */
+  readonly #lagging = new Set<NodeId>();
   readonly #sessions = new Map<NodeId, Session>();
   readonly #rng = new Prng(7);
 
@@ -126,6 +128,15 @@ export class ScriptedController {
     if (this.#sessions.get(brokerId)?.events === events) this.#sessions.delete(brokerId);
   }
 
+  pauseMetadata(brokerId: NodeId): void {
+    this.#lagging.add(brokerId);
+  }
+
+  resumeMetadata(): void {
+    this.#lagging.clear();
+    for (const session of this.#sessions.values()) this.#pump(session);
+  }
+
   fence(brokerId: NodeId): void {
     const brokerEpoch = this.image.brokers.get(brokerId)?.brokerEpoch ?? -1;
     this.run({ kind: "fenceBroker", brokerId, brokerEpoch });
@@ -153,6 +164,7 @@ export class ScriptedController {
 
   /** A session that only some of the committed entries reached catches up. */
   #pump(session: Session): void {
+    if (this.#lagging.has(session.registration.brokerId)) return;
     const entries = this.entries.slice(session.next - 1);
     session.next = this.entries.length + 1;
     if (entries.length > 0) session.events.onEntries(entries, this.entries.length + 1);

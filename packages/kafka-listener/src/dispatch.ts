@@ -6,20 +6,22 @@ import {
   encodeResponse,
   type IncomingRequest,
   openRequest,
+  type RequestOf,
   type ResponseOf,
 } from "@sordini/wire";
 import { ClosingError } from "./connections/closing-error.ts";
-import type { Answer } from "./connections/connection.ts";
+import type { Answer, Pipelining } from "./connections/connection.ts";
 import { unsupportedVersion } from "./handlers/18-api-versions.ts";
 import type { Context, Handler } from "./handlers/handler.ts";
 import { handlers } from "./handlers/handlers.ts";
+import { requestMsDefault } from "./limits.ts";
 
 const produceKey = 0;
 const apiVersionsKey = 18;
 
 /** What the handlers are given of one connection. */
 export interface Surroundings
-  extends Pick<Context, "broker" | "topicCreator" | "commands" | "fetchSessions" | "groupCalls"> {
+  extends Omit<Context, "caller" | "version" | "handlers" | "onceSent" | "pipelining"> {
   /** Who asks, by what the client calls itself in this request. */
   readonly callerOf: (clientId: string) => Caller;
 }
@@ -32,6 +34,7 @@ export interface Surroundings
 export function dispatch(
   frame: Uint8Array,
   { callerOf, ...surroundings }: Surroundings,
+  pipelining: Pipelining,
 ): Promise<Answer | null> | Answer | null {
   const incoming = openRequest(frame);
   const { apiKey, apiVersion, clientId } = incoming.header;
@@ -44,6 +47,7 @@ export function dispatch(
   const context: Context = {
     ...surroundings,
     ...{ handlers, version: apiVersion },
+    pipelining,
     caller: callerOf(clientId ?? ""),
     onceSent: (callback) => {
       onSent = callback;
@@ -54,8 +58,22 @@ export function dispatch(
     const parts = written(handler.api, incoming, response);
     return onSent === undefined ? { parts } : { parts, onSent };
   };
-  const response = handler.handle(request, context);
+  const response = handleWhenReady(handler, request, context);
   return response instanceof Promise ? response.then(toAnswer) : toAnswer(response);
+}
+
+/** No later request of the connection starts during the wait, so the wait cannot reorder them. */
+function handleWhenReady(handler: Handler, request: RequestOf<Api>, context: Context) {
+  const topics = handler.topicsOf?.(request);
+  if (topics === undefined) return handler.handle(request, context);
+  const call = { caller: context.caller, timeoutMs: requestMsDefault };
+  const waiting = context.broker.awaitLeaders(topics, call);
+  if (waiting === null) return handler.handle(request, context);
+  return waiting.then(() => {
+    // The handler of a closed connection would open a fetch session that nothing closes.
+    if (context.isClosed() && handler.api.key !== produceKey) return null;
+    return handler.handle(request, context);
+  });
 }
 
 /**
@@ -73,9 +91,9 @@ function written(api: Api, { header }: IncomingRequest, response: ResponseOf<Api
   }
 }
 
-/** Bytes of a request that the core does not count itself, as it does those of records. */
-export function weightOf(frame: Uint8Array): number {
-  return frame[0] === 0 && frame[1] === produceKey ? 0 : frame.length;
+/** Whether the frame, which may be malformed, has the API key of Produce. */
+export function isProduce(frame: Uint8Array): boolean {
+  return frame[0] === 0 && frame[1] === produceKey;
 }
 
 /** KIP-511: who asks for the versions in one that is too new learns those that there are. */

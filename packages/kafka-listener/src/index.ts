@@ -1,2 +1,7 @@
 export type { Transport } from "./connections/connection.ts";
-export { type Accepted, KafkaServer, type KafkaServerOptions } from "./server.ts";
+export {
+  type Accepted,
+  createRequestLedger,
+  KafkaServer,
+  type KafkaServerOptions,
+} from "./server.ts";

@@ -16,7 +16,7 @@ export const atWorkPerConnectionBytesMax = 16 << 20;
 export const atWorkBytesMax = 32 << 20;
 /** What a connection may have at work while the others have all of that. */
 export const atWorkShareBytes = 64 << 10;
-/** Requests of one connection that are answered at once; later ones wait, and it is not read. */
+/** Produce requests of one connection that may wait for their responses at the same time. */
 export const requestsPerConnectionMax = 64;
 /** How often connections are looked for that have been idle for too long. */
 export const idleSweepMsMax = 5_000;

@@ -1,4 +1,11 @@
-import { bounded, type LogSink, RareLines } from "@sordini/base";
+import {
+  bounded,
+  type Clock,
+  type LogSink,
+  RareLines,
+  type Timer,
+  type Timers,
+} from "@sordini/base";
 import {
   anonymous,
   type BrokerApi,
@@ -7,7 +14,7 @@ import {
   CommandsUnderWay,
 } from "@sordini/broker";
 import { type Budgets, Connection, type Transport } from "./connections/connection.ts";
-import { dispatch, weightOf } from "./dispatch.ts";
+import { dispatch, isProduce } from "./dispatch.ts";
 import { FetchSessions } from "./fetch/fetch-sessions.ts";
 import { GroupCalls } from "./groups/group-calls.ts";
 import * as limits from "./limits.ts";
@@ -19,16 +26,18 @@ export interface KafkaServerOptions {
   readonly listener: string;
   readonly log: LogSink;
   /** Shared by all listeners of a process. */
-  readonly budgets: Omit<Budgets, "atWork">;
+  readonly budgets: Budgets;
+  readonly clock: Clock;
+  readonly timers: Timers;
   /** `socket.request.max.bytes`. */
   readonly requestBytesMax: number;
   /** A connection without a request is closed after this long. */
   readonly idleMsMax: number;
 }
 
-/** Shared by all listeners of a process, whose memory it is. */
-const atWork = new ByteLedger(
-  {
+/** Creates `Budgets.atWork`. All listeners of a process share one, as they share its memory. */
+export function createRequestLedger(clock: Clock): ByteLedger {
+  const bounds = {
     connectionBytesMax: limits.atWorkPerConnectionBytesMax,
     bytesMax: limits.atWorkBytesMax,
     connectionRoomBytes: limits.atWorkPerConnectionRoomBytes,
@@ -36,9 +45,9 @@ const atWork = new ByteLedger(
     shareBytes: limits.atWorkShareBytes,
     stallMsMax: Number.POSITIVE_INFINITY, // a fetch may wait
     what: "requests are at work",
-  },
-  now,
-);
+  };
+  return new ByteLedger(bounds, () => clock.monotonicMs());
+}
 
 /** What all connections of the listener share. */
 interface Core {
@@ -61,14 +70,14 @@ export class KafkaServer {
   readonly #options: KafkaServerOptions;
   readonly #lines: RareLines;
   readonly #connections = new Set<Served>();
-  readonly #sweep: NodeJS.Timeout;
+  #sweep: Timer;
   #core: Core | null = null;
 
   constructor(options: KafkaServerOptions) {
     this.#options = options;
+    const now = () => options.clock.monotonicMs();
     this.#lines = new RareLines({ log: options.log, now, pauseMs: limits.closingLogMsMin });
-    const sweepMs = Math.min(limits.idleSweepMsMax, options.idleMsMax / 4);
-    this.#sweep = setInterval(() => this.#closeIdle(), sweepMs).unref();
+    this.#sweep = this.#scheduleSweep();
   }
 
   /** Connections are served from now on; earlier ones are closed, and come back. */
@@ -87,22 +96,22 @@ export class KafkaServer {
       transport.destroy();
       return { receive: ignore, closed: ignore };
     }
-    const { listener, requestBytesMax } = this.#options;
-    const budgets = { ...this.#options.budgets, atWork };
+    const { listener, requestBytesMax, budgets, clock, timers } = this.#options;
     const { broker } = core;
     const callerOf = callersAt(address, listener);
     const caller = callerOf("");
     const fetchSessions = new FetchSessions(broker, caller, (topic) => topicIdOf(broker, topic));
     const groupCalls = new GroupCalls(broker.groups);
-    const surroundings = { ...core, fetchSessions, groupCalls, callerOf };
+    const isClosed = (): boolean => !this.#connections.has(served);
+    const surroundings = { ...core, fetchSessions, groupCalls, callerOf, timers, isClosed };
     const connection = new Connection({
       ...{ transport, budgets, requestBytesMax },
-      serve: (frame) => dispatch(frame, surroundings),
-      weigh: weightOf,
+      serve: (frame, pipelining) => dispatch(frame, surroundings, pipelining),
+      isProduce,
       canAccept: () => broker.canAccept(caller),
       onceAccepting: (callback) => broker.onceAccepting(caller, callback),
       onIdle: (isIdle) => {
-        served.idleSinceMs = isIdle ? now() : Number.POSITIVE_INFINITY;
+        served.idleSinceMs = isIdle ? clock.monotonicMs() : Number.POSITIVE_INFINITY;
         onIdle(isIdle);
       },
       onRefused: (reason) => {
@@ -115,19 +124,27 @@ export class KafkaServer {
         this.#connections.delete(served);
       },
     });
-    const served: Served = { connection, transport, idleSinceMs: now() };
+    const served: Served = { connection, transport, idleSinceMs: clock.monotonicMs() };
     this.#connections.add(served);
     return connection;
   }
 
   /** Ends every connection at once. */
   close(): void {
-    clearInterval(this.#sweep);
+    this.#sweep.cancel();
     for (const { transport } of this.#connections) transport.destroy();
   }
 
+  #scheduleSweep(): Timer {
+    const { timers, idleMsMax } = this.#options;
+    return timers.after(Math.min(limits.idleSweepMsMax, idleMsMax / 4), () => {
+      this.#sweep = this.#scheduleSweep();
+      this.#closeIdle();
+    });
+  }
+
   #closeIdle(): void {
-    const idleSince = now() - this.#options.idleMsMax;
+    const idleSince = this.#options.clock.monotonicMs() - this.#options.idleMsMax;
     for (const { transport, idleSinceMs } of this.#connections) {
       if (idleSinceMs <= idleSince) transport.destroy();
     }
@@ -148,10 +165,6 @@ function callersAt(address: string, listener: string): (clientId: string) => Cal
     if (clientId !== caller.clientId) caller = { ...caller, clientId: bounded(clientId) };
     return caller;
   };
-}
-
-function now(): number {
-  return performance.now();
 }
 
 function ignore(): void {

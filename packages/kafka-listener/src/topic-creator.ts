@@ -1,8 +1,7 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import { isFailure } from "@sordini/base";
 import type { BrokerApi, Caller, TopicState } from "@sordini/broker";
 import { checkTopicName } from "@sordini/metadata";
-import { topicCreationMsMax, topicCreationsMax, metadataLookMs } from "./limits.ts";
+import { topicCreationMsMax, topicCreationsMax } from "./limits.ts";
 
 /**
  * Creates topics that a client names and that there are none of, where `auto.create.topics.enable`
@@ -24,14 +23,6 @@ export class TopicCreator {
     await Promise.all(missing.map((name) => this.#createOnce(name, caller)));
   }
 
-  /** They are committed, and come here by the metadata log within milliseconds. */
-  async untilKnown(names: readonly string[]): Promise<void> {
-    for (let waitedMs = 0; waitedMs < topicCreationMsMax; waitedMs += metadataLookMs) {
-      if (!names.some((name) => this.#isMissing(name))) return;
-      await sleep(metadataLookMs);
-    }
-  }
-
   #isMissing(name: string): boolean {
     if (checkTopicName(name) !== null) return false;
     const found = this.#broker.metadata.topicState(name);
@@ -50,11 +41,7 @@ export class TopicCreator {
   async #create(name: string, caller: Caller): Promise<void> {
     const topic = { name, partitions: -1, replicationFactor: -1, assignments: [], configs: [] };
     const command = { kind: "createTopics", topics: [topic], validateOnly: false } as const;
-    const call = { caller, timeoutMs: topicCreationMsMax };
-    const reply = await this.#broker.submit(command, call);
-    if (isFailure(reply)) return;
-    const refused = reply.topics.find((each) => "error" in each);
-    const isThere = refused === undefined || refused.error === "TOPIC_ALREADY_EXISTS";
-    if (isThere) await this.untilKnown([name]);
+    // The caller reads the outcome from the metadata, which shows it when this resolves.
+    await this.#broker.submit(command, { caller, timeoutMs: topicCreationMsMax });
   }
 }

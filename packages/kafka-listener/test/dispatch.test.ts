@@ -10,7 +10,7 @@ test("an answer that cannot be written ends its connection, and not the process"
   const broker = { groups: { list: () => Promise.resolve(groups) } };
   const header = { apiVersion: 0, correlationId: 1, clientId: "" };
   const frame = Buffer.concat(encodeRequest(apis.listGroups, header, {})).subarray(4);
-  const answer = dispatch(frame, { broker, callerOf: () => ({}) } as never);
+  const answer = dispatch(frame, { broker, callerOf: () => ({}) } as never, {} as never);
   await expect(answer).rejects.toThrow(ClosingError);
   await expect(answer).rejects.toThrow("ListGroups v0 cannot be written: a string of 33000 bytes");
 });

@@ -1,3 +1,4 @@
+import type { Timers } from "@sordini/base";
 import { type BrokerApi, ByteLedger, InboundTurns, type Source } from "@sordini/broker";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { KafkaServer } from "../src/server.ts";
@@ -20,9 +21,17 @@ function startServer(): KafkaServer {
     ...{ bytesPerTurn: 1_000, msPerTurn: 1_000, now: () => 0 },
     ...{ soon: silent, settled: (callback) => callback() },
   });
-  const budgets = { received: ledger(), unread: ledger(), inbound };
+  const budgets = { received: ledger(), unread: ledger(), atWork: ledger(), inbound };
+  const clock = { monotonicMs: () => performance.now(), wallMs: () => Date.now() };
+  const timers: Timers = {
+    after: (delayMs, callback) => {
+      const timer = setTimeout(callback, delayMs);
+      return { cancel: () => clearTimeout(timer) };
+    },
+    soon: silent,
+  };
   const options = { listener: "OUTSIDE", log, budgets, requestBytesMax: 1 << 25, idleMsMax };
-  const server = new KafkaServer(options);
+  const server = new KafkaServer({ ...options, clock, timers });
   const metadata = { metadataVersion: 1, metadataOffset: 0 };
   server.open({ canAccept: () => true, metadata } as unknown as BrokerApi);
   return server;

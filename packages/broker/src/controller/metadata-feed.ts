@@ -34,6 +34,7 @@ export interface UnreadableRecord {
 export class MetadataFeed {
   readonly #onChange: (change: MetadataChange) => void;
   readonly #onUnreadable: (record: UnreadableRecord) => void;
+  readonly #onReplayed: (nextOffset: Offset) => void;
   #image: Image = emptyImage;
   #nextOffset: Offset = 0;
   #snapshot: PartialSnapshot | undefined;
@@ -41,7 +42,10 @@ export class MetadataFeed {
   constructor(
     onChange: (change: MetadataChange) => void,
     onUnreadable: (record: UnreadableRecord) => void,
+    /** Called after every step, also after entries that change nothing in the image. */
+    onReplayed: (nextOffset: Offset) => void = () => undefined,
   ) {
+    this.#onReplayed = onReplayed;
     this.#onChange = onChange;
     this.#onUnreadable = onUnreadable;
   }
@@ -78,6 +82,7 @@ export class MetadataFeed {
     this.#image = snapshot.image;
     this.#nextOffset = snapshot.nextOffset;
     this.#publish(deltaBetween({ before, after: this.#image }));
+    this.#onReplayed(this.#nextOffset);
   }
 
   /** Applies a message's entries as one step. MalformedError: as onSnapshot, and for a gap. */
@@ -96,10 +101,12 @@ export class MetadataFeed {
       nextOffset = entry.offset + 1;
     }
     this.#nextOffset = nextOffset;
-    if (records.length === 0) return;
-    const { image, delta } = applyBatch(this.#image, records);
-    this.#image = image;
-    this.#publish(delta);
+    if (records.length > 0) {
+      const { image, delta } = applyBatch(this.#image, records);
+      this.#image = image;
+      this.#publish(delta);
+    }
+    this.#onReplayed(nextOffset);
   }
 
   #publish(delta: MetadataDelta): void {

@@ -25,12 +25,14 @@ import {
   fetchStarvedBytes,
   fetchWaitMsMax,
 } from "../limits.ts";
+import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import type { Readable, ReplicaObserver } from "../replicas/readable.ts";
 
 /** What the cursors of one broker share. */
 export interface CursorHost {
   readonly reader: FetchReader;
   readonly wheel: DeadlineWheel;
+  readonly waits: Pick<LeaderWaits, "mustWait" | "wait">;
   /** Bytes that were read and have not left yet. */
   readonly bytes: CallerBudget;
   /** Partitions that some cursor reads. */
@@ -211,7 +213,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
     const { next } = place;
     const replica = reader.find(next, this.#from);
     if (isFailure<Readable>(replica)) {
-      this.#looked(place, replica);
+      if (!this.#awaitLeader(place)) this.#looked(place, replica);
       return;
     }
     place.readFrom(replica);
@@ -219,6 +221,17 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
     const look = sentOn ?? reader.look(replica, next, { bytesMax, isolation: round.isolation });
     if (look instanceof Promise) this.#awaitRead(place, bytesMax, look);
     else this.#looked(place, look);
+  }
+
+  /** Waits once for a leader that is not ready yet. The other partitions are read meanwhile. */
+  #awaitLeader(place: Place<P>): boolean {
+    const { waits } = this.#host;
+    if (place.hasAwaitedLeader || !waits.mustWait(place.asked, this.caller)) return false;
+    place.hasAwaitedLeader = true;
+    waits.wait(place.asked, { caller: this.caller, timeoutMs: fetchWaitMsMax }, () => {
+      if (!place.isForgotten) this.#mark(place);
+    });
+    return true;
   }
 
   /** While others hold all that may be held, everybody gets on, with little at a time. */
@@ -354,6 +367,7 @@ class Place<P extends FetchPartition> implements ReplicaObserver {
   failure: PartitionFailure | null = null;
   isBeingRead = false;
   hadNews = false;
+  hasAwaitedLeader = false;
   isForgotten = false;
 
   constructor(asked: P, mark: (place: Place<P>) => void) {

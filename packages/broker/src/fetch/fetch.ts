@@ -26,6 +26,7 @@ import {
 export interface FetchPathOptions extends FetchReaderOptions {
   readonly timers: Timers;
   readonly wheel: DeadlineWheel;
+  readonly waits: CursorHost["waits"];
 }
 
 /**
@@ -44,12 +45,13 @@ export class FetchPath {
   #scheduled: Looking[] = [];
   #isTurnDue = false;
 
-  constructor({ timers, wheel, ...where }: FetchPathOptions) {
+  constructor({ timers, wheel, waits, ...where }: FetchPathOptions) {
     this.#timers = timers;
     this.#reader = new FetchReader(where);
     this.#host = {
       reader: this.#reader,
       wheel,
+      waits,
       bytes: new CallerBudget({
         totalMax: fetchHeldBytesMax,
         callerMax: fetchHeldBytesPerCallerMax,

@@ -28,6 +28,7 @@ import {
   produceTimeoutMsMax,
 } from "../limits.ts";
 import { findLed, type Whereabouts } from "../replicas/find-led.ts";
+import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import type { Led } from "../replicas/led.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
@@ -38,6 +39,7 @@ import { checkQuestion, RecordChecks } from "./record-checks.ts";
 export interface ProducePathOptions {
   readonly partitions: PartitionTable;
   readonly view: ClusterView;
+  readonly waits: LeaderWaits;
   readonly budget: CallerBudget;
   readonly crc32c: Crc32c;
   readonly inspector: RecordInspector;
@@ -70,6 +72,7 @@ interface Request {
  */
 export class ProducePath {
   readonly #whereabouts: Whereabouts;
+  readonly #waits: LeaderWaits;
   readonly #budget: CallerBudget;
   readonly #crc32c: Crc32c;
   readonly #checks: RecordChecks;
@@ -79,6 +82,7 @@ export class ProducePath {
   constructor(options: ProducePathOptions) {
     const { partitions, view, budget, crc32c, inspector, clock, wheel } = options;
     this.#whereabouts = { partitions, view };
+    this.#waits = options.waits;
     this.#budget = budget;
     this.#crc32c = crc32c;
     this.#checks = new RecordChecks({ inspector, crc32c });
@@ -92,9 +96,30 @@ export class ProducePath {
     const shared = { ...requestOf(request, done), allowance };
     for (let index = 0; index < partitions.length; index++) {
       const asked = partitions[index] as ProducePartition;
+      if (refusal === null && this.#waits.mustWait(asked, shared.caller)) {
+        this.#appendAfterWait(asked, index, shared);
+        continue;
+      }
       const why = refusal ?? this.#append(asked, index, shared);
       if (why !== null) done(index, why);
     }
+  }
+
+  /** Appends the batches when the leader is ready. Until then they count as the caller's memory. */
+  #appendAfterWait(asked: ProducePartition, index: number, request: Request): void {
+    const { caller, acks, done } = request;
+    const heldBytes = asked.batches.length + produceOverheadBytes;
+    this.#budget.take(caller, heldBytes);
+    // A producer with acks=0 waits for nothing, so its timeout has no meaning.
+    const timeoutMs = acks === 0 ? produceTimeoutMsMax : request.timeoutMs;
+    const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
+    this.#waits.wait(asked, { caller, timeoutMs }, () => {
+      const leftMs = Math.max(0, deadlineMs - this.#clock.monotonicMs());
+      const why = this.#append(asked, index, { ...request, timeoutMs: leftMs });
+      // Releasing may start the caller's next request, which must not overtake this one.
+      this.#budget.release(caller, heldBytes);
+      if (why !== null) done(index, why);
+    });
   }
 
   /** Null: the append is under way and `done` was or will be called by its waiter. */

@@ -251,7 +251,10 @@ export class Led implements Role, Leadership, Readable {
 
   /** Tells the run's producer once it is as safe as its `acks` ask; a duplicate may be already. */
   waitFor(run: AppendedRun, timeoutMs: Millis): void {
-    this.#waiters.add(run, timeoutMs);
+    // With one replica Kafka's acks=1 record is readable when it is acknowledged, and clients rely
+    // on that. Here it becomes readable when it is durable, so the response waits until then.
+    const waitsForCommit = run.acks === 1 && this.#state.replicas.length === 1;
+    this.#waiters.add(waitsForCommit ? { ...run, acks: -1 } : run, timeoutMs);
     this.#waiters.onWritten(this.#log.writtenEnd, this.logStart);
     this.#waiters.onCommitted(this.highWatermark, this.logStart);
   }

@@ -38,6 +38,7 @@ import type { MetadataChange } from "../controller/metadata-feed.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { outOfService } from "../replicas/out-of-service.ts";
 import { followedOf } from "../replicas/followed.ts";
+import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import { ledOf } from "../replicas/led.ts";
 import { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
@@ -58,6 +59,7 @@ export interface PartitionManagerOptions {
   readonly senders: ReplicationSenders;
   readonly isr: Pick<IsrKeeper, "propose">;
   readonly hosts: ReplicaHosts;
+  readonly waits: Pick<LeaderWaits, "onReplicaChanged" | "onMetadata">;
   readonly clock: Clock;
   readonly timers: Timers;
   readonly log: LogSink;
@@ -109,6 +111,7 @@ export class PartitionManager {
     }
     this.#options.receivers.onBrokers(delta.brokers);
     this.#options.senders.onBrokers(delta.brokers);
+    this.#options.waits.onMetadata();
     this.#moveStraysAside();
   }
 
@@ -262,6 +265,7 @@ export class PartitionManager {
 
   /** Brings the replica to what the image says, or waits for `settled`. */
   #assign(partition: Partition, image: Image): void {
+    this.#options.waits.onReplicaChanged(partition.ref);
     if (partition.isBusy) return;
     const state = partitionOf(image, partition.ref);
     if (state === undefined) return;
@@ -422,6 +426,8 @@ export class PartitionManager {
   #openLater(partition: Partition, why: Failure): void {
     const { log, timers } = this.#options;
     log.error("cannot create a log", { partition: partition.name, ...why });
+    partition.trouble = why;
+    this.#options.waits.onReplicaChanged(partition.ref);
     partition.exclusively(
       () => new Promise((resolve) => timers.after(logRetryMsMax, () => resolve())),
     );

@@ -1,4 +1,4 @@
-import { MalformedError } from "@sordini/base";
+import { assert, MalformedError } from "@sordini/base";
 import {
   Account,
   type ByteLedger,
@@ -27,17 +27,29 @@ export interface Answer {
   readonly onSent?: () => void;
 }
 
+/** Lets a running Produce request tell its connection that the next one may start. */
+export interface Pipelining {
+  /**
+   * The core has all batches of this request and will append them before any that it is given
+   * later. With `expectsResponse` false the request must end without a response.
+   */
+  releaseNext(options: { readonly expectsResponse: boolean }): void;
+}
+
 /**
- * Answers one request; null: it gets no answer. Throws or rejects with a MalformedError where the
- * request makes no sense.
+ * Handles one request, and returns its response, or null if it has none. Throws or rejects with a
+ * MalformedError or a ClosingError to close the connection.
  */
-export type Serve = (frame: Uint8Array) => Answer | null | Promise<Answer | null>;
+export type Serve = (
+  frame: Uint8Array,
+  pipelining: Pipelining,
+) => Answer | null | Promise<Answer | null>;
 
 /** What all connections of a process share, whichever listener they came through. */
 export interface Budgets {
   /** Bytes of requests that have not begun, whole or not. */
   readonly received: ByteLedger;
-  /** Bytes of requests that are not answered yet, as `weigh` says. */
+  /** Bytes of requests that are not answered yet, except Produce, which the core counts. */
   readonly atWork: ByteLedger;
   /** Bytes of answers that have not left yet. */
   readonly unread: ByteLedger;
@@ -50,8 +62,7 @@ export interface ConnectionOptions {
   readonly budgets: Budgets;
   readonly requestBytesMax: number;
   readonly serve: Serve;
-  /** What a request counts while it is at work; 0: the core counts it itself. */
-  readonly weigh: (frame: Uint8Array) => number;
+  readonly isProduce: (frame: Uint8Array) => boolean;
   /** Calls back once the core takes more of this client; at once where it does. */
   readonly onceAccepting: (callback: () => void) => void;
   readonly canAccept: () => boolean;
@@ -66,16 +77,20 @@ export interface ConnectionOptions {
 interface Request {
   /** What of it counts as being at work. */
   weight: number;
+  /** Undefined while the request runs. */
   answer: Answer | null | undefined;
 }
 
 const nothing = new Uint8Array(0);
 
 /**
- * One client's connection. Requests begin in the order in which they came, which is also that in
- * which they reach each partition, and are at work together; answers leave in the same order. While
- * one may not begin yet, the connection is not read, and what has come behind it stays as it came:
- * thousands of small requests would take far more memory than their bytes.
+ * One client's connection. Its requests take effect in the order in which they were sent
+ * (docs/adr/0030): a request starts when all earlier ones have finished. The one exception is a
+ * Produce request behind other Produce requests, which starts as soon as the core has their
+ * batches. Responses leave in the order of the requests.
+ *
+ * While a request cannot start, the socket is not read, and the bytes behind that request stay
+ * unparsed: thousands of small requests would take far more memory than their bytes.
  */
 export class Connection implements Source {
   readonly #options: ConnectionOptions;
@@ -89,6 +104,14 @@ export class Connection implements Source {
   #rest: Uint8Array = nothing;
   /** Begun, and their answers have not left, oldest first. */
   readonly #begun: Request[] = [];
+  /** Requests that have started and not finished, with or without a response to come. */
+  #runningCount = 0;
+  /** The running request, if any, that no other request may overlap. */
+  #exclusive: Request | null = null;
+  /** Whether the request that started last was a Produce request. */
+  #isProducing = true;
+  /** The client is gone, but Produce requests that it sent before have yet to start. */
+  #isDraining = false;
   /** False: `#next` waits for others' bytes to be taken in. */
   #isInTurn = true;
   #isPaused = false;
@@ -105,7 +128,7 @@ export class Connection implements Source {
   }
 
   get isIdle(): boolean {
-    return this.#begun.length === 0 && this.#next === null;
+    return this.#runningCount === 0 && this.#next === null;
   }
 
   /** What has come; the memory may be used again afterwards. */
@@ -123,14 +146,28 @@ export class Connection implements Source {
   /** Closes it from here; says so once. */
   refuse(why: string): void {
     if (!this.#isOpen) return;
-    this.closed();
+    this.#close();
     this.#options.onRefused(why);
     this.#options.transport.destroy();
   }
 
-  /** It is closed, by whomever. What it asked for is not answered any more. */
+  /**
+   * The socket has closed, and no response is sent any more. A producer with acks=0 may close right
+   * after sending, so the Produce requests that were received in full are still appended.
+   */
   closed(): void {
     if (!this.#isOpen) return;
+    this.#isDraining = true;
+    this.#goOn();
+  }
+
+  /** Draining stops at any other request, which might wait for long and has no one to answer. */
+  get #isDrained(): boolean {
+    if (this.#exclusive !== null && !this.#isProducing) return true;
+    return this.#next === null ? this.#rest.length === 0 : !this.#options.isProduce(this.#next);
+  }
+
+  #close(): void {
     this.#isOpen = false;
     this.#next = null;
     this.#rest = nothing;
@@ -146,7 +183,10 @@ export class Connection implements Source {
   #goOn(): void {
     if (this.#isGoingOn) return; // an answer that was there at once: the loop goes on
     this.#isGoingOn = true;
-    while (this.#isOpen && (this.#next === null ? this.#readNext() : this.#beginNext()));
+    while (this.#isOpen) {
+      if (this.#isDraining && this.#isDrained) this.#close();
+      else if (!(this.#next === null ? this.#readNext() : this.#beginNext())) break;
+    }
     this.#isGoingOn = false;
     if (!this.#isOpen) return;
     // Or little would keep the memory of much.
@@ -179,9 +219,12 @@ export class Connection implements Source {
   #beginNext(): boolean {
     const frame = this.#next as Uint8Array;
     if (!this.#isInTurn) return false;
-    const weight = this.#options.weigh(frame);
+    const isProduce = this.#options.isProduce(frame);
+    if (isProduce ? this.#exclusive !== null : this.#runningCount > 0) return false;
+    const weight = isProduce ? 0 : frame.length;
     if (!this.#mayBegin(weight)) return false;
     this.#next = null;
+    this.#isProducing = isProduce;
     this.#begin(frame, weight);
     return true;
   }
@@ -218,13 +261,26 @@ export class Connection implements Source {
   #begin(frame: Uint8Array, weight: number): void {
     const request: Request = { weight: 0, answer: undefined };
     this.#begun.push(request);
+    this.#runningCount += 1;
+    this.#exclusive = request;
     this.#count(request, weight);
     if (!this.#isOpen) return; // that was too much
     this.#attempt(() => {
-      const answer = this.#options.serve(frame);
+      const answer = this.#options.serve(frame, {
+        releaseNext: ({ expectsResponse }) => this.#releaseNext(request, expectsResponse),
+      });
       if (answer instanceof Promise) void this.#awaitAnswer(request, answer);
       else this.#answered(request, answer);
     });
+  }
+
+  /** A request without a response takes none of the slots for responses; the core bounds those. */
+  #releaseNext(request: Request, expectsResponse: boolean): void {
+    if (!this.#isOpen) return;
+    assert(this.#exclusive === request, "a request releases the next one once, while it runs");
+    this.#exclusive = null;
+    if (!expectsResponse) this.#begun.pop();
+    this.#goOn();
   }
 
   async #awaitAnswer(request: Request, pending: Promise<Answer | null>): Promise<void> {
@@ -240,19 +296,24 @@ export class Connection implements Source {
   #answered(request: Request, answer: Answer | null): void {
     if (!this.#isOpen) return;
     request.answer = answer;
-    const isFirst = request === this.#begun[0];
-    this.#count(request, isFirst ? 0 : heldBytesOf(answer));
-    if (!isFirst) return;
+    this.#runningCount -= 1;
+    if (this.#exclusive === request) this.#exclusive = null;
+    if (request === this.#begun[0]) this.#sendFinished();
+    else this.#count(request, heldBytesOf(answer));
+    if (this.#isOpen && this.isIdle) this.#options.onIdle(true);
+    this.#goOn();
+  }
+
+  /** Sends the responses that no longer wait for an earlier one. */
+  #sendFinished(): void {
     const { transport } = this.#options;
     transport.cork();
     for (let first = this.#begun[0]; first?.answer !== undefined; first = this.#begun[0]) {
       this.#begun.shift();
       this.#count(first, 0);
-      if (first.answer !== null) this.#send(first.answer);
+      if (first.answer !== null && !this.#isDraining) this.#send(first.answer);
     }
     transport.uncork();
-    if (this.#isOpen && this.isIdle) this.#options.onIdle(true);
-    this.#goOn();
   }
 
   #count(request: Request, weight: number): void {

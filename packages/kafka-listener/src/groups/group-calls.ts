@@ -22,14 +22,6 @@ export class GroupCalls {
     return reply;
   }
 
-  /**
-   * Resolves once all that was asked so far is answered. A question does not wait for the
-   * coordinator's commands by itself, and its client counts on the order in which it has spoken.
-   */
-  async answered(): Promise<void> {
-    await Promise.all(Array.from(this.#open, ({ reply }) => reply));
-  }
-
   /** The connection went away. What it has asked for is done, and nobody is told. */
   close(): void {
     for (const call of this.#open) call.cancel();

@@ -3,6 +3,7 @@ import type { PartitionFailure, ProducePartition, ProduceSuccess } from "@sordin
 import { batchOverheadBytes, codecFromNumber, codecNumberAt } from "@sordini/records";
 import { apis, type RequestOf } from "@sordini/wire";
 import { ClosingError } from "../connections/closing-error.ts";
+import { requestMsDefault } from "../limits.ts";
 import { byName, Failures, topicIdOf } from "../translate/failures.ts";
 import { type Context, handler } from "./handler.ts";
 
@@ -21,13 +22,19 @@ export const produce = handler({
   api: apis.produce,
   versions: [3, 13],
   announced: [0, 13],
+  topicsOf: ({ topicData }) =>
+    topicData.map(({ name, topicId, partitionData }) => ({
+      name,
+      topicId,
+      partitions: partitionData.map(({ index }) => index),
+    })),
   async handle(request, context) {
     const asked = request.topicData.flatMap((topic) => toPartitions(topic, request, context));
-    const results = await append(asked, request, context);
-    if (request.acks !== 0) return responseOf(request.topicData, results, context);
-    const failed = results.find(isFailure<ProduceSuccess>);
-    if (failed === undefined) return null;
-    throw new ClosingError(`to a producer that waits for no answer: ${failed.message}`);
+    const expectsResponse = request.acks !== 0;
+    const appending = append(asked, request, context);
+    context.pipelining.releaseNext({ expectsResponse });
+    const results = await appending;
+    return expectsResponse ? responseOf(request.topicData, results, context) : null;
   },
 });
 
@@ -57,34 +64,52 @@ function isZstd(records: Uint8Array | null): boolean {
   return codecFromNumber(codecNumberAt(records, 0)) === "zstd";
 }
 
-/** Results in the order of `asked`. The core has all of it before this returns its promise. */
+/**
+ * Resolves to the results in the order of `asked`. The core has all batches when this returns.
+ * With acks=0 the first error rejects, which closes the connection.
+ */
 function append(
   asked: readonly (ProducePartition | Failure)[],
-  { acks, timeoutMs }: ProduceRequest,
+  request: ProduceRequest,
   { broker, caller }: Context,
 ): Promise<readonly Result[]> {
-  return new Promise((resolve) => {
-    const results: Result[] = [];
-    const places: number[] = [];
-    const partitions: ProducePartition[] = [];
-    for (const [place, each] of asked.entries()) {
-      if (isFailure<ProducePartition>(each)) {
-        results[place] = each;
-      } else {
-        places.push(place);
-        partitions.push(each);
-      }
+  const { promise, resolve, reject } = Promise.withResolvers<readonly Result[]>();
+  const results: Result[] = [];
+  let left = asked.length;
+  const finish = (position: number, result: Result): void => {
+    if (request.acks === 0 && isFailure<ProduceSuccess>(result)) {
+      reject(new ClosingError(`a Produce request with acks=0 failed: ${result.message}`));
     }
-    let left = partitions.length;
+    results[position] = result;
+    left -= 1;
     if (left === 0) resolve(results);
-    else {
-      broker.produce({ caller, acks, timeoutMs, partitions }, (index, result) => {
-        results[places[index] as number] = result;
-        left -= 1;
-        if (left === 0) resolve(results);
-      });
+  };
+  const positions: number[] = [];
+  const partitions: ProducePartition[] = [];
+  for (const [position, each] of asked.entries()) {
+    if (isFailure<ProducePartition>(each)) {
+      finish(position, each);
+    } else {
+      positions.push(position);
+      partitions.push(each);
     }
-  });
+  }
+  if (asked.length === 0) resolve(results);
+  if (partitions.length === 0) return promise;
+  broker.produce({ caller, ...completionOf(request), partitions }, (index, result) =>
+    finish(positions[index] as number, result),
+  );
+  return promise;
+}
+
+/**
+ * An acks=0 request finishes when an acks=1 request would, so that the next request of its
+ * connection sees the same in both cases. As in Kafka, the timeout limits only the wait for
+ * replicas: some clients send 0 with acks=0 or acks=1.
+ */
+function completionOf({ acks, timeoutMs }: ProduceRequest) {
+  if (acks !== 0 && acks !== 1) return { acks, timeoutMs };
+  return { acks: 1, timeoutMs: Math.max(timeoutMs, requestMsDefault) };
 }
 
 function responseOf(topics: readonly Topic[], results: readonly Result[], context: Context) {

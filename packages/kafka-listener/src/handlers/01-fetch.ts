@@ -17,6 +17,13 @@ type FetchRequest = RequestOf<typeof apis.fetch>;
 export const fetch = handler({
   api: apis.fetch,
   versions: [4, 17],
+  topicsOf: ({ topics, rackId }) =>
+    topics.map(({ topic, topicId, partitions }) => ({
+      name: topic,
+      topicId,
+      partitions: partitions.map(({ partition }) => partition),
+      allowsFollower: rackId !== "",
+    })),
   async handle(request, context) {
     const { fetchSessions } = context;
     const usesTopicIds = context.version >= topicIdsSince;

@@ -19,6 +19,11 @@ type Result = ListedOffset | PartitionFailure;
 export const listOffsets = handler({
   api: apis.listOffsets,
   versions: [1, 10],
+  topicsOf: ({ topics }) =>
+    topics.map(({ name, partitions }) => ({
+      name,
+      partitions: partitions.map(({ partitionIndex }) => partitionIndex),
+    })),
   async handle({ topics, timeoutMs }, context) {
     const { broker, caller, version } = context;
     const asked = topics.flatMap((topic) => toPartitions(topic, context));

@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import { errorCode, type Failure, failure, isFailure } from "@sordini/base";
 import type { Pause, TopicDescription, TopicState } from "@sordini/broker";
 import { checkTopicName, isInternalTopic } from "@sordini/metadata";
@@ -46,11 +45,11 @@ export const metadata = handler({
   },
 });
 
-async function brokersSoon({ broker, caller }: Context): Promise<readonly NodePlace[]> {
+async function brokersSoon({ broker, caller, timers }: Context): Promise<readonly NodePlace[]> {
   for (let waitedMs = 0; waitedMs <= startMsMax; waitedMs += metadataLookMs) {
     const brokers = placesOn(broker, caller.listener);
     if (brokers.length > 0) return brokers;
-    await sleep(metadataLookMs);
+    await new Promise<void>((resolve) => timers.after(metadataLookMs, resolve));
   }
   throw new ClosingError("this broker has no metadata yet");
 }

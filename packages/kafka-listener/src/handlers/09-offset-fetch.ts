@@ -21,8 +21,7 @@ export const offsetFetch = handler({
   api: apis.offsetFetch,
   versions: [1, 10],
   async handle(request, context) {
-    const { broker, caller, version, groupCalls } = context;
-    await groupCalls.answered();
+    const { broker, caller, version } = context;
     const groups = version < batchedSince ? [onlyGroupOf(request)] : request.groups;
     const asked = groups.map((group) => toAsked(group, request.requireStable, context));
     const found = await broker.groups.fetchOffsets(asked, { caller, timeoutMs: requestMsDefault });

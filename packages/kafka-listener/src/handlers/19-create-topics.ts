@@ -22,8 +22,6 @@ export const createTopics = handler({
     if (isFailure(reply)) {
       return { topics: topics.map(({ name }) => ({ name, ...outcomeOf(reply) })) };
     }
-    const created = reply.topics.filter((each) => !isFailure<CreatedTopic>(each));
-    if (!validateOnly) await context.topicCreator.untilKnown(created.map(({ name }) => name));
     return { topics: reply.topics.map((each) => toResult(each, context)) };
   },
 });

@@ -14,6 +14,11 @@ type Topic = RequestOf<typeof apis.deleteRecords>["topics"][number];
 export const deleteRecords = handler({
   api: apis.deleteRecords,
   versions: [0, 2],
+  topicsOf: ({ topics }) =>
+    topics.map(({ name, partitions }) => ({
+      name,
+      partitions: partitions.map(({ partitionIndex }) => partitionIndex),
+    })),
   async handle({ topics, timeoutMs }, context) {
     const { broker, caller } = context;
     const asked = topics.flatMap((topic) => toPartitions(topic, context));

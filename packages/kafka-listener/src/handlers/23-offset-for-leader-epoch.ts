@@ -14,6 +14,11 @@ type Partition = Topic["partitions"][number];
 export const offsetForLeaderEpoch = handler({
   api: apis.offsetForLeaderEpoch,
   versions: [2, 4],
+  topicsOf: ({ topics }) =>
+    topics.map(({ topic, partitions }) => ({
+      name: topic,
+      partitions: partitions.map(({ partition }) => partition),
+    })),
   handle: ({ topics }, context) => ({
     topics: topics.map(({ topic, partitions }) => {
       const topicId = topicIdOf(context.broker, { name: topic, topicId: "" });

@@ -13,6 +13,8 @@ import { type Context, handler } from "./handler.ts";
 export const describeProducers = handler({
   api: apis.describeProducers,
   versions: [0, 0],
+  topicsOf: ({ topics }) =>
+    topics.map(({ name, partitionIndexes }) => ({ name, partitions: partitionIndexes })),
   handle: async ({ topics }, context) => ({
     topics: await Promise.all(
       topics.map(async ({ name, partitionIndexes }) => ({

@@ -1,5 +1,7 @@
-import type { BrokerApi, Caller, CommandsUnderWay } from "@sordini/broker";
+import type { Timers } from "@sordini/base";
+import type { BrokerApi, Caller, CommandsUnderWay, RequestedTopic } from "@sordini/broker";
 import type { Api, RequestOf, ResponseOf } from "@sordini/wire";
+import type { Pipelining } from "../connections/connection.ts";
 import type { FetchSessions } from "../fetch/fetch-sessions.ts";
 import type { GroupCalls } from "../groups/group-calls.ts";
 import type { TopicCreator } from "../topic-creator.ts";
@@ -18,6 +20,11 @@ export interface Handler<A extends Api = Api> {
   readonly versions: Versions;
   /** What ApiVersions says instead, where clients judge by versions that they never send. */
   readonly announced?: Versions;
+  /**
+   * The partitions that the request expects this broker to lead. `handle` is called when the broker
+   * is ready for them, or has waited as long as it may (`BrokerApi.awaitLeaders`).
+   */
+  topicsOf?(request: RequestOf<A>): readonly RequestedTopic[];
   /** Null: this request gets no answer. Throws or rejects with a MalformedError for nonsense. */
   handle(
     request: RequestOf<A>,
@@ -30,6 +37,11 @@ export interface Context {
   readonly broker: BrokerApi;
   readonly caller: Caller;
   readonly version: number;
+  readonly timers: Timers;
+  /** Whether the connection has closed since the request started. */
+  readonly isClosed: () => boolean;
+  /** Only Produce uses it. Every other request runs alone until its handler has finished. */
+  readonly pipelining: Pipelining;
   readonly fetchSessions: FetchSessions;
   /** What is asked of groups, and may take its time. */
   readonly groupCalls: GroupCalls;

@@ -1,7 +1,7 @@
 import { MalformedError } from "@sordini/base";
 import { ByteLedger, InboundTurns, type Source } from "@sordini/broker";
 import { expect, test } from "vitest";
-import { type Answer, Connection } from "../../src/connections/connection.ts";
+import { type Answer, Connection, type Pipelining } from "../../src/connections/connection.ts";
 import { requestsPerConnectionMax } from "../../src/limits.ts";
 
 /** A client that sends one letter a request, and a core that answers when it is told to. */
@@ -19,6 +19,7 @@ class Talk {
   isOpen = true;
   accepts = true;
   onAccepting: (() => void) | null = null;
+  releaseWaiting: (() => void) | null = null;
   readonly connection: Connection;
 
   constructor() {
@@ -40,8 +41,8 @@ class Talk {
       },
       budgets: { received: this.received, atWork: this.atWork, unread: this.unread, inbound },
       requestBytesMax: 1_000,
-      serve: (frame) => this.#serve(Buffer.from(frame).toString()),
-      weigh: (frame) => (heavy.includes(String.fromCharCode(frame[0] ?? 0)) ? 1 : 0),
+      serve: (frame, pipelining) => this.#serve(Buffer.from(frame).toString(), pipelining),
+      isProduce: (frame) => !otherRequests.includes(String.fromCharCode(frame[0] ?? 0)),
       canAccept: () => this.accepts,
       onceAccepting: (callback) => {
         this.onAccepting = callback;
@@ -72,19 +73,26 @@ class Talk {
     for (const sent of this.#sent.splice(0)) sent();
   }
 
-  #serve(letter: string): Answer | null | Promise<Answer | null> {
+  #serve(letter: string, pipelining: Pipelining): Answer | null | Promise<Answer | null> {
     this.begun.push(letter);
     if (letter === "!") throw new MalformedError("it makes no sense");
     if (letter === "0") return null;
     if (letter === "1") return answerOf(letter);
     const { promise, resolve } = Promise.withResolvers<Answer | null>();
-    this.#answers.set(letter, resolve);
+    this.#answers.set(letter, letter === withoutAcks ? () => resolve(null) : resolve);
+    const expectsResponse = letter !== withoutAcks;
+    const release = () => pipelining.releaseNext({ expectsResponse });
+    if (letter === waitingProduce) this.releaseWaiting = release;
+    else if (!otherRequests.includes(letter)) release();
     return promise;
   }
 }
 
-/** The core does not count what such requests take. */
-const heavy = "WXYZ";
+/** Every letter but these is a Produce request. */
+const otherRequests = "WXYZ";
+/** A Produce request that waits for its leader until `releaseWaiting` is called. */
+const waitingProduce = "?";
+const withoutAcks = "-";
 
 function ledger(): ByteLedger {
   const limits = {
@@ -102,7 +110,7 @@ function settled(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }
 
-test("requests are at work together, and answered in their order", async () => {
+test("consecutive Produce requests overlap, and their responses keep their order", async () => {
   const talk = new Talk();
   talk.send("a1b0c");
   expect(talk.begun.join("")).toBe("a1b0c");
@@ -148,12 +156,59 @@ test("nor one of which the core takes nothing more", () => {
   expect([talk.begun, talk.isReading]).toEqual([["1", "1"], true]);
 });
 
-test("nor one that has asked for much and is not answered yet", async () => {
+test("any other request runs alone, after the earlier ones and before the later ones", async () => {
   const talk = new Talk();
-  talk.send("WXYZ");
-  expect([talk.begun.join(""), talk.isReading]).toEqual(["WXY", false]);
+  talk.send("abWXc");
+  expect([talk.begun.join(""), talk.isReading]).toEqual(["ab", false]);
+  await talk.answer("b");
+  expect(talk.begun.join("")).toBe("ab");
+  await talk.answer("a");
+  expect(talk.begun.join("")).toBe("abW");
+  talk.leave();
   await talk.answer("W");
-  expect([talk.begun.join(""), talk.isReading]).toEqual(["WXYZ", true]);
+  expect(talk.begun.join("")).toBe("abWX");
+  await talk.answer("X");
+  expect([talk.begun.join(""), talk.isReading]).toEqual(["abWXc", true]);
+});
+
+test("a Produce request does not overtake one that waits for its leader", () => {
+  const talk = new Talk();
+  talk.send("a?b");
+  expect(talk.begun.join("")).toBe("a?");
+  talk.releaseWaiting?.();
+  expect(talk.begun.join("")).toBe("a?b");
+});
+
+test("acks=0 holds up no response, but the next request of another kind waits for it", async () => {
+  const talk = new Talk();
+  talk.send("-aW");
+  await talk.answer("a");
+  expect([talk.begun.join(""), talk.written.join("")]).toEqual(["-a", "A"]);
+  await talk.answer("-");
+  expect([talk.begun.join(""), talk.written.join("")]).toEqual(["-aW", "A"]);
+});
+
+test("requests with acks=0 do not count against the limit on pending responses", () => {
+  const talk = new Talk();
+  talk.send("-".repeat(2 * requestsPerConnectionMax));
+  expect(talk.begun).toHaveLength(2 * requestsPerConnectionMax);
+});
+
+test("Produce requests that arrived before the client closed are still served", async () => {
+  const talk = new Talk();
+  talk.send("?-aWb");
+  talk.connection.closed();
+  talk.releaseWaiting?.();
+  await talk.answer("?-a");
+  expect([talk.begun.join(""), talk.written]).toEqual(["?-a", []]);
+  expect([talk.received.heldBytes, talk.atWork.heldBytes]).toEqual([0, 0]);
+});
+
+test("a closed connection does not wait for a request of another kind", () => {
+  const talk = new Talk();
+  talk.send("Wa");
+  talk.connection.closed();
+  expect([talk.received.heldBytes, talk.atWork.heldBytes]).toEqual([0, 0]);
 });
 
 test("an answer that waits for an earlier one counts until it leaves", async () => {

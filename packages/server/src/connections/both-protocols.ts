@@ -67,16 +67,19 @@ async function serveKafka(
 ): Promise<void> {
   const server = await kafka.server();
   const more = socket.read() as Buffer | null; // came while the server was loaded
-  if (socket.destroyed) return;
   if (server === null) {
     // Only after a reset does kafkajs try its next address: after an orderly end, this one again.
-    socket.resetAndDestroy();
+    if (!socket.destroyed) socket.resetAndDestroy();
     return;
   }
-  const transport = readIntoFixedBuffer(socket, (bytes) => connection.receive(bytes));
-  onTaken(transport);
+  // A producer with acks=0 may have sent its records and closed already. They are still appended.
+  const isClosed = socket.destroyed;
+  const receive = (bytes: Uint8Array): void => connection.receive(bytes);
+  const transport = isClosed ? socket : readIntoFixedBuffer(socket, receive);
+  if (!isClosed) onTaken(transport);
   const connection = server.serve({ transport, address, onIdle });
   transport.once("close", () => connection.closed());
   connection.receive(first);
   if (more !== null) connection.receive(more);
+  if (isClosed) connection.closed();
 }

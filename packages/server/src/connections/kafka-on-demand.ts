@@ -1,19 +1,27 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { BrokerApi } from "@sordini/broker";
+import type { BrokerApi, ByteLedger } from "@sordini/broker";
 import type { KafkaServer, KafkaServerOptions } from "@sordini/kafka-listener";
 import { keepCompiled } from "../keep-compiled.ts";
+import { systemClock, systemTimers } from "../ports/time.ts";
 import { metadataLookMs, metadataWaitMsMax } from "./limits.ts";
+
+type KafkaOptions = Omit<KafkaServerOptions, "budgets" | "clock" | "timers"> & {
+  readonly budgets: Omit<KafkaServerOptions["budgets"], "atWork">;
+};
+
+/** All listeners of the process share it. It is created when the first one is loaded. */
+let requestLedger: ByteLedger | undefined;
 
 /**
  * Kafka's protocol on one listener, loaded with its first client: its schemas and handlers are a
  * quarter of our modules, and every node would start later for them (docs/non-obvious.md).
  */
 export class KafkaOnDemand {
-  readonly #options: KafkaServerOptions;
+  readonly #options: KafkaOptions;
   #broker: BrokerApi | null = null;
   #server: Promise<KafkaServer> | null = null;
 
-  constructor(options: KafkaServerOptions) {
+  constructor(options: KafkaOptions) {
     this.#options = options;
   }
 
@@ -41,10 +49,12 @@ export class KafkaOnDemand {
   }
 }
 
-async function load(options: KafkaServerOptions, broker: BrokerApi): Promise<KafkaServer> {
-  const { KafkaServer } = await import("@sordini/kafka-listener");
+async function load(options: KafkaOptions, broker: BrokerApi): Promise<KafkaServer> {
+  const { KafkaServer, createRequestLedger } = await import("@sordini/kafka-listener");
   keepCompiled();
-  const server = new KafkaServer(options);
+  requestLedger ??= createRequestLedger(systemClock);
+  const budgets = { ...options.budgets, atWork: requestLedger };
+  const server = new KafkaServer({ ...options, budgets, clock: systemClock, timers: systemTimers });
   server.open(broker);
   return server;
 }

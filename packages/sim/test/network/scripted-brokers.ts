@@ -112,6 +112,7 @@ export class ScriptedBrokers {
     };
     return {
       produce: (request, done) => this.#produce(brokerId, request, done),
+      awaitLeaders: () => null,
       canAccept: () => true,
       onceAccepting: () => {},
       fetch: nothing,

@@ -1,0 +1,127 @@
+import {
+  type Clock,
+  type Failure,
+  failure,
+  isFailure,
+  type Millis,
+  type Offset,
+  type Timers,
+} from "@sordini/base";
+import type { Command, QuorumDescription, ReplyTo } from "@sordini/metadata";
+import { metadataSyncMsMax, metadataSyncRetryMs } from "../limits.ts";
+import type { ControllerClient } from "./controller-client.ts";
+
+export interface MetadataSyncOptions {
+  readonly client: Pick<ControllerClient, "submit" | "describeQuorum">;
+  readonly clock: Clock;
+  readonly timers: Timers;
+  /** Whether the broker has a session with the active controller, which pushes it the metadata. */
+  readonly hasSession: () => boolean;
+}
+
+/**
+ * A read barrier on the metadata log. Brokers replay that log independently, so a client may know
+ * of a change before this broker does. The barrier asks the active controller for its high
+ * watermark, which the controller confirms with the quorum (Raft's ReadIndex), and waits until this
+ * broker has replayed that far. Concurrent waiters share a request, and one request is in flight
+ * at a time.
+ */
+export class MetadataSync {
+  readonly #options: MetadataSyncOptions;
+  /** Waiters that need a high watermark which is read after they arrived. */
+  readonly #queued = new Set<Waiter>();
+  /** Waiters that know the offset up to which the broker must replay. */
+  readonly #replaying = new Map<Waiter, Offset>();
+  #nextOffset: Offset = 0;
+  #isRequesting = false;
+
+  constructor(options: MetadataSyncOptions) {
+    this.#options = options;
+  }
+
+  /** A broker without a session receives no metadata, so it has nothing to wait for. */
+  get canCatchUp(): boolean {
+    return this.#options.hasSession();
+  }
+
+  /** The broker has replayed every entry below `nextOffset`. */
+  onReplayed(nextOffset: Offset): void {
+    this.#nextOffset = nextOffset;
+    for (const [waiter, target] of this.#replaying) if (target <= nextOffset) waiter.end(true);
+  }
+
+  /**
+   * Resolves when the broker has replayed everything that was committed before this call, or after
+   * `metadataSyncMsMax`. Resolves at once unless `canCatchUp`.
+   */
+  async catchUp(): Promise<void> {
+    if (this.canCatchUp) await this.#barrier(metadataSyncMsMax);
+  }
+
+  /**
+   * Forwards a command to the active controller, and resolves when this broker has replayed its
+   * effect, so that the client's next request sees it. Never rejects.
+   *
+   * A change of topics that is not replayed within `timeoutMs` returns REQUEST_TIMED_OUT: after a
+   * success the client could otherwise write to a topic that it has deleted. Other commands wait
+   * only as long as `catchUp`, because operators send them to repair a broker that has no session.
+   */
+  async submit<C extends Command>(command: C, timeoutMs: Millis): Promise<ReplyTo<C> | Failure> {
+    const { client, clock } = this.#options;
+    const deadlineMs = clock.monotonicMs() + timeoutMs;
+    const reply = await client.submit(command, timeoutMs);
+    if (isFailure(reply) || ("validateOnly" in command && command.validateOnly)) return reply;
+    if (!changesTopics(command)) {
+      await this.catchUp();
+      return reply;
+    }
+    if (await this.#barrier(Math.max(0, deadlineMs - clock.monotonicMs()))) return reply;
+    return failure(
+      "REQUEST_TIMED_OUT",
+      `this broker did not replay the result of ${command.kind} in time; describe the topic`,
+    );
+  }
+
+  /** Resolves to false if the broker has not caught up within `timeoutMs`. */
+  #barrier(timeoutMs: Millis): Promise<boolean> {
+    return new Promise((resolve) => {
+      const timer = this.#options.timers.after(timeoutMs, () => waiter.end(false));
+      const waiter: Waiter = {
+        end: (isCaughtUp) => {
+          timer.cancel();
+          this.#queued.delete(waiter);
+          this.#replaying.delete(waiter);
+          resolve(isCaughtUp);
+        },
+      };
+      this.#queued.add(waiter);
+      if (!this.#isRequesting) void this.#requestHighWatermarks();
+    });
+  }
+
+  async #requestHighWatermarks(): Promise<void> {
+    const { client, timers } = this.#options;
+    this.#isRequesting = true;
+    while (this.#queued.size > 0) {
+      const waiters = [...this.#queued];
+      const quorum = await client.describeQuorum(metadataSyncMsMax);
+      if (isFailure<QuorumDescription>(quorum)) {
+        await new Promise<void>((resolve) => timers.after(metadataSyncRetryMs, resolve));
+        continue;
+      }
+      for (const waiter of waiters) {
+        if (this.#queued.delete(waiter)) this.#replaying.set(waiter, quorum.highWatermark);
+      }
+      this.onReplayed(this.#nextOffset);
+    }
+    this.#isRequesting = false;
+  }
+}
+
+interface Waiter {
+  readonly end: (isCaughtUp: boolean) => void;
+}
+
+function changesTopics({ kind }: Command): boolean {
+  return kind === "createTopics" || kind === "deleteTopics" || kind === "createPartitions";
+}

@@ -1,0 +1,223 @@
+import {
+  type Millis,
+  type NodeId,
+  type PartitionKey,
+  partitionKey,
+  type Timers,
+} from "@sordini/base";
+import { partitionOf, type PartitionRef } from "@sordini/metadata";
+import type { RequestedTopic } from "../api.ts";
+import type { Call, CallerId } from "../callers/caller.ts";
+import { CallerBudget } from "../callers/caller-budget.ts";
+import { Deadline, type DeadlineWheel } from "../callers/deadlines.ts";
+import type { MetadataSync } from "../controller/metadata-sync.ts";
+import { leaderWaitMsMax, leaderWaitsMax, leaderWaitsPerCallerMax } from "../limits.ts";
+import type { AskedPartition, Whereabouts } from "./find-led.ts";
+
+export interface LeaderWaitsOptions extends Whereabouts {
+  readonly nodeId: NodeId;
+  readonly sync: Pick<MetadataSync, "canCatchUp" | "catchUp">;
+  readonly wheel: DeadlineWheel;
+  readonly timers: Pick<Timers, "soon">;
+}
+
+/**
+ * Why a request cannot be decided yet. `log`: the metadata names this broker as the leader, but the
+ * replica does not serve yet. `metadata`: the request names a partition or a leader epoch that this
+ * broker does not know, so the client may have newer metadata.
+ */
+type Obstacle = "log" | "metadata";
+
+/**
+ * Holds the requests that reach a leader before it is ready (docs/adr/0030). Clients learn of a
+ * leader from any broker's metadata, which may be before the leader has replayed that metadata or
+ * opened the log. A refusal would lose an acks=0 record and fail a client that does not retry.
+ *
+ * A wait only delays a request and never decides it. After the wait, whether it ended by the
+ * replica becoming ready or by its bound, the request takes its ordinary path. The waits of one
+ * caller for one partition end in the order in which they began, so that appends keep their order.
+ */
+export class LeaderWaits {
+  readonly #options: LeaderWaitsOptions;
+  /** The waits of each partition and caller, oldest first. No collection in here is empty. */
+  readonly #waits = new Map<PartitionKey, Map<CallerId, Set<Wait>>>();
+  readonly #budget = new CallerBudget({
+    totalMax: leaderWaitsMax,
+    callerMax: leaderWaitsPerCallerMax,
+  });
+  /** Partitions whose waits are checked at the end of this event-loop tick. */
+  readonly #changed = new Set<PartitionKey>();
+
+  constructor(options: LeaderWaitsOptions) {
+    this.#options = options;
+  }
+
+  /** Whether a request for the partition must go through `wait` before it is served or refused. */
+  mustWait(asked: AskedPartition, caller: CallerId): boolean {
+    if (this.#waits.size > 0 && this.#waits.get(keyOf(asked))?.has(caller) === true) return true;
+    return this.#obstacleOf(asked) !== null && this.#budget.hasRoom(caller);
+  }
+
+  /**
+   * Calls `resume` once, never before this method has returned: when the request can be decided, or
+   * after `timeoutMs`, or after `leaderWaitMsMax`.
+   */
+  wait(
+    asked: AskedPartition,
+    { caller, timeoutMs }: { readonly caller: CallerId; readonly timeoutMs: Millis },
+    resume: () => void,
+  ): void {
+    const key = keyOf(asked);
+    const wait = new Wait(asked, resume, () => this.#expire(key, caller, wait));
+    const byCaller = this.#waits.get(key) ?? new Map<CallerId, Set<Wait>>();
+    byCaller.set(caller, (byCaller.get(caller) ?? new Set<Wait>()).add(wait));
+    this.#waits.set(key, byCaller);
+    this.#budget.take(caller, 1);
+    this.#options.wheel.add(wait, Math.max(0, Math.min(timeoutMs, leaderWaitMsMax)));
+    if (this.#obstacleOf(asked) !== "metadata") return;
+    wait.isSyncing = true;
+    void this.#options.sync.catchUp().then(() => {
+      wait.isSyncing = false;
+      this.#checkSoon(key);
+    });
+  }
+
+  /** Resolves when none of the partitions has to wait any more. Returns null if none has to. */
+  waitForAll(partitions: readonly AskedPartition[], call: Call): Promise<unknown> | null {
+    const { timeoutMs } = call;
+    const caller = call.caller.address;
+    const waits: Promise<void>[] = [];
+    for (const asked of partitions) {
+      if (this.#obstacleOf(asked) === null || !this.#budget.hasRoom(caller)) continue;
+      waits.push(new Promise((resolve) => this.wait(asked, { caller, timeoutMs }, resolve)));
+    }
+    return waits.length === 0 ? null : Promise.all(waits);
+  }
+
+  /** Implements `BrokerApi.awaitLeaders`. */
+  awaitLeaders(topics: readonly RequestedTopic[], call: Call): Promise<void> | null {
+    const isReady = (topic: RequestedTopic) =>
+      this.#partitionsOf(topic).every(
+        (asked) => this.#isAssigned(asked, topic) && this.#obstacleOf(asked) === null,
+      );
+    return topics.every(isReady) ? null : this.#awaitLeaders(topics, call);
+  }
+
+  /** The replica of this partition may have another role, or an error, by the end of this tick. */
+  onReplicaChanged(ref: PartitionRef): void {
+    if (this.#waits.size > 0) this.#checkSoon(keyOf(ref));
+  }
+
+  /** The broker has replayed more metadata. */
+  onMetadata(): void {
+    for (const key of this.#waits.keys()) this.#checkSoon(key);
+  }
+
+  /** A name may mean another topic after the barrier, so names are resolved again behind it. */
+  async #awaitLeaders(topics: readonly RequestedTopic[], call: Call): Promise<void> {
+    const isAssigned = (topic: RequestedTopic) =>
+      this.#partitionsOf(topic).every((asked) => this.#isAssigned(asked, topic));
+    if (!topics.every(isAssigned)) await this.#options.sync.catchUp();
+    const opening = topics
+      .flatMap((topic) => this.#partitionsOf(topic))
+      .filter((asked) => this.#obstacleOf(asked) === "log");
+    await this.waitForAll(opening, call);
+  }
+
+  #partitionsOf({ name, topicId = "", partitions }: RequestedTopic): readonly AskedPartition[] {
+    const id = this.#options.view.image.topicIds.get(name) ?? topicId;
+    return partitions.map((partition) => ({ topicId: id, partition, leaderEpoch: -1 }));
+  }
+
+  #isAssigned(ref: PartitionRef, { allowsFollower = false }: RequestedTopic): boolean {
+    const { view, nodeId } = this.#options;
+    const state = partitionOf(view.image, ref);
+    if (state === undefined) return false;
+    return allowsFollower ? state.replicas.includes(nodeId) : state.leader === nodeId;
+  }
+
+  #obstacleOf(asked: AskedPartition): Obstacle | null {
+    const { partitions, view, nodeId } = this.#options;
+    const partition = partitions.get(asked);
+    const replica = partition?.replica;
+    if (replica?.role === "leader" && asked.leaderEpoch <= replica.leaderEpoch) return null;
+    const state = partitionOf(view.image, asked);
+    if (state === undefined || asked.leaderEpoch > state.leaderEpoch) {
+      return this.#options.sync.canCatchUp ? "metadata" : null;
+    }
+    const isFenced = asked.leaderEpoch !== -1 && asked.leaderEpoch < state.leaderEpoch;
+    if (state.leader !== nodeId || isFenced) return null;
+    if (partition === undefined) return "log";
+    if (partition.trouble !== null) return null;
+    return partition.log === null || partition.replica.leaderEpoch < state.leaderEpoch
+      ? "log"
+      : null;
+  }
+
+  #isBlocked(wait: Wait): boolean {
+    const obstacle = this.#obstacleOf(wait.asked);
+    return obstacle === "log" || (obstacle === "metadata" && wait.isSyncing);
+  }
+
+  #checkSoon(key: PartitionKey): void {
+    if (!this.#waits.has(key)) return;
+    if (this.#changed.size === 0) this.#options.timers.soon(() => this.#checkChanged());
+    this.#changed.add(key);
+  }
+
+  #checkChanged(): void {
+    const keys = [...this.#changed];
+    this.#changed.clear();
+    for (const key of keys) {
+      for (const [caller, waits] of this.#waits.get(key) ?? []) {
+        for (const wait of waits) {
+          if (this.#isBlocked(wait)) break;
+          this.#end(key, caller, wait);
+        }
+      }
+    }
+  }
+
+  /** The earlier waits end first, because the replica may have become ready in this very tick. */
+  #expire(key: PartitionKey, caller: CallerId, expired: Wait): void {
+    for (const wait of this.#waits.get(key)?.get(caller) ?? []) {
+      this.#end(key, caller, wait);
+      if (wait === expired) break;
+    }
+    this.#checkSoon(key);
+  }
+
+  #end(key: PartitionKey, caller: CallerId, wait: Wait): void {
+    const byCaller = this.#waits.get(key);
+    const waits = byCaller?.get(caller);
+    waits?.delete(wait);
+    if (waits?.size === 0) byCaller?.delete(caller);
+    if (byCaller?.size === 0) this.#waits.delete(key);
+    this.#budget.release(caller, 1);
+    this.#options.wheel.remove(wait);
+    wait.resume();
+  }
+}
+
+class Wait extends Deadline {
+  readonly asked: AskedPartition;
+  readonly resume: () => void;
+  readonly #expire: () => void;
+  /** True while the broker catches up with the controller on behalf of this request. */
+  isSyncing = false;
+
+  constructor(asked: AskedPartition, resume: () => void, expire: () => void) {
+    super();
+    this.asked = asked;
+    this.resume = resume;
+    this.#expire = expire;
+  }
+
+  override onDue(): void {
+    this.#expire();
+  }
+}
+
+function keyOf({ topicId, partition }: PartitionRef): PartitionKey {
+  return partitionKey(topicId, partition);
+}
