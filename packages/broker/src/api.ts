@@ -205,6 +205,8 @@ export interface PartitionFailure extends Failure {
    * this epoch, the largest here that is not above the reader's.
    */
   readonly diverging?: EpochEnd;
+  /** The offsets of the partition, present together with `diverging`. */
+  readonly bounds?: Pick<FetchedPartition, "highWatermark" | "lastStable" | "logStart">;
 }
 
 export interface ProduceRequest extends Call {
@@ -263,11 +265,14 @@ export interface FetchRequest {
    */
   readonly rack?: string;
   readonly partitions: readonly FetchPartition[];
-  /** Answer once this many bytes are there (0 and 1 both mean: anything) ... */
+  /** Answer once this many bytes are there (0: at once) ... */
   readonly minBytes: number;
   /** ... or after this long, or at once when a partition has an error. */
   readonly maxWaitMs: Millis;
-  /** Soft: the first non-empty partition gives at least one batch. */
+  /**
+   * The size limit of the response, at most the broker's `fetch.max.bytes`. Only the first batch of
+   * the first partition that has one may exceed it or the partition's own limit (KIP-74).
+   */
   readonly bytesMax: number;
   readonly isolation: Isolation;
 }
@@ -281,6 +286,11 @@ export interface FetchPartition extends PartitionRef {
   /** Epoch of the record before `offset`, where the reader knows it (KIP-595): see `diverging`. */
   readonly lastEpoch?: Epoch;
   readonly bytesMax: number;
+  /**
+   * The position in a cursor's read order, for all of its partitions or for none. By default they
+   * are read in the order of assignment, and a partition that returns batches moves to the back.
+   */
+  readonly rank?: number;
 }
 
 export interface FetchedPartition {
@@ -331,7 +341,11 @@ export interface FetchCursor<P extends FetchPartition> {
   close(): void;
 }
 
-export type FetchRound = Pick<FetchRequest, "minBytes" | "maxWaitMs" | "bytesMax" | "isolation">;
+export interface FetchRound
+  extends Pick<FetchRequest, "minBytes" | "maxWaitMs" | "bytesMax" | "isolation"> {
+  /** If true, partitions whose offsets may have changed are returned even without batches. */
+  readonly includesEmpty?: boolean;
+}
 
 export interface CursorResult<P extends FetchPartition> {
   /** The very object that was assigned. */

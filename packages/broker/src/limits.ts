@@ -64,11 +64,6 @@ export const fetchHeldBytesPerCallerMax = 16 * 1024 * 1024;
 export const fetchStarvedBytes = 64 * 1024;
 /** Reads from a disk that one cursor has under way. */
 export const fetchReadsMax = 16;
-/**
- * An answer with something from a disk in it is full with this share of what it may hold. What does
- * not fit is read in vain: to fill up each answer to the last batch would read half as much again.
- */
-export const fetchReadShare = 0.5;
 /** Partitions that cursors look at, and bytes that they answer with, in one event-loop turn. */
 export const fetchLooksPerTurnMax = 1_000;
 export const fetchBytesPerTurnMax = 8 * 1024 * 1024;
@@ -84,10 +79,8 @@ export const deletionsMax = 100_000;
 export const deletionsPerCallerMax = 20_000;
 /** Longest wait for all replicas that a deletion may ask for. */
 export const deletionWaitMsMax = 300_000;
-/** Longest wait that a fetch may ask for. */
-export const fetchWaitMsMax = 60_000;
-/** Most bytes in one fetch answer, whatever the request says. */
-export const fetchBytesMax = 64 * 1024 * 1024;
+/** Longest wait of a fetch. Kafka closes a connection that has been silent for this long. */
+export const fetchWaitMsMax = 600_000;
 
 /** Payload of one push message of replication: one frame of the transport. */
 export const pushMessageBytesMax = 1024 * 1024;

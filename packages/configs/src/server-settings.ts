@@ -262,6 +262,13 @@ export const dynamicSettings = {
     type: boolean(),
     doc: "Whether topics with cleanup.policy=compact are cleaned.",
   }),
+  "fetch.max.bytes": define("per-broker", {
+    fallback: "57671680",
+    type: integer("int", { min: 1024 }),
+    doc:
+      "Largest size of the batches in one fetch response, whatever the request allows. The first " +
+      "batch is returned even if it is larger.",
+  }),
   "log.cleaner.backoff.ms": define("per-broker", {
     fallback: "15000",
     type: integer("long", { min: 0 }),

@@ -36,3 +36,11 @@ export const requestMsDefault = 30_000;
 export const requestMsMax = 300_000;
 /** Partitions on one page of DescribeTopicPartitions. */
 export const describedPartitionsMax = 2_000;
+
+/** Fetch sessions that read through one connection at a time. Clients use one. */
+export const fetchSessionsPerConnectionMax = 8;
+/** Partitions of one fetch session, including those that do not exist. */
+export const fetchSessionPartitionsMax = 100_000;
+/** Fetch sessions that are kept without a connection, and the partitions in all of them. */
+export const detachedFetchSessionsMax = 1_000;
+export const detachedFetchPartitionsMax = 50_000;

@@ -16,10 +16,10 @@ import {
 import { type Budgets, Connection, type Transport } from "./connections/connection.ts";
 import { dispatch, isProduce } from "./dispatch.ts";
 import { FetchSessions } from "./fetch/fetch-sessions.ts";
+import { FetchSessionCache } from "./fetch/session-cache.ts";
 import { GroupCalls } from "./groups/group-calls.ts";
 import * as limits from "./limits.ts";
 import { TopicCreator } from "./topic-creator.ts";
-import { topicIdOf } from "./translate/failures.ts";
 
 export interface KafkaServerOptions {
   /** The name under which clients find leaders: that of the listener by which they came. */
@@ -69,6 +69,7 @@ export interface Accepted {
 export class KafkaServer {
   readonly #options: KafkaServerOptions;
   readonly #lines: RareLines;
+  readonly #fetchSessionCache = new FetchSessionCache();
   readonly #connections = new Set<Served>();
   #sweep: Timer;
   #core: Core | null = null;
@@ -100,7 +101,7 @@ export class KafkaServer {
     const { broker } = core;
     const callerOf = callersAt(address, listener);
     const caller = callerOf("");
-    const fetchSessions = new FetchSessions(broker, caller, (topic) => topicIdOf(broker, topic));
+    const fetchSessions = new FetchSessions(broker, caller, this.#fetchSessionCache);
     const groupCalls = new GroupCalls(broker.groups);
     const isClosed = (): boolean => !this.#connections.has(served);
     const surroundings = { ...core, fetchSessions, groupCalls, callerOf, timers, isClosed };

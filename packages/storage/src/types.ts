@@ -73,6 +73,8 @@ export interface ReadRequest {
   readonly offset: Offset;
   /** Soft: the first batch comes whole even when it is larger (KIP-74). */
   readonly bytesMax: number;
+  /** If true, a first batch that is larger than `bytesMax` is not returned either. */
+  readonly isStrict?: boolean;
   /**
    * Batches whose base offset is at or above this one are not returned (high watermark, log end).
    */
@@ -85,6 +87,8 @@ export interface ReadResult {
   readonly sizeBytes: number;
   /** Offset after the last batch returned; equals the request's offset when nothing was found. */
   readonly nextOffset: Offset;
+  /** Present if the next batch does not fit. A disk read can also end before its limit. */
+  readonly isLimited?: true;
 }
 
 export interface PartitionLog {

@@ -6,38 +6,36 @@ import type {
   FetchedPartition,
   FetchPartition,
   FetchRound,
-  Isolation,
   PartitionFailure,
 } from "../api.ts";
 import type { CallerBudget } from "../callers/caller-budget.ts";
 import { Deadline, type DeadlineWheel } from "../callers/deadlines.ts";
+import { fetchReadsMax, fetchStarvedBytes, fetchWaitMsMax } from "../limits.ts";
+import type { LeaderWaits } from "../replicas/leader-waits.ts";
+import type { Readable } from "../replicas/readable.ts";
+import { CursorPartition } from "./cursor-partition.ts";
 import {
   type FetchReader,
   type Look,
   notYetKnown,
+  type PartitionRead,
   readableEnd,
   type ReaderPlace,
 } from "./fetch-reader.ts";
-import {
-  fetchBytesMax,
-  fetchReadShare,
-  fetchReadsMax,
-  fetchStarvedBytes,
-  fetchWaitMsMax,
-} from "../limits.ts";
-import type { LeaderWaits } from "../replicas/leader-waits.ts";
-import type { Readable, ReplicaObserver } from "../replicas/readable.ts";
+import { ResponseBuilder } from "./response-builder.ts";
 
 /** What the cursors of one broker share. */
 export interface CursorHost {
   readonly reader: FetchReader;
   readonly wheel: DeadlineWheel;
   readonly waits: Pick<LeaderWaits, "mustWait" | "wait">;
-  /** Bytes that were read and have not left yet. */
+  /** Bytes that have been read but not sent yet. */
   readonly bytes: CallerBudget;
-  /** Partitions that some cursor reads. */
+  /** Partitions that are assigned to a cursor. */
   readonly places: CallerBudget;
-  /** Calls `look` of the cursor in one of the next turns. */
+  /** The broker's `fetch.max.bytes`. */
+  responseBytesMax(): number;
+  /** Calls the cursor's `look` in one of the next event-loop ticks. */
   lookSoon(cursor: Looking): void;
   closed(caller: string): void;
 }
@@ -48,40 +46,59 @@ export interface Looking {
   look(allowance: TurnAllowance): void;
 }
 
-/** What is left for cursors in one turn of the event loop. */
+/** The work that cursors may still do in the current event-loop tick. */
 export interface TurnAllowance {
   looks: number;
   bytes: number;
 }
 
+/** One request for data, from `next` until its response. */
+interface Round<P extends FetchPartition> extends FetchRound {
+  readonly done: (results: readonly CursorResult<P>[]) => void;
+  /** The pass that is under way; null while the round waits. */
+  pass: Pass<P> | null;
+  /** A partition changed after the latest pass started. */
+  needsPass: boolean;
+  /** `maxWaitMs` has passed. */
+  isDue: boolean;
+  /** The response must not wait for `minBytes`, for example because a partition failed. */
+  isUrgent: boolean;
+}
+
+/** One walk over the partitions that have changed or have unread batches. */
+interface Pass<P extends FetchPartition> {
+  /** The partitions that remain, the next one last. */
+  readonly stack: CursorPartition<P>[];
+  /** The response had no batches when the pass started, so it is filled in order of rank. */
+  readonly isInOrder: boolean;
+}
+
 /**
- * The fetches of one reader, a consume stream or a Kafka fetch session. It keeps its partitions
- * from round to round and is told which of them have news, so that a wake-up, an assignment and an
- * answer cost what changed, however many partitions there are. What was read and is not yet enough
- * is kept, not read again. Looking is done in turns: a cursor of 10,000 partitions holds up nobody.
+ * Serves the fetches of one consume stream or one Kafka fetch session. Replicas notify the cursor
+ * of changes, so the cost of a round depends on what changed and not on how much is assigned.
+ *
+ * Sizes follow KIP-74. Partitions are read in order, each up to the smaller of its own limit and
+ * what remains of the response's. Only the first batch of the response may exceed a limit.
  */
 export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking {
   readonly caller: string;
   readonly #from: ReaderPlace;
   readonly #host: CursorHost;
-  readonly #places = new Map<string, Place<P>>();
-  /** May have something to read, in the order of their turn: who was served goes to the back. */
-  readonly #dirty = new Set<Place<P>>();
-  /** Of which the replica here does not know yet what there is. */
-  readonly #unknown = new Set<Place<P>>();
-  /** Have given this round all that was asked of them, and have more. */
-  readonly #later = new Set<Place<P>>();
-  /** What the next answer consists of. */
-  readonly #touched = new Set<Place<P>>();
+  readonly #partitions = new Map<string, CursorPartition<P>>();
+  /** Partitions that have changed or have unread batches. */
+  readonly #pending = new Set<CursorPartition<P>>();
+  /** Partitions whose replica does not know yet what is committed. */
+  readonly #unknown = new Set<CursorPartition<P>>();
+  readonly #response: ResponseBuilder<P>;
+  readonly #deadline = new RoundDeadline(() => this.#onDue());
   #round: Round<P> | null = null;
-  readonly #deadline = new RoundDeadline(() => this.#timeIsOver());
-  /** Bytes of what was read for the next answer, and of what is being read. */
-  #readBytes = 0;
-  #pendingBytes = 0;
-  #pendingReads = 0;
-  /** Bytes of answers that their receiver still holds. */
-  #answeredBytes = 0;
-  #isWaitingForRoom = false;
+  #nextRank = 0;
+  /** The disk reads in progress, and the sum of their limits. */
+  #diskReads = 0;
+  #diskReadBytes = 0;
+  /** Bytes of earlier responses that have not been sent yet. */
+  #unsentBytes = 0;
+  #isWaitingForMemory = false;
   isScheduled = false;
   isOpen = true;
 
@@ -89,10 +106,11 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
     this.caller = caller;
     this.#from = from;
     this.#host = host;
+    this.#response = new ResponseBuilder(host.bytes, caller);
   }
 
   get size(): number {
-    return this.#places.size;
+    return this.#partitions.size;
   }
 
   get hasRoom(): boolean {
@@ -100,22 +118,24 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
   }
 
   assign(asked: P): void {
-    assert(this.isOpen, "a closed cursor is given no partition");
-    const key = partitionKey(asked.topicId, asked.partition);
-    const before = this.#places.get(key);
-    if (before !== undefined) this.#drop(before);
-    else this.#host.places.take(this.caller, 1);
-    const place = new Place(asked, (told) => this.#mark(told));
-    this.#places.set(key, place);
-    this.#mark(place);
+    assert(this.isOpen, "a partition was assigned to a closed cursor");
+    this.forget(asked);
+    const rank = asked.rank ?? this.#nextRank++;
+    const partition = new CursorPartition(asked, rank, (changed) => this.#onChanged(changed));
+    this.#partitions.set(partitionKey(asked.topicId, asked.partition), partition);
+    this.#host.places.take(this.caller, 1);
+    this.#onChanged(partition);
   }
 
-  forget({ topicId, partition }: PartitionRef): void {
-    const key = partitionKey(topicId, partition);
-    const place = this.#places.get(key);
-    if (place === undefined) return;
-    this.#drop(place);
-    this.#places.delete(key);
+  forget(ref: PartitionRef): void {
+    const key = partitionKey(ref.topicId, ref.partition);
+    const partition = this.#partitions.get(key);
+    if (partition === undefined) return;
+    partition.remove();
+    this.#partitions.delete(key);
+    this.#pending.delete(partition);
+    this.#unknown.delete(partition);
+    this.#response.discard(partition);
     this.#host.places.release(this.caller, 1);
   }
 
@@ -125,21 +145,31 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
 
   next(request: FetchRound, done: (results: readonly CursorResult<P>[]) => void): void {
     assert(this.#round === null, "a cursor has one round at a time");
-    assert(this.isOpen, "a closed cursor is asked for nothing");
-    const bytesMax = Math.max(1, Math.min(request.bytesMax, fetchBytesMax));
-    const bytesMin = Math.max(1, Math.min(request.minBytes, bytesMax));
-    const { isolation } = request;
-    const state = { isDue: false, isReady: false, isRead: false };
-    this.#round = { bytesMax, bytesMin, isolation, done, ...state };
-    if (request.maxWaitMs <= 0) this.#timeIsOver();
-    else this.#host.wheel.add(this.#deadline, Math.min(request.maxWaitMs, fetchWaitMsMax));
-    if (this.#dirty.size > 0) this.#host.lookSoon(this);
+    assert(this.isOpen, "a round was started on a closed cursor");
+    const { maxWaitMs, isolation, includesEmpty = false } = request;
+    const bytesMax = Math.max(0, Math.min(request.bytesMax, this.#host.responseBytesMax()));
+    const minBytes = Math.min(request.minBytes, bytesMax);
+    this.#round = {
+      bytesMax,
+      minBytes,
+      maxWaitMs,
+      isolation,
+      includesEmpty,
+      done,
+      pass: null,
+      needsPass: false,
+      isDue: false,
+      isUrgent: false,
+    };
+    if (maxWaitMs <= 0 || this.size === 0) this.#onDue();
+    else this.#host.wheel.add(this.#deadline, Math.min(maxWaitMs, fetchWaitMsMax));
+    if (this.#pending.size > 0 || minBytes <= 0) this.#requestPass();
   }
 
   sent(bytes: number): void {
-    if (!this.isOpen) return; // all of it was given back then
-    assert(bytes <= this.#answeredBytes, "no more is sent than was answered");
-    this.#answeredBytes -= bytes;
+    if (!this.isOpen) return; // `close` has released everything.
+    assert(bytes <= this.#unsentBytes, "more bytes were sent than the cursor returned");
+    this.#unsentBytes -= bytes;
     this.#host.bytes.release(this.caller, bytes);
   }
 
@@ -148,294 +178,221 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
     this.isOpen = false;
     this.#round = null;
     this.#host.wheel.remove(this.#deadline);
-    for (const place of this.#places.values()) place.forget();
-    this.#host.places.release(this.caller, this.#places.size);
-    this.#host.bytes.release(this.caller, this.#readBytes + this.#answeredBytes);
+    for (const partition of this.#partitions.values()) partition.remove();
+    this.#host.places.release(this.caller, this.#partitions.size);
+    this.#host.bytes.release(this.caller, this.#response.sizeBytes + this.#unsentBytes);
     this.#host.closed(this.caller);
   }
 
-  /** Looks at what has news, as far as the turn allows, and answers when there is enough. */
+  /** Continues the current pass, or starts one, as far as this tick's allowance lasts. */
   look(allowance: TurnAllowance): void {
     const round = this.#round;
     if (round === null) return;
-    while (this.#mayLook(round)) {
+    const pass = round.pass ?? this.#startPass(round);
+    const { stack } = pass;
+    for (let partition = stack.at(-1); partition !== undefined; partition = stack.at(-1)) {
+      if (this.#dependsOnDiskReads(partition, round)) return;
       if (allowance.looks <= 0 || allowance.bytes <= 0) {
         this.#host.lookSoon(this);
         return;
       }
-      const bytesBefore = this.#readBytes + this.#pendingBytes;
-      this.#lookAtNext(round);
-      allowance.looks -= 1;
-      allowance.bytes -= this.#readBytes + this.#pendingBytes - bytesBefore;
+      stack.pop();
+      const bytesBefore = this.#response.sizeBytes + this.#diskReadBytes;
+      if (this.#visit(partition, round)) allowance.looks -= 1;
+      allowance.bytes -= this.#response.sizeBytes + this.#diskReadBytes - bytesBefore;
     }
-    if (this.#isEnough(round)) this.#answer(round);
+    if (this.#diskReads === 0) this.#endPass(round, pass);
   }
 
-  #timeIsOver(): void {
+  #onChanged(partition: CursorPartition<P>): void {
+    partition.hasChanged = true;
+    this.#pending.add(partition);
+    this.#requestPass();
+  }
+
+  #onDue(): void {
     if (this.#round === null) return;
     this.#round.isDue = true;
-    for (const place of this.#unknown) this.#dirty.add(place);
+    for (const partition of this.#unknown) this.#onChanged(partition);
+    this.#requestPass();
+  }
+
+  #requestPass(): void {
+    if (this.#round === null) return;
+    this.#round.needsPass = true;
     this.#host.lookSoon(this);
   }
 
-  #mayLook({ bytesMax, isRead }: Round<P>): boolean {
-    if (this.#dirty.size === 0 || this.#pendingReads >= fetchReadsMax) return false;
-    const full = isRead ? bytesMax * fetchReadShare : bytesMax;
-    if (this.#readBytes + this.#pendingBytes >= full) return false;
-    if (this.#host.bytes.hasRoom(this.caller)) return true;
-    this.#waitForRoom();
-    return false;
+  #startPass(round: Round<P>): Pass<P> {
+    const stack = [...this.#pending].sort((a, b) => b.rank - a.rank);
+    round.needsPass = false;
+    round.pass = { stack, isInOrder: this.#response.sizeBytes === 0 };
+    return round.pass;
   }
 
-  /** Other answers to the same caller have not left yet, and will not be added to. */
-  #waitForRoom(): void {
-    if (this.#isWaitingForRoom) return;
-    this.#isWaitingForRoom = true;
-    this.#host.bytes.onceRoom(this.caller, () => {
-      this.#isWaitingForRoom = false;
-      if (this.#round !== null) this.#host.lookSoon(this);
-    });
+  #endPass(round: Round<P>, { isInOrder }: Pass<P>): void {
+    round.pass = null;
+    const isComplete = round.isDue || round.isUrgent || this.#response.reaches(round.minBytes);
+    if (!isComplete) {
+      if (round.needsPass) this.#host.lookSoon(this);
+    } else if (!isInOrder && this.#hasReachedLimit(round)) {
+      this.#readAgain(round);
+    } else {
+      this.#respond(round);
+    }
   }
 
-  #isEnough({ bytesMin, isDue, isReady, isRead }: Round<P>): boolean {
-    if (this.#pendingReads > 0) return false;
-    return isDue || isReady || isRead || this.#readBytes >= bytesMin;
+  #hasReachedLimit({ bytesMax }: Round<P>): boolean {
+    if (this.#response.chargedBytes > bytesMax) return true;
+    return this.#response.partitions.some(
+      ({ isLimited, sizeBytes, asked }) => isLimited || sizeBytes > asked.bytesMax,
+    );
   }
 
-  #lookAtNext(round: Round<P>): void {
-    const [place] = this.#dirty;
-    assert(place !== undefined, "there is a partition with news");
-    this.#dirty.delete(place);
-    this.#unknown.delete(place);
-    const left = Math.min(round.bytesMax, this.#fairBytes()) - this.#readBytes - this.#pendingBytes;
-    const bytesMax = Math.max(1, Math.min(left, place.asked.bytesMax - place.foundBytes));
+  /**
+   * While a round waits for `minBytes`, it collects batches in the order of their arrival. If they
+   * do not all fit, the order of the partitions must decide which ones do.
+   */
+  #readAgain(round: Round<P>): void {
+    round.isUrgent = true;
+    for (const partition of this.#response.partitions) {
+      if (partition.hasFailed) continue;
+      this.#response.discard(partition);
+      this.#onChanged(partition);
+    }
+    this.#requestPass();
+  }
+
+  /** Disk reads overlap only if the outcome of one cannot change the limit of the next. */
+  #dependsOnDiskReads({ asked, chargedBytes }: CursorPartition<P>, round: Round<P>): boolean {
+    if (this.#diskReads === 0) return false;
+    if (this.#diskReads >= fetchReadsMax || this.#response.sizeBytes === 0) return true;
+    if (!this.#host.bytes.hasRoom(this.caller)) return true;
+    return asked.bytesMax - chargedBytes > this.#remainingBytes(round) - this.#diskReadBytes;
+  }
+
+  /** When other clients hold all the memory, this one still makes progress with small responses. */
+  #remainingBytes({ bytesMax }: Round<P>): number {
+    const { taken, totalMax } = this.#host.bytes;
+    const limitBytes = taken < totalMax ? bytesMax : Math.min(bytesMax, fetchStarvedBytes);
+    return limitBytes - this.#response.chargedBytes;
+  }
+
+  /** Checks the partition and reads as much of it as fits. Returns false if it was skipped. */
+  #visit(partition: CursorPartition<P>, round: Round<P>): boolean {
+    if (partition.isRemoved || partition.hasFailed) return false;
+    const limitBytes = Math.min(
+      this.#remainingBytes(round),
+      partition.asked.bytesMax - partition.chargedBytes,
+    );
+    const isFirst = this.#response.sizeBytes === 0;
+    const mayRead = !partition.isLimited && (isFirst || limitBytes > 0) && this.#hasMemory(round);
+    if (!mayRead && !partition.hasChanged) return false;
+    partition.hasChanged = false;
+    this.#unknown.delete(partition);
+
     const { reader } = this.#host;
-    const { next } = place;
+    const { next } = partition;
     const replica = reader.find(next, this.#from);
     if (isFailure<Readable>(replica)) {
-      if (!this.#awaitLeader(place)) this.#looked(place, replica);
-      return;
+      if (!this.#awaitLeader(partition)) this.#onRead(partition, replica, 0);
+      return true;
     }
-    place.readFrom(replica);
-    const sentOn = place.found === null ? reader.sendOn(replica, next, this.#from) : null;
-    const look = sentOn ?? reader.look(replica, next, { bytesMax, isolation: round.isolation });
-    if (look instanceof Promise) this.#awaitRead(place, bytesMax, look);
-    else this.#looked(place, look);
+    partition.watch(replica);
+    const bytesMax = mayRead ? Math.max(0, limitBytes) : 0;
+    const limit = { bytesMax, isStrict: !(mayRead && isFirst), isolation: round.isolation };
+    const redirect = partition.sizeBytes === 0 ? reader.sendOn(replica, next, this.#from) : null;
+    const read = redirect ?? reader.look(replica, next, limit);
+    if (read instanceof Promise) this.#awaitDiskRead(partition, read, bytesMax);
+    else this.#onRead(partition, read, bytesMax);
+    return true;
   }
 
   /** Waits once for a leader that is not ready yet. The other partitions are read meanwhile. */
-  #awaitLeader(place: Place<P>): boolean {
+  #awaitLeader(partition: CursorPartition<P>): boolean {
     const { waits } = this.#host;
-    if (place.hasAwaitedLeader || !waits.mustWait(place.asked, this.caller)) return false;
-    place.hasAwaitedLeader = true;
-    waits.wait(place.asked, { caller: this.caller, timeoutMs: fetchWaitMsMax }, () => {
-      if (!place.isForgotten) this.#mark(place);
+    if (partition.hasAwaitedLeader || !waits.mustWait(partition.asked, this.caller)) return false;
+    partition.hasAwaitedLeader = true;
+    this.#pending.delete(partition);
+    waits.wait(partition.asked, { caller: this.caller, timeoutMs: fetchWaitMsMax }, () => {
+      if (!partition.isRemoved) this.#onChanged(partition);
     });
     return true;
   }
 
-  /** While others hold all that may be held, everybody gets on, with little at a time. */
-  #fairBytes(): number {
-    const { bytes } = this.#host;
-    return bytes.taken < bytes.totalMax ? Number.POSITIVE_INFINITY : fetchStarvedBytes;
+  /** A client that holds too many unsent bytes gets what has been read, and no more for now. */
+  #hasMemory(round: Round<P>): boolean {
+    if (this.#host.bytes.hasRoom(this.caller)) return true;
+    if (this.#response.sizeBytes > 0) {
+      round.isUrgent = true;
+    } else if (!this.#isWaitingForMemory) {
+      this.#isWaitingForMemory = true;
+      this.#host.bytes.onceRoom(this.caller, () => {
+        this.#isWaitingForMemory = false;
+        this.#requestPass();
+      });
+    }
+    return false;
   }
 
-  #awaitRead(place: Place<P>, bytes: number, read: Promise<FetchedPartition | Failure>): void {
-    // Taken before they are there, or a thousand readers would begin to read at once.
-    this.#host.bytes.take(this.caller, bytes);
-    this.#pendingReads += 1;
-    this.#pendingBytes += bytes;
-    place.isBeingRead = true;
-    void read.then((result) => {
-      this.#host.bytes.release(this.caller, bytes);
-      this.#pendingReads -= 1;
-      this.#pendingBytes -= bytes;
-      place.isBeingRead = false;
-      place.hadNews ||= place.isOvertaken; // of which nobody else tells
-      if (this.#round !== null) this.#round.isRead = true;
-      if (!place.isForgotten) this.#looked(place, result);
+  #awaitDiskRead(
+    partition: CursorPartition<P>,
+    reading: Promise<PartitionRead | Failure>,
+    limitBytes: number,
+  ): void {
+    // The memory is reserved in advance, or a thousand cursors could start to read at once.
+    this.#host.bytes.take(this.caller, limitBytes);
+    this.#diskReads += 1;
+    this.#diskReadBytes += limitBytes;
+    void reading.then((read) => {
+      this.#host.bytes.release(this.caller, limitBytes);
+      this.#diskReads -= 1;
+      this.#diskReadBytes -= limitBytes;
+      if (!partition.isRemoved) this.#onRead(partition, read, limitBytes);
       if (this.#round !== null) this.#host.lookSoon(this);
     });
   }
 
-  #looked(place: Place<P>, look: Look): void {
+  #onRead(partition: CursorPartition<P>, read: Look, limitBytes: number): void {
     const round = this.#round;
-    if (look === notYetKnown) {
-      if (round?.isDue !== true) this.#unknown.add(place);
-      else this.#failed(place, this.#host.reader.whyNotYetKnown(place.asked));
-    } else if ("error" in look) {
-      this.#failed(place, look);
-    } else {
-      this.#found(place, look);
+    assert(round !== null && round.pass !== null, "a pass outlasts its reads");
+    if (read === notYetKnown && !round.isDue) {
+      this.#pending.delete(partition);
+      this.#unknown.add(partition);
+      return;
     }
-  }
-
-  /** What goes before an error is dropped with it: who asks again elsewhere asks for it, too. */
-  #failed(place: Place<P>, failure: PartitionFailure): void {
-    this.#giveBack(place);
-    place.failure = failure;
-    this.#touched.add(place);
-    if (this.#round !== null) this.#round.isReady = true;
-  }
-
-  #found(place: Place<P>, fetched: FetchedPartition): void {
-    const end = readableEnd(fetched, this.#round?.isolation ?? "readUncommitted");
-    const isMore = fetched.nextOffset > place.nextOffset && fetched.nextOffset < end;
-    const isDirty = isMore || place.hadNews;
-    place.hadNews = false;
-    const isSentOn = fetched.preferredReplica !== undefined;
-    if (isSentOn && this.#round !== null) this.#round.isReady = true;
-    if (fetched.sizeBytes > 0 || isSentOn) {
-      place.add(fetched);
-      this.#touched.add(place);
-      this.#readBytes += fetched.sizeBytes;
-      this.#host.bytes.take(this.caller, fetched.sizeBytes);
+    if (read === notYetKnown || "error" in read) {
+      const failure =
+        read === notYetKnown ? this.#host.reader.whyNotYetKnown(partition.asked) : read;
+      this.#response.fail(partition, failure);
+      round.isUrgent = true;
+      return;
     }
-    if (isDirty) this.#mark(place);
+    this.#response.add(partition, read, limitBytes);
+    const isRedirected = read.preferredReplica !== undefined;
+    if (isRedirected) round.isUrgent = true;
+    const hasMore = !isRedirected && read.nextOffset < readableEnd(read, round.isolation);
+    if (!hasMore && !partition.hasChanged) this.#pending.delete(partition);
+    // A disk read also ends with its segment or its buffer. The partition then keeps its turn.
+    if (hasMore && read.sizeBytes > 0 && !partition.isLimited) round.pass.stack.push(partition);
   }
 
-  #answer({ done }: Round<P>): void {
+  #respond({ done, includesEmpty }: Round<P>): void {
     this.#round = null;
     this.#host.wheel.remove(this.#deadline);
-    this.#answeredBytes += this.#readBytes;
-    this.#readBytes = 0;
-    const touched = [...this.#touched];
-    this.#touched.clear();
-    for (const place of this.#later) this.#dirty.add(place);
-    this.#later.clear();
-    const results = touched.map((place) => {
-      const result = place.takeResult();
-      if ("error" in result) this.forget(place.asked);
-      return { asked: place.asked, result };
-    });
+    const results: CursorResult<P>[] = [];
+    for (const partition of this.#response.partitions.sort((a, b) => a.rank - b.rank)) {
+      const { asked, result, sizeBytes } = partition;
+      assert(result !== null, "every partition of a response has a result");
+      const isEmpty = sizeBytes === 0 && !("error" in result || "preferredReplica" in result);
+      if (includesEmpty || !isEmpty) results.push({ asked, result });
+      // A partition that was served goes to the back, so that it cannot starve the others.
+      if (sizeBytes > 0) partition.rank = asked.rank ?? this.#nextRank++;
+    }
+    this.#unsentBytes += this.#response.sizeBytes;
+    this.#response.reset();
+    for (const { asked, result } of results) if ("error" in result) this.forget(asked);
     done(results);
-  }
-
-  #mark(place: Place<P>): void {
-    if (place.failure !== null) return; // it is forgotten with the answer
-    if (place.isBeingRead) {
-      place.hadNews = true;
-      return;
-    }
-    // A partition gives its first batch, however little was asked of it (KIP-74).
-    if (place.foundBytes >= Math.max(1, place.asked.bytesMax)) {
-      this.#later.add(place);
-      return;
-    }
-    this.#dirty.add(place);
-    if (this.#round !== null) this.#host.lookSoon(this);
-  }
-
-  /** Nothing of the place is answered any more. */
-  #drop(place: Place<P>): void {
-    place.forget();
-    this.#dirty.delete(place);
-    this.#unknown.delete(place);
-    this.#later.delete(place);
-    if (this.#touched.delete(place)) this.#giveBack(place);
-  }
-
-  /** What was found of the place since the last answer is not in the next one. */
-  #giveBack(place: Place<P>): void {
-    this.#readBytes -= place.foundBytes;
-    this.#host.bytes.release(this.caller, place.foundBytes);
-    place.found = null;
-  }
-}
-
-interface Round<P extends FetchPartition> {
-  readonly bytesMax: number;
-  readonly bytesMin: number;
-  readonly isolation: Isolation;
-  readonly done: (results: readonly CursorResult<P>[]) => void;
-  /** The time is over: answer with what there is. */
-  isDue: boolean;
-  /** There is something that should not wait for more bytes. */
-  isReady: boolean;
-  /** Something came from a disk: it is there in plenty, and to wait for more would be odd. */
-  isRead: boolean;
-}
-
-/** One partition of a cursor. */
-class Place<P extends FetchPartition> implements ReplicaObserver {
-  readonly asked: P;
-  readonly #mark: (place: Place<P>) => void;
-  /** Who tells of news; null before the first look. */
-  #replica: Readable | null = null;
-  nextOffset: number;
-  found: FetchedPartition | null = null;
-  failure: PartitionFailure | null = null;
-  isBeingRead = false;
-  hadNews = false;
-  hasAwaitedLeader = false;
-  isForgotten = false;
-
-  constructor(asked: P, mark: (place: Place<P>) => void) {
-    this.asked = asked;
-    this.nextOffset = asked.offset;
-    this.#mark = mark;
-  }
-
-  /** What to look for next. The epoch that the reader named is that before its first offset. */
-  get next(): FetchPartition {
-    const { asked, nextOffset } = this;
-    if (nextOffset === asked.offset) return asked;
-    return { ...asked, offset: nextOffset, lastEpoch: -1 };
-  }
-
-  get foundBytes(): number {
-    return this.found?.sizeBytes ?? 0;
-  }
-
-  /** What it is to read next has been deleted. */
-  get isOvertaken(): boolean {
-    return this.nextOffset < (this.#replica?.logStart ?? 0);
-  }
-
-  /** Hears of what is new there from now on. */
-  readFrom(replica: Readable): void {
-    if (replica === this.#replica) return;
-    this.#replica?.unobserve(this);
-    this.#replica = replica;
-    replica.observe(this);
-  }
-
-  forget(): void {
-    this.isForgotten = true;
-    this.#replica?.unobserve(this);
-  }
-
-  onBegun(): void {
-    this.#mark(this);
-  }
-
-  onCommitted(): void {
-    this.#mark(this);
-  }
-
-  onEnded(): void {
-    this.#mark(this);
-  }
-
-  add(fetched: FetchedPartition): void {
-    const { found } = this;
-    this.nextOffset = fetched.nextOffset;
-    this.found =
-      found === null
-        ? fetched
-        : {
-            ...fetched,
-            runs: [...found.runs, ...fetched.runs],
-            sizeBytes: found.sizeBytes + fetched.sizeBytes,
-          };
-  }
-
-  takeResult(): FetchedPartition | PartitionFailure {
-    const result = this.failure ?? this.found;
-    assert(result !== null, "a touched partition has a result");
-    this.found = null;
-    this.failure = null;
-    return result;
   }
 }
 

@@ -8,7 +8,12 @@ import { Led } from "../replicas/led.ts";
 import type { Readable } from "../replicas/readable.ts";
 
 /** One look at one partition: committed batches, nothing yet, or an error. */
-export type Look = FetchedPartition | PartitionFailure | typeof notYetKnown;
+export type Look = PartitionRead | PartitionFailure | typeof notYetKnown;
+
+export interface PartitionRead extends FetchedPartition {
+  /** Present if the next batch does not fit. */
+  readonly isLimited?: true;
+}
 
 /** The replica cannot say yet what there is (`Readable.knows`). */
 export const notYetKnown = "notYetKnown";
@@ -69,16 +74,17 @@ export class FetchReader {
     replica: Readable,
     asked: FetchPartition,
     limit: ReadLimit,
-  ): Look | Promise<FetchedPartition | Failure> {
+  ): Look | Promise<PartitionRead | Failure> {
     if (!replica.knows(asked.offset)) return notYetKnown;
     const refused = whyNotFrom(replica, asked);
     if (refused !== null) return refused;
     const bounds = boundsOf(replica);
     const end = readableEnd(bounds, limit.isolation);
     if (asked.offset >= end) return nothingIn(replica, asked);
+    const { bytesMax, isStrict } = limit;
+    if (isStrict && bytesMax === 0) return nothingIn(replica, asked);
     try {
-      const bytesMax = Math.min(asked.bytesMax, limit.bytesMax);
-      const read = replica.read({ offset: asked.offset, bytesMax, end });
+      const read = replica.read({ offset: asked.offset, bytesMax, isStrict, end });
       if (!(read instanceof Promise)) return { ...bounds, ...read };
       return read.then(
         (result) => ({ ...bounds, ...result }),
@@ -108,6 +114,8 @@ export class FetchReader {
 
 interface ReadLimit {
   readonly bytesMax: number;
+  /** If false, the first batch is returned even if it is larger than `bytesMax`. */
+  readonly isStrict: boolean;
   readonly isolation: Isolation;
 }
 
@@ -135,11 +143,15 @@ function checkEpoch(
   replica: Readable,
   { offset, lastEpoch = -1 }: FetchPartition,
 ): PartitionFailure | null {
-  if (lastEpoch < 0 || offset <= replica.logStart) return null;
+  if (lastEpoch < 0) return null;
+  if (replica.endOf(Number.MAX_SAFE_INTEGER).epoch < lastEpoch) {
+    return failure("OFFSET_OUT_OF_RANGE", `${replica.name} has not reached epoch ${lastEpoch}`);
+  }
+  if (offset <= replica.logStart) return null;
   const diverging = replica.endOf(lastEpoch);
   if (diverging.epoch === lastEpoch && diverging.end >= offset) return null;
   const what = `${replica.name} has no record of epoch ${lastEpoch} right before ${offset}`;
-  return { ...failure("OFFSET_OUT_OF_RANGE", what), diverging };
+  return { ...failure("OFFSET_OUT_OF_RANGE", what), diverging, bounds: boundsOf(replica) };
 }
 
 /** Between the high watermark and the log end there is nothing to read yet, but no error either. */

@@ -57,6 +57,7 @@ export class FetchPath {
         callerMax: fetchHeldBytesPerCallerMax,
       }),
       places: new CallerBudget({ totalMax: fetchPlacesMax, callerMax: fetchPlacesPerCallerMax }),
+      responseBytesMax: () => where.view.setting("fetch.max.bytes"),
       lookSoon: (cursor) => this.#lookSoon(cursor),
       closed: (caller) => this.#cursors.release(caller, 1),
     };

@@ -121,6 +121,7 @@ export class Followed implements Role, Readable {
     const { logStart, durableEnd } = this.#log;
     const hasRisen = logStart > this.#startReported;
     this.#startReported = logStart;
+    if (hasRisen) for (const observer of this.#observers) observer.onLogStartRaised?.();
     if (!followerDurable(this.#state, durableEnd) && !hasRisen) return;
     for (let head = this.#undurable.first; head !== undefined; head = this.#undurable.first) {
       if (head.end > durableEnd) break;

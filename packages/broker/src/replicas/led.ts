@@ -157,7 +157,10 @@ export class Led implements Role, Leadership, Readable {
   onProgress(): void {
     const log = this.#log;
     this.#waiters.onWritten(log.writtenEnd, log.logStart);
-    if (logStartRaised(this.#state, log.logStart)) this.followers.onNews();
+    if (logStartRaised(this.#state, log.logStart)) {
+      this.followers.onNews();
+      for (const observer of this.#observers) observer.onLogStartRaised?.();
+    }
     this.applied(leaderDurable(this.#state, log.durableEnd));
   }
 

@@ -34,6 +34,8 @@ export interface ReplicaObserver {
   onBegun(): void;
   /** The high watermark moved: what lies below it is there for good. */
   onCommitted(): void;
+  /** Records were deleted from the start of the log. */
+  onLogStartRaised?(): void;
   /**
    * A leader's log takes no more appends, and what is not committed by now may never be. What is
    * committed can be read until the role ends.

@@ -1,148 +1,246 @@
-import { type Failure, isFailure } from "@sordini/base";
+import { type Failure, isFailure, type Offset } from "@sordini/base";
 import type {
-  CursorResult,
   FetchCursor,
   FetchedPartition,
   FetchPartition,
   FetchRound,
   PartitionFailure,
 } from "@sordini/broker";
+import { fetchSessionPartitionsMax } from "../limits.ts";
 
-/** A partition as a request names it, by its topic's name or by the id; the other one is empty. */
+/** A partition as a request names it: by topic name or by topic id. The other field is empty. */
 export interface Named {
   readonly name: string;
   readonly topicId: string;
   readonly partition: number;
 }
 
+/** A partition with the fetch parameters that the client last sent for it. */
 export interface Wanted extends Named, Omit<FetchPartition, keyof Named> {}
 
-/** The same in the form in which the core is asked; `wanted` is what the client said. */
+/** A partition as it is assigned to the cursor. */
 export interface Asked extends FetchPartition {
-  readonly wanted: Wanted;
+  readonly cached: CachedPartition;
 }
 
 export interface FetchResult {
   readonly wanted: Wanted;
   readonly result: FetchedPartition | PartitionFailure;
+  /** The partition is not in the cluster's metadata, so no replica was consulted. */
+  readonly isUnknown: boolean;
 }
 
+export interface SessionResponse {
+  readonly results: readonly FetchResult[];
+  /** Releases the batches from the client's memory budget. Call it once they have been sent. */
+  readonly sent: () => void;
+}
+
+/** What a request adds to, updates in and removes from its session. */
 export interface Change {
   readonly wanted: readonly Wanted[];
   readonly forgotten: readonly Named[];
 }
 
-export type TopicIdOf = (topic: Omit<Named, "partition">) => string | Failure;
+/** Returns the topic id of a partition, or an error if the metadata has no such partition. */
+export type ResolvePartition = (partition: Named) => string | Failure;
+
+interface CachedPartition {
+  wanted: Wanted;
+  /** The position in the session's read order. */
+  rank: number;
+  /** Null while the cursor does not have the partition. */
+  asked: Asked | null;
+  /** The offsets that the client was last sent; -1 if it must be sent them again. */
+  highWatermark: Offset;
+  logStart: Offset;
+}
 
 /**
- * The partitions of one reader, over a cursor of the core. A session of KIP-227 lives from request
- * to request, which then name only what changes; a fetch without one is a session of one round.
+ * The partitions of one fetch session (KIP-227). A fetch without a session uses one for a single
+ * request.
  *
- * The cursor goes on behind what it has answered, and forgets what failed. To Kafka's clients a
- * partition stays where they have put it: so whatever was answered, and is not named in the next
- * request, begins again at the same place.
+ * The session reads through a cursor of the connection on which it was last used. A cursor advances
+ * past what it returns and drops partitions that fail, whereas a Kafka client's fetch offset only
+ * changes when the client says so. The session therefore assigns such partitions again.
  */
 export class FetchSession {
-  readonly #cursor: FetchCursor<Asked>;
-  readonly #topicIdOf: TopicIdOf;
-  /** Null: there is no such topic, as it seems. */
-  readonly #places = new Map<string, { readonly wanted: Wanted; readonly asked: Asked | null }>();
-  /** Those that the last round has answered. */
-  readonly #answered = new Set<string>();
-  #missing: FetchResult[] = [];
-  #isFirst = true;
-  /** Of the round that is under way. */
-  #answer: ((results: readonly FetchResult[]) => void) | null = null;
+  readonly #resolve: ResolvePartition;
+  readonly #partitions = new Map<string, CachedPartition>();
+  /** The partitions that must be assigned to the cursor before the next read. */
+  readonly #stale = new Set<CachedPartition>();
+  #cursor: FetchCursor<Asked> | null = null;
+  #unknown: FetchResult[] = [];
+  #nextRank = 0;
+  /** The first response lists every partition; later ones list only what changed. */
+  #isIncremental = false;
+  /** Completes the read that is in progress. */
+  #complete: ((results: readonly FetchResult[]) => void) | null = null;
 
-  constructor(cursor: FetchCursor<Asked>, topicIdOf: TopicIdOf) {
-    this.#cursor = cursor;
-    this.#topicIdOf = topicIdOf;
+  constructor(resolve: ResolvePartition) {
+    this.#resolve = resolve;
   }
 
   get size(): number {
-    return this.#places.size;
+    return this.#partitions.size;
   }
 
-  get isUnderWay(): boolean {
-    return this.#answer !== null;
+  get hasUnknownPartitions(): boolean {
+    return this.#unknown.length > 0;
   }
 
-  /** False: more partitions than this client, or all together, may read. */
-  change({ wanted, forgotten }: Change): boolean {
-    for (const each of forgotten) this.#forget(keyOf(each));
-    const moved = new Map(wanted.map((each) => [keyOf(each), each]));
-    for (const key of this.#answered) {
-      const place = this.#places.get(key);
-      if (place !== undefined && !moved.has(key)) moved.set(key, place.wanted);
+  get isReading(): boolean {
+    return this.#complete !== null;
+  }
+
+  /** From now on the session reads through `cursor`, and closes it in `detach`. */
+  attach(cursor: FetchCursor<Asked>): void {
+    this.#cursor = cursor;
+  }
+
+  /** Closes the cursor. A read in progress completes without results. */
+  detach(): void {
+    this.#cursor?.close();
+    this.#cursor = null;
+    for (const cached of this.#partitions.values()) {
+      cached.asked = null;
+      this.#stale.add(cached);
     }
-    this.#answered.clear();
-    this.#missing = [];
-    for (const [key, each] of moved) {
-      if (!this.#cursor.hasRoom) return false;
-      this.#assign(key, each);
+    this.#completeRead([]);
+  }
+
+  /**
+   * Applies a request. An updated partition keeps its position, and one that is both wanted and
+   * forgotten is removed. Returns false if the broker's limit on assigned partitions is reached.
+   */
+  update({ wanted, forgotten }: Change): boolean {
+    for (const each of wanted) this.#put(each);
+    for (const each of forgotten) this.#remove(keyOf(each));
+    if (this.size > fetchSessionPartitionsMax) return false;
+    this.#unknown = [];
+    for (const cached of [...this.#stale].sort((a, b) => a.rank - b.rank)) {
+      if (this.#cursor?.hasRoom !== true) return false;
+      this.#assign(cached, this.#cursor);
     }
+    // Kafka lists unknown topic ids before unknown partitions.
+    this.#unknown.sort((a, b) => Number(isUnknownTopicId(b)) - Number(isUnknownTopicId(a)));
     return true;
   }
 
   /**
-   * What there is to read, within the round's time; in the first one also where the other
-   * partitions stand. All that is answered counts as held until `sent`.
+   * Waits as `round` says, and returns the partitions of the response in order. As in Kafka,
+   * unknown partitions come last and do not end the wait of the others.
    */
-  next(round: FetchRound): Promise<readonly FetchResult[]> {
-    const maxWaitMs = this.#missing.length > 0 ? 0 : round.maxWaitMs;
+  async read(round: FetchRound): Promise<SessionResponse> {
+    const cursor = this.#cursor;
+    const results = cursor === null ? [] : await this.#read(cursor, round);
+    let bytes = 0;
+    for (const { result } of results) {
+      if (!isFailure<FetchedPartition>(result)) bytes += result.sizeBytes;
+    }
+    return { results, sent: () => cursor?.sent(bytes) };
+  }
+
+  #read(cursor: FetchCursor<Asked>, round: FetchRound): Promise<readonly FetchResult[]> {
     return new Promise((resolve) => {
-      this.#answer = resolve;
-      this.#cursor.next({ ...round, maxWaitMs }, (found) => this.#endRound(this.#toResults(found)));
+      this.#complete = resolve;
+      cursor.next({ ...round, includesEmpty: true }, (read) => {
+        const results = new Map(read.map(({ asked, result }) => [asked.cached, result]));
+        const known = this.#isIncremental ? this.#changed(results) : this.#all(results, cursor);
+        this.#isIncremental = true;
+        this.#completeRead([...known, ...this.#unknown]);
+      });
     });
   }
 
-  sent(results: readonly FetchResult[]): void {
-    let bytes = 0;
-    for (const { result } of results)
-      if (!isFailure<FetchedPartition>(result)) bytes += result.sizeBytes;
-    this.#cursor.sent(bytes);
+  #completeRead(results: readonly FetchResult[]): void {
+    this.#complete?.(results);
+    this.#complete = null;
   }
 
-  /** A round that is under way ends with nothing: later answers of its connection wait for it. */
-  close(): void {
-    this.#cursor.close();
-    this.#endRound([]);
+  #put(wanted: Wanted): void {
+    const key = keyOf(wanted);
+    let cached = this.#partitions.get(key);
+    if (cached === undefined) {
+      cached = { wanted, rank: this.#nextRank++, asked: null, highWatermark: -1, logStart: -1 };
+      this.#partitions.set(key, cached);
+    }
+    cached.wanted = wanted;
+    this.#stale.add(cached);
   }
 
-  #endRound(results: readonly FetchResult[]): void {
-    this.#answer?.(results);
-    this.#answer = null;
+  #remove(key: string): void {
+    const cached = this.#partitions.get(key);
+    if (cached === undefined) return;
+    if (cached.asked !== null) this.#cursor?.forget(cached.asked);
+    this.#partitions.delete(key);
+    this.#stale.delete(cached);
   }
 
-  #assign(key: string, wanted: Wanted): void {
-    const topicId = this.#topicIdOf(wanted);
-    const before = this.#places.get(key)?.asked;
-    const asked = typeof topicId === "string" ? { ...wanted, topicId, wanted } : null;
-    // A name may stand for another topic than it did.
-    if (before && before.topicId !== topicId) this.#cursor.forget(before);
-    if (asked !== null) this.#cursor.assign(asked);
-    else this.#missing.push({ wanted, result: topicId as Failure });
-    this.#places.set(key, { wanted, asked });
+  #assign(cached: CachedPartition, cursor: FetchCursor<Asked>): void {
+    const { wanted, rank } = cached;
+    const topicId = this.#resolve(wanted);
+    // The name may now belong to another topic, or to none.
+    if (cached.asked !== null && cached.asked.topicId !== topicId) cursor.forget(cached.asked);
+    if (typeof topicId !== "string") {
+      cached.asked = null;
+      cached.highWatermark = -1;
+      this.#unknown.push({ wanted, result: topicId, isUnknown: true });
+      return;
+    }
+    cached.asked = { ...wanted, topicId, rank, cached };
+    cursor.assign(cached.asked);
+    this.#stale.delete(cached);
   }
 
-  #forget(key: string): void {
-    const asked = this.#places.get(key)?.asked;
-    if (asked) this.#cursor.forget(asked);
-    this.#places.delete(key);
-  }
-
-  #toResults(results: readonly CursorResult<Asked>[]): readonly FetchResult[] {
-    const found = results.map(({ asked: { wanted }, result }) => ({ wanted, result }));
-    const all = [...this.#missing, ...found];
-    for (const { wanted } of all) this.#answered.add(keyOf(wanted));
-    if (!this.#isFirst) return all;
-    this.#isFirst = false;
-    for (const [key, { wanted, asked }] of this.#places) {
-      if (asked === null || this.#answered.has(key)) continue;
-      all.push({ wanted, result: this.#cursor.standing(asked) });
+  /** The results of a full fetch. */
+  #all(results: Results, cursor: FetchCursor<Asked>): FetchResult[] {
+    const all: FetchResult[] = [];
+    for (const cached of this.#partitions.values()) {
+      if (cached.asked === null) continue;
+      all.push(this.#report(cached, results.get(cached) ?? cursor.standing(cached.asked)));
     }
     return all;
   }
+
+  /** The results of an incremental fetch. Partitions that return batches move to the back. */
+  #changed(results: Results): FetchResult[] {
+    const changed: FetchResult[] = [];
+    for (const [cached, result] of results) {
+      if (!mustReport(cached, result)) continue;
+      if (hasBatches(result)) cached.rank = this.#nextRank++;
+      changed.push(this.#report(cached, result));
+    }
+    return changed;
+  }
+
+  #report(cached: CachedPartition, result: FetchedPartition | PartitionFailure): FetchResult {
+    if (isFailure<FetchedPartition>(result)) {
+      cached.highWatermark = -1;
+      this.#stale.add(cached);
+    } else {
+      cached.highWatermark = result.highWatermark;
+      cached.logStart = result.logStart;
+      if (result.sizeBytes > 0 || result.preferredReplica !== undefined) this.#stale.add(cached);
+    }
+    return { wanted: cached.wanted, result, isUnknown: false };
+  }
+}
+
+type Results = ReadonlyMap<CachedPartition, FetchedPartition | PartitionFailure>;
+
+function mustReport(cached: CachedPartition, result: FetchedPartition | PartitionFailure): boolean {
+  if (isFailure<FetchedPartition>(result)) return true;
+  if (result.sizeBytes > 0 || result.preferredReplica !== undefined) return true;
+  return result.highWatermark !== cached.highWatermark || result.logStart !== cached.logStart;
+}
+
+function isUnknownTopicId({ result }: FetchResult): boolean {
+  return isFailure<FetchedPartition>(result) && result.error === "UNKNOWN_TOPIC_ID";
+}
+
+function hasBatches(result: FetchedPartition | PartitionFailure): boolean {
+  return !isFailure<FetchedPartition>(result) && result.sizeBytes > 0;
 }
 
 function keyOf({ name, topicId, partition }: Named): string {

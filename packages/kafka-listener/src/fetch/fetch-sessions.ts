@@ -1,104 +1,129 @@
-import { type ErrorName, type Failure, isFailure } from "@sordini/base";
+import { type ErrorName, type Failure, failure, isFailure } from "@sordini/base";
 import type { BrokerApi, Caller, FetchCursor } from "@sordini/broker";
 import { ClosingError } from "../connections/closing-error.ts";
-import { type Asked, type Change, FetchSession, type TopicIdOf } from "./fetch-session.ts";
+import { fetchSessionsPerConnectionMax } from "../limits.ts";
+import { type Asked, type Change, FetchSession, type Named } from "./fetch-session.ts";
+import type { CachedSession, FetchSessionCache, SessionOwner } from "./session-cache.ts";
 
-/** What a fetch request says of its session, and by what it names topics. */
+/** The fields of a Fetch request that select its session. */
 export interface SessionRequest {
   readonly sessionId: number;
   readonly sessionEpoch: number;
   readonly usesTopicIds: boolean;
-  /** Where the client is; empty where it does not say. */
+  /** The client's rack; empty if it names none. */
   readonly rackId: string;
 }
 
-/** A session for the round that is asked for; `id` 0: it ends with the answer. */
+/** The session that serves a request. If `id` is 0, it must be released after the response. */
 export interface OpenSession {
   readonly id: number;
   readonly session: FetchSession;
 }
 
-interface Kept extends OpenSession {
-  readonly usesTopicIds: boolean;
-  /** Of the next request. */
-  epoch: number;
-}
+type Broker = Pick<BrokerApi, "openCursor" | "metadata">;
 
-/** Instead of an epoch: begin a session, or do without one. */
-const beginning = 0;
-const without = -1;
+/** The epochs of a full fetch: one creates a session, the other does not. */
+const initialEpoch = 0;
+const finalEpoch = -1;
 const epochMax = 0x7fff_ffff;
 
-/**
- * The fetch sessions of one connection (KIP-227): one at a time, since a client that begins anew
- * has lost the old one. They end with their connection; whoever goes on over another one is told
- * that there is no such session, and begins anew.
- */
-export class FetchSessions {
-  readonly #broker: Pick<BrokerApi, "openCursor">;
+/** The fetch sessions that read through cursors of one connection (KIP-227). */
+export class FetchSessions implements SessionOwner {
+  readonly #broker: Broker;
   readonly #caller: Caller;
-  readonly #topicIdOf: TopicIdOf;
-  readonly #open = new Set<FetchSession>();
-  #kept: Kept | null = null;
-  #lastId = 0;
+  readonly #cache: FetchSessionCache;
+  /** Every session that has a cursor here. */
+  readonly #attached = new Set<FetchSession>();
+  /** Those among them that are in the cache, least recently used first. */
+  readonly #cached = new Map<FetchSession, CachedSession>();
 
-  constructor(broker: Pick<BrokerApi, "openCursor">, caller: Caller, topicIdOf: TopicIdOf) {
+  constructor(broker: Broker, caller: Caller, cache: FetchSessionCache) {
     this.#broker = broker;
     this.#caller = caller;
-    this.#topicIdOf = topicIdOf;
+    this.#cache = cache;
   }
 
-  /** Takes the change over. An error's name: the client is to begin anew. */
-  enter(request: SessionRequest, change: Change): OpenSession | ErrorName {
-    const { sessionId, sessionEpoch, usesTopicIds } = request;
-    if (sessionEpoch !== beginning && sessionEpoch !== without) {
-      return this.#goOn(request, change);
-    }
-    if (this.#kept !== null && (sessionEpoch === beginning || this.#kept.id === sessionId)) {
-      this.leave(this.#kept.session);
-    }
-    const session = this.#begin(request, change);
-    if (sessionEpoch === without || session.size === 0) return { id: 0, session };
-    this.#lastId = (this.#lastId % epochMax) + 1;
-    this.#kept = { id: this.#lastId, session, usesTopicIds, epoch: 1 };
-    return this.#kept;
+  /**
+   * Finds or creates the session of a request and applies the request's partitions to it.
+   * Returns the response's top-level error if the client must start again with a full fetch.
+   * Throws ClosingError if the broker's limit on cursors or assigned partitions is reached.
+   */
+  open(request: SessionRequest, change: Change): OpenSession | ErrorName {
+    const isFull = request.sessionEpoch === initialEpoch || request.sessionEpoch === finalEpoch;
+    return isFull ? this.#openFull(request, change) : this.#openIncremental(request, change);
   }
 
-  /** It is over, with its answer or by the client's wish. */
-  leave(session: FetchSession): void {
-    session.close();
-    this.#open.delete(session);
-    if (this.#kept?.session === session) this.#kept = null;
+  release(session: FetchSession): void {
+    session.detach();
+    this.#attached.delete(session);
+    this.#cached.delete(session);
   }
 
-  /** The connection is closed. */
+  /** Releases all cursors when the connection has closed. */
   close(): void {
-    for (const session of this.#open) this.leave(session);
+    for (const cached of this.#cached.values()) this.#cache.detach(cached);
+    for (const session of this.#attached) this.release(session);
   }
 
-  #goOn(request: SessionRequest, change: Change): OpenSession | ErrorName {
-    const kept = this.#kept;
-    if (kept === null || kept.id !== request.sessionId) return "FETCH_SESSION_ID_NOT_FOUND";
-    if (kept.epoch !== request.sessionEpoch || kept.session.isUnderWay) {
-      return "INVALID_FETCH_SESSION_EPOCH";
+  #openFull(request: SessionRequest, { wanted }: Change): OpenSession {
+    const previous = this.#cache.get(request.sessionId);
+    if (previous !== undefined) this.#cache.remove(previous);
+    const session = new FetchSession(resolvePartition.bind(null, this.#broker));
+    this.#attach(session, request);
+    this.#update(session, { wanted, forgotten: [] });
+    if (request.sessionEpoch === finalEpoch) return { id: 0, session };
+    const cached = this.#cache.create(session, request);
+    this.#cache.transfer(cached, this);
+    this.#touch(cached);
+    return cached;
+  }
+
+  #openIncremental(request: SessionRequest, change: Change): OpenSession | ErrorName {
+    const cached = this.#cache.get(request.sessionId);
+    if (cached === undefined) return "FETCH_SESSION_ID_NOT_FOUND";
+    const { session } = cached;
+    if (cached.epoch !== request.sessionEpoch) return "INVALID_FETCH_SESSION_EPOCH";
+    if (cached.usesTopicIds !== request.usesTopicIds) return "FETCH_SESSION_TOPIC_ID_ERROR";
+    if (cached.owner !== this || session.isReading) {
+      this.#cache.transfer(cached, this);
+      this.#attach(session, request);
     }
-    if (kept.usesTopicIds !== request.usesTopicIds) return "FETCH_SESSION_TOPIC_ID_ERROR";
-    kept.epoch = (kept.epoch % epochMax) + 1;
-    this.#put(kept.session, change);
-    return kept;
+    this.#touch(cached);
+    cached.epoch = (cached.epoch % epochMax) + 1;
+    this.#update(session, change);
+    if (session.size > 0) return cached;
+    this.#cache.remove(cached);
+    return { id: 0, session };
   }
 
-  #begin({ rackId }: SessionRequest, change: Change): FetchSession {
-    const cursor: FetchCursor<Asked> | Failure = this.#broker.openCursor(this.#caller, rackId);
+  #touch(cached: CachedSession): void {
+    this.#cached.delete(cached.session);
+    this.#cached.set(cached.session, cached);
+    for (const oldest of this.#cached.values()) {
+      if (this.#cached.size <= fetchSessionsPerConnectionMax) return;
+      this.#cache.detach(oldest);
+    }
+  }
+
+  #attach(session: FetchSession, { rackId }: SessionRequest): void {
+    const cursor = this.#broker.openCursor<Asked>(this.#caller, rackId);
     if (isFailure<FetchCursor<Asked>>(cursor)) throw new ClosingError(cursor.message);
-    const session = new FetchSession(cursor, this.#topicIdOf);
-    this.#open.add(session);
-    this.#put(session, change);
-    return session;
+    session.attach(cursor);
+    this.#attached.add(session);
   }
 
-  #put(session: FetchSession, change: Change): void {
-    if (session.change(change)) return;
+  #update(session: FetchSession, change: Change): void {
+    if (session.update(change)) return;
     throw new ClosingError("readers hold as many partitions as they may; read fewer at a time");
   }
+}
+
+function resolvePartition({ metadata }: Broker, named: Named): string | Failure {
+  const { name, topicId, partition } = named;
+  const topicName = name === "" ? metadata.topicName(topicId) : name;
+  if (topicName === undefined) return failure("UNKNOWN_TOPIC_ID", `No topic has the id ${topicId}`);
+  const topic = metadata.topicState(topicName);
+  if ("error" in topic) return topic;
+  if (partition >= 0 && partition < topic.partitions.size) return topic.topicId;
+  return failure("UNKNOWN_TOPIC_OR_PARTITION", `Topic ${topic.name} has no partition ${partition}`);
 }

@@ -1,7 +1,7 @@
 import { errorCode, isFailure } from "@sordini/base";
-import type { FetchedPartition } from "@sordini/broker";
+import type { FetchedPartition, PartitionFailure } from "@sordini/broker";
 import { apis, type RequestOf } from "@sordini/wire";
-import type { Change, FetchResult, Wanted } from "../fetch/fetch-session.ts";
+import type { Change, FetchResult } from "../fetch/fetch-session.ts";
 import { byName, Failures } from "../translate/failures.ts";
 import { type Context, handler } from "./handler.ts";
 
@@ -12,7 +12,7 @@ type FetchRequest = RequestOf<typeof apis.fetch>;
  * leader hints (KIP-951), the epoch where reader and log part (KIP-595), and followers for the
  * clients of their rack (KIP-392).
  *
- * Not done: aborted transactions. The fields of followers are ignored: ours come by another door.
+ * Aborted transactions are not implemented. Follower fields are ignored: brokers replicate by gRPC.
  */
 export const fetch = handler({
   api: apis.fetch,
@@ -27,22 +27,23 @@ export const fetch = handler({
   async handle(request, context) {
     const { fetchSessions } = context;
     const usesTopicIds = context.version >= topicIdsSince;
-    const opened = fetchSessions.enter({ ...request, usesTopicIds }, changeOf(request));
+    const opened = fetchSessions.open({ ...request, usesTopicIds }, changeOf(request));
     if (typeof opened === "string") {
       return { errorCode: errorCode(opened), sessionId: 0, responses: [] };
     }
     const { id: sessionId, session } = opened;
-    const results = await session.next({
+    const isReadCommitted = request.isolationLevel === 1;
+    const { results, sent } = await session.read({
       minBytes: request.minBytes,
       maxWaitMs: request.maxWaitMs,
       bytesMax: request.maxBytes,
-      isolation: request.isolationLevel === 1 ? "readCommitted" : "readUncommitted",
+      isolation: isReadCommitted ? "readCommitted" : "readUncommitted",
     });
     context.onceSent(() => {
-      session.sent(results);
-      if (sessionId === 0) fetchSessions.leave(session);
+      sent();
+      if (sessionId === 0) fetchSessions.release(session);
     });
-    return { errorCode: 0, sessionId, ...responsesOf(results, context) };
+    return { errorCode: 0, sessionId, ...responsesOf(results, context, isReadCommitted) };
   },
 });
 
@@ -76,7 +77,7 @@ const instead = {
 } as const;
 const insteadOfStorageError = { KAFKA_STORAGE_ERROR: "NOT_LEADER_OR_FOLLOWER" } as const;
 
-function responsesOf(results: readonly FetchResult[], context: Context) {
+function responsesOf(results: readonly FetchResult[], context: Context, isReadCommitted: boolean) {
   const { version } = context;
   const failures = new Failures({
     ...context,
@@ -86,43 +87,53 @@ function responsesOf(results: readonly FetchResult[], context: Context) {
       ...(version < storageErrorSince ? insteadOfStorageError : {}),
     },
   });
-  const byTopic = new Map<
-    string,
-    { topic: Wanted; partitions: ReturnType<typeof toPartition>[] }
-  >();
+  const responses: { topic: string; topicId: string; partitions: PartitionResponse[] }[] = [];
   for (const each of results) {
-    const { wanted } = each;
-    const key = wanted.name || wanted.topicId;
-    const topic = byTopic.get(key) ?? { topic: wanted, partitions: [] };
-    byTopic.set(key, topic);
-    topic.partitions.push(toPartition(each, failures));
+    // The response keeps the read order, so it can list a topic more than once, as Kafka's does.
+    const { name, topicId } = each.wanted;
+    let last = responses.at(-1);
+    if (last?.topic !== name || last.topicId !== topicId) {
+      last = { topic: name, topicId, partitions: [] };
+      responses.push(last);
+    }
+    last.partitions.push(toPartition(each, failures, isReadCommitted));
   }
-  const responses = [...byTopic.values()].map(({ topic: { name, topicId }, partitions }) => ({
-    topic: name,
-    topicId,
-    partitions,
-  }));
   return { responses, nodeEndpoints: failures.nodeEndpoints };
 }
 
-function toPartition({ wanted: { partition }, result }: FetchResult, failures: Failures) {
+type PartitionResponse = ReturnType<typeof toPartition>;
+
+function toPartition(each: FetchResult, failures: Failures, isReadCommitted: boolean) {
+  const { wanted, result, isUnknown } = each;
+  const partitionIndex = wanted.partition;
   if (isFailure<FetchedPartition>(result)) {
-    const nothing = { highWatermark: -1, abortedTransactions: null, records: noRecords };
-    const { diverging } = result;
-    if (diverging === undefined) {
-      return { partitionIndex: partition, ...failures.fields(result), ...nothing };
-    }
+    const { diverging, bounds } = result;
+    const empty = {
+      partitionIndex,
+      ...offsetFields(bounds),
+      abortedTransactions: isUnknown ? [] : null,
+      records: noRecords,
+    };
+    if (diverging === undefined) return { ...empty, ...failures.fields(result) };
     const divergingEpoch = { epoch: diverging.epoch, endOffset: diverging.end };
-    return { partitionIndex: partition, errorCode: 0, divergingEpoch, ...nothing };
+    return { ...empty, errorCode: 0, divergingEpoch };
   }
-  const { highWatermark, lastStable: lastStableOffset, logStart: logStartOffset, runs } = result;
-  const { preferredReplica: preferredReadReplica = -1 } = result;
+  const { runs, preferredReplica } = result;
   return {
-    partitionIndex: partition,
+    partitionIndex,
     errorCode: 0,
-    ...{ highWatermark, lastStableOffset, logStartOffset, preferredReadReplica },
-    abortedTransactions: null,
+    ...offsetFields(result),
+    preferredReadReplica: preferredReplica ?? -1,
+    abortedTransactions: isReadCommitted && preferredReplica === undefined ? [] : null,
     records: runs.length === 1 ? (runs[0] as Uint8Array) : Buffer.concat(runs),
+  };
+}
+
+function offsetFields(bounds: PartitionFailure["bounds"]) {
+  return {
+    highWatermark: bounds?.highWatermark ?? -1,
+    lastStableOffset: bounds?.lastStable ?? -1,
+    logStartOffset: bounds?.logStart ?? -1,
   };
 }
 

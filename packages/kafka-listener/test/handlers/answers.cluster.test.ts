@@ -193,7 +193,9 @@ test("epochs tell a reader what it may believe", async () => {
   expect(await ask(-1, 0)).toEqual(["NONE", 0, 2]);
   expect(await ask(0, 7)).toEqual(["NONE", 0, 2]);
   expect(await ask(1, 0)).toEqual(["UNKNOWN_LEADER_EPOCH", -1, -1]);
-  const { partitions } = await fetch(topicId, { offset: 2, lastFetchedEpoch: 5 });
+  const future = await fetch(topicId, { offset: 2, lastFetchedEpoch: 5 });
+  expect(errorName(future.partitions[0]?.errorCode ?? 0)).toBe("OFFSET_OUT_OF_RANGE");
+  const { partitions } = await fetch(topicId, { offset: 3, lastFetchedEpoch: 0 });
   expect(partitions).toMatchObject([{ errorCode: 0, divergingEpoch: { epoch: 0, endOffset: 2 } }]);
 });
 
@@ -311,7 +313,28 @@ test.each([
   const waiting = fetch(null, { session: [sessionId, 1], maxWaitMs: 50 });
   const last = fetch(null, { session: [sessionId, epoch] });
   expect(await waiting).toMatchObject({ errorCode: 0, partitions: [] });
-  expect(await last).toMatchObject({ errorCode: 0, sessionId: 0 });
+  expect((await last).errorCode).toBe(0);
+  expect((await last).sessionId === 0).toBe(epoch === -1);
+});
+
+test("a fetch session reports a new log start, and moves to another connection", async () => {
+  const topicId = await createTopic("moving", 1);
+  await produce(topicId, batchOf("a", "b"));
+  const { sessionId } = await fetch(topicId, { session: [0, 0], offset: 2 });
+  const partitions = [{ partitionIndex: 0, offset: 1 }];
+  const topics = [{ name: "moving", partitions }];
+  await broker.ask(apis.deleteRecords, 2, { topics, timeoutMs: 5000 });
+  const changed = await fetch(null, { session: [sessionId, 1] });
+  expect(changed.partitions).toMatchObject([{ logStartOffset: 1, highWatermark: 2 }]);
+
+  const other = await Conversation.open(cluster.bootstrap.split(",")[0] as string);
+  const request = { maxWaitMs: 0, minBytes: 1, sessionId, sessionEpoch: 2, topics: [] };
+  const moved = await other.ask(apis.fetch, 17, request);
+  expect(moved).toMatchObject({ errorCode: 0, sessionId, responses: [] });
+  const forgottenTopicsData = [{ topicId, partitions: [0] }];
+  const last = { ...request, sessionEpoch: 3, maxWaitMs: 600_000, forgottenTopicsData };
+  expect(await other.ask(apis.fetch, 17, last)).toMatchObject({ errorCode: 0, sessionId: 0 });
+  other.close();
 });
 
 test("a fetch gets the first batch, however little it asks for (KIP-74)", async () => {

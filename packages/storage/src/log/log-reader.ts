@@ -52,13 +52,14 @@ export function readTail(log: ReadableLog, request: ReadRequest): ReadResult | u
   const firstIndex = log.tail.partitionPoint((run) => run.nextOffset > offset);
   for (let index = firstIndex; index < log.tail.length; index++) {
     const run = log.tail.at(index);
-    const taken = takeBatches(run, { offset: nextOffset, end, bytesMax: bytesMax - sizeBytes });
     // The first batch comes whole even when it is too large (KIP-74).
-    const isAll = taken.bytes.length > 0 && (sizeBytes === 0 || taken.fits);
-    if (!isAll) break;
-    runs.push(taken.bytes);
+    const isStrict = sizeBytes > 0 || request.isStrict === true;
+    const rest = { offset: nextOffset, end, bytesMax: bytesMax - sizeBytes, isStrict };
+    const taken = takeBatches(run, rest);
+    if (taken.bytes.length > 0) runs.push(taken.bytes);
     sizeBytes += taken.bytes.length;
     nextOffset = taken.nextOffset;
+    if (taken.isLimited) return { runs, sizeBytes, nextOffset, isLimited: true };
     if (nextOffset < run.nextOffset) break;
   }
   return { runs, sizeBytes, nextOffset };
@@ -70,17 +71,19 @@ type FoundRun = Pick<AppendRun, "bytes" | "baseOffset" | "nextOffset">;
 interface Taken {
   readonly bytes: Uint8Array;
   readonly nextOffset: Offset;
-  /** False for a first batch that is larger than what was asked for. */
-  readonly fits: boolean;
+  /** The next batch does not fit. */
+  readonly isLimited: boolean;
 }
 
 /**
- * The batches of `run` from the one that contains `offset`: at least one if it begins below `end`.
+ * The batches of `run` from the one that contains `offset`. Unless the request is strict, that is
+ * at least one if it begins below `end`.
  */
-function takeBatches(run: FoundRun, { offset, end, bytesMax }: ReadRequest): Taken {
+function takeBatches(run: FoundRun, request: ReadRequest): Taken {
+  const { offset, end, bytesMax, isStrict = false } = request;
   const { bytes } = run;
   if (offset <= run.baseOffset && run.nextOffset <= end && bytes.length <= bytesMax) {
-    return { bytes, nextOffset: run.nextOffset, fits: true };
+    return { bytes, nextOffset: run.nextOffset, isLimited: false };
   }
   let start = 0;
   while (start < bytes.length && nextOffsetAt(bytes, start) <= offset) {
@@ -90,11 +93,13 @@ function takeBatches(run: FoundRun, { offset, end, bytesMax }: ReadRequest): Tak
   let nextOffset = offset;
   while (at < bytes.length && baseOffsetAt(bytes, at) < end) {
     const size = batchSizeAt(bytes, at);
-    if (at > start && at + size - start > bytesMax) break;
+    if ((isStrict || at > start) && at + size - start > bytesMax) {
+      return { bytes: bytes.subarray(start, at), nextOffset, isLimited: true };
+    }
     nextOffset = nextOffsetAt(bytes, at);
     at += size;
   }
-  return { bytes: bytes.subarray(start, at), nextOffset, fits: at - start <= bytesMax };
+  return { bytes: bytes.subarray(start, at), nextOffset, isLimited: false };
 }
 
 /** Where a batch stands that begins at or after `offset`, at which the one before it ended. */
@@ -175,7 +180,8 @@ export class LogReader {
       this.#checkIntact(result);
       // A cleaner's gap, unless a batch that was passed over claims too few offsets.
       const isInGap = result.runs[0] === undefined || baseOffsetAt(result.runs[0], 0) > offset;
-      if (isInGap && place.offset < offset) await this.#walkTo(offset, place);
+      const isTooLarge = result.sizeBytes === 0 && result.isLimited === true;
+      if (isInGap && !isTooLarge && place.offset < offset) await this.#walkTo(offset, place);
       return result;
     });
     return found ?? nothing(request);
@@ -270,6 +276,10 @@ export class LogReader {
     const wanted = Math.min(Math.max(request.bytesMax, readBytesMin), readBytesMax);
     let bytes = await bytesAt(place, wanted);
     const sizeBytes = claimedSize(bytes);
+    const isFirst = place.offset === request.offset;
+    if (request.isStrict === true && isFirst && sizeBytes > request.bytesMax) {
+      return { ...nothing(request), isLimited: true };
+    }
     // As for a reader whose credit ends in the middle of a batch: no more is read again than that.
     const isCut = sizeBytes > bytes.length && sizeBytes <= readBytesMax;
     if (isCut) bytes = await bytesAt(place, sizeBytes + offsetBytes);
@@ -278,8 +288,12 @@ export class LogReader {
       return this.#readFurtherOn(place, request);
     }
     const end = placeBehind(place, run);
-    await this.#checkOrder(end, bytes.subarray(run.bytes.length));
-    return this.#resultOf(takeBatches(run, request), { run, end });
+    const behind = bytes.subarray(run.bytes.length);
+    await this.#checkOrder(end, behind);
+    const taken = takeBatches(run, request);
+    const hasNext = taken.nextOffset === run.nextOffset && run.nextOffset < request.end;
+    const isNextTooLarge = hasNext && taken.bytes.length + claimedSize(behind) > request.bytesMax;
+    return this.#resultOf({ ...taken, isLimited: taken.isLimited || isNextTooLarge }, { run, end });
   }
 
   /** The batch is further on than one read, or larger. */
@@ -298,13 +312,14 @@ export class LogReader {
 
   /** What was taken of a run that ends at `end`; a sequential reader comes back for the rest. */
   #resultOf(
-    { bytes, nextOffset }: Taken,
+    { bytes, nextOffset, isLimited }: Taken,
     { run, end }: { readonly run: FoundRun; readonly end: Place },
   ): ReadResult {
-    if (bytes.length === 0) return { runs: [], sizeBytes: 0, nextOffset };
+    const limited = isLimited ? { isLimited } : {};
+    if (bytes.length === 0) return { runs: [], sizeBytes: 0, nextOffset, ...limited };
     const left = run.bytes.byteOffset + run.bytes.length - (bytes.byteOffset + bytes.length);
     this.#remember({ ...end, position: end.position - left, offset: nextOffset });
-    return { runs: [bytes], sizeBytes: bytes.length, nextOffset };
+    return { runs: [bytes], sizeBytes: bytes.length, nextOffset, ...limited };
   }
 
   /**

@@ -1,0 +1,103 @@
+import type { Offset } from "@sordini/base";
+import type { FetchedPartition, FetchPartition, PartitionFailure } from "../api.ts";
+import type { Readable, ReplicaObserver } from "../replicas/readable.ts";
+
+/** One partition of a fetch cursor: its position, and what the current round has read of it. */
+export class CursorPartition<P extends FetchPartition> implements ReplicaObserver {
+  readonly asked: P;
+  readonly #onChanged: (partition: CursorPartition<P>) => void;
+  /** The replica that reports changes; null before the first read. */
+  #replica: Readable | null = null;
+  /** Partitions are read in ascending order of rank. */
+  rank: number;
+  nextOffset: Offset;
+  /** The replica may have changed since the cursor last checked it. */
+  hasChanged = true;
+  hasAwaitedLeader = false;
+  isRemoved = false;
+
+  /** What the next response will say about this partition; null if it says nothing. */
+  result: FetchedPartition | PartitionFailure | null = null;
+  /** The partition's share of the response's size limit, which can exceed `sizeBytes`. */
+  chargedBytes = 0;
+  /** The bytes that count towards the round's `minBytes`. */
+  availableBytes = 0;
+  /** The next batch does not fit into the current response. */
+  isLimited = false;
+
+  constructor(asked: P, rank: number, onChanged: (partition: CursorPartition<P>) => void) {
+    this.asked = asked;
+    this.rank = rank;
+    this.nextOffset = asked.offset;
+    this.#onChanged = onChanged;
+  }
+
+  /** The next read. The client's `lastEpoch` only describes the offset that it asked for. */
+  get next(): FetchPartition {
+    const { asked, nextOffset } = this;
+    if (nextOffset === asked.offset) return asked;
+    return { ...asked, offset: nextOffset, lastEpoch: -1 };
+  }
+
+  get hasFailed(): boolean {
+    return this.result !== null && "error" in this.result;
+  }
+
+  /** The size of the batches that have been read for the next response. */
+  get sizeBytes(): number {
+    return this.#fetched?.sizeBytes ?? 0;
+  }
+
+  get #fetched(): FetchedPartition | null {
+    return this.result === null || "error" in this.result ? null : this.result;
+  }
+
+  /** Appends the batches of a read to the result, and takes over its offsets. */
+  add(read: FetchedPartition): void {
+    const before = this.#fetched;
+    this.nextOffset = read.nextOffset;
+    if (before === null || before.sizeBytes === 0) {
+      this.result = read;
+      return;
+    }
+    const runs = [...before.runs, ...read.runs];
+    this.result = { ...read, runs, sizeBytes: before.sizeBytes + read.sizeBytes };
+  }
+
+  /** Clears the state of the current round. */
+  clear(): void {
+    this.result = null;
+    this.chargedBytes = 0;
+    this.availableBytes = 0;
+    this.isLimited = false;
+  }
+
+  /** Subscribes to the changes of `replica`, instead of those of the previous one. */
+  watch(replica: Readable): void {
+    if (replica === this.#replica) return;
+    this.#replica?.unobserve(this);
+    this.#replica = replica;
+    replica.observe(this);
+  }
+
+  remove(): void {
+    this.isRemoved = true;
+    this.#replica?.unobserve(this);
+  }
+
+  onBegun(): void {
+    this.#onChanged(this);
+  }
+
+  onCommitted(): void {
+    this.#onChanged(this);
+  }
+
+  onLogStartRaised(): void {
+    this.#onChanged(this);
+  }
+
+  onEnded(): void {
+    this.#onChanged(this);
+  }
+}
