@@ -5,7 +5,6 @@ import { VirtualTime } from "./virtual-time.ts";
 class PacedWork {
   readonly time = new VirtualTime();
   bytesPerSecond = 1000;
-  isWanted = true;
   readonly pace = new Pace({
     clock: this.time,
     timers: this.time,
@@ -17,7 +16,7 @@ class PacedWork {
     const startMs = this.time.monotonicMs();
     let result: { afterMs: number; mayGoOn: boolean } | undefined;
     void this.pace
-      .take(bytes, () => this.isWanted)
+      .take(bytes)
       .then((mayGoOn) => (result = { afterMs: this.time.monotonicMs() - startMs, mayGoOn }));
     await this.time.until(() => result !== undefined, 1_000_000);
     return result as { afterMs: number; mayGoOn: boolean };
@@ -38,14 +37,13 @@ test("another rate holds at once, also for what is owed", async () => {
   expect((await work.take(1)).afterMs).toBeLessThan(8000);
 });
 
-test("nobody waits for work that is over", async () => {
+test("cancel and stop end a wait at once", async () => {
   const work = new PacedWork();
   await work.take(1_000_000);
-  void work.time.after(100, () => (work.isWanted = false));
+  void work.time.after(100, () => work.pace.cancel());
   const { afterMs, mayGoOn } = await work.take(1);
   expect(mayGoOn).toBe(false);
-  expect(afterMs).toBeLessThan(1500);
-  work.isWanted = true;
+  expect(afterMs).toBe(100);
   void work.time.after(100, () => work.pace.stop());
   expect(await work.take(1)).toMatchObject({ mayGoOn: false });
 });

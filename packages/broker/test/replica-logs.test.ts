@@ -37,11 +37,9 @@ test("a log that is about to be deleted is not found, and the next one begins em
   const old = (await done(time, logs.create(id, config))) as PartitionLog;
   old.append({ bytes: batchOf(["a"]), baseOffset: 0, nextOffset: 1 });
   expect(logs.find(id)).toBe(old);
-  const { promise: idle, resolve: isIdle } = Promise.withResolvers<void>();
-  const deleted = logs.delete(id, idle);
-  expect(logs.find(id)).toBeUndefined(); // while other work on it ends, too
+  const deleted = logs.delete(id);
+  expect(logs.find(id)).toBeUndefined();
   const creating = logs.create(id, config);
-  isIdle();
   expect(logs.find(id)).toBeUndefined();
   await done(time, deleted);
   const next = (await done(time, creating)) as PartitionLog;

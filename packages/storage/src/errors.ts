@@ -13,6 +13,11 @@ export class LogDamagedError extends Error {
   override readonly name = "LogDamagedError";
 }
 
+/** The log was closed before the job began: it was deleted or quarantined, or the node stops. */
+export class LogClosedError extends Error {
+  override readonly name = "LogClosedError";
+}
+
 export function storageFailure(message: string): Failure {
   return { error: "KAFKA_STORAGE_ERROR", message };
 }
@@ -26,6 +31,7 @@ export function storageErrorOr(error: unknown): Error {
   const isOfStorage =
     error instanceof FileError ||
     error instanceof LogDamagedError ||
+    error instanceof LogClosedError ||
     error instanceof DirectoryOfflineError ||
     error instanceof MalformedError;
   if (isOfStorage) return error;

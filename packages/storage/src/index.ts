@@ -1,9 +1,15 @@
 export { dirtyRatioOf } from "./cleaning/dirty-part.ts";
 export { findKafkasLogs, refuseKafkasLogs } from "./directory/foreign-logs.ts";
 export { Gate } from "./directory/gate.ts";
+export { LogOperations } from "./directory/log-operations.ts";
 export { type MetaProperties, readMetaProperties } from "./directory/meta-properties.ts";
 export * from "./directory/open-log-directory.ts";
-export { DirectoryOfflineError, LogDamagedError, storageErrorOr } from "./errors.ts";
+export {
+  DirectoryOfflineError,
+  LogClosedError,
+  LogDamagedError,
+  storageErrorOr,
+} from "./errors.ts";
 export { defaultLimits, type StorageLimits } from "./limits.ts";
 export { logDirectoryName, parseLogDirectoryName, parseSegmentName } from "./log/names.ts";
 export { adviceOn } from "./ports/advice.ts";

@@ -91,6 +91,12 @@ export interface ReadResult {
   readonly isLimited?: true;
 }
 
+/**
+ * The log of one replica. Every method that returns a promise is a job of the log: deleting or
+ * quarantining the log, or closing its directory, waits for the running jobs, and later ones reject
+ * with LogClosedError. A corrupt log can be read, and jobs that would change it reject with
+ * LogDamagedError (docs/adr/0028).
+ */
 export interface PartitionLog {
   readonly id: LogId;
   readonly config: LogConfig;
@@ -104,7 +110,7 @@ export interface PartitionLog {
   readonly durableEnd: Offset;
   readonly epochs: EpochHistory;
   readonly sizeBytes: number;
-  /** False once the directory went offline (I26): appends are refused, reads may still work. */
+  /** False once the log is corrupt or closing, or its directory is offline (I26): no appends. */
   readonly online: boolean;
 
   /**
@@ -118,8 +124,9 @@ export interface PartitionLog {
    */
   beginEpoch(epoch: number): void;
   /**
-   * From memory when the tail holds the offset (then synchronously), else from segment files. Empty
-   * when the log start passed `offset` meanwhile. Rejects with LogDamagedError or FileError.
+   * From memory when the tail holds the offset (then synchronously), else from segment files. A
+   * read from files waits for a running truncation, and is empty if that removes `offset`. Rejects
+   * with LogDamagedError or FileError.
    */
   read(request: ReadRequest): ReadResult | Promise<ReadResult>;
   /**
@@ -136,7 +143,8 @@ export interface PartitionLog {
   /**
    * Drops everything at or after `offset`, durably, before it resolves; a batch that `offset` lies
    * inside goes as a whole. Below the log start, which may rise before its turn comes, nothing is
-   * left. No append until it resolves (asserted). Rejects with LogDamagedError or FileError.
+   * left. It first stops the cleaner and waits for it and for running reads. No append until it
+   * resolves (asserted). Rejects with LogDamagedError or FileError.
    */
   truncateTo(offset: Offset): Promise<void>;
   /**
@@ -145,10 +153,7 @@ export interface PartitionLog {
    * it resolves (asserted).
    */
   truncateFullyAndStartAt(offset: Offset, snapshot?: LogSnapshot | null): Promise<void>;
-  /**
-   * Raises logStart; whole segments below it are removed. Not of a log that was found damaged: its
-   * files are what a repair has left.
-   */
+  /** Raises logStart, and removes the segments below it once no read is using them. */
   raiseLogStart(offset: Offset): Promise<void>;
   /**
    * Where the log may start, since retention no longer keeps what is below: never above
@@ -162,8 +167,8 @@ export interface PartitionLog {
   dirtyPart(highWatermark: Offset): DirtyPart | null;
   /**
    * Drops records that have a later one of the same key below `highWatermark`, while everything
-   * else goes on. Offsets stay, and have holes. One pass at a time; whoever closes the directory
-   * stops it first. Null: it was stopped, or there was nothing to do. Rejects with FileError or
+   * else goes on. Offsets stay, and have holes. One pass runs at a time; a truncation or closing
+   * the log stops it. Null: it was stopped, or there was nothing to do. Rejects with FileError or
    * LogDamagedError; a full disk leaves the log as it was.
    */
   clean(options: CleaningOptions): Promise<CleaningReport | null>;

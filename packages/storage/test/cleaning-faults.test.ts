@@ -11,7 +11,7 @@ import {
   recordsIn,
   recordsOf,
 } from "./cleaning-world.ts";
-import { config, createLog, logId, memoryFiles, readAll, TestClock } from "./world.ts";
+import { createLog, logId, memoryFiles, readAll, TestClock } from "./world.ts";
 
 // What may happen to a log, or to its disk, while a cleaner works on it.
 
@@ -103,17 +103,24 @@ test("a swap that recovery found in the page cache survives a loss of power in i
 test.each([3, 12])("a pass ends when its log is truncated and refilled up to %i", async (end) => {
   for (let cutAt = 1; ; cutAt++) {
     const { opened, log } = await dirtyLog();
-    let expected = await lastValues(log);
-    let count = 0;
-    const pace = async (): Promise<boolean> => {
-      if (++count !== cutAt) return true;
+    let refilled = Promise.resolve(await lastValues(log));
+    const refill = async () => {
       await log.truncateTo(3);
       fill(log, { epoch: 1, end });
       await opened.directory.flush();
-      expected = await lastValues(log);
+      return lastValues(log);
+    };
+    let count = 0;
+    // The truncation ends only if it interrupts the wait for the rate limit.
+    const pace = async (): Promise<boolean> => {
+      if (++count !== cutAt) return true;
+      refilled = refill();
+      await refilled;
       return true;
     };
-    await log.clean(cleaningUpTo(log.logEnd, { pace }));
+    const report = await log.clean(cleaningUpTo(log.logEnd, { pace }));
+    const expected = await refilled;
+    expect(report === null).toBe(count === cutAt);
     expect(await lastValues(log)).toEqual(expected);
     if (count < cutAt) break;
   }
@@ -147,46 +154,4 @@ test("a log in the place of a damaged one is not read from that one's files", as
   const before = await lastValues(log);
   await log.clean(cleaningUpTo(12));
   expect(await lastValues(log)).toEqual(before);
-});
-
-/** While a cleaner is held up by such an operation, its log is found damaged and is replaced. */
-async function replacedUnderCleaner(isSlow: (what: { kind: string; path: string }) => boolean) {
-  const { files, opened, log: damaged } = await dirtyLog({ segmentBytesMax: 200 });
-  damaged.reconfigure({ ...config, compaction, segmentBytesMax: 1000 });
-  const [isHeld, mayGoOn] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
-  files.onOperation = (operation) => {
-    if (!isSlow(operation)) return undefined;
-    files.onOperation = undefined;
-    isHeld.resolve();
-    return mayGoOn.promise;
-  };
-  const cleaning = damaged.clean(cleaningUpTo(12)).catch(() => null);
-  await isHeld.promise;
-  const active = files.paths().findLast((path) => path.endsWith(".log")) as string;
-  const file = await files.open(active, "write");
-  await file.write([new Uint8Array(100)], 0);
-  await file.close();
-  await expect(readAll(damaged)).rejects.toThrow(LogDamagedError);
-  await opened.directory.setAside(damaged.id, "damaged");
-  const log = await createLog(opened, logId(0), { compaction, segmentBytesMax: 200 });
-  fill(log, { epoch: 0, end: 12 });
-  await opened.directory.flush();
-  const records = await recordsIn(log);
-  mayGoOn.resolve();
-  await cleaning;
-  return { files, log, records };
-}
-
-test("the swap in a damaged log is not written down for the log in its place", async () => {
-  const { files, records } = await replacedUnderCleaner(
-    ({ kind, path }) => kind === "syncDirectory" && path.includes(logId(0).topicId),
-  );
-  expect(await recordsIn(await restarted(files))).toEqual(records);
-});
-
-test("who tidies up in a damaged log removes nothing of the log in its place", async () => {
-  const { log, records } = await replacedUnderCleaner(
-    ({ kind, path }) => kind === "remove" && path.endsWith(".timeindex"),
-  );
-  expect(await recordsIn(log)).toEqual(records);
 });

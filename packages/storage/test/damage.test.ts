@@ -157,7 +157,7 @@ describe("bit flips", () => {
     });
   });
 
-  test("are not what a reader sees whose records are cut away meanwhile", async () => {
+  test("are not what a reader sees whose records are truncated meanwhile", async () => {
     const { files } = await twoSegments();
     const opened = await openOn(files);
     const log = opened.directory.get(logId(0)) as PartitionLog;
@@ -171,9 +171,14 @@ describe("bit flips", () => {
     };
     const reading = log.read({ offset: 5, bytesMax: 1000, end: 40 });
     for (let turn = 0; turn < 60; turn++) await Promise.resolve();
-    await log.truncateTo(5);
+    const truncating = log.truncateTo(5);
+    await new Promise(setImmediate);
+    const later = log.read({ offset: 5, bytesMax: 1000, end: 40 });
+    expect(log.logEnd).toBe(40); // The truncation waits for the first read, and the second for it.
     readOn();
-    expect(await reading).toMatchObject({ runs: [], nextOffset: 5 });
+    await truncating;
+    expect((await reading).nextOffset).toBeGreaterThan(5);
+    expect(await later).toMatchObject({ runs: [], nextOffset: 5 });
     expect([log.online, opened.directory.damaged()]).toEqual([true, []]);
   });
 
@@ -198,27 +203,38 @@ describe("bit flips", () => {
     return { disk, opened, log, reached, gate, findDamage };
   }
 
-  test("leave all files to a repair, also where the log's start was about to rise", async () => {
-    const isJournal = (kind: string, target: string) => kind === "sync" && /journal/.test(target);
-    const { disk, log, reached, gate, findDamage } = await rottenLog(isJournal);
+  test("leave all files to a repair", async () => {
+    const { disk, log, findDamage } = await rottenLog(() => false);
     const before = disk.paths();
-    const raising = log.raiseLogStart(40);
+    await findDamage();
+    await expect(log.raiseLogStart(40)).rejects.toThrow(LogDamagedError);
+    await expect(log.truncateFullyAndStartAt(40)).rejects.toThrow(LogDamagedError);
+    expect([log.logStart, disk.paths()]).toEqual([0, before]);
+  });
+
+  test("that are found while the start rises are recorded with the files that remain", async () => {
+    const isJournal = (kind: string, target: string) => kind === "sync" && /journal/.test(target);
+    const { disk, opened, log, reached, gate, findDamage } = await rottenLog(isJournal);
+    const raising = log.raiseLogStart(30);
     await reached;
     await findDamage();
     gate.goOn();
     await raising;
-    await log.raiseLogStart(40);
-    expect([log.logStart, disk.paths()]).toEqual([0, before]);
+    await new Promise(setImmediate); // The corruption is journaled after the change has ended.
+    await opened.directory.flush();
+    const { directory: restarted } = await openOn(disk.kill());
+    expect(restarted.damaged()).toMatchObject([{ id: logId(0) }]);
+    expect(await restarted.survey(logId(0))).toMatchObject({ logStart: 30, gone: [] });
   });
 
-  test("that are found while the log is cut are still known after a crash", async () => {
+  test("that a read finds after waiting for a truncation are known after a crash", async () => {
     const isCut = (kind: string, target: string) => kind === "truncate" && target.endsWith(".log");
     const { disk, opened, log, reached, gate, findDamage } = await rottenLog(isCut);
-    const cutting = log.truncateTo(30);
+    const truncating = log.truncateTo(30);
     await reached;
-    await findDamage();
+    const finding = findDamage();
     gate.goOn();
-    await cutting;
+    await Promise.all([truncating, finding]);
     await opened.directory.flush();
     expect((await openOn(disk.kill())).directory.damaged()).toMatchObject([{ id: logId(0) }]);
   });

@@ -375,9 +375,10 @@ describe("what is left of a log", () => {
     const [segment] = folders(files) as [string];
     files.plant(segment, new Uint8Array(files.bytesOf(segment).length));
     await expect(readAll(log)).rejects.toThrow(LogDamagedError);
-    await again.directory.setAside(log.id, "damaged");
+    const quarantining = again.directory.setAside(log.id, "damaged");
+    await untilNextTurn();
     isAside.resolve();
-    await storing;
+    await Promise.all([storing, quarantining]);
     expect(again.directory.outage).toBeNull();
   });
 

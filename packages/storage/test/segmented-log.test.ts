@@ -227,25 +227,19 @@ describe("removing", () => {
     expect(Buffer.compare(await readAll(found), all)).toBe(0);
   });
 
-  test("a read that a truncation overtook leads no later one astray", async () => {
+  test("a read that a truncation waited for leads no later one astray", async () => {
     const { world, log, files } = await opened({ segmentBytesMax: 1 << 20 });
     appendMany(log, 40, { valueBytes: 1000 });
     await world.directory.flush();
-    const { promise: isCut, resolve: cut } = Promise.withResolvers<void>();
     const { promise: isCutting, resolve: cutting } = Promise.withResolvers<void>();
     files.onOperation = ({ kind }) => (kind === "read" ? isCutting : undefined);
     const offsets = Array.from({ length: 30 }, (_, offset) => offset);
     const overtaken = offsets.map(async (offset) => log.read({ offset, bytesMax: 1, end: 40 }));
     await new Promise(setImmediate); // by then they have asked the disk
-    files.onOperation = ({ kind }) => {
-      if (kind !== "truncate") return undefined;
-      cutting();
-      return isCut;
-    };
     const truncating = log.truncateTo(1);
-    await Promise.all(overtaken);
-    cut();
-    await truncating;
+    await new Promise(setImmediate);
+    cutting();
+    await Promise.all([...overtaken, truncating]);
     files.onOperation = undefined;
     appendMany(log, 80, { epoch: 1, valueBytes: 1 });
     await world.directory.flush();

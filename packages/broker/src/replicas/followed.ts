@@ -278,7 +278,7 @@ export class Followed implements Role, Readable {
       this.#partition.producers.forget();
       if (action.kind === "truncate") await log.truncateTo(action.to);
       else await log.truncateFullyAndStartAt(action.at, producers);
-      fill?.();
+      if (log.online) fill?.(); // A truncation also completes on a log that is being closed.
       truncated(follower, log);
     });
   }

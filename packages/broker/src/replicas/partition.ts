@@ -1,7 +1,7 @@
 import { assert, type Failure, type Offset } from "@sordini/base";
 import { isInternalTopic, type PartitionRef, type TopicConfig } from "@sordini/metadata";
 import { newReplica, type Replica, takeOffline } from "@sordini/replication";
-import { type PartitionLog, storageErrorOr } from "@sordini/storage";
+import { LogClosedError, type PartitionLog, storageErrorOr } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
 import { type ProducerCensus, ProducerHistory } from "./producer-history.ts";
 
@@ -129,13 +129,9 @@ export class Partition implements ReplicaView {
       });
   }
 
-  /** Resolves when the work queued so far is done. */
-  whenIdle(): Promise<void> {
-    return this.#work;
-  }
-
   /** Work on the log was rejected. Throws what is no error of a disk: a broken invariant. */
   failed(error: unknown): void {
+    if (error instanceof LogClosedError) return; // The log is being removed, or the broker stops.
     this.#host.failed(this, storageErrorOr(error));
   }
 

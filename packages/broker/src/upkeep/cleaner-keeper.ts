@@ -4,6 +4,7 @@ import {
   type CleaningReport,
   type DirtyPart,
   dirtyRatioOf,
+  LogClosedError,
   storageErrorOr,
 } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
@@ -111,15 +112,18 @@ export class CleanerKeeper {
         keptBatches: lastBatchesOf(producers),
         mapBytesMax: view.setting("log.cleaner.dedupe.buffer.size"),
         secret: [rng.uint32(), rng.uint32(), rng.uint32(), rng.uint32()],
-        pace: (bytes) => this.#pace.take(bytes, () => log.online),
+        pace: (bytes) => this.#pace.take(bytes),
       });
       if (report === null) return false;
       this.#tell(partition, report, clock.monotonicMs() - startedMs);
       return report.end > part.from;
     } catch (error) {
+      if (error instanceof LogClosedError) return false;
       const fields = { partition: partition.name, error: String(storageErrorOr(error)) };
       sink.error("cleaning failed", fields);
       return false;
+    } finally {
+      this.#pace.cancel(); // A pass that its log has stopped leaves its wait behind.
     }
   }
 

@@ -11,7 +11,7 @@ export class Pace {
   readonly #bytesPerSecond: () => number;
   #owedBytes = 0;
   #seenMs: Millis = 0;
-  #wait: { readonly timer: Timer; readonly end: () => void } | null = null;
+  #wait: { readonly timer: Timer; readonly end: (isDue: boolean) => void } | null = null;
   #isStopped = false;
 
   constructor(options: {
@@ -26,24 +26,30 @@ export class Pace {
   }
 
   /**
-   * Resolves when so many bytes more may be moved. False: the work is to end, since that was said
-   * or since it is not wanted any more. One at a time.
+   * Resolves to true when `bytes` more may be moved, or to false after `cancel` or `stop`. Only one
+   * call may wait at a time.
    */
-  async take(bytes: number, isWanted: () => boolean): Promise<boolean> {
+  async take(bytes: number): Promise<boolean> {
     for (;;) {
-      if (this.#isStopped || !isWanted()) return false;
+      if (this.#isStopped) return false;
       const waitMs = this.#waitMs();
       if (waitMs < 1) break; // no timer is that short
-      await this.#sleep(Math.min(waitMs, paceLookMsMax));
+      if (!(await this.#sleep(Math.min(waitMs, paceLookMsMax)))) return false;
     }
     this.#owedBytes += bytes;
     return true;
   }
 
+  /** Ends the `take` that is waiting, if there is one. */
+  cancel(): void {
+    this.#wait?.timer.cancel();
+    this.#wait?.end(false);
+  }
+
+  /** Ends the waiting `take` and all later ones. */
   stop(): void {
     this.#isStopped = true;
-    this.#wait?.timer.cancel();
-    this.#wait?.end();
+    this.cancel();
   }
 
   /** Until nothing is owed any more, at the rate of now. */
@@ -54,13 +60,14 @@ export class Pace {
     return (this.#owedBytes / rate) * 1000;
   }
 
-  #sleep(delayMs: Millis): Promise<void> {
+  /** Resolves to false if the wait is cancelled. */
+  #sleep(delayMs: Millis): Promise<boolean> {
     return new Promise((resolve) => {
-      const end = (): void => {
+      const end = (isDue: boolean): void => {
         this.#wait = null;
-        resolve();
+        resolve(isDue);
       };
-      this.#wait = { timer: this.#timers.after(delayMs, end), end };
+      this.#wait = { timer: this.#timers.after(delayMs, () => end(true)), end };
     });
   }
 }

@@ -393,9 +393,10 @@ export class PartitionManager {
       return;
     }
     log.warn("replaces a damaged replica from its leader", fields);
+    partition.close();
+    const quarantining = logs.setAside(partition.ref, "damaged");
     partition.exclusively(async () => {
-      partition.close();
-      const path = await logs.setAside(partition.ref, "damaged");
+      const path = await quarantining;
       log.warn("moved a damaged log aside", { partition: partition.name, path });
     });
   }
@@ -439,7 +440,7 @@ export class PartitionManager {
     const what = `${partition.name} is not a replica of this broker any more`;
     partition.rest(failure("NOT_LEADER_OR_FOLLOWER", what));
     log.info("deletes a log", { partition: partition.name });
-    const deleted = logs.delete(partition.ref, partition.whenIdle());
+    const deleted = logs.delete(partition.ref);
     partition.exclusively(() => deleted);
   }
 }

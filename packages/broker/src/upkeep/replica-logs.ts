@@ -4,8 +4,6 @@ import {
   type Failure,
   failure,
   isFailure,
-  type PartitionKey,
-  partitionKey,
 } from "@sordini/base";
 import {
   type AsideReason,
@@ -15,6 +13,7 @@ import {
   type LogDirectory,
   type LogDirectoryEvents,
   type LogId,
+  LogOperations,
   type PartitionLog,
 } from "@sordini/storage";
 import type { TopicConfig } from "@sordini/metadata";
@@ -28,8 +27,8 @@ export type OpenLogDirectory = (events: LogDirectoryEvents) => Promise<LogDirect
 /** The logs of all of this broker's log directories, as if they were in one. */
 export class ReplicaLogs {
   readonly #directories: readonly LogDirectory[];
-  /** Deletions under way: the same id is created anew only after them. */
-  readonly #deletions = new Map<PartitionKey, Promise<void>>();
+  /** Orders them across directories: a replica's next log may be created in another one. */
+  readonly #operations = new LogOperations();
   /** Logs that were found missing. */
   readonly #noted: Promise<Failure | null>[] = [];
   /** Thousands at once would stand between the Raft log and its disk. */
@@ -96,7 +95,7 @@ export class ReplicaLogs {
 
   /** Undefined also for one whose deletion is under way: `create` waits for its end. */
   find(id: LogId): PartitionLog | undefined {
-    return this.#deletions.has(keyOf(id)) ? undefined : this.#directoryOf(id)?.get(id);
+    return this.#operations.has(id) ? undefined : this.#directoryOf(id)?.get(id);
   }
 
   *all(): Generator<PartitionLog, void> {
@@ -105,7 +104,7 @@ export class ReplicaLogs {
 
   /** Why the replica's log must not be used; undefined for a healthy or a missing one. */
   damageOf({ topicId, partition }: LogId): string | undefined {
-    if (this.#deletions.has(partitionKey(topicId, partition))) return undefined;
+    if (this.#operations.has({ topicId, partition })) return undefined;
     for (const { log } of this.damaged()) {
       if (log.id.topicId === topicId && log.id.partition === partition) return log.reason;
     }
@@ -136,9 +135,8 @@ export class ReplicaLogs {
   /**
    * Creates the log in the directory that holds the fewest. KAFKA_STORAGE_ERROR when none works.
    */
-  async create(id: LogId, config: LogConfig): Promise<PartitionLog | Failure> {
-    await this.#deletions.get(keyOf(id));
-    return this.#creations.pass(() => this.#create(id, config));
+  create(id: LogId, config: LogConfig): Promise<PartitionLog | Failure> {
+    return this.#operations.run(id, () => this.#creations.pass(() => this.#create(id, config)));
   }
 
   async #create(id: LogId, config: LogConfig): Promise<PartitionLog | Failure> {
@@ -158,7 +156,7 @@ export class ReplicaLogs {
   noteMissing(id: LogId): Promise<Failure | null> | null {
     const directory = this.#directories.find(({ lostTrack }) => lostTrack !== null);
     if (directory === undefined) return null;
-    const noted = directory.noteMissing(id);
+    const noted = this.#operations.run(id, () => directory.noteMissing(id));
     this.#noted.push(noted);
     return noted;
   }
@@ -170,10 +168,9 @@ export class ReplicaLogs {
     for (const directory of this.#directories) directory.foundTrack();
   }
 
-  /** Deletes the log once `idle` has resolved: nobody finds it from now on. */
-  delete(id: LogId, idle: Promise<void>): Promise<void> {
-    return this.#remove(id, async () => {
-      await idle;
+  /** Closes the log, which waits for its jobs, and deletes it. `find` no longer returns it. */
+  delete(id: LogId): Promise<void> {
+    return this.#operations.run(id, async () => {
       const directory = this.#directoryOf(id) ?? this.#directoryOfDamaged(id);
       const isWritable = directory?.online === true || directory?.outage === "exhausted";
       if (isWritable) await directory.delete(id);
@@ -182,23 +179,10 @@ export class ReplicaLogs {
 
   /** As `delete`, but its files are kept: the path of the folder that holds them, null for none. */
   setAside(id: LogId, why: AsideReason): Promise<string | null> {
-    return this.#remove(id, async () => {
+    return this.#operations.run(id, async () => {
       const directory = this.#directoryOf(id) ?? this.#directoryOfDamaged(id);
       return directory?.online === true ? directory.setAside(id, why) : null;
     });
-  }
-
-  async #remove<T>(id: LogId, remove: () => Promise<T>): Promise<T> {
-    const key = keyOf(id);
-    const removal = remove();
-    const deletion = removal.then(() => undefined);
-    this.#deletions.set(key, deletion);
-    try {
-      await deletion;
-      return await removal;
-    } finally {
-      if (this.#deletions.get(key) === deletion) this.#deletions.delete(key);
-    }
   }
 
   async close(): Promise<void> {
@@ -214,10 +198,6 @@ export class ReplicaLogs {
   #directoryOf(id: LogId): LogDirectory | undefined {
     return this.#directories.find((directory) => directory.get(id) !== undefined);
   }
-}
-
-function keyOf({ topicId, partition }: LogId): PartitionKey {
-  return partitionKey(topicId, partition);
 }
 
 /** What of a topic's settings concerns its logs. */

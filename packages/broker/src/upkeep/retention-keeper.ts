@@ -1,5 +1,5 @@
 import type { LogSink, Millis, Timer, Timers } from "@sordini/base";
-import { storageErrorOr } from "@sordini/storage";
+import { LogClosedError, storageErrorOr } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { partitionLooksPerTurnMax } from "../limits.ts";
 import { ledOf } from "../replicas/led.ts";
@@ -56,6 +56,7 @@ export class RetentionKeeper {
       try {
         await partition.applyRetention();
       } catch (error) {
+        if (error instanceof LogClosedError) continue;
         const fields = { partition: partition.name, error: String(storageErrorOr(error)) };
         this.#options.log.error("retention failed", fields);
       }

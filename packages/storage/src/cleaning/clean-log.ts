@@ -35,8 +35,8 @@ export type PassedSegment = CleanedSegment & Pick<SegmentState, "generation">;
 export interface CleanedLog<Segment extends PassedSegment> extends Pick<PartitionLog, "read"> {
   readonly config: LogConfig;
   readonly logStart: Offset;
-  /** False once it is offline, or was truncated during the pass: what was read is void. */
-  readonly isCleanable: boolean;
+  /** False once the log may not be changed any more, for example because its disk has failed. */
+  readonly online: boolean;
   readonly segments: readonly Segment[];
   readonly path: string;
   pathOf(segment: Pick<SegmentState, "baseOffset" | "generation">): string;
@@ -69,6 +69,8 @@ export class CleaningPass<Segment extends PassedSegment> {
   readonly #log: CleanedLog<Segment>;
   readonly #options: CleaningOptions;
   #isStopped = false;
+  /** Ends the current wait for `pace`. */
+  #interrupt: (() => void) | undefined;
   #readBytes = 0;
   #writtenBytes = 0;
 
@@ -78,7 +80,13 @@ export class CleaningPass<Segment extends PassedSegment> {
     this.#options = options;
   }
 
-  /** Null: it was stopped, or the log was cut. Rejects with FileError or LogDamagedError. */
+  /** Makes `run` resolve soon: the pass finishes a swap that it has begun, and begins no other. */
+  stop(): void {
+    this.#isStopped = true;
+    this.#interrupt?.();
+  }
+
+  /** Resolves to null if the pass was stopped. Rejects with FileError or LogDamagedError. */
   async run(part: DirtyPart): Promise<CleaningReport | null> {
     const { mapBytesMax: bytesMax } = this.#options;
     // Now: once the keys are read, the topic may be compacted no more.
@@ -131,6 +139,7 @@ export class CleaningPass<Segment extends PassedSegment> {
       const hasChanged = await this.#write(writer, { from: baseOffset, to, rules });
       if (this.#isStopped || (!hasChanged && group.length === 1)) return;
       await writer.finish();
+      if (!this.#log.online) return this.stop();
       // After an error only recovery knows whether the journal names the file, which may then be
       // the only copy of its records (seed 1353). If it does not, recovery removes it.
       mayBeInJournal = true;
@@ -161,7 +170,7 @@ export class CleaningPass<Segment extends PassedSegment> {
     const add = async (bytes: Uint8Array): Promise<void> => {
       await writer.add(bytes);
       this.#writtenBytes += bytes.length;
-      if (!(await this.#options.pace(bytes.length))) this.#isStopped = true;
+      await this.#throttle(bytes.length);
     };
     for await (const found of this.#batches(from, to)) {
       // Who copies the log learns from its batches alone where each epoch ended (I21).
@@ -218,6 +227,16 @@ export class CleaningPass<Segment extends PassedSegment> {
     return null;
   }
 
+  /** Waits until the rate limit allows `bytes` more, or until the pass is stopped. */
+  async #throttle(bytes: number): Promise<void> {
+    if (this.#isStopped) return;
+    const mayContinue = await new Promise<boolean>((resolve, reject) => {
+      this.#interrupt = () => resolve(false);
+      this.#options.pace(bytes).then(resolve, reject);
+    });
+    if (!mayContinue || !this.#log.online) this.#isStopped = true;
+  }
+
   /** Ends early when the pass is stopped, or what it reads is not there any more. */
   async *#batches(from: Offset, to: Offset): AsyncGenerator<FoundBatch, void> {
     const log = this.#log;
@@ -225,11 +244,9 @@ export class CleaningPass<Segment extends PassedSegment> {
       offset = Math.max(offset, log.logStart); // which may rise at any time
       if (offset >= to) return;
       await turnOf(this.#ports.timers);
-      const mayGoOn = log.isCleanable && (await this.#options.pace(cleaningReadBytes));
-      if (!mayGoOn || !log.isCleanable || offset < log.logStart) {
-        this.#isStopped = true;
-        return;
-      }
+      await this.#throttle(cleaningReadBytes);
+      if (offset < log.logStart) this.stop();
+      if (this.#isStopped) return;
       const read = log.read({ offset, bytesMax: cleaningReadBytes, end: to });
       const { runs, nextOffset, sizeBytes } = read instanceof Promise ? await read : read;
       this.#readBytes += sizeBytes;

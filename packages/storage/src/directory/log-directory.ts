@@ -10,8 +10,9 @@ import {
   partitionKey,
 } from "@sordini/base";
 import { DirectoryOfflineError, storageFailure } from "../errors.ts";
-import { Checkpointer, inParallel } from "../journal/checkpointer.ts";
-import { GroupCommit } from "../journal/group-commit.ts";
+import { Checkpointer } from "../journal/checkpointer.ts";
+import { inParallel } from "../journal/concurrency.ts";
+import { type CommitEvents, GroupCommit } from "../journal/group-commit.ts";
 import { Journal } from "../journal/journal.ts";
 import type { JournalBounds } from "../journal/journal-scan.ts";
 import { emptyLogState, type LogState } from "../journal/log-state.ts";
@@ -21,6 +22,7 @@ import {
   type StorageLimits,
   sealedIndexesMax,
 } from "../limits.ts";
+import type { LogContents } from "../log/log-contents.ts";
 import { logDirectoryName } from "../log/names.ts";
 import { asideName, deletedName, moveAside, removeContent } from "../log/removed-logs.ts";
 import { SealedIndexes } from "../log/sealed-indexes.ts";
@@ -42,6 +44,7 @@ import type {
   RepairReport,
 } from "../types.ts";
 import { Gate } from "./gate.ts";
+import { LogOperations } from "./log-operations.ts";
 import { MetaKeeper, type MetaProperties } from "./meta-properties.ts";
 import type { Reserve } from "./reserve.ts";
 
@@ -65,7 +68,7 @@ interface StartOptions {
 /** What appended bytes pass through. */
 interface JournaledParts {
   readonly journal: Journal;
-  readonly commits: GroupCommit<SegmentedLog>;
+  readonly commits: GroupCommit<LogContents>;
   readonly tail: TailCache;
 }
 
@@ -85,10 +88,10 @@ export class DiskLogDirectory implements LogDirectory {
   readonly #config: LogConfig;
   readonly #logs = new Map<PartitionKey, SegmentedLog>();
   readonly #damaged = new Map<PartitionKey, DamagedLog>();
-  readonly #creating = new Set<PartitionKey>();
+  /** The logs of `#damaged` that became corrupt while open. They serve reads until removed. */
+  readonly #corruptLogs = new Map<PartitionKey, SegmentedLog>();
+  readonly #operations = new LogOperations();
   readonly #removalGate = new Gate(folderRemovalsMax);
-  /** Of folders whose logs are deleted: none goes on once the lock is released. */
-  readonly #removals = new Set<Promise<void>>();
   readonly #meta: MetaKeeper;
   #entrySync: Promise<void> = Promise.resolve();
   /** Waits for the one that is under way. */
@@ -118,7 +121,6 @@ export class DiskLogDirectory implements LogDirectory {
     commits.start(journal, this.#checkpointer);
     let identities = 0;
     const sealedIndexes = new SealedIndexes(sealedIndexesMax);
-    const reportDamage = (id: LogId, reason: string) => this.#takeOutOfService(id, reason);
     this.#shared = {
       ...ports,
       directory,
@@ -129,7 +131,8 @@ export class DiskLogDirectory implements LogDirectory {
       sealedIndexes,
       nextIdentity: () => salt.high * 2 ** 20 + ++identities,
       noteLogStart: (log) => this.#onProgress(new Set([log])),
-      reportDamage,
+      noteDirty: (contents) => this.#checkpointer.noteDirty(contents),
+      noteCorrupt: (log, reason) => this.#takeOutOfService(log, reason),
     };
     this.#meta = new MetaKeeper(this.#shared, options.meta);
     for (const log of logs) this.#adopt(log, options.config);
@@ -138,8 +141,12 @@ export class DiskLogDirectory implements LogDirectory {
   static async start(options: StartOptions): Promise<DiskLogDirectory> {
     const { ports, directory, bounds, limits } = options;
     const tail = new TailCache(limits.tailBytesMax);
-    const events: LogDirectoryEvents = {
-      onProgress: (logs) => options.events.onProgress(logs),
+    const events: CommitEvents<LogContents> = {
+      onProgress: (written) => {
+        const logs = new Set<PartitionLog>();
+        for (const { owner } of written) logs.add(owner);
+        options.events.onProgress(logs);
+      },
       onOffline: (reason) => {
         // Its room first: whoever hears of the outage may have something to write.
         const report = (): void => options.events.onOffline(reason);
@@ -147,7 +154,7 @@ export class DiskLogDirectory implements LogDirectory {
         else report();
       },
     };
-    const commits = new GroupCommit<SegmentedLog>({ ports, events, tail, limits });
+    const commits = new GroupCommit<LogContents>({ ports, events, tail, limits });
     const journal = await Journal.open({
       files: ports.files,
       directory,
@@ -234,41 +241,45 @@ export class DiskLogDirectory implements LogDirectory {
     if (this.lostTrack !== null) this.#meta.change({ lostTrack: null });
   }
 
-  async create(id: LogId, config: LogConfig): Promise<PartitionLog | Failure> {
+  create(id: LogId, config: LogConfig): Promise<PartitionLog | Failure> {
     assert(isUuid(id.topicId), `a topic id has 22 base64url characters: ${id.topicId}`);
-    const key = keyOf(id);
-    const name = logDirectoryName(id);
-    const damage = this.#damaged.get(key);
-    if (damage !== undefined) return storageFailure(`${name} is damaged: ${damage.reason}`);
-    if (this.#logs.has(key) || this.#creating.has(key)) {
-      return storageFailure(`${name} exists already in ${this.#shared.directory}`);
-    }
-    this.#creating.add(key);
-    try {
-      return await this.#create(id, config);
-    } catch (error) {
-      if (!(error instanceof FileError || error instanceof DirectoryOfflineError)) throw error;
-      return storageFailure(`${name} cannot be created: ${error.message}`);
-    } finally {
-      this.#creating.delete(key);
-    }
+    return this.#operations.run(id, async () => {
+      const name = logDirectoryName(id);
+      const damage = this.#damaged.get(keyOf(id));
+      if (damage !== undefined) return storageFailure(`${name} is damaged: ${damage.reason}`);
+      if (this.#logs.has(keyOf(id)))
+        return storageFailure(`${name} exists already in ${this.path}`);
+      try {
+        return await this.#create(id, config);
+      } catch (error) {
+        if (!(error instanceof FileError || error instanceof DirectoryOfflineError)) throw error;
+        return storageFailure(`${name} cannot be created: ${error.message}`);
+      }
+    });
   }
 
-  async delete(id: LogId): Promise<void> {
-    try {
-      await this.#giveUp(id, "delete", () => this.#removeFolder(id));
-    } catch (error) {
-      const isUnwritten = error instanceof DirectoryOfflineError && this.outage === "exhausted";
-      if (!isUnwritten) throw error;
-      await this.#guarded(() => this.#deleteUnwritten(id));
-    }
+  delete(id: LogId): Promise<void> {
+    return this.#remove(id, async () => {
+      try {
+        await this.#journalRemoval(id, "delete");
+      } catch (error) {
+        const isFull = error instanceof DirectoryOfflineError && this.outage === "exhausted";
+        if (!isFull) throw error;
+        return this.#deleteFromFullDisk(id);
+      }
+      return this.#removeFolder(id);
+    });
   }
 
   async setAside(id: LogId, why: AsideReason): Promise<string> {
     const name = asideName(id, { why, atMs: this.#shared.clock.wallMs() });
-    const path = `${this.#shared.directory}/${name}`;
-    await this.#giveUp(id, "set-aside", () => moveAside(this.#shared, { id, name }));
-    return path;
+    await this.#remove(id, async () => {
+      // The journal will not be replayed into these files, so they must be complete.
+      if (this.online) await this.#openLog(id)?.contents.sync();
+      await this.#journalRemoval(id, "set-aside");
+      await moveAside(this.#shared, { id, name });
+    });
+    return `${this.path}/${name}`;
   }
 
   async survey(id: LogId): Promise<RepairReport | Failure> {
@@ -285,8 +296,11 @@ export class DiskLogDirectory implements LogDirectory {
     const key = keyOf(id);
     return repairLog(this.#shared, known, {
       letGo: async () => {
-        await this.#logs.get(key)?.closeFiles();
-        this.#logs.delete(key);
+        const log = this.#openLog(id);
+        if (log === undefined) return;
+        await log.close();
+        this.#detach(log);
+        await log.contents.segments.closeFiles();
       },
       adopt: (state) =>
         this.#shared.commits.commit({ kind: "synced", id, state }, () => {
@@ -299,79 +313,74 @@ export class DiskLogDirectory implements LogDirectory {
 
   #stateOf(id: LogId): LogState | Failure {
     const { directory } = this.#shared;
-    const state = this.#logs.get(keyOf(id))?.writtenState() ?? this.#checkpointer.stateOf(id);
+    const state = this.#openLog(id)?.contents.writtenState() ?? this.#checkpointer.stateOf(id);
     return state ?? storageFailure(`${directory} has no log ${logDirectoryName(id)}`);
   }
 
-  /** What fails half-way leaves files that nobody may trust (I26). */
-  async #guarded(action: () => Promise<void>): Promise<void> {
-    try {
-      await action();
-    } catch (error) {
-      if (error instanceof FileError) this.#shared.commits.goOffline(error);
-      throw error;
-    }
+  /** Returns the log of this partition, even if it has become corrupt since it was opened. */
+  #openLog(id: LogId): SegmentedLog | undefined {
+    return this.#logs.get(keyOf(id)) ?? this.#corruptLogs.get(keyOf(id));
   }
 
-  /** Takes a log, also a damaged one, out of the directory; `dispose` sees to its files. */
-  async #giveUp(
-    id: LogId,
-    kind: "delete" | "set-aside",
-    dispose: () => Promise<void>,
-  ): Promise<void> {
-    const key = keyOf(id);
-    const log = this.#logs.get(key);
-    if (log !== undefined) {
-      const onDurable = (): void => {
-        this.#logs.delete(key);
-        this.#checkpointer.forget(id);
-      };
-      await log.giveUp({ kind, onDurable, dispose });
-      return;
-    }
-    if (!this.#damaged.has(key)) return;
+  /**
+   * Closes the log and only then lets `dispose` remove or rename its directory. Every way in which
+   * a log ends goes through here, so none of its jobs can touch the log that takes over its name.
+   */
+  #remove(id: LogId, dispose: () => Promise<void>): Promise<void> {
+    return this.#operations.run(id, async () => {
+      const log = this.#openLog(id);
+      if (log === undefined && !this.#damaged.has(keyOf(id))) return;
+      await log?.close();
+      try {
+        await dispose();
+      } catch (error) {
+        // A removal that fails half-way leaves files that only recovery can interpret (I26).
+        if (error instanceof FileError) this.#shared.commits.goOffline(error);
+        throw error;
+      }
+    });
+  }
+
+  /** Makes the removal of a closed log durable, and closes its files. */
+  async #journalRemoval(id: LogId, kind: "delete" | "set-aside"): Promise<void> {
+    const log = this.#openLog(id);
     await this.#shared.commits.commit({ kind, id }, () => {
-      this.#damaged.delete(key);
+      if (log !== undefined) this.#detach(log);
+      this.#damaged.delete(keyOf(id));
       this.#checkpointer.forget(id);
     });
-    await this.#guarded(async () => {
-      await dispose();
-      await this.#closeFilesOf(id);
-    });
+    await log?.contents.segments.closeFiles();
   }
 
-  /** Of a damaged log, which is read until its folder is gone. */
-  #closeFilesOf(id: LogId): Promise<void> {
-    const { cache, directory } = this.#shared;
-    return cache.forgetFolder(`${directory}/${logDirectoryName(id)}`);
+  /** Drops the directory's references to a closed log. */
+  #detach(log: SegmentedLog): void {
+    this.#logs.delete(keyOf(log.id));
+    this.#corruptLogs.delete(keyOf(log.id));
+    this.#checkpointer.forgetChanges(log.contents);
   }
 
   #removeFolder(id: LogId): Promise<void> {
     const { files, directory } = this.#shared;
-    const removal = this.#removalGate.pass(async () => {
+    return this.#removalGate.pass(async () => {
       if (this.outage === "failed") return; // while it waited: the rest is up to recovery (I26)
       await files.remove(`${directory}/${logDirectoryName(id)}`);
       await this.#syncEntries();
     });
-    this.#removals.add(removal);
-    return removal.finally(() => this.#removals.delete(removal));
   }
 
   /**
-   * Deletes a log while nothing can be written: a rename needs no room, and says to recovery what
-   * the journal cannot be told. The empty folder stays until a checkpoint knows of it.
+   * Deletes a closed log although nothing can be written. A rename needs no free space, and tells
+   * recovery what the journal cannot. The empty directory stays until a checkpoint knows of it.
    */
-  async #deleteUnwritten(id: LogId): Promise<void> {
-    const key = keyOf(id);
-    const log = this.#logs.get(key);
-    if (log === undefined && !this.#damaged.has(key)) return;
-    await log?.closeFiles();
+  async #deleteFromFullDisk(id: LogId): Promise<void> {
+    const log = this.#openLog(id);
+    await this.#shared.commits.drain(); // A checkpoint may still be syncing the log.
+    await log?.contents.segments.closeFiles();
     const name = deletedName(id);
     await moveAside(this.#shared, { id, name });
-    if (log === undefined) await this.#closeFilesOf(id);
-    this.#logs.delete(key);
-    this.#damaged.delete(key);
-    await removeContent(this.#shared.files, `${this.#shared.directory}/${name}`);
+    if (log !== undefined) this.#detach(log);
+    this.#damaged.delete(keyOf(id));
+    await removeContent(this.#shared.files, `${this.path}/${name}`);
   }
 
   flush(): Promise<void> {
@@ -386,9 +395,12 @@ export class DiskLogDirectory implements LogDirectory {
   async #close(): Promise<void> {
     try {
       await this.#meta.written;
+      await this.#operations.allEnded();
+      const logs = [...this.#logs.values(), ...this.#corruptLogs.values()];
+      await Promise.all(logs.map((log) => log.close()));
       if (this.online) await this.#closeCleanly();
     } finally {
-      await Promise.allSettled(this.#removals); // whoever asked for one hears how it ended
+      await this.#operations.allEnded(); // Nothing may change the directory once it is unlocked.
       await this.#reserve.close();
       await this.#journal.close();
       await this.#shared.cache.closeAll();
@@ -397,14 +409,17 @@ export class DiskLogDirectory implements LogDirectory {
   }
 
   /**
-   * What came during the last checkpoint would be lost behind its clean-shutdown marker (I13), and
-   * a truncation that is half done would never be ended: nobody recovers what was closed cleanly.
+   * Writes the clean-shutdown marker. The logs are closed and the journal takes nothing more by
+   * then, because the next start recovers nothing from a directory that has the marker (I13).
    */
   async #closeCleanly(): Promise<void> {
-    const logs = [...this.#logs.values()];
-    await Promise.all(logs.map((log) => log.whenIdle()));
     await this.#shared.commits.close();
-    await inParallel(logs, lastCheckpointSyncsMax, (log) => log.storeIndex());
+    // The index of an active segment is stored for the next start, unless it is cheap to rebuild.
+    const { indexedBytesMin } = this.#shared.limits;
+    const indexed = [...this.#logs.values()]
+      .map((log) => log.contents.segments.active)
+      .filter((segment) => segment.writtenBytes >= indexedBytesMin);
+    await inParallel(indexed.values(), lastCheckpointSyncsMax, (segment) => segment.storeIndex());
     await this.#checkpointer.runLast();
   }
 
@@ -418,7 +433,7 @@ export class DiskLogDirectory implements LogDirectory {
     await commits.commit({ kind: "create", id }, () => {
       this.#logs.set(keyOf(id), log);
       this.#checkpointer.setState(state);
-      this.#checkpointer.noteDirty(log);
+      this.#checkpointer.noteDirty(log.contents);
     });
     return log;
   }
@@ -450,24 +465,18 @@ export class DiskLogDirectory implements LogDirectory {
     }
     const log = this.#newLog(state, config, synced);
     this.#logs.set(key, log);
-    if (synced !== state) this.#checkpointer.noteDirty(log);
+    if (synced !== state) this.#checkpointer.noteDirty(log.contents);
   }
 
   #newLog(state: LogState, config: LogConfig, synced = state): SegmentedLog {
-    const noteDirty = (log: SegmentedLog) => this.#checkpointer.noteDirty(log);
-    return new SegmentedLog(this.#shared, { state, synced, config, noteDirty });
+    return new SegmentedLog(this.#shared, { state, synced, config });
   }
 
-  #takeOutOfService(id: LogId, reason: string): void {
-    const key = keyOf(id);
-    const log = this.#logs.get(key);
-    if (log === undefined) return;
-    log.retire();
-    this.#logs.delete(key);
-    this.#damaged.set(key, { id, reason });
-    const state = { ...log.writtenState(), damage: reason };
-    this.#checkpointer.setState(state);
-    this.#shared.commits.enqueue({ kind: "synced", id, state });
+  #takeOutOfService(log: SegmentedLog, reason: string): void {
+    const { id } = log;
+    this.#logs.delete(keyOf(id));
+    this.#corruptLogs.set(keyOf(id), log);
+    this.#damaged.set(keyOf(id), { id, reason });
     this.#shared.log.error("log damaged", { log: logDirectoryName(id), reason });
     this.#onProgress(new Set([log]));
   }

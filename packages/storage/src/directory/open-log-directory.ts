@@ -1,6 +1,6 @@
 import { type Failure, failure, isFailure, type NodeId, type Rng, type Uuid } from "@sordini/base";
 import { checkpointFileName, readCheckpoint, writeCheckpoint } from "../journal/checkpoint.ts";
-import { inParallel } from "../journal/checkpointer.ts";
+import { inParallel } from "../journal/concurrency.ts";
 import { createJournalFiles, isJournalFileName } from "../journal/journal.ts";
 import type { Salt } from "../journal/journal-format.ts";
 import { scanJournal, secureLastGroup } from "../journal/journal-scan.ts";
@@ -280,7 +280,7 @@ async function recoverLogs(
   // On a disk that is nearly full logs are synced: what they have takes no more room.
   const roomBytes = (await files.freeBytes(directory)) / 4;
   const budget = { bytesLeft: Math.min(limits.restsBytesMax, roomBytes) };
-  await inParallel(plans, recoveriesMax, async (plan) => {
+  await inParallel(plans.values(), recoveriesMax, async (plan) => {
     logs.push(await recoverLog(context, plan, budget));
   });
   return { logs, wasClean: false, deleted, damage };

@@ -4,6 +4,7 @@ import { FileError } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import type { LogId } from "../types.ts";
 import { isTurnOver, turnOf, writeCheckpoint } from "./checkpoint.ts";
+import { inParallel } from "./concurrency.ts";
 import type { Journal } from "./journal.ts";
 import type { Salt } from "./journal-format.ts";
 import { decodeLogState, encodeLogState, type LogState } from "./log-state.ts";
@@ -27,8 +28,8 @@ export class Checkpointer {
   /** Encoded once, when they change: what a checkpoint costs is what has changed. */
   readonly #states: Map<PartitionKey, Uint8Array>;
   #dirty = new Set<CommittedLog>();
-  /** Whose logs were given up since the last checkpoint; there may be new ones in their place. */
-  #forgotten = new Set<PartitionKey>();
+  /** The states that the running checkpoint will record once their logs are synced. */
+  #captured = new Map<CommittedLog, LogState>();
   #running: Promise<void> | undefined;
 
   constructor(options: {
@@ -62,10 +63,15 @@ export class Checkpointer {
     this.#dirty.add(log);
   }
 
-  /** The next checkpoint does not know this log any more, which is gone. */
+  /** Leaves a removed log out of the checkpoints that are written from now on. */
   forget(id: LogId): void {
     this.#states.delete(keyOf(id));
-    this.#forgotten.add(keyOf(id));
+  }
+
+  /** No checkpoint, not even the running one, syncs or records this closed log from now on. */
+  forgetChanges(log: CommittedLog): void {
+    this.#dirty.delete(log);
+    this.#captured.delete(log);
   }
 
   stateOf(id: LogId): LogState | undefined {
@@ -85,6 +91,11 @@ export class Checkpointer {
     return this.#running;
   }
 
+  /** Resolves when the running checkpoint, if there is one, has ended. */
+  async ended(): Promise<void> {
+    await this.#running;
+  }
+
   /** The last checkpoint of a run, with the clean-shutdown marker; nothing is appended any more. */
   async runLast(): Promise<void> {
     await this.#running;
@@ -93,15 +104,19 @@ export class Checkpointer {
 
   async #take(isClean: boolean): Promise<void> {
     const firstGroup = this.#journal.lastNumber + 1;
-    const logs = this.#takeDirty();
-    const captured = logs.map((log) => ({ log, state: log.writtenState() }));
+    const logs = [...this.#dirty];
+    const captured = new Map(logs.map((log) => [log, log.writtenState()]));
+    this.#dirty = new Set();
+    this.#captured = captured;
     const syncsMax = isClean ? lastCheckpointSyncsMax : checkpointSyncsMax;
     try {
-      await inParallel(logs, syncsMax, (log) => log.sync());
-      for (const [index, { log, state }] of captured.entries()) {
-        if (!log.isGone) this.setState(state);
-        if (isTurnOver(index)) await turnOf(this.#ports.timers);
+      await inParallel(captured.keys(), syncsMax, (log) => log.sync());
+      let index = 0;
+      for (const state of captured.values()) {
+        this.setState(state);
+        if (isTurnOver(index++)) await turnOf(this.#ports.timers);
       }
+      captured.clear();
       const bounds = { salt: this.#salt, firstGroup, durableGroup: this.#journal.lastNumber };
       await writeCheckpoint(
         { ...this.#ports, directory: this.#directory },
@@ -113,30 +128,8 @@ export class Checkpointer {
       this.#onFailed(error);
     }
   }
-
-  /** Not what was given up: its files are somebody else's business, or nobody's. */
-  #takeDirty(): readonly CommittedLog[] {
-    const forgotten = this.#forgotten;
-    const logs = [...this.#dirty].filter((log) => !log.isGone || !forgotten.has(keyOf(log.id)));
-    this.#dirty = new Set();
-    this.#forgotten = new Set();
-    return logs;
-  }
 }
 
 function keyOf({ topicId, partition }: LogId): PartitionKey {
   return partitionKey(topicId, partition);
-}
-
-/** Calls `action` on each item, on at most `countMax` of them at a time. */
-export async function inParallel<T>(
-  items: readonly T[],
-  countMax: number,
-  action: (item: T) => Promise<void>,
-): Promise<void> {
-  const queue = items.values();
-  const workers = Array.from({ length: Math.min(countMax, items.length) }, async () => {
-    for (const item of queue) await action(item);
-  });
-  await Promise.all(workers);
 }

@@ -6,6 +6,7 @@ import type { StoragePorts } from "../ports/storage-ports.ts";
 import type { Outage } from "../types.ts";
 import { turnOf } from "./checkpoint.ts";
 import type { Checkpointer } from "./checkpointer.ts";
+import { allEndedOrThrow } from "./concurrency.ts";
 import type { Journal } from "./journal.ts";
 import type { ControlEntry, JournalEntry } from "./journal-format.ts";
 import type { CommittedLog, CommittedSegment, PlacedRun } from "./placed-run.ts";
@@ -57,7 +58,7 @@ interface Evictable {
 /** What those who wait are told: the logs are those whose runs were appended. */
 export interface CommitEvents<Log> {
   /** writtenEnd or durableEnd of these logs moved; after each group, in the order of the groups. */
-  onProgress(logs: ReadonlySet<Log>): void;
+  onProgress(logs: Iterable<Log>): void;
   /** A write or a sync failed, and nothing more is written (I26). See `LogDirectoryEvents`. */
   onOffline(reason: string): void;
 }
@@ -74,6 +75,8 @@ export class GroupCommit<Log extends CommittedLog> {
   #checkpointer: Checkpointer | undefined;
   #queuedBytes = 0;
   #isRunning = false;
+  /** Resolves when the loop that writes the groups has run out of work. */
+  #loop: Promise<void> = Promise.resolve();
   #bytesSinceCheckpoint = 0;
   #wantsCheckpoint = false;
   #outage: Outage | null = null;
@@ -146,6 +149,20 @@ export class GroupCommit<Log extends CommittedLog> {
     return this.commit(null, () => this.#refuse("the log directory is closed"));
   }
 
+  /**
+   * Resolves when nothing that was queued before is being written any more: either it is durable,
+   * or the directory is offline and its last writes, and its last checkpoint, have ended.
+   */
+  async drain(): Promise<void> {
+    try {
+      await this.commit(null);
+    } catch (error) {
+      if (!(error instanceof DirectoryOfflineError)) throw error;
+      await this.#loop;
+      await this.#checkpointerOrFail.ended();
+    }
+  }
+
   get outage(): Outage | null {
     return this.#outage;
   }
@@ -184,10 +201,12 @@ export class GroupCommit<Log extends CommittedLog> {
   #schedule(): void {
     if (this.#isRunning) return;
     this.#isRunning = true;
-    this.#ports.timers.soon(() => void this.#drain());
+    this.#ports.timers.soon(() => {
+      this.#loop = this.#writeGroups();
+    });
   }
 
-  async #drain(): Promise<void> {
+  async #writeGroups(): Promise<void> {
     while (this.#queue.length > 0 && this.online) {
       const group = this.#take();
       try {
@@ -255,15 +274,14 @@ export class GroupCommit<Log extends CommittedLog> {
     const logs = [...group.byLog.keys()];
     const durable = logs.filter((log) => group.paths.get(log) !== "page-cache");
     await this.#reserve(group.journaled);
-    await Promise.all([this.#writeJournal(group.journaled), this.#writeSegments(group)]);
+    await allEndedOrThrow([this.#writeJournal(group.journaled), this.#writeSegments(group)]);
     // Before the states of directly synced logs are taken, which must show what is in the journal.
     for (const control of group.controls) if (control.entry !== null) control.onDurable();
-    const isDirect = (log: Log) => group.paths.get(log) === "direct" && !log.isGone;
-    const direct = durable.filter(isDirect); // an entry for a log just deleted would revive it
+    const direct = durable.filter((log) => group.paths.get(log) === "direct");
     if (direct.length > 0) await this.#syncDirectly(direct);
     for (const log of durable) log.noteDurable((group.byLog.get(log) as PlacedRun[]).at(-1));
     for (const control of group.controls) if (control.entry === null) control.onDurable();
-    if (durable.length > 0) this.#events.onProgress(new Set(durable));
+    if (durable.length > 0) this.#events.onProgress(durable);
   }
 
   /**
@@ -287,29 +305,32 @@ export class GroupCommit<Log extends CommittedLog> {
     if (group.runs.length === 0) return;
     const writes: Promise<void>[] = [];
     let writtenAtOnce = 0;
-    for (const [segment, runs] of bySegment(group.runs)) {
-      const buffers = runs.map((run) => run.bytes);
-      const pending = segment.write(buffers, (runs[0] as PlacedRun).position);
-      if (pending instanceof Promise) {
-        pending.catch(() => undefined); // Promise.all below throws it, perhaps some turns later
-        writes.push(pending);
-      } else {
-        writtenAtOnce += 1;
-        if (writtenAtOnce % filesWrittenPerTurnMax === 0) await turnOf(this.#ports.timers);
+    try {
+      for (const [segment, runs] of bySegment(group.runs)) {
+        const buffers = runs.map((run) => run.bytes);
+        const pending = segment.write(buffers, (runs[0] as PlacedRun).position);
+        if (pending instanceof Promise) {
+          pending.catch(() => undefined); // The error is thrown below, perhaps some ticks later.
+          writes.push(pending);
+        } else {
+          writtenAtOnce += 1;
+          if (writtenAtOnce % filesWrittenPerTurnMax === 0) await turnOf(this.#ports.timers);
+        }
       }
+    } finally {
+      await allEndedOrThrow(writes);
     }
-    await Promise.all(writes);
     for (const run of group.runs) {
       run.log.noteWritten(run, { isCached: group.paths.get(run.log) === "page-cache" });
       this.#queuedBytes -= run.bytes.length;
       this.#bytesSinceCheckpoint += run.bytes.length;
     }
     this.#tail.evict();
-    this.#events.onProgress(new Set(group.byLog.keys()));
+    this.#events.onProgress(group.byLog.keys());
   }
 
   async #syncDirectly(logs: readonly CommittedLog[]): Promise<void> {
-    await Promise.all(logs.map((log) => log.sync()));
+    await allEndedOrThrow(logs.map((log) => log.sync()));
     const entries = logs.map((log) => log.syncedEntry());
     await this.#reserve(entries);
     await this.#writeJournal(entries);

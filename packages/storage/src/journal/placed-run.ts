@@ -12,8 +12,6 @@ export interface CommittedLog {
    * the next group syncs the segments before the journal may be relied upon again.
    */
   isJournaled: boolean;
-  /** Deleted or damaged, and durably so: the directory does not know it any more. */
-  readonly isGone: boolean;
   /** The operating system has `run`, and if `isCached` nothing more will be done for it. */
   noteWritten(run: PlacedRun, how: { readonly isCached: boolean }): void;
   /** Everything up to `run` is durable. */

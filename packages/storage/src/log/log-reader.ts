@@ -1,12 +1,4 @@
-import {
-  assert,
-  type Crc32c,
-  type EpochHistory,
-  type Fifo,
-  type Millis,
-  type Offset,
-  viewOf,
-} from "@sordini/base";
+import { assert, type Crc32c, type Millis, type Offset, viewOf } from "@sordini/base";
 import {
   baseOffsetAt,
   baseOffsetAtByte,
@@ -18,29 +10,19 @@ import {
   nextOffsetAt,
 } from "@sordini/records";
 import { LogDamagedError } from "../errors.ts";
-import type { PlacedRun } from "../journal/placed-run.ts";
 import { readBytesMax, readBytesMin, readEndsMax } from "../limits.ts";
-import { FileError } from "../ports/files.ts";
-import type { AppendRun, LogId, ReadRequest, ReadResult } from "../types.ts";
+import type { AppendRun, ReadRequest, ReadResult } from "../types.ts";
 import { batchAt, claimedSize, type ScannedBatch, scanBatches } from "./batch-scan.ts";
+import type { LogContents } from "./log-contents.ts";
+import type { LogView } from "./log-views.ts";
 import type { Segment } from "./segment.ts";
 import type { IndexPoint } from "./sparse-index.ts";
 
-/** A log as far as it is read. */
-export interface ReadableLog {
-  readonly id: LogId;
-  readonly logStart: Offset;
-  readonly logEnd: Offset;
-  readonly writtenEnd: Offset;
-  readonly epochs: EpochHistory;
-  /** In offset order; the last one is active. */
-  readonly segments: readonly Segment[];
-  /** Its newest runs, the oldest first. */
-  readonly tail: Fifo<PlacedRun>;
-}
-
-/** From memory, without a copy and without an index; undefined when the offset is not there. */
-export function readTail(log: ReadableLog, request: ReadRequest): ReadResult | undefined {
+/** Reads from memory, without a copy. Returns undefined if the tail does not hold the offset. */
+export function readTail(
+  log: Pick<LogContents, "logEnd" | "tail">,
+  request: ReadRequest,
+): ReadResult | undefined {
   const { offset, bytesMax } = request;
   const end = Math.min(request.end, log.logEnd);
   if (offset >= end) return { runs: [], sizeBytes: 0, nextOffset: offset };
@@ -102,8 +84,8 @@ function takeBatches(run: FoundRun, request: ReadRequest): Taken {
   return { bytes: bytes.subarray(start, at), nextOffset, isLimited: false };
 }
 
-/** Where a batch stands that begins at or after `offset`, at which the one before it ended. */
-interface Place {
+/** The file position of a batch. The previous batch ended at `offset`; this one may begin later. */
+export interface BatchLocation {
   readonly segment: Segment;
   readonly position: number;
   readonly offset: Offset;
@@ -114,206 +96,181 @@ export interface FarPoint extends IndexPoint {
   readonly segmentBase: Offset;
 }
 
-/** What the readers of one directory share. */
-export interface SharedByReaders {
-  readonly crc32c: Crc32c;
-  /** Takes a log out of service, durably, since its files are not what they were. */
-  reportDamage(id: LogId, reason: string): void;
-}
-
 /** A batch begins with its base offset. */
 const offsetBytes = batchLengthAtByte - baseOffsetAtByte;
 
-/** Reads the segment files of one log. */
+/**
+ * Reads and validates the segment files of one log. Every read works on a view that its caller has
+ * pinned, so a file that is not what the view says is corrupt: it was not replaced or truncated.
+ */
 export class LogReader {
-  readonly #shared: SharedByReaders;
-  readonly #log: ReadableLog;
-  /** Where recent reads ended: a sequential reader goes on there without asking an index. */
-  readonly #readEnds = new Map<Offset, Place>();
-  /** Truncations until now. */
-  #truncations = 0;
-  /** How often segments were replaced by cleaned ones. */
-  #replacements = 0;
+  readonly #ports: { readonly crc32c: Crc32c };
+  readonly #contents: LogContents;
+  readonly #onCorrupt: (reason: string) => void;
+  /** Where recent reads ended. A sequential reader continues there without an index lookup. */
+  readonly #readEnds = new Map<Offset, BatchLocation>();
 
-  constructor(shared: SharedByReaders, log: ReadableLog) {
-    this.#shared = shared;
-    this.#log = log;
+  constructor(
+    ports: { readonly crc32c: Crc32c },
+    contents: LogContents,
+    onCorrupt: (reason: string) => void,
+  ) {
+    this.#ports = ports;
+    this.#contents = contents;
+    this.#onCorrupt = onCorrupt;
   }
 
-  /** Everything known about places in files is void: the log was truncated. */
-  forget(): void {
+  /** Forgets where reads ended, because a truncation lets other batches take those positions. */
+  forgetPositions(): void {
     this.#readEnds.clear();
-    this.#truncations++;
   }
 
-  /** Segments were replaced: who reads in one that is gone has to look again. */
-  noteReplaced(): void {
-    this.#readEnds.clear();
-    this.#replacements++;
-  }
-
-  /** Where to look for `offset`, for an `expect` in a later life of the process. */
+  /** Returns where to look for `offset`. A snapshot stores it for `expect` after a restart. */
   pointBefore(offset: Offset): FarPoint {
-    const segment = this.#segmentOf(offset);
+    const segment = segmentOf(this.#contents.segments.all, offset);
     return { segmentBase: segment.baseOffset, ...segment.pointBefore(offset) };
   }
 
   /**
-   * The next read begins at `offset` and finds it from `point` on: no index has to be made for it,
-   * for which a segment is read from its start that was active when the process died. A log that
-   * was cut may have got other segments meanwhile, and in a cleaned one batches do not stand where
-   * they stood.
+   * Lets the next read at `offset` start from `point`, which saves rebuilding the index of a
+   * segment that was active when the process died. The point is ignored if a truncation has since
+   * put the offset into another segment, or if the cleaner has rewritten the segment.
    */
   expect(offset: Offset, { segmentBase, ...point }: FarPoint): void {
-    const segment = this.#segmentOf(offset);
+    const segment = segmentOf(this.#contents.segments.all, offset);
     if (segment.generation > 0) return;
     const start = { offset: segment.baseOffset, position: 0 };
     const isSame = segmentBase === segment.baseOffset;
     this.#remember({ segment, ...(isSame ? point : start) }, offset);
   }
 
-  async read(request: ReadRequest): Promise<ReadResult> {
-    const found = await this.#trusting(request.offset, async () => {
-      const { offset } = request;
-      const place = await this.#placeOf(offset);
-      const result = await this.#readFrom(place, request);
-      this.#checkIntact(result);
-      // A cleaner's gap, unless a batch that was passed over claims too few offsets.
+  /** See `PartitionLog.read`. The result is empty if the view does not hold the offset. */
+  async read(view: LogView, wanted: ReadRequest): Promise<ReadResult> {
+    const { offset } = wanted;
+    if (offset < view.logStart) return { runs: [], sizeBytes: 0, nextOffset: offset };
+    const request = { ...wanted, end: Math.min(wanted.end, view.logEnd) };
+    const fromMemory = readTail(this.#contents, request);
+    if (fromMemory !== undefined) return fromMemory;
+    const segment = segmentOf(view.segments, offset);
+    return this.#detectingCorruption(segment, async () => {
+      const location = await this.#startOfSearch(segment, offset);
+      const result = await this.#readFrom(view, location, request);
+      this.#checkIntact(view, result);
+      // The cleaner leaves gaps, but so does a skipped batch whose header claims too few offsets.
       const isInGap = result.runs[0] === undefined || baseOffsetAt(result.runs[0], 0) > offset;
       const isTooLarge = result.sizeBytes === 0 && result.isLimited === true;
-      if (isInGap && !isTooLarge && place.offset < offset) await this.#walkTo(offset, place);
+      if (isInGap && !isTooLarge && location.offset < offset)
+        await this.#walkTo(view, offset, location);
       return result;
     });
-    return found ?? nothing(request);
   }
 
-  /** The place of the batch that contains `offset`, for a truncation: nothing else may cut now. */
-  async batchAt(offset: Offset): Promise<Place> {
-    const look = async () => this.#walkTo(offset, await this.#placeOf(offset));
-    const found = await this.#trusting(offset, look);
-    assert(found !== undefined, `the log was cut at ${offset} while a truncation looked there`);
-    return found;
+  /** Returns the location of the batch that contains `offset`. */
+  locateBatch(view: LogView, offset: Offset): Promise<BatchLocation> {
+    const segment = segmentOf(view.segments, offset);
+    return this.#detectingCorruption(segment, async () =>
+      this.#walkTo(view, offset, await this.#startOfSearch(segment, offset)),
+    );
   }
 
-  /** Where to begin to look in `segment` for the first timestamp at or above `timestampMs`. */
+  /** Returns the offset from which to search a pinned segment for `timestampMs` or a later time. */
   async offsetNear(segment: Segment, timestampMs: Millis): Promise<Offset> {
-    // One that was replaced meanwhile may have no index any more.
-    const look = async () => (segment.exists ? segment.lookupTimestamp(timestampMs) : segment);
-    const found = await this.#trusting(segment.baseOffset, look);
-    if (found === undefined) return this.#log.logStart;
-    return "offset" in found ? found.offset : found.baseOffset;
+    const lookUp = () => segment.lookupTimestamp(timestampMs);
+    return (await this.#detectingCorruption(segment, lookUp)).offset;
   }
 
   /**
-   * What `look` finds in the files at `offset`; undefined when that was cut away meanwhile, so that
-   * nothing it saw can be told from damage. Whatever looks into files comes through here: damage
-   * that is only thrown would be met again and again, and never mended.
+   * Runs `read` and reports the log as corrupt if it rejects with LogDamagedError. Every read of a
+   * segment goes through here: corruption that is only thrown would never be repaired.
    */
-  async #trusting<T>(offset: Offset, look: () => Promise<T>): Promise<T | undefined> {
-    const truncations = this.#truncations;
-    let replacements = this.#replacements;
-    let damage: LogDamagedError | undefined;
+  async #detectingCorruption<T>(segment: Segment, read: () => Promise<T>): Promise<T> {
+    let corruption: LogDamagedError | undefined;
     for (;;) {
       try {
-        const found = await look();
-        // What a truncation cut away may have been overwritten while it was read.
-        return this.#wasCutSince(truncations) ? undefined : found;
+        return await read();
       } catch (error) {
-        if (!(error instanceof FileError || error instanceof LogDamagedError)) throw error;
-        if (this.#wasCutSince(truncations) || offset < this.#log.logStart) return undefined;
-        if (replacements !== this.#replacements) {
-          replacements = this.#replacements;
-          continue; // what it read in is gone, and the same is elsewhere
-        }
-        if (error instanceof FileError) throw error;
-        damage ??= error;
+        if (!(error instanceof LogDamagedError)) throw error;
+        corruption ??= error;
       }
-      // An index is a hint (I45): before the log is to blame, it is made anew.
-      if (!this.#segmentOf(offset).distrustIndex()) break;
+      // An index is only a hint (I45), so it is rebuilt once before the segment is blamed.
+      if (!segment.distrustIndex()) break;
       this.#readEnds.clear();
     }
-    this.#shared.reportDamage(this.#log.id, damage.message);
-    throw damage;
+    // A segment that only its pins keep alive says nothing about the log's current files.
+    if (this.#contents.segments.all.includes(segment)) this.#onCorrupt(corruption.message);
+    throw corruption;
   }
 
-  /**
-   * Whether there was a truncation since then. Where a read ended that it overtook is forgotten
-   * too: by the next read from there, another leader's batches may end before that place.
-   */
-  #wasCutSince(truncations: number): boolean {
-    if (truncations === this.#truncations) return false;
-    this.#readEnds.clear();
-    return true;
-  }
-
-  async #placeOf(offset: Offset): Promise<Place> {
+  async #startOfSearch(segment: Segment, offset: Offset): Promise<BatchLocation> {
     const known = this.#readEnds.get(offset);
-    if (known?.segment.exists === true) return known;
-    const segment = this.#segmentOf(offset);
+    if (known?.segment === segment) return known;
     const point = await segment.lookup(offset);
     return { segment, position: point.position, offset: point.offset };
   }
 
-  #segmentOf(offset: Offset): Segment {
-    const segment = this.#log.segments.findLast((each) => each.baseOffset <= offset);
-    assert(segment !== undefined, `no segment holds offset ${offset}`);
-    return segment;
-  }
-
-  /** The first batch that ends behind `offset`, believing no batch on the way without its CRC. */
-  async #walkTo(offset: Offset, from: Place): Promise<Place> {
+  /** Finds the first batch that ends after `offset`, and checks the CRC of each one on the way. */
+  async #walkTo(view: LogView, offset: Offset, from: BatchLocation): Promise<BatchLocation> {
     const { segment } = from;
     for await (const batch of this.#scan(from)) {
       if (batch.nextOffset <= offset) continue;
       const position = batch.position + batch.sizeBytes;
-      await this.#checkOrder({ segment, position, offset: batch.nextOffset });
+      await this.#checkOrder(view, { segment, position, offset: batch.nextOffset });
       return { segment, ...batch };
     }
     throw new LogDamagedError(`${segment.path} should hold offset ${offset} and does not`);
   }
 
-  async #readFrom(place: Place, request: ReadRequest): Promise<ReadResult> {
+  async #readFrom(
+    view: LogView,
+    location: BatchLocation,
+    request: ReadRequest,
+  ): Promise<ReadResult> {
     const wanted = Math.min(Math.max(request.bytesMax, readBytesMin), readBytesMax);
-    let bytes = await bytesAt(place, wanted);
+    let bytes = await bytesAt(location, wanted);
     const sizeBytes = claimedSize(bytes);
-    const isFirst = place.offset === request.offset;
+    const isFirst = location.offset === request.offset;
     if (request.isStrict === true && isFirst && sizeBytes > request.bytesMax) {
-      return { ...nothing(request), isLimited: true };
+      return { runs: [], sizeBytes: 0, nextOffset: request.offset, isLimited: true };
     }
-    // As for a reader whose credit ends in the middle of a batch: no more is read again than that.
-    const isCut = sizeBytes > bytes.length && sizeBytes <= readBytesMax;
-    if (isCut) bytes = await bytesAt(place, sizeBytes + offsetBytes);
-    const run = wholeBatches(bytes, place.offset);
+    // If the first batch is larger than the request, exactly that batch is read again.
+    const isPartial = sizeBytes > bytes.length && sizeBytes <= readBytesMax;
+    if (isPartial) bytes = await bytesAt(location, sizeBytes + offsetBytes);
+    const run = wholeBatches(bytes, location.offset);
     if (run === undefined || run.nextOffset <= request.offset) {
-      return this.#readFurtherOn(place, request);
+      return this.#readFurtherOn(view, location, request);
     }
-    const end = placeBehind(place, run);
+    const end = locationAfter(location, run);
     const behind = bytes.subarray(run.bytes.length);
-    await this.#checkOrder(end, behind);
+    await this.#checkOrder(view, end, behind);
     const taken = takeBatches(run, request);
     const hasNext = taken.nextOffset === run.nextOffset && run.nextOffset < request.end;
     const isNextTooLarge = hasNext && taken.bytes.length + claimedSize(behind) > request.bytesMax;
     return this.#resultOf({ ...taken, isLimited: taken.isLimited || isNextTooLarge }, { run, end });
   }
 
-  /** The batch is further on than one read, or larger. */
-  async #readFurtherOn(place: Place, request: ReadRequest): Promise<ReadResult> {
-    for await (const batch of this.#scan(place)) {
+  /** Handles a batch that is further away than one read reaches, or is larger than one. */
+  async #readFurtherOn(
+    view: LogView,
+    location: BatchLocation,
+    request: ReadRequest,
+  ): Promise<ReadResult> {
+    for await (const batch of this.#scan(location)) {
       if (batch.nextOffset <= request.offset) continue;
       const run = { ...batch, baseOffset: batch.offset };
-      const end = placeBehind({ ...place, position: batch.position }, run);
-      await this.#checkOrder(end);
+      const end = locationAfter({ ...location, position: batch.position }, run);
+      await this.#checkOrder(view, end);
       return this.#resultOf(takeBatches(run, request), { run, end });
     }
+    const { segment, position } = location;
     throw new LogDamagedError(
-      `${place.segment.path} should hold offset ${request.offset} after byte ${place.position}`,
+      `${segment.path} should hold offset ${request.offset} after byte ${position}`,
     );
   }
 
-  /** What was taken of a run that ends at `end`; a sequential reader comes back for the rest. */
+  /** Returns what was taken from `run`, which ends at `end`, and remembers where the rest is. */
   #resultOf(
     { bytes, nextOffset, isLimited }: Taken,
-    { run, end }: { readonly run: FoundRun; readonly end: Place },
+    { run, end }: { readonly run: FoundRun; readonly end: BatchLocation },
   ): ReadResult {
     const limited = isLimited ? { isLimited } : {};
     if (bytes.length === 0) return { runs: [], sizeBytes: 0, nextOffset, ...limited };
@@ -323,44 +280,47 @@ export class LogReader {
   }
 
   /**
-   * No CRC covers where a batch begins, and it may begin later than the one before it ends. One
-   * that claims too late an offset reaches into what stands behind it: the next batch, or another
-   * segment. `behind` is what was read of that already.
+   * No CRC covers a batch's base offset, and gaps are legal. A base offset that is too high shows
+   * only as an overlap with the next batch or segment. `following` holds the bytes after the batch
+   * that were already read.
    */
   async #checkOrder(
-    { segment, position, offset }: Place,
-    behind: Uint8Array = new Uint8Array(0),
+    view: LogView,
+    { segment, position, offset }: BatchLocation,
+    following: Uint8Array = new Uint8Array(0),
   ): Promise<void> {
-    let next = this.#endOf(segment);
+    let next = this.#endOf(view, segment);
     if (position < segment.writtenBytes) {
-      const isRead = behind.length >= offsetBytes;
-      const head = isRead ? behind : await segment.read({ position, length: offsetBytes });
-      const isThere = head.length >= offsetBytes; // unless it was cut away meanwhile
-      next = isThere ? Number(viewOf(head).getBigInt64(baseOffsetAtByte)) : -1;
+      const isRead = following.length >= offsetBytes;
+      const head = isRead ? following : await segment.read({ position, length: offsetBytes });
+      const isComplete = head.length >= offsetBytes;
+      next = isComplete ? Number(viewOf(head).getBigInt64(baseOffsetAtByte)) : -1;
     }
     if (next >= offset) return;
     const what = `claims offsets up to ${offset}, and ${next} follows`;
     throw new LogDamagedError(`${segment.path}: the batch before byte ${position} ${what}`);
   }
 
-  /** Where a segment ends as far as it is written: the next one begins there. */
-  #endOf(segment: Segment): Offset {
-    const { segments, writtenEnd } = this.#log;
-    const next = segments.find(({ baseOffset }) => baseOffset > segment.baseOffset);
+  /** Returns the offset after the last batch that was written to `segment`. */
+  #endOf(view: LogView, segment: Segment): Offset {
+    const { segments, writtenEnd } = this.#contents;
+    const isLater = ({ baseOffset }: Segment) => baseOffset > segment.baseOffset;
+    // The last segment of the view may have been rolled since the view was pinned.
+    const next = view.segments.find(isLater) ?? segments.all.find(isLater);
     return next?.baseOffset ?? writtenEnd;
   }
 
   /**
-   * Bits may flip at rest (F15). Bytes from memory were checked when they were appended; those from
-   * a disk are checked here, before a consumer or a follower is given them: then it is this replica
-   * that is replaced, and not every reader that fails. Format and leader epoch stand outside of
-   * the CRC, but only one format is ever appended, and the log's own history knows the epoch.
+   * Bits may flip at rest (F15). Batches from a disk are checked before a consumer or a follower
+   * gets them, so that this replica is replaced instead of every reader failing. The CRC covers
+   * neither the format nor the leader epoch, but only one format is ever appended, and the epoch
+   * history knows the epoch.
    */
-  #checkIntact({ runs }: ReadResult): void {
+  #checkIntact({ epochs }: LogView, { runs }: ReadResult): void {
     for (const run of runs) {
       for (let at = 0; at < run.length; at += batchSizeAt(run, at)) {
         const base = baseOffsetAt(run, at);
-        if (!isBatchIntact(run, at, this.#shared.crc32c)) {
+        if (!isBatchIntact(run, at, this.#ports.crc32c)) {
           throw new LogDamagedError(`the CRC-32C of the batch at offset ${base} does not match`);
         }
         const format = magicAt(run, at);
@@ -368,7 +328,7 @@ export class LogReader {
           throw new LogDamagedError(`the batch at offset ${base} claims format ${format}, not 2`);
         }
         const epoch = leaderEpochAt(run, at);
-        const expected = this.#log.epochs.epochOf(nextOffsetAt(run, at) - 1);
+        const expected = epochs.epochOf(nextOffsetAt(run, at) - 1);
         if (epoch === expected) continue;
         const what = `claims leader epoch ${epoch} instead of ${expected}`;
         throw new LogDamagedError(`the batch at offset ${base} ${what}`);
@@ -376,40 +336,44 @@ export class LogReader {
     }
   }
 
-  #scan(place: Place): AsyncGenerator<ScannedBatch, void> {
-    return scanBatches(this.#shared, {
-      ...place,
-      end: place.segment.writtenBytes,
+  #scan(location: BatchLocation): AsyncGenerator<ScannedBatch, void> {
+    return scanBatches(this.#ports, {
+      ...location,
+      end: location.segment.writtenBytes,
     });
   }
 
-  #remember(place: Place, offset = place.offset): void {
-    if (place.position >= place.segment.writtenBytes) return; // the next offset may be elsewhere
+  #remember(location: BatchLocation, offset = location.offset): void {
+    // The next batch may be appended to another segment.
+    if (location.position >= location.segment.writtenBytes) return;
     if (this.#readEnds.size >= readEndsMax) {
       const [oldest] = this.#readEnds.keys();
       if (oldest !== undefined) this.#readEnds.delete(oldest);
     }
-    this.#readEnds.set(offset, place);
+    this.#readEnds.set(offset, location);
   }
 }
 
-function nothing({ offset }: ReadRequest): ReadResult {
-  return { runs: [], sizeBytes: 0, nextOffset: offset };
+function segmentOf(segments: readonly Segment[], offset: Offset): Segment {
+  const segment = segments.findLast((each) => each.baseOffset <= offset);
+  assert(segment !== undefined, `no segment holds offset ${offset}`);
+  return segment;
 }
 
-/** Reads at a place, up to where its segment is written. */
-function bytesAt({ segment, position }: Place, lengthMax: number): Promise<Uint8Array> {
+/** Reads at a location, at most as far as its segment is written. */
+function bytesAt({ segment, position }: BatchLocation, lengthMax: number): Promise<Uint8Array> {
   const length = Math.min(lengthMax, segment.writtenBytes - position);
   return segment.read({ position, length });
 }
 
-function placeBehind({ segment, position }: Place, { bytes, nextOffset }: FoundRun): Place {
+function locationAfter(
+  { segment, position }: BatchLocation,
+  { bytes, nextOffset }: FoundRun,
+): BatchLocation {
   return { segment, position: position + bytes.length, offset: nextOffset };
 }
 
-/**
- * The leading whole batches of bytes read at a place; undefined when the first is not there whole.
- */
+/** Returns the complete batches at the start of `bytes`, or undefined if there is none. */
 function wholeBatches(bytes: Uint8Array, baseOffset: Offset): FoundRun | undefined {
   let end = 0;
   let nextOffset = baseOffset;

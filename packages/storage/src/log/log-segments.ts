@@ -1,26 +1,33 @@
 import { assert, type Offset } from "@sordini/base";
+import { allEndedOrThrow } from "../journal/concurrency.ts";
 import type { LogState, SegmentState } from "../journal/log-state.ts";
 import { segmentOffsetsLimit } from "../limits.ts";
-import { FileError } from "../ports/files.ts";
 import type { AppendRun, LogConfig } from "../types.ts";
+import { JobSet } from "./job-set.ts";
 import { Segment, type SharedBySegments } from "./segment.ts";
 
-/** The log whose segments they are. */
+/** The log that the segments belong to. */
 interface SegmentsOwner {
   readonly config: LogConfig;
   readonly logEnd: Offset;
-  readonly isGone: boolean;
 }
 
-/** The files of one log, in offset order; the last one is active. Never none. */
+/**
+ * The segments of one log in offset order. There is always at least one, and the last one is
+ * active. A segment leaves in two steps: a `take` method or `replace` takes it out of the list, and
+ * `unlink` removes its files once no job has it pinned.
+ */
 export class LogSegments {
+  /** The log's directory. */
+  readonly path: string;
   readonly #shared: SharedBySegments;
   readonly #owner: SegmentsOwner;
-  readonly path: string;
-  /** Replaced when one goes: who looks through the old ones may go on. */
+  readonly #pins = new JobSet();
+  /** The list is never modified. Every change replaces it. */
   #all: readonly Segment[];
-  /** Files were made or removed since a sync: those that it began with are synced. */
-  #isFolderDirty = false;
+  /** True if a file was created or removed since the directory was last synced. */
+  #isDirectoryDirty = false;
+  #lastSync: Promise<void> = Promise.resolve();
 
   constructor(
     shared: SharedBySegments,
@@ -28,7 +35,7 @@ export class LogSegments {
     options: {
       readonly path: string;
       readonly state: LogState;
-      /** What of it the files surely hold. */
+      /** The part of `state` that the files are known to hold. */
       readonly synced: LogState;
     },
   ) {
@@ -42,7 +49,7 @@ export class LogSegments {
       found.isIndexStored = found.isSealed;
       const known = synced.segments[index];
       found.isDirty = known?.sizeBytes !== segment.sizeBytes;
-      this.#isFolderDirty ||= known === undefined;
+      this.#isDirectoryDirty ||= known === undefined;
       return found;
     });
     if (this.#all.length === 0) this.#add();
@@ -60,8 +67,8 @@ export class LogSegments {
     return this.#all.reduce((sum, segment) => sum + segment.sizeBytes, 0);
   }
 
-  /** Where `run` goes: a new one when the active one is full or old. */
-  placeFor(run: AppendRun): Segment {
+  /** Returns the segment that `run` is appended to: a new one if the active one is full or old. */
+  segmentFor(run: AppendRun): Segment {
     const { active } = this;
     if (active.sizeBytes === 0) return active;
     const { segmentBytesMax, segmentAgeMsMax } = this.#owner.config;
@@ -73,26 +80,36 @@ export class LogSegments {
     return isFull ? this.roll() : active;
   }
 
-  /** The active segment takes nothing any more; the new one. */
+  /** Seals the active segment and returns the new one. */
   roll(): Segment {
     this.active.isSealed = true;
     return this.#add();
   }
 
-  /** A segment's file was made, whose name is not durable yet. */
-  noteFileMade(): void {
-    this.#isFolderDirty = true;
+  /** Makes the next `sync` include the directory, because a file's name is not durable yet. */
+  noteFileCreated(): void {
+    this.#isDirectoryDirty = true;
   }
 
-  /** Takes away what lies behind `last`, which is active then. */
-  takeBehind(last: Segment): readonly Segment[] {
+  /** Runs `job` on the current list. No file of that list is unlinked before the job has ended. */
+  pin<T>(job: (segments: readonly Segment[]) => Promise<T>): Promise<T> {
+    return this.#pins.add(job(this.#all));
+  }
+
+  /** Resolves when every pin that is held now has been released. */
+  pinsReleased(): Promise<void> {
+    return this.#pins.currentEnded();
+  }
+
+  /** Takes out the segments after `last`, which becomes the active one. */
+  takeAfter(last: Segment): readonly Segment[] {
     const kept = this.#all.indexOf(last) + 1;
     const taken = this.#all.slice(kept);
     this.#all = this.#all.slice(0, kept);
     return taken;
   }
 
-  /** Takes away those that end at or below `offset`, but for the active one. */
+  /** Takes out the segments that end at or below `offset`, except for the active one. */
   takeBelow(offset: Offset): readonly Segment[] {
     const firstKept = this.#all.findIndex((_, index) => {
       const next = this.#all[index + 1];
@@ -103,7 +120,7 @@ export class LogSegments {
     return taken;
   }
 
-  /** Takes away all; an empty one begins at the log's end. */
+  /** Takes out all segments and starts an empty one at the log's end. */
   takeAll(): readonly Segment[] {
     const taken = this.#all;
     this.#all = [];
@@ -111,7 +128,7 @@ export class LogSegments {
     return taken;
   }
 
-  /** Where these stand, one after the other and as they were; -1: they do not. */
+  /** Returns the index at which the list has exactly these sealed segments in a row, or -1. */
   indexOf(segments: readonly Segment[]): number {
     const start = this.#all.indexOf(segments[0] as Segment);
     const isSame = (segment: Segment, index: number): boolean =>
@@ -119,45 +136,47 @@ export class LogSegments {
     return segments.every(isSame) ? start : -1;
   }
 
-  /** Puts one that was made of `sources` in their place; it is on the device. */
-  replace(sources: readonly Segment[], made: SegmentState): void {
+  /** Replaces `sources` with the synced segment that the cleaner has made of them. */
+  replace(sources: readonly Segment[], cleaned: SegmentState): void {
     const start = this.indexOf(sources);
-    assert(start >= 0, "only what is in the log is replaced");
-    const segment = this.#segmentOf(made, { exists: true });
+    assert(start >= 0, "only segments of the log can be replaced");
+    const segment = this.#segmentOf(cleaned, { exists: true });
     segment.isSealed = true;
     this.#all = this.#all.toSpliced(start, sources.length, segment);
-    for (const source of sources) source.exists = false; // whoever reads it looks again
   }
 
-  async remove(segments: readonly Segment[]): Promise<void> {
+  /** Removes the files of segments that were taken out, once no job can have them pinned. */
+  async unlink(segments: readonly Segment[]): Promise<void> {
+    if (segments.length === 0) return;
+    await this.pinsReleased();
     for (const segment of segments) await segment.remove();
-    if (segments.length > 0) this.#isFolderDirty = true;
+    this.#isDirectoryDirty = true;
   }
 
-  /** The same while the log is in service: then its folder may become another log's. */
-  async tidyUp(segments: readonly Segment[]): Promise<void> {
-    for (const segment of segments) if (!this.#owner.isGone) await segment.remove();
-    if (segments.length > 0) this.#isFolderDirty = true;
+  /**
+   * Makes everything that was written durable in the segment files. Syncs run one at a time: one
+   * that finds nothing to do must not resolve before the previous one, whose bytes it also vouches
+   * for. After one has failed all later ones fail too, because a sync is never retried (I26).
+   */
+  sync(): Promise<void> {
+    this.#lastSync = this.#lastSync.then(() => this.pin((segments) => this.#sync(segments)));
+    return this.#lastSync;
   }
 
-  /** Makes everything written durable in the segments themselves. */
-  async sync(): Promise<void> {
-    const written = this.#all.filter((segment) => segment.isDirty);
-    try {
-      await Promise.all(written.map((segment) => segment.sync()));
-      await this.#syncFolder();
-    } catch (error) {
-      const { isGone } = this.#owner;
-      const wasRemoved = error instanceof FileError && error.code === "ENOENT" && isGone;
-      if (!wasRemoved) throw error;
+  /** Closes the open files, after the last sync that was requested. */
+  async closeFiles(): Promise<void> {
+    await Promise.allSettled([this.#lastSync]);
+    for (const segment of this.#all) await this.#shared.cache.forget(segment.path);
+  }
+
+  async #sync(segments: readonly Segment[]): Promise<void> {
+    const written = segments.filter((segment) => segment.isDirty);
+    await allEndedOrThrow(written.map((segment) => segment.sync()));
+    if (this.#isDirectoryDirty) {
+      this.#isDirectoryDirty = false;
+      await this.#shared.files.syncDirectory(this.path);
     }
     for (const segment of written) if (segment.isSealed) await segment.storeIndex();
-  }
-
-  async #syncFolder(): Promise<void> {
-    if (!this.#isFolderDirty) return;
-    this.#isFolderDirty = false;
-    await this.#shared.files.syncDirectory(this.path);
   }
 
   #add(): Segment {

@@ -114,12 +114,7 @@ export class Segment implements CommittedSegment {
   async sync(): Promise<void> {
     if (!this.isDirty) return;
     this.isDirty = false; // a write that ends during the sync makes it dirty again
-    try {
-      await this.#shared.cache.use(this.path, (file) => file.sync());
-    } catch (error) {
-      const wasRemoved = error instanceof FileError && error.code === "ENOENT" && !this.exists;
-      if (!wasRemoved) throw error;
-    }
+    await this.#shared.cache.use(this.path, (file) => file.sync());
   }
 
   /** A write up to `writtenBytes` has ended. */
@@ -139,8 +134,6 @@ export class Segment implements CommittedSegment {
 
   async remove(): Promise<void> {
     const { cache, files } = this.#shared;
-    this.exists = false;
-    this.isDirty = false;
     await cache.forget(this.path);
     for (const kind of ["log", "index", "timeindex"] as const) {
       await files.remove(this.#pathOf(kind));

@@ -10,18 +10,15 @@ import {
 } from "@sordini/records";
 import { inspectionsPerLookupMax, lookupReadBytes } from "../limits.ts";
 import type { RecordInspector } from "../ports/record-inspector.ts";
-import type { PartitionLog, TimedOffset } from "../types.ts";
-import type { LogReader, ReadableLog } from "./log-reader.ts";
+import type { TimedOffset } from "../types.ts";
+import type { LogReader } from "./log-reader.ts";
+import type { LogView } from "./log-views.ts";
 
 /** Where a look-up may look: at batches that begin below `end`. */
 export interface TimeRange {
   readonly timestampMs: number;
   readonly end: Offset;
 }
-
-/** A log as far as it is searched. */
-type SearchedLog = Pick<ReadableLog, "logStart" | "logEnd" | "segments"> &
-  Pick<PartitionLog, "read">;
 
 /** All look-ups by time are one caller, whose number is bounded where they are asked for. */
 const lookupCaller = "look-ups by time";
@@ -42,11 +39,12 @@ interface TimedBatch {
  * timestamp: whoever reads on from there misses nothing, and other look-ups are not affected.
  */
 export class TimeLookup {
-  readonly #log: SearchedLog;
+  readonly #log: LogView;
   readonly #reader: LogReader;
   readonly #inspector: RecordInspector;
 
-  constructor(log: SearchedLog, reader: LogReader, inspector: RecordInspector) {
+  /** `log` must stay pinned until the lookup has ended. */
+  constructor(log: LogView, reader: LogReader, inspector: RecordInspector) {
     this.#log = log;
     this.#reader = reader;
     this.#inspector = inspector;
@@ -119,16 +117,13 @@ export class TimeLookup {
 
   async #firstBatchIn({ timestampMs, end }: TimeRange, from: Offset): Promise<TimedBatch | null> {
     for (let offset = from; ; ) {
-      offset = Math.max(offset, this.#log.logStart); // which may rise at any time
       if (offset >= Math.min(end, this.#log.logEnd)) return null;
       const request = { offset, bytesMax: lookupReadBytes, end: this.#log.logEnd };
-      const result = await this.#log.read(request);
+      const result = await this.#reader.read(this.#log, request);
       for (const run of result.runs) {
         const found = firstBatchOf(run, timestampMs);
         if (found !== null) return found.baseOffset < end ? found : null;
       }
-      if (offset < this.#log.logStart) continue;
-      if (result.runs.length === 0) return null; // the log was cut meanwhile
       assert(result.nextOffset > offset, "a read below the log end makes progress");
       offset = result.nextOffset;
     }

@@ -58,12 +58,6 @@ export class FileCache {
     if (cached.users === 0) await cached.file.close();
   }
 
-  /** The same for all files in a folder that is gone: another one may come in its place. */
-  async forgetFolder(folder: string): Promise<void> {
-    const paths = [...this.#open.keys(), ...this.#opening.keys()];
-    for (const path of paths) if (path.startsWith(`${folder}/`)) await this.forget(path);
-  }
-
   async closeAll(): Promise<void> {
     for (const path of [...this.#open.keys()]) await this.forget(path);
   }

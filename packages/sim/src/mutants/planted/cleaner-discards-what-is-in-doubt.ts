@@ -8,7 +8,7 @@ export default {
     {
       file: "packages/storage/src/cleaning/clean-log.ts",
       fragment: "if (!mayBeInJournal) await",
-      replacement: "if (!mayBeInJournal || !this.#log.isCleanable) await",
+      replacement: "if (!mayBeInJournal || !this.#log.online) await",
     },
   ],
 } satisfies Mutant;

@@ -6,9 +6,9 @@ export default {
   breaks: ["I44"],
   edits: [
     {
-      file: "packages/storage/src/log/segmented-log.ts",
-      fragment: "end: Math.min(highWatermark, this.#durableEnd)",
-      replacement: "end: this.#writtenEnd",
+      file: "packages/storage/src/log/log-compactor.ts",
+      fragment: "end: Math.min(highWatermark, durableEnd)",
+      replacement: "end: this.#contents.writtenEnd",
     },
   ],
 } satisfies Mutant;

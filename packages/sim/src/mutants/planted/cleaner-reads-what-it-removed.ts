@@ -6,8 +6,8 @@ export default {
   breaks: ["I44", "I20"],
   edits: [
     {
-      file: "packages/storage/src/log/segmented-log.ts",
-      fragment: "this.#shared.tail.drop(this.tail, endOffset);",
+      file: "packages/storage/src/log/log-compactor.ts",
+      fragment: "this.#shared.tail.drop(contents.tail, endOffset);",
       replacement: "",
     },
   ],

@@ -6,8 +6,8 @@ export default {
   breaks: ["I13", "I44"],
   edits: [
     {
-      file: "packages/storage/src/log/segmented-log.ts",
-      fragment: 'commit({ kind: "cleaned", id: this.id, state }, () => {',
+      file: "packages/storage/src/log/log-compactor.ts",
+      fragment: 'commit({ kind: "cleaned", id, state }, () => {',
       replacement: "commit(null, () => {",
     },
   ],

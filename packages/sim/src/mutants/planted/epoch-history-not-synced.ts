@@ -6,9 +6,9 @@ export default {
   breaks: ["I21", "B32"],
   edits: [
     {
-      file: "packages/storage/src/log/segmented-log.ts",
-      fragment: "this.#epochs.truncateTo(this.#writtenEnd + 1)",
-      replacement: "this.#epochs.truncateTo(this.segments.at(-1)?.baseOffset ?? 0)",
+      file: "packages/storage/src/log/log-contents.ts",
+      fragment: "this.epochs.truncateTo(this.writtenEnd + 1)",
+      replacement: "this.epochs.truncateTo(this.segments.active.baseOffset)",
     },
   ],
 } satisfies Mutant;

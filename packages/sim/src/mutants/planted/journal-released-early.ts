@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/storage/src/journal/checkpointer.ts",
-      fragment: "const logs = this.#takeDirty();",
-      replacement: "const logs = this.#takeDirty();\n    this.#journal.release(firstGroup);",
+      fragment: "const logs = [...this.#dirty];",
+      replacement: "const logs = [...this.#dirty];\n    this.#journal.release(firstGroup);",
     },
   ],
 } satisfies Mutant;

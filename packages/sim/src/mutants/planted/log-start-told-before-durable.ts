@@ -6,10 +6,10 @@ export default {
   breaks: ["I43"],
   edits: [
     {
-      file: "packages/storage/src/log/segmented-log.ts",
+      file: "packages/storage/src/log/log-retention.ts",
       fragment: 'await this.#shared.commits.commit({ kind: "log-start",',
       replacement:
-        "removed = this.#raise(offset); this.#shared.noteLogStart(this);\n" +
+        "removed = this.#raise(offset);\n" +
         'await this.#shared.commits.commit({ kind: "log-start",',
     },
   ],

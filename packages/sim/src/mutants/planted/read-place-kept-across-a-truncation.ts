@@ -6,9 +6,9 @@ export default {
   breaks: ["I45"],
   edits: [
     {
-      file: "packages/storage/src/log/log-reader.ts",
-      fragment: "this.#readEnds.clear();\n    this.#truncations++;",
-      replacement: "this.#truncations++;",
+      file: "packages/storage/src/log/log-truncator.ts",
+      fragment: "reader.forgetPositions();",
+      replacement: "",
     },
   ],
 } satisfies Mutant;

@@ -6,9 +6,9 @@ export default {
   breaks: ["I43"],
   edits: [
     {
-      file: "packages/storage/src/log/segmented-log.ts",
-      fragment: "end: Math.min(highWatermark, this.#writtenEnd),",
-      replacement: "end: this.#writtenEnd,",
+      file: "packages/storage/src/log/log-retention.ts",
+      fragment: "end: Math.min(highWatermark, writtenEnd),",
+      replacement: "end: writtenEnd,",
     },
   ],
 } satisfies Mutant;

@@ -8,9 +8,9 @@ export default {
   breaks: ["I13", "I16"],
   edits: [
     {
-      file: "packages/storage/src/log/segmented-log.ts",
-      fragment: "await this.#shared.commits.commit(this.syncedEntry());",
-      replacement: "await this.#shared.commits.commit(null);",
+      file: "packages/storage/src/log/log-truncator.ts",
+      fragment: "await commits.commit(contents.syncedEntry());",
+      replacement: "await commits.commit(null);",
     },
   ],
 } satisfies Mutant;

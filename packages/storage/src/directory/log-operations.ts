@@ -1,0 +1,33 @@
+import { type PartitionKey, partitionKey } from "@sordini/base";
+import type { LogId } from "../types.ts";
+
+/**
+ * Orders the operations that create, delete or rename logs. Those on one partition run one after
+ * the other, so a log is never created while its predecessor's directory is still being removed.
+ */
+export class LogOperations {
+  /** The end of the last operation of each partition that has one. These promises never reject. */
+  readonly #last = new Map<PartitionKey, Promise<void>>();
+
+  /** Whether an operation on the partition is running or waiting. */
+  has({ topicId, partition }: LogId): boolean {
+    return this.#last.has(partitionKey(topicId, partition));
+  }
+
+  /** Runs `operation` after the partition's earlier ones, or at once if there are none. */
+  run<T>({ topicId, partition }: LogId, operation: () => Promise<T>): Promise<T> {
+    const key = partitionKey(topicId, partition);
+    const result = this.#last.get(key)?.then(operation) ?? operation();
+    const forget = (): void => {
+      if (this.#last.get(key) === ended) this.#last.delete(key);
+    };
+    const ended = result.then(forget, forget);
+    this.#last.set(key, ended);
+    return result;
+  }
+
+  /** Resolves when no operation is running or waiting. */
+  async allEnded(): Promise<void> {
+    while (this.#last.size > 0) await Promise.all(this.#last.values());
+  }
+}

@@ -1,0 +1,33 @@
+// Both functions wait for all of their work even if some of it fails, so that no file operation is
+// still running when the caller handles the error.
+
+/** Waits for all `promises` and rejects with the first error, if there is one. */
+export async function allEndedOrThrow(promises: readonly Promise<void>[]): Promise<void> {
+  try {
+    await Promise.all(promises);
+  } catch (error) {
+    await Promise.allSettled(promises);
+    throw error;
+  }
+}
+
+/** Calls `action` on each item, on at most `countMax` at a time. It takes the items lazily. */
+export async function inParallel<T>(
+  items: MapIterator<T> | ArrayIterator<T>,
+  countMax: number,
+  action: (item: T) => Promise<void>,
+): Promise<void> {
+  let hasFailed = false;
+  const workers = Array.from({ length: countMax }, async () => {
+    try {
+      for (const item of items) {
+        if (hasFailed) return;
+        await action(item);
+      }
+    } catch (error) {
+      hasFailed = true;
+      throw error;
+    }
+  });
+  await allEndedOrThrow(workers);
+}

@@ -1,0 +1,140 @@
+import type { Offset } from "@sordini/base";
+import { type CleanedLog, CleaningPass } from "../cleaning/clean-log.ts";
+import { dirtyPartOf } from "../cleaning/dirty-part.ts";
+import type { SegmentState } from "../journal/log-state.ts";
+import type { StoragePorts } from "../ports/storage-ports.ts";
+import type {
+  CleaningOptions,
+  CleaningReport,
+  DirtyPart,
+  LogConfig,
+  ReadRequest,
+  ReadResult,
+} from "../types.ts";
+import type { LogContents, SharedByWriters } from "./log-contents.ts";
+import type { LogLifecycle } from "./log-lifecycle.ts";
+import { segmentPath } from "./names.ts";
+import type { Segment } from "./segment.ts";
+
+/** Runs the cleaner's passes over one log, one at a time, and swaps in the segments they write. */
+export class LogCompactor implements CleanedLog<Segment> {
+  readonly #shared: SharedByWriters & StoragePorts;
+  readonly #lifecycle: LogLifecycle;
+  readonly #contents: LogContents;
+  #running: { readonly pass: CleaningPass<Segment>; readonly done: Promise<unknown> } | null = null;
+
+  constructor(
+    shared: SharedByWriters & StoragePorts,
+    log: { readonly lifecycle: LogLifecycle; readonly contents: LogContents },
+  ) {
+    this.#shared = shared;
+    this.#lifecycle = log.lifecycle;
+    this.#contents = log.contents;
+  }
+
+  /** See `PartitionLog.dirtyPart`. */
+  dirtyPart(highWatermark: Offset): DirtyPart | null {
+    const { config, cleanedEnd, durableEnd } = this.#contents;
+    if (config.compaction === null) return null;
+    return dirtyPartOf(this.segments, {
+      cleanedEnd,
+      end: Math.min(highWatermark, durableEnd),
+      nowMs: this.#shared.clock.wallMs(),
+      config: config.compaction,
+    });
+  }
+
+  /** Cleans `part`. Resolves to null if the pass was stopped or another one is running. */
+  async clean(part: DirtyPart, options: CleaningOptions): Promise<CleaningReport | null> {
+    if (this.#running !== null) return null;
+    const pass = new CleaningPass(this.#shared, this, options);
+    const done = this.#lifecycle.run(() => this.#run(pass, part));
+    this.#running = { pass, done };
+    try {
+      return await done;
+    } finally {
+      this.#running = null;
+    }
+  }
+
+  /** Stops the running pass, if there is one, and resolves when it has ended. */
+  async stop(): Promise<void> {
+    if (this.#running === null) return;
+    this.#running.pass.stop();
+    await Promise.allSettled([this.#running.done]);
+  }
+
+  async #run(pass: CleaningPass<Segment>, part: DirtyPart): Promise<CleaningReport | null> {
+    const report = await pass.run(part);
+    if (report === null) return null;
+    this.#contents.cleanedEnd = report.end;
+    this.#shared.noteDirty(this.#contents);
+    return report;
+  }
+
+  // The remaining members are what a pass uses; see CleanedLog.
+
+  get config(): LogConfig {
+    return this.#contents.config;
+  }
+
+  get logStart(): Offset {
+    return this.#contents.logStart;
+  }
+
+  get online(): boolean {
+    return this.#contents.owner.online;
+  }
+
+  get segments(): readonly Segment[] {
+    return this.#contents.segments.all;
+  }
+
+  get path(): string {
+    return this.#contents.segments.path;
+  }
+
+  pathOf(segment: Pick<SegmentState, "baseOffset" | "generation">): string {
+    return segmentPath(this.path, { ...segment, kind: "log" });
+  }
+
+  read(request: ReadRequest): ReadResult | Promise<ReadResult> {
+    return this.#contents.owner.read(request);
+  }
+
+  async replace(sources: readonly Segment[], cleaned: SegmentState): Promise<boolean> {
+    let replaced: readonly Segment[] = [];
+    await this.#lifecycle.changeWithinJob({
+      apply: async () => {
+        if (await this.#swap(sources, cleaned)) replaced = sources;
+      },
+      cleanUp: () => this.#contents.segments.unlink(replaced),
+    });
+    return replaced.length > 0;
+  }
+
+  /**
+   * Everything that the journal entry names must be durable before it is written, including the
+   * name of the new file: recovery does not replay the earlier appends to those segments.
+   */
+  async #swap(sources: readonly Segment[], cleaned: SegmentState): Promise<boolean> {
+    const contents = this.#contents;
+    const { id, segments } = contents;
+    const start = segments.indexOf(sources);
+    const next = segments.all[start + sources.length];
+    if (start < 0 || next === undefined) return false; // Retention has removed some of them.
+    segments.noteFileCreated();
+    await segments.sync();
+    const before = segments.all.slice(0, start).map((segment) => segment.writtenState);
+    const endOffset = next.baseOffset;
+    const epochs = contents.epochs.truncateTo(endOffset);
+    const state = { ...contents.writtenState(), endOffset, epochs, segments: [...before, cleaned] };
+    await this.#shared.commits.commit({ kind: "cleaned", id, state }, () => {
+      segments.replace(sources, cleaned);
+      // Otherwise the next pass would read the removed records from memory and write them again.
+      this.#shared.tail.drop(contents.tail, endOffset);
+      this.#shared.noteDirty(contents);
+    });
+    return true;
+  }
+}

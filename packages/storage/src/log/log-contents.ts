@@ -1,0 +1,150 @@
+import { assert, type Epoch, type EpochHistory, Fifo, type Offset } from "@sordini/base";
+import type { GroupCommit } from "../journal/group-commit.ts";
+import { type ControlEntry, headsCheckOf } from "../journal/journal-format.ts";
+import type { LogCut, LogState } from "../journal/log-state.ts";
+import { PlacedRun } from "../journal/placed-run.ts";
+import type { AppendRun, LogConfig, LogId, PartitionLog } from "../types.ts";
+import { continuesLog, epochsAfter } from "./epochs-after.ts";
+import type { LogLifecycle } from "./log-lifecycle.ts";
+import { LogSegments } from "./log-segments.ts";
+import type { SharedBySegments } from "./segment.ts";
+import type { TailCache, TailedLog } from "./tail-cache.ts";
+
+/** The parts of a log directory through which appended batches reach the disk. */
+export interface SharedByWriters extends SharedBySegments {
+  readonly tail: TailCache;
+  readonly commits: GroupCommit<LogContents>;
+  /** Includes the log in the next checkpoint. */
+  noteDirty(contents: LogContents): void;
+}
+
+export interface LogContentsOptions {
+  readonly owner: PartitionLog;
+  readonly lifecycle: Pick<LogLifecycle, "corruption">;
+  /** The log's directory. */
+  readonly path: string;
+  readonly state: LogState;
+  /** The part of `state` that the segment files are known to hold. The journal has the rest. */
+  readonly synced: LogState;
+  readonly config: LogConfig;
+}
+
+/**
+ * What one log holds: its offsets, leader epochs, segments and in-memory tail. This is the part of
+ * a log that the group commit writes and that a checkpoint records.
+ *
+ * Invariant: logStart <= durableEnd <= writtenEnd <= logEnd. Only a truncation lowers an end, and
+ * it first waits until all three are equal, so that a running sync cannot vouch for other bytes
+ * than those that it was started for (B9).
+ */
+export class LogContents implements TailedLog {
+  readonly id: LogId;
+  /** The log that progress is reported for. */
+  readonly owner: PartitionLog;
+  readonly segments: LogSegments;
+  readonly tail = new Fifo<PlacedRun>();
+  readonly #shared: SharedByWriters;
+  readonly #lifecycle: LogContentsOptions["lifecycle"];
+  config: LogConfig;
+  logStart: Offset;
+  logEnd: Offset;
+  writtenEnd: Offset;
+  durableEnd: Offset;
+  cleanedEnd: Offset;
+  epochs: EpochHistory;
+  isJournaled = true;
+  /** A truncation that the journal has announced and that is not finished yet. */
+  pendingTruncation: LogCut | null = null;
+
+  constructor(shared: SharedByWriters, options: LogContentsOptions) {
+    const { path, state, synced } = options;
+    this.#shared = shared;
+    this.#lifecycle = options.lifecycle;
+    this.id = state.id;
+    this.owner = options.owner;
+    this.config = options.config;
+    this.logStart = state.logStart;
+    this.logEnd = state.endOffset;
+    this.writtenEnd = state.endOffset;
+    this.durableEnd = state.endOffset;
+    this.cleanedEnd = state.cleanedEnd;
+    this.epochs = state.epochs;
+    this.segments = new LogSegments(shared, this, { path, state, synced });
+  }
+
+  /** Makes the batches readable from memory and queues them for the next group commit. */
+  append(run: AppendRun): void {
+    assert(run.baseOffset === this.logEnd, `run at ${run.baseOffset}, log end ${this.logEnd}`);
+    const needsWitness = !continuesLog(this.epochs, run);
+    this.epochs = epochsAfter(this.epochs, run);
+    const bytes = this.#shared.tail.compacted(run.bytes);
+    const segment = this.segments.segmentFor(run);
+    const headsCheck = headsCheckOf(bytes);
+    const { baseOffset, nextOffset } = run;
+    const placed = new PlacedRun({ log: this, segment, bytes, baseOffset, nextOffset, headsCheck });
+    placed.needsWitness = needsWitness;
+    segment.place({ bytes, baseOffset });
+    this.logEnd = nextOffset;
+    this.#shared.tail.add(placed);
+    this.#shared.commits.append(placed);
+  }
+
+  /** Starts `epoch` at the log end and queues the journal entry that records it. */
+  beginEpoch(epoch: Epoch): void {
+    const start = this.logEnd;
+    const epochs = this.epochs.assign({ epoch, start });
+    if (epochs === this.epochs) return;
+    this.epochs = epochs;
+    this.#shared.noteDirty(this);
+    this.#shared.commits.enqueue({ kind: "begin-epoch", id: this.id, epoch, start });
+  }
+
+  /** Moves all three ends to `offset`, for a truncation. The caller changes the segments. */
+  setEnd(offset: Offset, epochs: EpochHistory): void {
+    this.#shared.tail.drop(this.tail);
+    this.cleanedEnd = Math.min(this.cleanedEnd, offset);
+    this.logEnd = offset;
+    this.writtenEnd = offset;
+    this.durableEnd = offset;
+    this.epochs = epochs;
+    this.#shared.noteDirty(this);
+  }
+
+  noteWritten(run: PlacedRun, { isCached }: { readonly isCached: boolean }): void {
+    run.isWritten = true;
+    run.segment.noteWritten(run.position + run.bytes.length);
+    if (run.position === 0) this.segments.noteFileCreated();
+    this.writtenEnd = run.nextOffset;
+    this.#shared.noteDirty(this);
+    if (!isCached) return;
+    this.isJournaled = false;
+    this.durableEnd = run.nextOffset;
+  }
+
+  noteDurable(run: PlacedRun | undefined): void {
+    this.durableEnd = Math.max(this.durableEnd, run?.nextOffset ?? 0);
+  }
+
+  sync(): Promise<void> {
+    return this.segments.sync();
+  }
+
+  /** The state includes a corruption, so that no later journal entry or checkpoint can erase it. */
+  writtenState(): LogState {
+    const segments = this.segments.all.filter((segment) => segment.exists);
+    return {
+      id: this.id,
+      logStart: this.logStart,
+      endOffset: this.writtenEnd,
+      epochs: this.epochs.truncateTo(this.writtenEnd + 1), // No epoch begins beyond the end (I21).
+      segments: segments.map((segment) => segment.writtenState),
+      cut: this.pendingTruncation,
+      damage: this.#lifecycle.corruption,
+      cleanedEnd: Math.min(this.cleanedEnd, this.writtenEnd),
+    };
+  }
+
+  syncedEntry(): ControlEntry {
+    return { kind: "synced", id: this.id, state: this.writtenState() };
+  }
+}

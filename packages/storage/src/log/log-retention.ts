@@ -1,0 +1,68 @@
+import { assert, type Offset } from "@sordini/base";
+import type { PartitionLog } from "../types.ts";
+import type { LogContents, SharedByWriters } from "./log-contents.ts";
+import type { LogLifecycle } from "./log-lifecycle.ts";
+import { retentionStart } from "./retention.ts";
+import type { Segment } from "./segment.ts";
+
+/** What retention needs of the log directory. */
+export interface SharedByRetention extends SharedByWriters {
+  /** Reports that the log's start has risen durably, before any file below it is removed. */
+  noteLogStart(log: PartitionLog): void;
+}
+
+/** Removes the beginning of a log, for retention and for DeleteRecords. */
+export class LogRetention {
+  readonly #shared: SharedByRetention;
+  readonly #lifecycle: LogLifecycle;
+  readonly #contents: LogContents;
+
+  constructor(
+    shared: SharedByRetention,
+    log: { readonly lifecycle: LogLifecycle; readonly contents: LogContents },
+  ) {
+    this.#shared = shared;
+    this.#lifecycle = log.lifecycle;
+    this.#contents = log.contents;
+  }
+
+  /** See `PartitionLog.sealExpired`. */
+  sealExpired(highWatermark: Offset): Offset {
+    const { segments, config, logStart, logEnd, writtenEnd } = this.#contents;
+    const start = retentionStart(segments.all, {
+      config,
+      logEnd,
+      end: Math.min(highWatermark, writtenEnd),
+      nowMs: this.#shared.clock.wallMs(),
+    });
+    if (start <= logStart) return logStart;
+    if (start > segments.active.baseOffset) segments.roll();
+    return start;
+  }
+
+  /** See `PartitionLog.raiseLogStart`. */
+  raiseLogStart(offset: Offset): Promise<void> {
+    const contents = this.#contents;
+    assert(offset <= contents.logEnd, `log start ${offset} beyond the log end ${contents.logEnd}`);
+    let removed: readonly Segment[] = [];
+    const apply = async () => {
+      // An earlier change may have raised the start further, or truncated the log.
+      if (offset <= contents.logStart || offset > contents.logEnd) return;
+      await this.#shared.commits.commit({ kind: "log-start", id: contents.id, offset }, () => {
+        removed = this.#raise(offset);
+      });
+    };
+    return this.#lifecycle.change({ apply, cleanUp: () => contents.segments.unlink(removed) });
+  }
+
+  /** Moves the start in memory and returns the segments that are no longer part of the log. */
+  #raise(offset: Offset): readonly Segment[] {
+    const contents = this.#contents;
+    contents.logStart = offset;
+    contents.epochs = contents.epochs.startFrom(offset);
+    const removed = contents.segments.takeBelow(offset);
+    this.#shared.noteDirty(contents);
+    this.#shared.noteLogStart(contents.owner);
+    return removed;
+  }
+}

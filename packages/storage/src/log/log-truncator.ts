@@ -1,0 +1,119 @@
+import { EpochHistory, type Offset } from "@sordini/base";
+import type { LogSnapshot } from "../types.ts";
+import type { LogCompactor } from "./log-compactor.ts";
+import type { LogContents, SharedByWriters } from "./log-contents.ts";
+import type { LogLifecycle } from "./log-lifecycle.ts";
+import type { BatchLocation, LogReader } from "./log-reader.ts";
+import type { LogSnapshots } from "./log-snapshots.ts";
+import type { LogViews } from "./log-views.ts";
+
+/** The parts of a log that a truncation involves. */
+interface TruncatedLog {
+  readonly lifecycle: LogLifecycle;
+  readonly contents: LogContents;
+  readonly views: LogViews;
+  readonly reader: LogReader;
+  readonly snapshots: LogSnapshots;
+  readonly compactor: LogCompactor;
+}
+
+/**
+ * Removes the end of a log, or all of it. A truncation is the only job that overwrites what other
+ * jobs may be reading, so it stops the cleaner, waits for it, and has no reader beside it.
+ *
+ * It waits until all appends are durable, announces itself in the journal, changes the files, syncs
+ * them and journals the new state, which voids the log's earlier entries. Recovery finishes a
+ * truncation that was only announced.
+ */
+export class LogTruncator {
+  readonly #shared: SharedByWriters;
+  readonly #log: TruncatedLog;
+  #pendingCount = 0;
+
+  constructor(shared: SharedByWriters, log: TruncatedLog) {
+    this.#shared = shared;
+    this.#log = log;
+  }
+
+  /** True from a request until its truncation has ended. Nothing may be appended meanwhile. */
+  get isTruncating(): boolean {
+    return this.#pendingCount > 0;
+  }
+
+  /** See `PartitionLog.truncateTo`. */
+  truncateTo(offset: Offset): Promise<void> {
+    const { contents, views, reader } = this.#log;
+    if (offset >= contents.logEnd) return Promise.resolve();
+    return this.#truncate(async () => {
+      if (offset >= contents.logEnd) return; // An earlier truncation has gone further.
+      // The log start may have risen above the offset meanwhile, or into its batch.
+      if (offset < contents.logStart) return this.#reset(contents.logStart);
+      const batch = await reader.locateBatch(views.current(), offset);
+      if (batch.offset < contents.logStart) return this.#reset(contents.logStart);
+      return this.#truncateAt(batch);
+    });
+  }
+
+  /** See `PartitionLog.truncateFullyAndStartAt`. */
+  truncateFullyAndStartAt(offset: Offset, snapshot: LogSnapshot | null): Promise<void> {
+    return this.#truncate(async () => {
+      // The snapshot is stored first: after a crash in between, the leader would not send it again.
+      if (snapshot !== null) await this.#log.snapshots.expect(snapshot);
+      await this.#reset(offset);
+    });
+  }
+
+  async #truncate(changeFiles: () => Promise<void>): Promise<void> {
+    const { lifecycle, compactor, views } = this.#log;
+    const apply = () => views.withoutReaders(() => this.#changeDurably(changeFiles));
+    this.#pendingCount += 1;
+    try {
+      await lifecycle.run(async () => {
+        await compactor.stop(); // This comes first, because the cleaner may wait to make a change.
+        await lifecycle.changeWithinJob({ apply });
+      });
+    } finally {
+      this.#pendingCount -= 1;
+    }
+  }
+
+  async #changeDurably(changeFiles: () => Promise<void>): Promise<void> {
+    const { contents } = this.#log;
+    const { commits } = this.#shared;
+    await commits.commit(null);
+    await changeFiles();
+    await contents.sync();
+    contents.pendingTruncation = null;
+    this.#shared.noteDirty(contents); // The last checkpoint may have the truncation as pending.
+    await commits.commit(contents.syncedEntry());
+    contents.isJournaled = true;
+  }
+
+  async #truncateAt({ segment, position, offset }: BatchLocation): Promise<void> {
+    const { contents, reader } = this.#log;
+    await this.#announce("truncate", offset);
+    const removed = contents.segments.takeAfter(segment);
+    contents.setEnd(offset, contents.epochs.truncateTo(offset));
+    reader.forgetPositions();
+    await contents.segments.unlink(removed);
+    segment.isSealed = false;
+    segment.isIndexStored = false;
+    await segment.truncate(position);
+  }
+
+  async #reset(offset: Offset): Promise<void> {
+    const { contents } = this.#log;
+    await this.#announce("reset", offset);
+    contents.logStart = offset;
+    contents.setEnd(offset, EpochHistory.empty);
+    await contents.segments.unlink(contents.segments.takeAll());
+  }
+
+  #announce(kind: "truncate" | "reset", offset: Offset): Promise<void> {
+    const { contents } = this.#log;
+    return this.#shared.commits.commit({ kind, id: contents.id, offset }, () => {
+      contents.pendingTruncation = { offset, isReset: kind === "reset" };
+      this.#shared.noteDirty(contents);
+    });
+  }
+}
