@@ -213,6 +213,10 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
     "`metadata.version` cannot be set to this level, or an ISR change was outdated.",
     "Upgrade and start every node before you finalize. Levels never go down.",
   ],
+  UNSUPPORTED_ENDPOINT_TYPE: [
+    "A DescribeCluster request asked for an unknown kind of node.",
+    "Ask for brokers, which is endpoint type 1.",
+  ],
   MISMATCHED_ENDPOINT_TYPE: [
     "A request for controllers was sent to a broker.",
     "Use `--bootstrap-server`, not `--bootstrap-controller`.",

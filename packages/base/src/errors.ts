@@ -85,6 +85,7 @@ const facts = {
   STALE_MEMBER_EPOCH: { code: 113, retriable: false },
   INVALID_UPDATE_VERSION: { code: 95, retriable: false },
   MISMATCHED_ENDPOINT_TYPE: { code: 114, retriable: false },
+  UNSUPPORTED_ENDPOINT_TYPE: { code: 115, retriable: false },
   DUPLICATE_VOTER: { code: 126, retriable: false },
   VOTER_NOT_FOUND: { code: 127, retriable: false },
   INVALID_REGULAR_EXPRESSION: { code: 128, retriable: false },

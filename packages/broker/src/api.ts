@@ -150,6 +150,8 @@ export interface MetadataView {
    * broker answers for no other one.
    */
   configsOf(resource: ConfigResource): readonly DescribedConfig[] | Failure;
+  /** The configs of a topic that overrides none of them. */
+  topicDefaults(): readonly DescribedConfig[];
   /** A setting of this broker that may change at any time: ask each time that it is needed. */
   setting<K extends DynamicKey>(key: K): DynamicValue<K>;
   /** Where a broker listens under a listener name; undefined for one that does not. */

@@ -335,7 +335,9 @@ export class Broker implements BrokerApi {
 
   endOfEpoch(asked: EpochPartition): EpochEnd | PartitionFailure {
     const led = this.#find(asked);
-    return isFailure<Led>(led) ? led : led.endOf(asked.epoch);
+    if (isFailure<Led>(led)) return led;
+    // A later epoch than the leader's belongs to another log, such as that of a deleted topic.
+    return asked.epoch > led.state.leaderEpoch ? { epoch: -1, end: -1 } : led.endOf(asked.epoch);
   }
 
   async deleteRecords(

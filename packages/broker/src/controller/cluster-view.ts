@@ -136,6 +136,12 @@ export class ClusterView implements MetadataView {
     return failure("INVALID_REQUEST", `${what}: ask that one`);
   }
 
+  topicDefaults(): readonly DescribedConfig[] {
+    const { staticConfigs } = this.#configs;
+    // No topic has the empty name, so no topic's overrides apply.
+    return describeConfigs(this.image, { type: "topic", name: "" }, { staticConfigs });
+  }
+
   setting<K extends DynamicKey>(key: K): DynamicValue<K> {
     return serverConfigValue(this.image, key, this.#configs);
   }

@@ -1,5 +1,5 @@
 import { compareText } from "@sordini/metadata";
-import { type TopicPartitions, topicPartitionsOf } from "../assignment.ts";
+import { joined, type TopicPartitions, topicPartitionsOf } from "../assignment.ts";
 import { electedAssignor } from "../consumer/epoch.ts";
 import { type ConsumerMember, newPart } from "../consumer/group.ts";
 import { type CoordinatorState, type GroupState, stateOf } from "../state.ts";
@@ -17,6 +17,7 @@ export interface ConsumerGroupDescription {
 
 export interface ConsumerMemberDescription extends ConsumerMember {
   readonly memberEpoch: number;
+  /** Includes the partitions that the member has been told to revoke but still owns. */
   readonly assigned: readonly TopicPartitions[];
   /** What it is to have. */
   readonly target: readonly TopicPartitions[];
@@ -30,9 +31,10 @@ export function describeConsumerGroup(
   const group = state.image.consumerGroups.get(groupId);
   if (group === undefined) return null;
   const members = group.members.values().map((member) => {
-    const { epoch: memberEpoch, assigned } = group.parts.get(member.memberId) ?? newPart;
+    const { epoch: memberEpoch, assigned, revoking } = group.parts.get(member.memberId) ?? newPart;
     const target = group.targets.get(member.memberId) ?? new Map();
-    const parts = { assigned: topicPartitionsOf(assigned), target: topicPartitionsOf(target) };
+    const owned = joined(assigned, revoking);
+    const parts = { assigned: topicPartitionsOf(owned), target: topicPartitionsOf(target) };
     return { ...member, memberEpoch, ...parts };
   });
   return {

@@ -1,10 +1,10 @@
-import { type Failure, failure, isFailure } from "@sordini/base";
+import { type Failure, isFailure } from "@sordini/base";
 import type { PartitionFailure, ProducePartition, ProduceSuccess } from "@sordini/broker";
-import { batchOverheadBytes, codecFromNumber, codecNumberAt } from "@sordini/records";
 import { apis, type RequestOf } from "@sordini/wire";
 import { ClosingError } from "../connections/closing-error.ts";
 import { requestMsDefault } from "../limits.ts";
 import { byName, Failures, topicIdOf } from "../translate/failures.ts";
+import { checkProducedRecords } from "../translate/produced-records.ts";
 import { type Context, handler } from "./handler.ts";
 
 type ProduceRequest = RequestOf<typeof apis.produce>;
@@ -29,7 +29,7 @@ export const produce = handler({
       partitions: partitionData.map(({ index }) => index),
     })),
   async handle(request, context) {
-    const asked = request.topicData.flatMap((topic) => toPartitions(topic, request, context));
+    const asked = request.topicData.flatMap((topic) => toPartitions(topic, context));
     const expectsResponse = request.acks !== 0;
     const appending = append(asked, request, context);
     context.pipelining.releaseNext({ expectsResponse });
@@ -38,31 +38,19 @@ export const produce = handler({
   },
 });
 
-/** In the form in which the core is asked, or why it is not. */
-function toPartitions(
-  topic: Topic,
-  { transactionalId }: ProduceRequest,
-  { broker, version }: Context,
-): (ProducePartition | Failure)[] {
-  const topicId = transactionalId === null ? topicIdOf(broker, topic) : noTransactions;
+/** Returns each partition as the core takes it, or the error that refuses it. */
+function toPartitions(topic: Topic, { broker, version }: Context): (ProducePartition | Failure)[] {
+  const topicId = topicIdOf(broker, topic);
   return topic.partitionData.map(({ index: partition, records }) => {
     if (typeof topicId !== "string") return topicId;
-    if (version < zstdSince && isZstd(records)) return zstdTooEarly;
-    return { topicId, partition, leaderEpoch: -1, batches: records ?? noRecords };
+    const batches = records ?? noRecords;
+    return (
+      checkProducedRecords(batches, version) ?? { topicId, partition, leaderEpoch: -1, batches }
+    );
   });
 }
 
 const noRecords = new Uint8Array(0);
-const noTransactions = failure("INVALID_REQUEST", "transactions are not supported yet");
-
-/** Who speaks an older version cannot be sure that consumers of its age can unpack it (KIP-110). */
-const zstdSince = 7;
-const zstdTooEarly = failure("UNSUPPORTED_COMPRESSION_TYPE", "zstd needs Produce v7 or newer");
-
-function isZstd(records: Uint8Array | null): boolean {
-  if (records === null || records.length < batchOverheadBytes) return false;
-  return codecFromNumber(codecNumberAt(records, 0)) === "zstd";
-}
 
 /**
  * Resolves to the results in the order of `asked`. The core has all batches when this returns.

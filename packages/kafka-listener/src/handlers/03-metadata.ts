@@ -54,9 +54,13 @@ async function brokersSoon({ broker, caller, timers }: Context): Promise<readonl
   throw new ClosingError("this broker has no metadata yet");
 }
 
-/** Null: all of them. */
+/**
+ * Returns null for all topics. An id takes precedence over a name, because Java's clients send an
+ * empty name instead of null with it.
+ */
 function askedOf({ topics }: MetadataRequest, version: number): readonly Asked[] | null {
-  return version === 0 && topics?.length === 0 ? null : topics;
+  if (topics === null || (version === 0 && topics.length === 0)) return null;
+  return topics.map((topic) => (topic.topicId === zeroUuid ? topic : { ...topic, name: null }));
 }
 
 /** A topic that there is not, as it was asked for. */

@@ -5,13 +5,13 @@ import { outcomeOf } from "../translate/outcome.ts";
 import { type Context, handler } from "./handler.ts";
 
 /**
- * FindCoordinator v0-5: where the groups are coordinated that are named; one of them before v4.
+ * FindCoordinator v0-6: where the groups are coordinated that are named; one of them before v4.
  *
  * Not done: transactions, whose clients are told so at once.
  */
 export const findCoordinator = handler({
   api: apis.findCoordinator,
-  versions: [0, 5],
+  versions: [0, 6],
   async handle({ key, keyType, coordinatorKeys }, context) {
     const keys = context.version < batchedSince ? [key] : coordinatorKeys;
     const coordinators = await Promise.all(

@@ -20,7 +20,8 @@ export const joinGroup = handler({
     const reply = await groupCalls.submit(command, caller);
     if (isFailure(reply)) {
       const memberId = "memberId" in reply ? reply.memberId : request.memberId;
-      return { ...nothing, memberId, errorCode: errorCode(reply.error) };
+      const protocolName = version >= nullProtocolSince ? null : "";
+      return { ...nothing, memberId, protocolName, errorCode: errorCode(reply.error) };
     }
     return {
       errorCode: 0,
@@ -36,5 +37,6 @@ export const joinGroup = handler({
 });
 
 const promisedIdsSince = 4;
+const nullProtocolSince = 7;
 const skippingSince = 9;
-const nothing = { generationId: -1, protocolName: "", leader: "", members: [] };
+const nothing = { generationId: -1, leader: "", members: [] };

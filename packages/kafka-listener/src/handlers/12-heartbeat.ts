@@ -1,3 +1,4 @@
+import { emptyGroupId } from "../groups/group-id.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { apis } from "@sordini/wire";
 import { handler } from "./handler.ts";
@@ -8,6 +9,7 @@ export const heartbeat = handler({
   versions: [0, 4],
   async handle(request, { caller, groupCalls }) {
     const { groupId, memberId, generationId: generation, groupInstanceId: instanceId } = request;
+    if (groupId === "") return outcomeOf(emptyGroupId);
     const command = { kind: "heartbeat", groupId, memberId, instanceId, generation } as const;
     return outcomeOf(await groupCalls.submit(command, caller));
   },

@@ -1,5 +1,6 @@
 import { isFailure } from "@sordini/base";
 import { apis } from "@sordini/wire";
+import { emptyGroupId } from "../groups/group-id.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { handler } from "./handler.ts";
 
@@ -12,6 +13,7 @@ export const leaveGroup = handler({
   api: apis.leaveGroup,
   versions: [0, 5],
   async handle({ groupId, memberId, members }, { caller, groupCalls, version }) {
+    if (groupId === "") return outcomeOf(emptyGroupId);
     const leaving =
       version < batchedSince
         ? [{ memberId, instanceId: null }]

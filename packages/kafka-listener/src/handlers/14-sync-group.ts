@@ -1,5 +1,6 @@
 import { failure, isFailure } from "@sordini/base";
 import { apis } from "@sordini/wire";
+import { emptyGroupId } from "../groups/group-id.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { handler } from "./handler.ts";
 
@@ -15,6 +16,7 @@ export const syncGroup = handler({
     const { protocolType, protocolName: protocol, generationId: generation } = request;
     const isUnnamed = protocolType === null || protocol === null;
     if (version >= protocolSince && isUnnamed) return { ...outcomeOf(unnamed), ...nothing };
+    if (groupId === "") return { ...outcomeOf(emptyGroupId), ...nothing };
     const reply = await groupCalls.submit(
       {
         ...({ kind: "syncGroup", groupId, memberId, instanceId, generation } as const),

@@ -1,10 +1,11 @@
-import { isFailure } from "@sordini/base";
+import { failure, isFailure, quoted } from "@sordini/base";
 import type { CreatedTopic, DescribedConfig, NamedFailure, NewTopic } from "@sordini/metadata";
-import { apis, type RequestOf } from "@sordini/wire";
+import { apis, type RequestOf, zeroUuid } from "@sordini/wire";
 import { toConfigEntry } from "../translate/configs.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { submit } from "../translate/submit.ts";
-import { type Context, handler } from "./handler.ts";
+import { uniqueBy } from "../translate/unique.ts";
+import { handler } from "./handler.ts";
 
 type Topic = RequestOf<typeof apis.createTopics>["topics"][number];
 
@@ -17,14 +18,29 @@ export const createTopics = handler({
   api: apis.createTopics,
   versions: [2, 7],
   async handle({ topics, timeoutMs, validateOnly }, context) {
-    const command = { kind: "createTopics", validateOnly, topics: topics.map(toNewTopic) } as const;
+    const refused = topics.flatMap((topic) => checkConfigValues(topic) ?? []);
+    const refusedNames = new Set(refused.map(({ name }) => name));
+    const accepted = topics.filter(({ name }) => !refusedNames.has(name)).map(toNewTopic);
+    const command = { kind: "createTopics", validateOnly, topics: accepted } as const;
     const reply = await submit(context, command, timeoutMs);
     if (isFailure(reply)) {
       return { topics: topics.map(({ name }) => ({ name, ...outcomeOf(reply) })) };
     }
-    return { topics: reply.topics.map((each) => toResult(each, context)) };
+    const configsByTopic = new Map(topics.map(({ name, configs }) => [name, configs]));
+    const results = uniqueBy([...reply.topics, ...refused], ({ name }) => name);
+    const defaults = context.broker.metadata.topicDefaults();
+    return {
+      topics: results.map((each) => toResult(each, configsByTopic.get(each.name) ?? [], defaults)),
+    };
   },
 });
+
+function checkConfigValues({ name, configs }: Topic): NamedFailure | null {
+  const unset = configs.find(({ value }) => value === null);
+  if (unset === undefined) return null;
+  const message = `Config ${quoted(unset.name)} is null; give it a value or leave it out`;
+  return { ...failure("INVALID_CONFIG", message), name };
+}
 
 function toNewTopic({ name, numPartitions, replicationFactor, ...topic }: Topic): NewTopic {
   return {
@@ -36,15 +52,26 @@ function toNewTopic({ name, numPartitions, replicationFactor, ...topic }: Topic)
   };
 }
 
-function toResult(result: CreatedTopic | NamedFailure, { broker }: Context) {
+/** The configs come from the request, because a topic that was only validated does not exist. */
+function toResult(
+  result: CreatedTopic | NamedFailure,
+  ownConfigs: Topic["configs"],
+  defaults: readonly DescribedConfig[],
+) {
   const { name } = result;
   if (isFailure<CreatedTopic>(result)) return { name, ...outcomeOf(result) };
   const { topicId, partitions: numPartitions, replicationFactor } = result;
-  const id = topicId === null ? {} : { topicId };
-  const described = broker.metadata.configsOf({ type: "topic", name });
-  const configs = isFailure<readonly DescribedConfig[]>(described) ? [] : described;
+  const ownValues = new Map(ownConfigs.map((config) => [config.name, config.value?.trim()]));
+  const configs = defaults.map((config) => {
+    const value = ownValues.get(config.key);
+    return toConfigEntry(value === undefined ? config : { ...config, value, source: "topic" });
+  });
   return {
-    ...{ name, ...outcomeOf(result), ...id, numPartitions, replicationFactor },
-    configs: configs.map(toConfigEntry),
+    name,
+    topicId: topicId ?? zeroUuid,
+    ...outcomeOf(result),
+    numPartitions,
+    replicationFactor,
+    configs,
   };
 }

@@ -3,6 +3,7 @@ import type { DeletedTopic, DeleteTopicFailure } from "@sordini/metadata";
 import { apis, type RequestOf, zeroUuid } from "@sordini/wire";
 import { outcomeOf } from "../translate/outcome.ts";
 import { submit } from "../translate/submit.ts";
+import { uniqueBy } from "../translate/unique.ts";
 import { handler } from "./handler.ts";
 
 type DeleteTopicsRequest = RequestOf<typeof apis.deleteTopics>;
@@ -21,11 +22,10 @@ export const deleteTopics = handler({
     const command = { kind: "deleteTopics", names, topicIds } as const;
     const reply = await submit(context, command, request.timeoutMs);
     const results = isFailure(reply) ? clear.map((each) => ({ ...each, ...reply })) : reply.topics;
+    const refused = unclear.map((each) => ({ ...each, ...nameOrId }));
+    const responses = [...results, ...refused].map(toResponse);
     return {
-      responses: [
-        ...results.map(toResponse),
-        ...unclear.map((each) => toResponse({ ...each, ...nameOrId })),
-      ],
+      responses: uniqueBy(responses, (each) => `${each.errorCode} ${each.topicId} ${each.name}`),
     };
   },
 });

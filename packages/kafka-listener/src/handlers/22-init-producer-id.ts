@@ -1,6 +1,6 @@
-import { errorCode, failure, isFailure } from "@sordini/base";
+import { errorCode, type Failure, failure, isFailure } from "@sordini/base";
 import type { ProducerIdentity } from "@sordini/broker";
-import { apis } from "@sordini/wire";
+import { apis, type RequestOf } from "@sordini/wire";
 import { requestMsDefault } from "../limits.ts";
 import { handler } from "./handler.ts";
 
@@ -14,11 +14,9 @@ import { handler } from "./handler.ts";
 export const initProducerId = handler({
   api: apis.initProducerId,
   versions: [0, 5],
-  async handle({ transactionalId }, { broker, caller }) {
-    const named =
-      transactionalId === null
-        ? await broker.initProducer(null, { caller, timeoutMs: requestMsDefault })
-        : noTransactions;
+  async handle(request, { broker, caller }) {
+    const call = { caller, timeoutMs: requestMsDefault };
+    const named = checkRequest(request) ?? (await broker.initProducer(null, call));
     if (isFailure<ProducerIdentity>(named)) {
       return { errorCode: errorCode(named.error), producerId: -1, producerEpoch: -1 };
     }
@@ -26,4 +24,12 @@ export const initProducerId = handler({
   },
 });
 
-const noTransactions = failure("INVALID_REQUEST", "transactions are not supported yet");
+function checkRequest(request: RequestOf<typeof apis.initProducerId>): Failure | null {
+  if (request.transactionalId !== null) {
+    return failure("INVALID_REQUEST", "transactions are not supported yet");
+  }
+  if ((request.producerId === -1) !== (request.producerEpoch === -1)) {
+    return failure("INVALID_REQUEST", "Send both the producer id and the epoch, or neither");
+  }
+  return null;
+}

@@ -1,8 +1,8 @@
 import { isFailure } from "@sordini/base";
-import type { DescribedConfig } from "@sordini/metadata";
+import { checkTopicName, type DescribedConfig } from "@sordini/metadata";
 import { apis, type RequestOf } from "@sordini/wire";
 import { ClosingError } from "../connections/closing-error.ts";
-import { toConfigEntry, toResource } from "../translate/configs.ts";
+import { toConfigEntry, topicResource, toResource } from "../translate/configs.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { type Context, handler } from "./handler.ts";
 
@@ -39,9 +39,11 @@ const entriesPerResource = 30;
 
 function toResult(resource: Resource, request: Request, broker: Context["broker"]) {
   const { resourceType, resourceName, configurationKeys: keys } = resource;
-  const described = broker.metadata.configsOf(toResource(resource));
+  const illegalName = resourceType === topicResource ? checkTopicName(resourceName) : null;
+  const described = illegalName ?? broker.metadata.configsOf(toResource(resource));
   const found = isFailure<readonly DescribedConfig[]>(described) ? [] : described;
-  const asked = found.filter(({ key }) => keys === null || keys.includes(key));
+  const wantsAll = keys === null || keys.length === 0;
+  const asked = found.filter(({ key }) => wantsAll || keys.includes(key));
   return {
     ...{ ...outcomeOf(described), resourceType, resourceName },
     configs: asked.map(toConfigEntry).map(({ synonyms, documentation, ...entry }) => ({

@@ -1,5 +1,5 @@
 import { apis } from "@sordini/wire";
-import { alterConfigs as alter, toResource } from "../translate/configs.ts";
+import { alterConfigs as alter } from "../translate/configs.ts";
 import { handler } from "./handler.ts";
 
 /**
@@ -9,11 +9,5 @@ import { handler } from "./handler.ts";
 export const alterConfigs = handler({
   api: apis.alterConfigs,
   versions: [0, 2],
-  handle({ resources, validateOnly }, context) {
-    const replaced = resources.map(toResource);
-    const changes = resources.flatMap((asked) =>
-      asked.configs.map(({ name: key, value }) => ({ resource: toResource(asked), key, value })),
-    );
-    return alter(resources, { changes, replaced, validateOnly }, context);
-  },
+  handle: (request, context) => alter({ ...request, replacesAll: true }, context),
 });

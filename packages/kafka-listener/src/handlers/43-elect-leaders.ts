@@ -1,4 +1,4 @@
-import { errorCode, isFailure } from "@sordini/base";
+import { errorCode, failure, isFailure } from "@sordini/base";
 import { apis, type RequestOf } from "@sordini/wire";
 import { outcomeOf } from "../translate/outcome.ts";
 import { submit } from "../translate/submit.ts";
@@ -15,9 +15,11 @@ export const electLeaders = handler({
   versions: [0, 2],
   async handle({ electionType, topicPartitions, timeoutMs }, context) {
     const partitions = partitionsOf(topicPartitions);
-    const election = electionType === unclean ? "unclean" : "preferred";
-    const command = { kind: "electLeaders", election, partitions } as const;
-    const reply = await submit(context, command, timeoutMs);
+    const election = elections[electionType];
+    const reply =
+      election === undefined
+        ? failure("INVALID_REQUEST", `Unknown election type ${electionType}: use 0 or 1`)
+        : await submit(context, { kind: "electLeaders", election, partitions }, timeoutMs);
     if (isFailure(reply)) {
       const refused = (partitions ?? []).map((each) => ({ ...each, ...reply }));
       return { errorCode: errorCode(reply.error), replicaElectionResults: byTopic(refused) };
@@ -26,7 +28,8 @@ export const electLeaders = handler({
   },
 });
 
-const unclean = 1;
+/** The election types, at the index of their number. */
+const elections = ["preferred", "unclean"] as const;
 
 interface Place {
   readonly topic: string;

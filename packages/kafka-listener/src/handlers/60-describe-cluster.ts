@@ -16,7 +16,8 @@ export const describeCluster = handler({
     const { endpointType, includeFencedBrokers: withFenced } = request;
     const { clusterId, controllerId } = broker.metadata;
     if (endpointType !== brokers) {
-      return { ...outcomeOf(notAController), endpointType, clusterId, brokers: [] };
+      const refusal = endpointType === controllers ? notAController : unknownEndpointType;
+      return { ...outcomeOf(refusal), clusterId: "", brokers: [] };
     }
     const places = placesOn(broker, caller.listener, { withFenced });
     return {
@@ -31,6 +32,12 @@ export const describeCluster = handler({
 });
 
 const brokers = 1;
+const controllers = 2;
+
+const unknownEndpointType = failure(
+  "UNSUPPORTED_ENDPOINT_TYPE",
+  "Unknown endpoint type: use 1 for brokers",
+);
 const notAController = failure(
   "MISMATCHED_ENDPOINT_TYPE",
   "this is a broker, and tells of brokers only: use --bootstrap-server",

@@ -1,5 +1,5 @@
-import { failure, isFailure } from "@sordini/base";
-import { apis } from "@sordini/wire";
+import { type Failure, failure, isFailure } from "@sordini/base";
+import { apis, type RequestOf } from "@sordini/wire";
 import { outcomeOf } from "../translate/outcome.ts";
 import { handler } from "./handler.ts";
 
@@ -12,7 +12,8 @@ export const consumerGroupHeartbeat = handler({
   versions: [0, 1],
   async handle(request, { caller, groupCalls, version }) {
     const { topicPartitions: owned, rebalanceTimeoutMs, ...asked } = request;
-    if (version >= ownIdsSince && asked.memberId === "") return { ...nothing, ...outcomeOf(noId) };
+    const refused = checkNotEmpty(request, version);
+    if (refused !== null) return { ...nothing, ...outcomeOf(refused) };
     const command = {
       ...({ kind: "consumerHeartbeat", ...asked, owned } as const),
       rebalanceTimeoutMs: rebalanceTimeoutMs < 0 ? null : rebalanceTimeoutMs,
@@ -21,12 +22,26 @@ export const consumerGroupHeartbeat = handler({
     if (isFailure(reply)) return { ...nothing, ...outcomeOf(reply) };
     const { memberId, memberEpoch, heartbeatIntervalMs, assignment } = reply;
     return {
-      ...{ errorCode: 0, memberId, memberEpoch, heartbeatIntervalMs },
+      errorCode: 0,
+      memberId,
+      memberEpoch,
+      // A member that has left sends no more heartbeats.
+      heartbeatIntervalMs: memberEpoch < 0 ? 0 : heartbeatIntervalMs,
       assignment: assignment === null ? null : { topicPartitions: assignment },
     };
   },
 });
 
 const ownIdsSince = 1;
-const noId = failure("INVALID_REQUEST", "a member says its id, which its client makes");
 const nothing = { memberEpoch: 0, heartbeatIntervalMs: 0 };
+
+/** A client sends null for an id that it does not have. Before v1 it may lack a member id. */
+function checkNotEmpty(
+  request: RequestOf<typeof apis.consumerGroupHeartbeat>,
+  version: number,
+): Failure | null {
+  const fields = ["groupId", "instanceId", "rackId"] as const;
+  const required = version >= ownIdsSince ? ([...fields, "memberId"] as const) : fields;
+  const empty = required.find((field) => request[field] === "");
+  return empty === undefined ? null : failure("INVALID_REQUEST", `${empty} must not be empty`);
+}

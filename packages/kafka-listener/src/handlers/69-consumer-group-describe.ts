@@ -5,6 +5,7 @@ import type {
   TopicPartitions,
 } from "@sordini/coordinators";
 import { apis, operationsNotAsked } from "@sordini/wire";
+import { emptyGroupId } from "../groups/group-id.ts";
 import { requestMsDefault } from "../limits.ts";
 import { groupOperations } from "../translate/operations.ts";
 import { outcomeOf } from "../translate/outcome.ts";
@@ -23,14 +24,14 @@ export const consumerGroupDescribe = handler({
     const described = await broker.groups.describeConsumerGroups(groupIds, call);
     const authorizedOperations = includeAuthorizedOperations ? groupOperations : operationsNotAsked;
     const groups = described.map((group, index) => {
-      const known = { groupId: groupIds[index] as string, authorizedOperations };
+      const groupId = groupIds[index] as string;
       if (isFailure<ConsumerGroupDescription>(group)) {
-        return { ...nothing, ...known, ...outcomeOf(group) };
+        return { ...nothing, groupId, ...outcomeOf(groupId === "" ? emptyGroupId : group) };
       }
       const { state: groupState, epoch: groupEpoch, assignmentEpoch, assignor } = group;
       const members = group.members.map((member) => toMember(member, broker));
       const facts = { groupState, groupEpoch, assignmentEpoch, assignorName: assignor, members };
-      return { ...known, errorCode: 0, ...facts };
+      return { groupId, authorizedOperations, errorCode: 0, ...facts };
     });
     return { groups };
   },
@@ -47,6 +48,7 @@ function toMember(member: ConsumerMemberDescription, broker: Context["broker"]) 
   const { assigned, target, classicMemberMetadata, ...facts } = member;
   return {
     ...facts,
+    subscribedTopicRegex: member.subscribedTopicRegex ?? "",
     assignment: { topicPartitions: withNames(assigned, broker) },
     targetAssignment: { topicPartitions: withNames(target, broker) },
     memberType: classicMemberMetadata === null ? memberTypes.consumer : memberTypes.classic,

@@ -22,6 +22,14 @@ export const describeTopicPartitions = handler({
   api: apis.describeTopicPartitions,
   versions: [0, 0],
   handle(request, context) {
+    if (!hasValidCursor(request)) {
+      const refused = {
+        errorCode: errorCode("INVALID_REQUEST"),
+        topicId: zeroUuid,
+        partitions: [],
+      };
+      return { topics: request.topics.map(({ name }) => ({ name, ...refused })) };
+    }
     const live = liveOn(context.broker, context.caller.listener);
     const topics: ReturnType<typeof describe>["topic"][] = [];
     let left = Math.min(Math.max(request.responsePartitionLimit, 1), describedPartitionsMax);
@@ -35,6 +43,12 @@ export const describeTopicPartitions = handler({
     return { topics, nextCursor: null };
   },
 });
+
+function hasValidCursor({ topics, cursor }: Request): boolean {
+  if (cursor === null) return true;
+  if (cursor.partitionIndex < 0) return false;
+  return topics.length === 0 || topics.some(({ name }) => name === cursor.topicName);
+}
 
 function placesFrom({ topics, cursor }: Request, { broker }: Context): readonly Cursor[] {
   const names =
@@ -54,14 +68,13 @@ interface Page extends Pick<Context, "broker"> {
 }
 
 /** `next`: where the topic goes on, of which not all partitions were left on the page. */
-function describe({ topicName: name, partitionIndex }: Cursor, { left, live, broker }: Page) {
+function describe({ topicName: name, partitionIndex: from }: Cursor, { left, live, broker }: Page) {
   const topic = checkTopicName(name) ?? broker.metadata.topicState(name);
   if (isFailure<TopicState>(topic)) {
     const unknown = { errorCode: errorCode(topic.error), name, topicId: zeroUuid, partitions: [] };
-    return { topic: unknown, next: null };
+    return { topic: { ...unknown, topicAuthorizedOperations: topicOperations }, next: null };
   }
   const all = broker.metadata.partitionsOf(topic);
-  const from = Math.max(partitionIndex, 0);
   const partitions = all.slice(from, from + left).map((each) => ({
     ...toPartition(each, live),
     ...{ eligibleLeaderReplicas: [], lastKnownElr: [] },

@@ -1,5 +1,5 @@
-import { isFailure } from "@sordini/base";
-import type { AlterConfigs, ConfigResource, DescribedConfig } from "@sordini/metadata";
+import { type Failure, failure, isFailure, quoted } from "@sordini/base";
+import type { ConfigChange, ConfigResource, DescribedConfig } from "@sordini/metadata";
 import { outcomeOf } from "./outcome.ts";
 import { type Asking, submit } from "./submit.ts";
 
@@ -40,25 +40,86 @@ export function toConfigEntry(config: DescribedConfig) {
   };
 }
 
-export type ConfigChanges = Pick<AlterConfigs, "changes" | "replaced" | "validateOnly">;
+/** The operations of IncrementalAlterConfigs (KIP-339), at the index of their number. */
+const operations = ["set", "delete", "append", "subtract"] as const;
 
-/** Changes settings; the answers of AlterConfigs and IncrementalAlterConfigs are the same. */
-export async function alterConfigs(
-  resources: readonly NumberedResource[],
-  changes: ConfigChanges,
-  asking: Asking,
-) {
-  const reply = await submit(asking, { kind: "alterConfigs", ...changes });
-  const outcomeFor = ({ type, name }: ConfigResource): object => {
-    if (isFailure(reply)) return reply;
-    const isMeant = ({ resource }: { readonly resource: ConfigResource }): boolean =>
-      resource.type === type && resource.name === name;
-    return reply.results.find(isMeant) ?? {}; // Nothing was to be changed.
-  };
-  return {
-    responses: resources.map(({ resourceType, resourceName }) => {
-      const outcome = outcomeFor(toResource({ resourceType, resourceName }));
-      return { ...outcomeOf(outcome), resourceType, resourceName };
-    }),
-  };
+interface AlteredResource extends NumberedResource {
+  readonly configs: readonly {
+    readonly name: string;
+    readonly value: string | null;
+    /** Absent in AlterConfigs, which can only set. */
+    readonly configOperation?: number;
+  }[];
+}
+
+export interface Alteration {
+  readonly resources: readonly AlteredResource[];
+  readonly validateOnly: boolean;
+  /** True if the configs that a resource does not list return to their defaults. */
+  readonly replacesAll: boolean;
+}
+
+/** Serves AlterConfigs and IncrementalAlterConfigs. Each resource succeeds or fails on its own. */
+export async function alterConfigs(alteration: Alteration, asking: Asking) {
+  const { resources, validateOnly, replacesAll } = alteration;
+  const copies = Map.groupBy(resources, (each) => keyOf(toResource(each)));
+  const refusals = resources.map((each) => {
+    const isRepeated = copies.get(keyOf(toResource(each)))?.length !== 1;
+    return isRepeated ? invalid("The request names this resource twice") : checkResource(each);
+  });
+  const accepted = resources.filter((_, index) => refusals[index] === null);
+  const reply = await submit(asking, {
+    kind: "alterConfigs",
+    changes: accepted.flatMap(toChanges),
+    replaced: replacesAll ? accepted.map(toResource) : [],
+    validateOnly,
+  });
+  const results = new Map<string, object>(
+    isFailure(reply) ? [] : reply.results.map((each) => [keyOf(each.resource), each]),
+  );
+  const responses = resources.map((each, index) => {
+    // A resource without changes has no result of its own.
+    const outcome = refusals[index] ?? results.get(keyOf(toResource(each))) ?? reply;
+    const { resourceType, resourceName } = each;
+    return { ...outcomeOf(outcome), resourceType, resourceName };
+  });
+  return { responses };
+}
+
+function keyOf({ type, name }: ConfigResource): string {
+  return `${type}:${name}`;
+}
+
+function checkResource({ resourceType, resourceName, configs }: AlteredResource): Failure | null {
+  if (resourceType === topicResource && resourceName === "") {
+    return invalid("The topic name is empty. To change the default of all topics, alter a broker");
+  }
+  for (const { name, value, configOperation = 0 } of configs) {
+    const operation = operations[configOperation];
+    if (operation === undefined) {
+      return invalid(
+        `Unknown operation ${configOperation}: use set (0), delete (1), append (2) or subtract (3)`,
+      );
+    }
+    // The core would take null as a request to delete the config.
+    if (value === null && operation !== "delete") {
+      return invalid(`Cannot ${operation} null for ${quoted(name)}; give a value or delete it`);
+    }
+  }
+  return null;
+}
+
+function toChanges(altered: AlteredResource): ConfigChange[] {
+  const resource = toResource(altered);
+  return altered.configs.map(({ name: key, value, configOperation = 0 }) => {
+    const operation = operations[configOperation];
+    if (operation === "append" || operation === "subtract") {
+      return { resource, key, value, items: operation };
+    }
+    return { resource, key, value: operation === "delete" ? null : value };
+  });
+}
+
+function invalid(message: string): Failure {
+  return failure("INVALID_REQUEST", message);
 }

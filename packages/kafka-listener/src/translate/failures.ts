@@ -46,12 +46,15 @@ export class Failures {
 /** What a client that asked by name is told of a topic whose id is no more. */
 export const byName = { UNKNOWN_TOPIC_ID: "UNKNOWN_TOPIC_OR_PARTITION" } as const;
 
-/** A topic's id, by the name or by the id that a request has: its version knows one of them. */
+/**
+ * Resolves a topic of a request, whose version has either names or ids. The field that the version
+ * lacks is empty; for the id that may also be `zeroUuid`.
+ */
 export function topicIdOf(
   { metadata }: Pick<BrokerApi, "metadata">,
   { name, topicId }: { readonly name: string; readonly topicId: string },
 ): string | Failure {
-  if (name === "") return topicId;
+  if (name === "" && topicId !== "") return topicId;
   const topic = metadata.topicState(name);
   return "error" in topic ? topic : topic.topicId;
 }

@@ -14,7 +14,7 @@ const idempotentWrite = 1 << 12;
 
 const configs = describeConfigs | alterConfigs;
 
-export const groupOperations = read | remove | describe;
+export const groupOperations = read | remove | describe | configs;
 export const topicOperations = read | write | create | remove | alter | describe | configs;
 export const clusterOperations =
   create | alter | describe | clusterAction | configs | idempotentWrite;

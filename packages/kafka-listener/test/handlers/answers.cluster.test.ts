@@ -85,7 +85,7 @@ test("a topic is refused, checked, created and deleted by the rules", async () =
   const topics = ["new", "twice", "twice", "b@d"].map((name) => ({ ...byDefault, name }));
   const ask = (validateOnly: boolean) =>
     broker.ask(apis.createTopics, 7, { topics, validateOnly, timeoutMs: 5000 });
-  const errors = ["NONE", "INVALID_REQUEST", "INVALID_REQUEST", "INVALID_TOPIC_EXCEPTION"];
+  const errors = ["NONE", "INVALID_REQUEST", "INVALID_TOPIC_EXCEPTION"];
   const checked = await ask(true);
   expect(checked.topics.map(({ errorCode }) => errorName(errorCode))).toEqual(errors);
   expect(checked.topics[0]).toMatchObject({ topicId: zeroUuid, numPartitions: 1 });
@@ -117,7 +117,7 @@ test("a topic grows on the brokers that are named", async () => {
       ...{ timeoutMs: 5000, validateOnly: false },
     });
   expect((await grow(3, 2, 2)).results).toMatchObject([{ errorCode: 0 }]);
-  const refused = (await grow(2)).results[0];
+  const refused = (await grow(2, 2)).results[0];
   expect(refused).toMatchObject({ errorMessage: expect.stringContaining("3 partitions") });
   await expect
     .poll(async () => {
@@ -191,7 +191,7 @@ test("epochs tell a reader what it may believe", async () => {
     return [errorName(errorCode), epoch, endOffset];
   };
   expect(await ask(-1, 0)).toEqual(["NONE", 0, 2]);
-  expect(await ask(0, 7)).toEqual(["NONE", 0, 2]);
+  expect(await ask(0, 7)).toEqual(["NONE", -1, -1]);
   expect(await ask(1, 0)).toEqual(["UNKNOWN_LEADER_EPOCH", -1, -1]);
   const future = await fetch(topicId, { offset: 2, lastFetchedEpoch: 5 });
   expect(errorName(future.partitions[0]?.errorCode ?? 0)).toBe("OFFSET_OUT_OF_RANGE");

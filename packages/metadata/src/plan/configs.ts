@@ -115,8 +115,12 @@ function editedList(
   }
   const named = itemsOf(value ?? "");
   const isNamed = new Set(named);
-  const others = itemsOf(list).filter((item) => !isNamed.has(item));
-  return { key, value: (items === "append" ? [...others, ...named] : others).join(",") };
+  const before = itemsOf(list);
+  const after =
+    items === "append"
+      ? [...new Set([...before, ...named])]
+      : before.filter((item) => !isNamed.has(item));
+  return { key, value: after.join(",") };
 }
 
 /** Back to their defaults: all that are set and have no new value. */

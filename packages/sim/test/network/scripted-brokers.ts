@@ -265,6 +265,7 @@ export class ScriptedBrokers {
       topicById: (id) => (id === topicId ? describe() : unknown(id)),
       topicName: (id) => (id === topicId ? "t" : undefined),
       configsOf: ({ name }) => unknown(name),
+      topicDefaults: () => [],
       setting: (key) => serverConfigValue(emptyImage, key, { staticConfigs: new Map() }),
       endpointOf: (nodeId) => ({ host: "broker", port: nodeId }),
     };

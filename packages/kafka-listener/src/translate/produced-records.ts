@@ -1,0 +1,42 @@
+import { type Failure, failure, viewOf } from "@sordini/base";
+import {
+  attributesAtByte,
+  baseOffsetAtByte,
+  batchLengthAtByte,
+  batchLengthEndsAtByte,
+  batchOverheadBytes,
+  codecFromNumber,
+  codecNumberAt,
+  transactionalBit,
+} from "@sordini/records";
+
+/** Consumers that are as old as earlier versions may be unable to decompress zstd (KIP-110). */
+const zstdSince = 7;
+
+/**
+ * Checks the rules that Kafka's protocol adds to those of the broker core for the records of one
+ * partition in a Produce request of the given version. Returns null if they hold.
+ */
+export function checkProducedRecords(records: Uint8Array, version: number): Failure | null {
+  if (records.length < batchOverheadBytes) return notOneBatch(records);
+  const view = viewOf(records);
+  const batchBytes = batchLengthEndsAtByte + view.getInt32(batchLengthAtByte);
+  if (batchBytes !== records.length) return notOneBatch(records);
+  if (view.getInt32(baseOffsetAtByte) !== 0 || view.getInt32(baseOffsetAtByte + 4) !== 0) {
+    return failure("INVALID_RECORD", "The base offset of a produced batch must be 0");
+  }
+  if ((view.getInt16(attributesAtByte) & transactionalBit) !== 0) {
+    return failure("INVALID_REQUEST", "transactions are not supported yet");
+  }
+  if (version < zstdSince && codecFromNumber(codecNumberAt(records, 0)) === "zstd") {
+    return failure("UNSUPPORTED_COMPRESSION_TYPE", "zstd needs Produce v7 or newer");
+  }
+  return null;
+}
+
+function notOneBatch({ length }: Uint8Array): Failure {
+  return failure(
+    "INVALID_RECORD",
+    `The records of a partition (${length} bytes) must be exactly one batch of format 2`,
+  );
+}
