@@ -69,7 +69,10 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
     purity: "edge",
     imports: ["base", "records", "wire", "coordinators", "client", "testing", "sim"],
   },
-  compat: { purity: "edge", imports: ["client", "testing"] },
+  compat: {
+    purity: "edge",
+    imports: ["base", "records", "wire", "compression", "client", "testing"],
+  },
   release: { purity: "edge", imports: [] },
   bench: { purity: "edge", imports: "anything" },
 };

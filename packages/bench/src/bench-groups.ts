@@ -1,7 +1,7 @@
 import { errorName, isRetriable } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import { type BenchCluster, createTopic } from "./bench-cluster.ts";
-import { type Address, KafkaConnection } from "./kafka-connection.ts";
+import { type Address, KafkaConnection } from "@sordini/compat/kafka-connection";
 import { until } from "./waiting.ts";
 
 export interface Coordinator extends Address {

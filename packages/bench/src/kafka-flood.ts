@@ -4,7 +4,7 @@ import { BatchBuilder } from "@sordini/records";
 import { systemCrc32c as crc32c } from "@sordini/server";
 import { apis } from "@sordini/wire";
 import { type Flood, floodBatchBytes, makeRecords } from "./flood.ts";
-import { KafkaConnection } from "./kafka-connection.ts";
+import { KafkaConnection } from "@sordini/compat/kafka-connection";
 
 /** As Kafka's producers and the SDK have it. */
 const requestsInFlightMax = 5;

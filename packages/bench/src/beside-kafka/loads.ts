@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { errorName } from "@sordini/base";
 import { apis } from "@sordini/wire";
-import { type Address, KafkaConnection } from "../kafka-connection.ts";
+import { type Address, KafkaConnection } from "@sordini/compat/kafka-connection";
 import { CpuMeter, endedChildrenSeconds } from "../processes.ts";
 import type { Figures } from "../row.ts";
 import { consume, type PerfResult, produce, type ProducerSettings } from "./perf-tools.ts";

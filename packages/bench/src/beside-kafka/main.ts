@@ -3,12 +3,12 @@
 import { kafkaClassPath, kafkaVersion } from "@sordini/compat/java";
 import { durabilities, withCluster } from "../bench-cluster.ts";
 import { calibrate, describeCalibration } from "../calibration.ts";
-import type { Address } from "../kafka-connection.ts";
+import type { Address } from "@sordini/compat/kafka-connection";
 import { median } from "../latency.ts";
 import { chooseByName, parseFlags, scaleOf, UsageError } from "../options.ts";
 import { measureRow, type Row } from "../row.ts";
 import { detailsOf, tableOf } from "../table.ts";
-import { startApacheKafka } from "./apache-kafka.ts";
+import { startApacheKafka } from "@sordini/compat/apache-kafka";
 import { type Contender, type Load, loads, measure } from "./loads.ts";
 
 const help = `Runs Kafka's own perf tools against three nodes of Apache Kafka and three of
@@ -62,7 +62,11 @@ function parseOptions(): Options | null {
 async function compare({ chosen, rounds, scale }: Options): Promise<string> {
   const classPath = await kafkaClassPath();
   const calibration = await calibrate();
-  using kafka = await startApacheKafka(classPath);
+  using kafka = await startApacheKafka({
+    classPath,
+    nodeCount: 3,
+    settings: { "log.segment.delete.delay.ms": "0" },
+  });
   const rows = await withCluster(async ({ client, pids }) => {
     const address = (await client.admin().describeCluster()).brokers[0] as Address;
     const theirs = { name: "Apache Kafka", ...kafka, topicConfig: {} };

@@ -3,7 +3,7 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { floodBatchBytes } from "../flood.ts";
-import type { Address } from "../kafka-connection.ts";
+import type { Address } from "@sordini/compat/kafka-connection";
 
 export interface PerfTest {
   readonly classPath: string;

@@ -4,7 +4,7 @@ import { errorName } from "@sordini/base";
 import { apis, type RequestOf } from "@sordini/wire";
 import { withCluster } from "../bench-cluster.ts";
 import { type BenchGroup, openGroups } from "../bench-groups.ts";
-import { KafkaConnection } from "../kafka-connection.ts";
+import { KafkaConnection } from "@sordini/compat/kafka-connection";
 import { Latency } from "../latency.ts";
 import { coresOf, rssMbOf, sum } from "../processes.ts";
 import { type Benchmark, type Figures, noFigures } from "../row.ts";

@@ -9,7 +9,7 @@ import {
   findCoordinator,
   openGroups,
 } from "../bench-groups.ts";
-import { type Address, KafkaConnection } from "../kafka-connection.ts";
+import { type Address, KafkaConnection } from "@sordini/compat/kafka-connection";
 import { Latency, median } from "../latency.ts";
 import { coresOf } from "../processes.ts";
 import { type Benchmark, type Figures, noFigures } from "../row.ts";

@@ -9,8 +9,8 @@ export interface Address {
 const sizeBytes = 4;
 
 /**
- * Kafka's protocol without a client library: thousands of real consumers would take the cores that
- * the brokers are measured on. Requests may overlap; a broker answers them in order.
+ * A connection that speaks Kafka's protocol without a client library, for tests that choose every
+ * field and benchmarks that need cheap clients. Requests may overlap; responses arrive in order.
  */
 export class KafkaConnection implements Disposable {
   readonly #socket: Socket;
@@ -28,18 +28,33 @@ export class KafkaConnection implements Disposable {
     });
   }
 
-  /** Rejects when the connection ends before the answer. */
+  get isClosed(): boolean {
+    return this.#socket.destroyed;
+  }
+
+  /** Sends a request and decodes its response. Rejects if the connection closes first. */
   async ask<A extends Api>(
     api: A,
     apiVersion: number,
     request: Parameters<typeof encodeRequest<A>>[2],
   ) {
-    if (this.#socket.destroyed) throw this.#failure;
-    const answer = Promise.withResolvers<Uint8Array>();
-    this.#waiting.push(answer);
     const header = { apiVersion, correlationId: 0, clientId: "bench" };
-    this.#socket.write(Buffer.concat(encodeRequest(api, header, request)));
-    return decodeResponse(api, apiVersion, await answer.promise).response;
+    const frame = await this.exchange(Buffer.concat(encodeRequest(api, header, request)));
+    return decodeResponse(api, apiVersion, frame).response;
+  }
+
+  /** Like `ask`, for an encoded request. Returns the response frame without its size. */
+  exchange(frame: Uint8Array): Promise<Uint8Array> {
+    if (this.#socket.destroyed) return Promise.reject(this.#failure);
+    const response = Promise.withResolvers<Uint8Array>();
+    this.#waiting.push(response);
+    this.#socket.write(frame);
+    return response.promise;
+  }
+
+  /** Sends an encoded request that has no response, such as Produce with acks=0. */
+  write(frame: Uint8Array): void {
+    this.#socket.write(frame);
   }
 
   [Symbol.dispose](): void {

@@ -1,0 +1,2 @@
+import type { AcceptedDifference } from "./compare.ts";
+export const acceptedDifferences: readonly AcceptedDifference[] = [];

@@ -1,0 +1,36 @@
+import { clusterVariations } from "./generated/cluster.ts";
+import { groupVariations } from "./generated/groups.ts";
+import { randomWalk } from "./generated/random-walk.ts";
+import { recordVariations } from "./generated/records.ts";
+import { topicVariations } from "./generated/topics.ts";
+import { otherConfigs, topicConfigs } from "./scenarios/configs.ts";
+import { fetchSessions, offsetLookup } from "./scenarios/consume.ts";
+import { classicGroups, consumerGroups, offsets, staticMembers } from "./scenarios/groups.ts";
+import { acksZero, batches, idempotence } from "./scenarios/produce.ts";
+import { pipelining, topicIds, topicLifecycle, topicNames } from "./scenarios/topics.ts";
+import type { Scenario } from "./session.ts";
+
+/** Every scenario of the differential test. The package's README explains how to add one. */
+export const scenarios: readonly Scenario[] = [
+  topicLifecycle,
+  topicIds,
+  topicNames,
+  pipelining,
+  batches,
+  idempotence,
+  acksZero,
+  offsetLookup,
+  fetchSessions,
+  topicConfigs,
+  otherConfigs,
+  classicGroups,
+  staticMembers,
+  consumerGroups,
+  offsets,
+  randomWalk(1),
+  randomWalk(2),
+  ...recordVariations,
+  ...topicVariations,
+  ...groupVariations,
+  ...clusterVariations,
+];

@@ -1,0 +1,156 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { type Api, type Draft, decodeResponse, encodeRequest, type Message } from "@sordini/wire";
+import { type Address, KafkaConnection } from "../kafka-connection.ts";
+import { Names } from "./names.ts";
+import { int64Max, type Json, Normalizer } from "./normalize.ts";
+
+export type Request<A extends Api> = Draft<A["request"]>;
+export type Response<A extends Api> = Message<A["response"]>;
+
+/** A sequence of requests that is sent to both Kafka and Sordini. */
+export interface Scenario {
+  /** Also the name of the file with Kafka's responses. */
+  readonly name: string;
+  run(session: Session): Promise<void>;
+}
+
+/** One normalized response. API, version and label identify it within its scenario. */
+export interface Observation {
+  readonly api: string;
+  readonly version: number;
+  readonly label: string;
+  readonly response: Json;
+}
+
+export interface SendOptions {
+  /** Default: the newest version. */
+  readonly version?: number;
+  /** Requests with the same connection name share a connection, and can be pipelined. */
+  readonly connection?: string;
+}
+
+export interface CompareOptions extends SendOptions {
+  /** Says what is special about the request. */
+  readonly label: string;
+}
+
+export interface VersionRange {
+  readonly label: string;
+  readonly since?: number;
+  readonly until?: number;
+}
+
+const waitMsMax = 15_000;
+const pollMs = 2;
+
+/** What a scenario uses to send requests to one node. It collects the responses to compare. */
+export class Session implements Disposable {
+  readonly names = new Names();
+  readonly normalizer = new Normalizer(this.names);
+  readonly observations: Observation[] = [];
+  readonly #address: Address;
+  readonly #connections = new Map<string, KafkaConnection>();
+
+  constructor(address: Address) {
+    this.#address = address;
+  }
+
+  /**
+   * Sends a request and keeps its response for the comparison. Resolves to null if the node closes
+   * the connection instead, which is compared too. Calls that are not awaited are pipelined.
+   */
+  async compare<A extends Api>(
+    api: A,
+    options: string | CompareOptions,
+    request: Request<A>,
+  ): Promise<Response<A> | null> {
+    const { label, ...sending } = typeof options === "string" ? { label: options } : options;
+    const { version = api.versions[1] } = sending;
+    const observation = { api: api.name, version, label, response: "connection closed" as Json };
+    this.observations.push(observation);
+    const response = await this.#exchange(api, request, sending);
+    if (response === null) return null;
+    observation.response = this.normalizer.normalize(response, { api, version, request });
+    return response;
+  }
+
+  /** Calls `compare` for every version of an API, or for a range of versions. */
+  async compareVersions<A extends Api>(
+    api: A,
+    range: string | VersionRange,
+    request: Request<A> | ((version: number) => Request<A> | Promise<Request<A>>),
+  ): Promise<void> {
+    const options: VersionRange = typeof range === "string" ? { label: range } : range;
+    const { label, since = api.versions[0], until = api.versions[1] } = options;
+    for (let version = since; version <= until; version++) {
+      const body = typeof request === "function" ? await request(version) : request;
+      await this.compare(api, { label, version }, body);
+    }
+  }
+
+  /** Sends a request whose response is not compared. Throws if the connection closes. */
+  async send<A extends Api>(api: A, request: Request<A>, options: SendOptions = {}) {
+    const response = await this.#exchange(api, request, options);
+    if (response === null) throw new Error(`The node closed the connection after ${api.name}`);
+    // The normalizer must see every generated member id in order to number it.
+    if ("memberId" in response) {
+      const { version = api.versions[1] } = options;
+      this.normalizer.normalize(response, { api, version, request });
+    }
+    return response;
+  }
+
+  /** Sends a request that has no response. */
+  sendOneWay<A extends Api>(api: A, request: Request<A>): void {
+    this.#connection().write(encode(api, api.versions[1], request));
+  }
+
+  /** Polls until `condition` holds. Throws after a minute. */
+  async until(description: string, condition: () => Promise<boolean>): Promise<void> {
+    const deadlineMs = performance.now() + waitMsMax;
+    while (!(await condition())) {
+      if (performance.now() > deadlineMs) throw new Error(`Timed out waiting until ${description}`);
+      await sleep(pollMs);
+    }
+  }
+
+  [Symbol.dispose](): void {
+    for (const connection of this.#connections.values()) connection[Symbol.dispose]();
+  }
+
+  async #exchange<A extends Api>(api: A, request: Request<A>, options: SendOptions) {
+    const { version = api.versions[1] } = options;
+    const pending = this.#connection(options.connection).exchange(encode(api, version, request));
+    const { promise, resolve, reject } = Promise.withResolvers<Uint8Array | null>();
+    const onTimeout = () => reject(new Error(`No response to ${api.name} v${version}`));
+    const timer = setTimeout(onTimeout, waitMsMax);
+    pending.then(resolve, () => resolve(null));
+    const frame = await promise.finally(() => clearTimeout(timer));
+    if (frame === null) return null;
+    return decodeResponse(api, version, replaceAll(frame, javaMax, placeholder)).response;
+  }
+
+  #connection(name = "main"): KafkaConnection {
+    const open = this.#connections.get(name);
+    if (open !== undefined && !open.isClosed) return open;
+    const connection = new KafkaConnection(this.#address);
+    this.#connections.set(name, connection);
+    return connection;
+  }
+}
+
+const placeholder = Buffer.from(int64Max.toString(16).padStart(16, "0"), "hex");
+const javaMax = Buffer.from("7fffffffffffffff", "hex");
+
+function encode<A extends Api>(api: A, apiVersion: number, request: Request<A>): Uint8Array {
+  const header = { apiVersion, correlationId: 0, clientId: "diff" };
+  return replaceAll(Buffer.concat(encodeRequest(api, header, request)), placeholder, javaMax);
+}
+
+function replaceAll(frame: Uint8Array, from: Buffer, to: Buffer): Uint8Array {
+  const bytes = Buffer.from(frame);
+  for (let at = bytes.indexOf(from); at >= 0; at = bytes.indexOf(from, at + to.length)) {
+    bytes.set(to, at);
+  }
+  return bytes;
+}
