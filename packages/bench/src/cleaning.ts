@@ -65,7 +65,7 @@ async function measure(valueBytes: number, directory: string): Promise<object> {
   const beside = await neighbour.beside(() =>
     log.clean({
       highWatermark: log.durableEnd,
-      keptBatches: new Set(),
+      producers: { has: () => true, needsBatch: () => false },
       mapBytesMax: 128 * mebibyte,
       secret: [1, 2, 3, 4],
       pace: () => Promise.resolve(true),

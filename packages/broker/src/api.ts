@@ -236,6 +236,8 @@ export interface ProducerIdentity {
 export interface ActiveProducer extends ProducerIdentity {
   /** Of its last record; -1: it has written none in this epoch. */
   readonly lastSequence: number;
+  /** The largest record timestamp of its last batch; -1 if that is not known. */
+  readonly lastTimestamp: Millis;
 }
 
 export interface DirectoryDescription {

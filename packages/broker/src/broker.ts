@@ -58,6 +58,7 @@ import {
   offsetsDelayForReadersMsMax,
   offsetsDelayMsMax,
   produceCallerShare,
+  producerReplaysAtOnceMax,
   producerIdsWaitMsMax,
   shutdownMsMax,
 } from "./limits.ts";
@@ -74,7 +75,8 @@ import { PartitionTable } from "./replicas/partition-table.ts";
 import { ProducePath } from "./produce/produce.ts";
 import { ProduceTurns } from "./produce/produce-turns.ts";
 import { ProducerIds } from "./produce/producer-ids.ts";
-import { ProducerCensus } from "./replicas/producer-history.ts";
+import { ProducerBudget } from "./replicas/producer-budget.ts";
+import { JobLimiter } from "./callers/job-limiter.ts";
 import { CleanerKeeper } from "./upkeep/cleaner-keeper.ts";
 import { ReplicaLogs } from "./upkeep/replica-logs.ts";
 import { RetentionKeeper } from "./upkeep/retention-keeper.ts";
@@ -86,7 +88,7 @@ export class Broker implements BrokerApi {
   readonly #options: BrokerOptions;
   readonly #partitions = new PartitionTable();
   readonly #budget: CallerBudget;
-  readonly #census = new ProducerCensus();
+  readonly #producerBudget: ProducerBudget;
   readonly #view: ClusterView;
   readonly #client: ControllerClient;
   readonly #sync: MetadataSync;
@@ -134,7 +136,9 @@ export class Broker implements BrokerApi {
     const shared = { partitions, view, clock, timers, wheel };
     const waits = new LeaderWaits({ ...shared, nodeId: brokerId, sync: this.#sync });
     this.#waits = waits;
-    this.#produce = new ProducePath({ ...options, ...shared, waits, budget: this.#budget });
+    this.#producerBudget = new ProducerBudget({ settings: view, clock, log });
+    const budgets = { budget: this.#budget, producerBudget: this.#producerBudget };
+    this.#produce = new ProducePath({ ...options, ...shared, ...budgets, waits });
     this.#produceTurns = new ProduceTurns({
       timers,
       append: (...slice) => this.#produce.produce(...slice),
@@ -279,7 +283,9 @@ export class Broker implements BrokerApi {
    */
   async shutdown(boundMs: Millis = shutdownMsMax): Promise<void> {
     await this.#session?.shutdown(boundMs);
+    const snapshots = [...this.#partitions].map((partition) => partition.beforeShutdown());
     this.stop();
+    await Promise.all(snapshots);
     await this.#logs?.close();
   }
 
@@ -350,7 +356,7 @@ export class Broker implements BrokerApi {
 
   async producersOf(asked: PartitionRef): Promise<readonly ActiveProducer[] | PartitionFailure> {
     const led = this.#find({ ...asked, leaderEpoch: -1 });
-    return isFailure<Led>(led) ? led : led.producers();
+    return isFailure<Led>(led) ? led : led.activeProducers();
   }
 
   describeDirectories(): readonly DirectoryDescription[] {
@@ -438,13 +444,14 @@ export class Broker implements BrokerApi {
   }
 
   #createHosts(settled: PartitionHost["settled"]): ReplicaHosts {
-    const { clock, crc32c, log } = this.#options;
+    const { clock, timers, crc32c, log } = this.#options;
+    const replays = new JobLimiter(producerReplaysAtOnceMax);
     const isr = this.#isr;
     const receivers = this.#receivers;
     const senders = this.#senders;
     return {
       partition: {
-        census: this.#census,
+        producerState: { clock, timers, replays, budget: this.#producerBudget },
         settled,
         damaged: (partition) => this.#onDamaged(partition),
         failed: (partition, reason) => {

@@ -24,20 +24,34 @@ export const produceBytesPerCost = 16 * 1024;
 export const producerIdsLeftMin = 500;
 /** ... and how long it waits for a controller to give it more. */
 export const producerIdsWaitMsMax = 2_000;
-/** Producer ids that all partitions of a broker remember: 35 to 70 MB; see `ProducerCensus`. */
-export const producersPerBrokerMax = 100_000;
-/** Share of that bound by which the partition with most forgets. */
-export const producersForgottenShare = 0.05;
 /**
- * Bytes of a log after which its table of producers is kept beside it, if a segment is not smaller:
- * what a scan reads at most, twice over. A batch takes as long as so many bytes more, and a large
- * table is kept when that is a small part of what was written.
+ * A producer snapshot is taken when a load would have to replay this much, even if the segment has
+ * not rolled. Periodic maintenance and a clean shutdown take one at the lower limit.
  */
-export const producersKeptBytes = 64 * 1024 * 1024;
-export const producerScanOverheadBytes = 4096;
-export const producerTableShareMax = 0.025;
-/** One read of the scan that rebuilds the table of idempotent producers. */
-export const producerScanBytes = 1024 * 1024;
+export const producerReplayBytesMax = 64 * 1024 * 1024;
+export const producerReplayBytesIdleMax = 1024 * 1024;
+/** Replaying one batch takes about as long as reading this many more bytes. */
+export const producerReplayOverheadBytes = 4096;
+/** The size of one read during a replay, and how many logs are replayed at a time. */
+export const producerReplayReadBytes = 1024 * 1024;
+export const producerReplaysAtOnceMax = 16;
+/** A producer snapshot waits until its size is at most this share of what it saves replaying. */
+export const producerSnapshotShareMax = 0.1;
+/** The idle times in a producer snapshot are brought up to date this often. */
+export const producerSnapshotAgeMsMax = 3_600_000;
+/** How many producers expire in one event-loop tick. */
+export const producersExpiredPerTickMax = 10_000;
+/**
+ * At the bound of the producer state, a search that found no idle producer is not repeated sooner.
+ */
+export const producerReclaimPauseMs = 1_000;
+/** Refusals and early expiry at that bound are each logged at most this often. */
+export const producerBoundLogIntervalMs = 10_000;
+/** How many refused producers a leader tracks to keep their batches in order, and for how long. */
+export const refusedProducersMax = 100_000;
+export const refusedProducerMsMax = 60_000;
+/** How many bytes of consecutive empty batches one fetch skips at most. */
+export const emptyBatchesSkippedBytesMax = 1024 * 1024;
 /** Longest wait that a produce request may ask for. */
 export const produceTimeoutMsMax = 300_000;
 

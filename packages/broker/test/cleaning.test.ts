@@ -264,3 +264,30 @@ test("a producer whose last five batches are cut away is known by the one before
   await producer.produce(1, { c: "again" });
   expect((await read(cluster.at(1), flights)).at(-1)).toBe("3:c=again");
 });
+
+test.each([1, 1 << 20])(
+  "a consumer gets no empty batches at %i bytes a fetch",
+  async (bytesMax) => {
+    const cluster = await TestCluster.start([1]);
+    const flights = await cluster.topic("flights", { replicas: [1], configs: compacted });
+    const producer = new KeyedProducer(cluster, flights);
+    await producer.produce(1, { first: "1" });
+    for (const value of ["1", "2", "3"]) await producer.produce(1, { often: value });
+    await cluster.shutdown(1); // The leader epoch ends with a batch that will be emptied.
+    await cluster.startBroker(1);
+    await cluster.time.advance(100);
+    for (const value of ["4", "5"]) await producer.produce(1, { often: value });
+    await producer.produce(1, { last: "1" });
+    await whenCleaned(cluster, [1]);
+    const baseOffsets: number[] = [];
+    for (let offset = 0; offset < 7; ) {
+      const partitions = [{ ...flights, leaderEpoch: -1, offset, lastEpoch: -1, bytesMax }];
+      const result = await cluster.at(1).fetch(flights, { partitions });
+      if ("error" in result) throw new Error(result.message);
+      const batches = result.runs.flatMap((run) => [...iterateBatches(run)]);
+      baseOffsets.push(...batches.map(({ header }) => header.baseOffset));
+      offset = result.nextOffset;
+    }
+    expect(baseOffsets).toEqual([0, 5, 6]);
+  },
+);

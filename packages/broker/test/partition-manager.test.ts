@@ -1,5 +1,6 @@
 import { isFailure } from "@sordini/base";
 import { applyBatch, type MetadataRecord } from "@sordini/metadata";
+import { encodeProducers } from "@sordini/replication";
 import { FileError } from "@sordini/storage";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { PartitionManager } from "../src/upkeep/partition-manager.ts";
@@ -307,11 +308,22 @@ function flipBit(cluster: TestCluster, id: number, topicId: string): void {
   files.plant(segment, bytes);
 }
 
+/** Without a snapshot the next start would replay the log, and find any corruption at once. */
+async function snapshotProducers(cluster: TestCluster, id: number): Promise<void> {
+  await cluster.time.advance(100);
+  for (const { log, producers } of cluster.broker(id).replicas) {
+    const snapshot = producers?.table?.snapshot();
+    if (snapshot !== undefined) void log?.storeSnapshot(snapshot.end, encodeProducers(snapshot, 0));
+  }
+  await cluster.time.advance(10);
+}
+
 describe("a bit flip on one disk", () => {
   test("of the only replica: what is lost is said, and what can be done", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
     for (const value of ["a", "b", "c"]) await cluster.at(1).produce(flights, [value]);
+    await snapshotProducers(cluster, 1);
     await cluster.shutdown(1, 100);
     flipBit(cluster, 1, flights.topicId);
     await cluster.startBroker(1);
@@ -328,11 +340,26 @@ describe("a bit flip on one disk", () => {
     );
   });
 
+  test("is found at the start if no producer snapshot covers it", async () => {
+    const cluster = await TestCluster.start([1]);
+    const flights = await cluster.topic("flights");
+    for (const value of ["a", "b", "c"]) await cluster.at(1).produce(flights, [value]);
+    await cluster.shutdown(1, 100);
+    flipBit(cluster, 1, flights.topicId);
+    await cluster.startBroker(1);
+    await cluster.time.advance(50);
+    expect(await cluster.at(1).fetch(flights)).toMatchObject({
+      error: "KAFKA_STORAGE_ERROR",
+      message: expect.stringMatching(/^flights-0 is out of service on broker 1: .* byte 69 /),
+    });
+  });
+
   test("is found when that broker leads, and mended from another one (B41)", async () => {
     const cluster = await TestCluster.start([1, 2]);
     const flights = await cluster.topic("flights", { replicas: [1, 2] });
     const values = Array.from({ length: 30 }, (_, i) => `v${i}`);
     for (const value of values) await cluster.at(1).produce(flights, [value]);
+    await snapshotProducers(cluster, 2);
     await cluster.shutdown(2);
     flipBit(cluster, 2, flights.topicId);
     await cluster.startBroker(2);
@@ -355,6 +382,7 @@ describe("a bit flip on one disk", () => {
     const cluster = await TestCluster.start([1, 2]);
     const flights = await cluster.topic("flights", { replicas: [1, 2] });
     for (const value of ["a", "b"]) await cluster.at(1).produce(flights, [value]);
+    await snapshotProducers(cluster, 2);
     await cluster.shutdown(2);
     flipBit(cluster, 2, flights.topicId);
     await cluster.startBroker(2);

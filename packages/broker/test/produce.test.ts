@@ -241,7 +241,6 @@ describe("idempotent producers", () => {
     cluster.kill(1);
     await cluster.startBroker(1);
     await cluster.time.advance(10);
-    expect(await send(0)).toMatchObject({ error: "NOT_LEADER_OR_FOLLOWER" }); // not known yet
     expect(await send(0)).toMatchObject({ baseOffset: 0 });
   });
 

@@ -68,6 +68,7 @@ export class ThreadQueue {
 }
 
 function laneOf({ kind }: RecordsQuestion): LaneName {
+  if (kind === "content") return "check";
   return kind === "keys" || kind === "keep" ? "clean" : kind;
 }
 

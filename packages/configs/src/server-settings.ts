@@ -253,9 +253,24 @@ export const dynamicSettings = {
     fallback: "86400000",
     type: integer("int", { min: 1 }),
     doc:
-      "An idempotent producer that has written nothing to a partition for one to two times this " +
-      "long is forgotten there: a batch of before that, sent again, would be taken for a new " +
-      "one. Not in compacted topics, which forget only the least recent of too many.",
+      "Every replica drops the state of an idempotent producer that has written nothing to its " +
+      "partition for this long. A retry after that would be stored again. The time is measured " +
+      "by the broker's own clock while it runs, never by record timestamps.",
+  }),
+  "sordini.producer.state.max.entries": define("per-broker", {
+    fallback: "1000000",
+    type: integer("int", { min: 1, max: 16_000_000 }),
+    doc:
+      "How many (idempotent producer, partition) pairs a broker holds, at about 100 to 200 bytes " +
+      "each. At this bound a leader refuses producers that are new to a partition with the " +
+      "retriable error NOT_ENOUGH_REPLICAS. Followers accept every replicated batch.",
+  }),
+  "sordini.producer.id.early.expiration.ms": define("per-broker", {
+    fallback: "900000",
+    type: integer("int", { min: 1 }),
+    doc:
+      "While a broker is at sordini.producer.state.max.entries, producers that have been idle " +
+      "for this long may expire early. Keep it above the delivery.timeout.ms of every producer.",
   }),
   "log.cleaner.enable": define("per-broker", {
     fallback: "true",

@@ -147,6 +147,10 @@ export function maxTimestampAt(bytes: Uint8Array, position: number): Millis {
   return int64At(bytes, position + maxTimestampAtByte);
 }
 
+export function recordCountAt(bytes: Uint8Array, position: number): number {
+  return int32At(bytes, position + recordCountAtByte);
+}
+
 export function magicAt(bytes: Uint8Array, position: number): number {
   return ((bytes[position + magicAtByte] as number) << 24) >> 24;
 }

@@ -2,6 +2,7 @@ export * from "./batches.ts";
 export * from "./build.ts";
 export * from "./check-records.ts";
 export * from "./compression.ts";
+export * from "./content-crc.ts";
 export * from "./control.ts";
 export * from "./header.ts";
 export * from "./inspect.ts";

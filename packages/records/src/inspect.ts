@@ -14,6 +14,7 @@ import {
   type RecordsFailure,
 } from "./check-records.ts";
 import { type Compression, UnpackedTooLargeError } from "./compression.ts";
+import { type ContentCrc, contentCrcOf, type ContentQuestion } from "./content-crc.ts";
 import { type BatchHeader, batchOverheadBytes, type LocatedBatch } from "./header.ts";
 import { type KeepQuestion, keepRecords, type KeptRecords } from "./keep-records.ts";
 import { needsPacking, type Packing, packRecords } from "./packing.ts";
@@ -31,7 +32,12 @@ export interface ClosedBatch {
   readonly block: Uint8Array;
 }
 
-export type RecordsQuestion = CheckQuestion | FindQuestion | KeysQuestion | KeepQuestion;
+export type RecordsQuestion =
+  | CheckQuestion
+  | FindQuestion
+  | KeysQuestion
+  | KeepQuestion
+  | ContentQuestion;
 
 /** Are the records what the header says and the rules ask for? */
 export interface CheckQuestion {
@@ -55,6 +61,7 @@ interface Answers {
   readonly find: FoundRecord | Failure;
   readonly keys: RecordKeys | Failure;
   readonly keep: KeptRecords | Failure;
+  readonly content: ContentCrc | Failure;
 }
 
 /** `offset` is -1 when no record is asked for that is there. */
@@ -133,10 +140,11 @@ function lookInto(
   recordBytes: Uint8Array,
   header: BatchHeader,
   asked: Unpack & { readonly question: Exclude<RecordsQuestion, CheckQuestion> },
-): FoundRecord | RecordKeys | KeptRecords | Failure {
+): FoundRecord | RecordKeys | KeptRecords | ContentCrc | Failure {
   const { question, compression } = asked;
   try {
     if (question.kind === "keys") return keysOf(recordBytes, header, question.secret);
+    if (question.kind === "content") return contentCrcOf(recordBytes, header);
     if (question.kind === "find") return find(recordBytes, header, question);
     return keepRecords(recordBytes, header, { question, compression });
   } catch (error) {

@@ -10,6 +10,7 @@ import type { Compression } from "./compression.ts";
 import {
   attributesAtByte,
   type BatchHeader,
+  baseSequenceAtByte,
   baseTimestampAtByte,
   batchLengthAtByte,
   batchLengthEndsAtByte,
@@ -19,6 +20,8 @@ import {
   deleteHorizonBit,
   type LocatedBatch,
   maxTimestampAtByte,
+  producerEpochAtByte,
+  producerIdAtByte,
   recordCountAtByte,
 } from "./header.ts";
 import { unpackedBytesMax } from "./limits.ts";
@@ -131,4 +134,15 @@ export function withKept(
 export function emptied(bytes: Uint8Array, batch: LocatedBatch, crc32c: Crc32c): Uint8Array {
   const nothing = { block: new Uint8Array(0), count: 0, maxTimestamp: -1 };
   return withKept(bytes, batch, { ...nothing, deleteHorizonMs: null, crc32c });
+}
+
+/** A copy of one whole batch that names no producer id, epoch or sequence. */
+export function withoutProducer(bytes: Uint8Array, crc32c: Crc32c): Uint8Array {
+  const batch = new Uint8Array(bytes);
+  const view = viewOf(batch);
+  writeInt64(view, producerIdAtByte, -1);
+  view.setInt16(producerEpochAtByte, -1);
+  view.setInt32(baseSequenceAtByte, -1);
+  view.setUint32(crcAtByte, crc32c(batch.subarray(attributesAtByte)));
+  return batch;
 }

@@ -4,6 +4,7 @@ export * from "./isr.ts";
 export * from "./leader.ts";
 export * from "./limits.ts";
 export * from "./producer-codec.ts";
+export type { ProducerEntry, RememberedBatch } from "./producer-entry.ts";
 export * from "./producer-state.ts";
 export * from "./replica.ts";
 export * from "./serving.ts";

@@ -1,22 +1,82 @@
-import { ByteReader, ByteWriter, MalformedError, type Offset, sequenceAfter } from "@sordini/base";
-import { producerBytesMax, producersEncodedPerPieceMax } from "./limits.ts";
-import type { ProducerEntry, ProducerSnapshot, RememberedBatch } from "./producer-state.ts";
+import {
+  ByteReader,
+  ByteWriter,
+  MalformedError,
+  type Millis,
+  type Offset,
+  producerBatchesMax,
+  sequenceAfter,
+} from "@sordini/base";
+import { producersPerPieceMax } from "./limits.ts";
+import type { ProducerEntry, RememberedBatch } from "./producer-entry.ts";
+import type { ProducerSnapshot } from "./producer-state.ts";
 
-// A producer table as bytes. Whoever stores them proves that they are whole, and of which log.
+// The content of a producer snapshot. The storage layer adds a checksum and identifies the log.
+//
+//   version int8, count uint32
+//   count times: producerId int64, epoch int16, end int64, batchCount int8, the batches
+//   count times: idleMs int64, lastTimestamp int64
+//
+// Sordini 0.2 neither writes nor reads the last section, so both versions can read each other's
+// snapshots. It holds how long each producer had been idle rather than a point in time, because a
+// duration means the same after a restart, after a jump of the wall clock and on another broker.
 
-/** 2: also what the records of a batch are known by. */
 const version = 2;
+const entryHeaderBytes = 19;
+const batchBytes = 21;
+const timesBytes = 16;
 
-/** In pieces, each made when it is asked for: entries do not change, so the table may go on. */
-export function* encodeProducers({ entries }: ProducerSnapshot): Iterable<Uint8Array> {
-  yield new ByteWriter(8).int8(version).uint32(entries.length).written;
-  for (let from = 0; from < entries.length; from += producersEncodedPerPieceMax) {
-    const writer = new ByteWriter(producerBytesMax * producersEncodedPerPieceMax);
-    for (const entry of entries.slice(from, from + producersEncodedPerPieceMax)) {
-      writer.int64(entry.producerId).int16(entry.epoch).int64(entry.end).int8(entry.batches.length);
-      for (const batch of entry.batches) writeBatch(writer, batch);
+/** The largest size of one producer in a snapshot. */
+export const producerBytesMax = entryHeaderBytes + producerBatchesMax * batchBytes + timesBytes;
+
+/**
+ * Encodes a snapshot lazily, in pieces that each fit into one event-loop tick. `nowMs` is the
+ * monotonic clock from which the idle times are measured.
+ */
+export function* encodeProducers(snapshot: ProducerSnapshot, nowMs: Millis): Iterable<Uint8Array> {
+  const times = new ByteWriter(timesBytes * snapshot.size + 1);
+  let piece = new ByteWriter().int8(version).uint32(snapshot.size);
+  let count = 0;
+  for (const entry of snapshot.entries()) {
+    piece.int64(entry.producerId).int16(entry.epoch).int64(entry.end).int8(entry.batches.length);
+    for (const batch of entry.batches) writeBatch(piece, batch);
+    times.int64(Math.max(0, Math.floor(nowMs - entry.lastAppendMs))).int64(entry.lastTimestamp);
+    count += 1;
+    if (count % producersPerPieceMax === 0) {
+      yield piece.written;
+      piece = new ByteWriter();
     }
-    yield writer.written;
+  }
+  yield piece.raw(times.written).written;
+}
+
+/**
+ * Decodes the snapshot of a log below `end`. The idle times continue from `nowMs` on the monotonic
+ * clock. Returns null for an unknown version or malformed content, which a peer may have sent.
+ */
+export function decodeProducers(
+  { content, end }: { readonly content: Uint8Array; readonly end: Offset },
+  nowMs: Millis,
+): ProducerSnapshot | null {
+  try {
+    const reader = new ByteReader(content);
+    if (reader.int8() !== version) return null;
+    const size = reader.uint32();
+    const entriesAt = reader.position;
+    for (let i = 0; i < size; i++) skipEntry(reader);
+    const timesAt = reader.remaining >= size * timesBytes ? reader.position : null;
+    return {
+      end,
+      size,
+      *entries() {
+        const entries = new ByteReader(content, entriesAt);
+        const times = timesAt === null ? null : new ByteReader(content, timesAt);
+        for (let i = 0; i < size; i++) yield readEntry(entries, times, nowMs);
+      },
+    };
+  } catch (error) {
+    if (error instanceof MalformedError) return null;
+    throw error;
   }
 }
 
@@ -30,33 +90,37 @@ function writeBatch(writer: ByteWriter, batch: RememberedBatch): void {
     .uint32(recordsCrc);
 }
 
-/** Null: of a version that is not known here, or no table: a leader may send anything. */
-export function decodeProducers(bytes: Uint8Array, end: Offset): ProducerSnapshot | null {
-  try {
-    return readProducers(bytes, end);
-  } catch (error) {
-    if (error instanceof MalformedError) return null;
-    throw error;
+/** Checks the structure of an entry, so that `readEntry` cannot fail later. */
+function skipEntry(reader: ByteReader): void {
+  reader.skip(entryHeaderBytes - 1);
+  const count = reader.int8();
+  if (count < 0 || count > producerBatchesMax) {
+    throw new MalformedError(`a producer has ${count} batches, at most ${producerBatchesMax} fit`);
   }
+  reader.skip(count * batchBytes);
 }
 
-function readProducers(bytes: Uint8Array, end: Offset): ProducerSnapshot | null {
-  const reader = new ByteReader(bytes);
-  if (reader.int8() !== version) return null;
-  const entries: ProducerEntry[] = [];
-  for (let left = reader.uint32(); left > 0; left--) {
-    const [producerId, epoch, entryEnd] = [reader.int64(), reader.int16(), reader.int64()];
-    const batches: RememberedBatch[] = [];
-    for (let count = reader.int8(); count > 0; count--) batches.push(readBatch(reader));
-    entries.push({ producerId, epoch, end: entryEnd, batches });
-  }
-  return { end, entries };
+function readEntry(reader: ByteReader, times: ByteReader | null, nowMs: Millis): ProducerEntry {
+  const producerId = reader.saturatedInt64();
+  const epoch = reader.int16();
+  const end = reader.saturatedInt64();
+  const batches: RememberedBatch[] = [];
+  for (let count = reader.int8(); count > 0; count--) batches.push(readBatch(reader));
+  const idleMs = times?.saturatedInt64() ?? 0;
+  const lastTimestamp = times?.saturatedInt64() ?? -1;
+  return { producerId, epoch, end, lastAppendMs: nowMs - idleMs, lastTimestamp, batches };
 }
 
 function readBatch(reader: ByteReader): RememberedBatch {
-  const [firstSequence, baseOffset, delta] = [reader.int32(), reader.int64(), reader.int32()];
-  const [codec, recordsCrc] = [reader.int8(), reader.uint32()];
-  const lastSequence = sequenceAfter(firstSequence, delta);
-  const nextOffset = baseOffset + delta + 1;
-  return { firstSequence, lastSequence, baseOffset, nextOffset, codec, recordsCrc };
+  const firstSequence = reader.int32();
+  const baseOffset = reader.saturatedInt64();
+  const lastOffsetDelta = reader.int32();
+  return {
+    firstSequence,
+    lastSequence: sequenceAfter(firstSequence, lastOffsetDelta),
+    baseOffset,
+    nextOffset: baseOffset + lastOffsetDelta + 1,
+    codec: reader.int8(),
+    recordsCrc: reader.uint32(),
+  };
 }

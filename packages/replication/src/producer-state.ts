@@ -2,175 +2,182 @@ import {
   assert,
   failure,
   type Failure,
+  type Millis,
   type Offset,
   producerBatchesMax,
   sequenceAfter,
 } from "@sordini/base";
-import { producersForgottenAtOnceShare, producersMax } from "./limits.ts";
+import {
+  type PackedEntry,
+  packEntry,
+  type ProducerEntry,
+  type RememberedBatch,
+  unpackEntry,
+} from "./producer-entry.ts";
 
-// What makes a retry harmless: for each producer id the last batches, so that one sent twice is
-// answered with the offset of the first (I27).
-//
-// Invariant I28: the table is a function of the batch headers of the log and of nothing else. So
-// every leader of the partition has the same one, and after a truncation it is rebuilt. Of too many
-// producers those are forgotten that wrote longest ago, by the order of the log. The timestamps of
-// records play no part: a producer may send records of any age, and one that is dated in the future
-// says nothing of anybody else (B47). Who may forget more, for want of memory or after a long time,
-// calls `forgetOldest` or `forgetBelow`: tables are equal but for such producers.
-
-/** The fields of a record batch's header that matter here. */
+/** The fields of a record batch's header that identify it within its producer's sequence. */
 export interface ProducerBatch {
-  /** -1: not from an idempotent producer. */
+  /** -1 if the batch is not from an idempotent producer. */
   readonly producerId: number;
   readonly producerEpoch: number;
   /** -1 in control batches, which end transactions and carry no sequence. */
   readonly baseSequence: number;
   readonly lastOffsetDelta: number;
-  /** The number of the codec that the records are packed with. */
+  /** The number of the compression codec. */
   readonly codec: number;
-  /** CRC-32C of the records alone, as they are packed. */
+  /** The CRC-32C of the (compressed) records without the batch header. */
   readonly recordsCrc: number;
 }
 
-/** A batch at its place in the log. */
+/** A batch that has been appended to the log. */
 export interface LoggedBatch extends ProducerBatch {
   readonly baseOffset: Offset;
+  readonly maxTimestamp: Millis;
 }
 
-export type ProducerVerdict =
-  | { readonly kind: "append" }
-  /** Already in the log: answer as its first copy is answered, once that is committed. */
-  | { readonly kind: "duplicate"; readonly baseOffset: Offset; readonly nextOffset: Offset };
+export type ProducerVerdict = { readonly kind: "append" } | DuplicateBatch;
 
-export interface RememberedBatch {
-  readonly firstSequence: number;
-  readonly lastSequence: number;
+/** The log already has a batch with these sequence numbers. */
+export interface DuplicateBatch {
+  readonly kind: "duplicate";
   readonly baseOffset: Offset;
   readonly nextOffset: Offset;
-  readonly codec: number;
-  readonly recordsCrc: number;
+  /**
+   * True if the bytes of the records differ from the stored ones. The caller must then compare the
+   * records: sarama retries with new timestamps, and kafkajs can reuse a sequence for new records.
+   */
+  readonly crcDiffers: boolean;
 }
 
-export interface ProducerEntry {
-  readonly producerId: number;
-  readonly epoch: number;
-  /** After its last batch, of whatever kind. */
-  readonly end: Offset;
-  /** At most five, oldest first; empty after a control batch raised the epoch. */
-  readonly batches: readonly RememberedBatch[];
-}
-
-/** A table as plain values, for a snapshot file. Covers the log below `end`. */
+/** The producer state of the log below `end`. It does not change when the table does. */
 export interface ProducerSnapshot {
   readonly end: Offset;
-  /** Those that wrote longest ago first: the order is part of the state. */
-  readonly entries: readonly ProducerEntry[];
+  readonly size: number;
+  /** Iterates over the entries in the order of their last batches. */
+  entries(): Iterable<ProducerEntry>;
+}
+
+/** Which producers `ProducerTable.expire` removes. */
+export interface ExpiryRule {
+  /** A producer expires if its last batch was appended at or before this time. */
+  readonly idleSinceMs: Millis;
+  /** A producer with a batch at or above this offset is still waiting for it, and is kept. */
+  readonly highWatermark: Offset;
+  readonly countMax: number;
 }
 
 const append: ProducerVerdict = { kind: "append" };
 
+/**
+ * The epoch and the last five batches of each idempotent producer of one partition, so that a
+ * retried batch gets the offset of its first copy (I27).
+ *
+ * The table is a function of the log's batch headers (I28), so every replica computes the same one.
+ * An entry leaves it only through `expire`. Record timestamps play no part in that, because a
+ * producer may send records of any date (B47).
+ */
 export class ProducerTable {
-  readonly #producersMax: number;
-  /** In the order of their last batches, which a Map keeps when entries are deleted and set. */
-  readonly #entries = new Map<number, ProducerEntry>();
+  /** Ordered by last batch, because an update deletes the key before it sets it. */
+  readonly #entries = new Map<number, PackedEntry>();
   #end: Offset;
 
-  /**
-   * Continues from `snapshot`; replay the log from `snapshot.end` on. Without one, from its start.
-   */
-  constructor(
-    snapshot: ProducerSnapshot = { end: 0, entries: [] },
-    limits: { readonly producersMax: number } = { producersMax },
-  ) {
-    this.#producersMax = limits.producersMax;
-    this.#end = snapshot.end;
-    for (const entry of snapshot.entries) this.#entries.set(entry.producerId, entry);
+  /** Creates an empty table for a log that will be replayed from `end` on. */
+  constructor(end: Offset = 0) {
+    this.#end = end;
+  }
+
+  /** The offset after the last batch that was replayed. */
+  get end(): Offset {
+    return this.#end;
+  }
+
+  /** The number of producer ids. */
+  get size(): number {
+    return this.#entries.size;
+  }
+
+  has(producerId: number): boolean {
+    return this.#entries.has(producerId);
+  }
+
+  get(producerId: number): ProducerEntry | undefined {
+    const packed = this.#entries.get(producerId);
+    return packed === undefined ? undefined : unpackEntry(producerId, packed);
+  }
+
+  /** Adds an entry of a snapshot. Call it in the snapshot's order, before the first `replay`. */
+  restore(entry: ProducerEntry): void {
+    this.#entries.set(entry.producerId, packEntry(entry));
   }
 
   /**
-   * May the leader append `batch`? INVALID_PRODUCER_EPOCH: a newer instance of this producer has
-   * written. OUT_OF_ORDER_SEQUENCE_NUMBER: a batch before this one is missing, or this one is a
-   * retry older than what is remembered, or its place in the sequence has other records; all are
-   * definite, nothing was appended (I23).
+   * Decides whether the leader may append `batch`. INVALID_PRODUCER_EPOCH means that a newer epoch
+   * of this producer has written. OUT_OF_ORDER_SEQUENCE_NUMBER means that an earlier batch is
+   * missing, or that this is a retry older than the last five batches. Both are definite (I23).
    */
   check(batch: ProducerBatch): ProducerVerdict | Failure {
-    if (batch.producerId === -1) return append;
-    const entry = this.#entries.get(batch.producerId);
-    // A producer that was forgotten, or never seen here, may be anywhere in its sequence (KIP-360).
+    const entry = this.get(batch.producerId);
+    // A producer that is new here, or has expired, may be anywhere in its sequence (KIP-360).
     if (entry === undefined) return append;
     if (batch.producerEpoch < entry.epoch) return fencedProducer(batch, entry);
     if (batch.baseSequence === -1) return append;
     if (batch.producerEpoch > entry.epoch) {
       return batch.baseSequence === 0 ? append : outOfOrder(batch, 0);
     }
-    const remembered = duplicateOf(batch, entry);
-    if (remembered !== undefined) {
-      if (hasOtherRecords(batch, remembered)) return reusedSequence(batch, remembered);
-      const { baseOffset, nextOffset } = remembered;
-      return { kind: "duplicate", baseOffset, nextOffset };
+    const stored = duplicateOf(batch, entry);
+    if (stored !== undefined) {
+      const { baseOffset, nextOffset } = stored;
+      return { kind: "duplicate", baseOffset, nextOffset, crcDiffers: crcDiffers(batch, stored) };
     }
     const last = entry.batches.at(-1);
     const expected = last === undefined ? 0 : sequenceAfter(last.lastSequence, 1);
     return batch.baseSequence === expected ? append : outOfOrder(batch, expected);
   }
 
-  /** Takes a batch of the log into account: after an append, and in order at a rebuild. */
-  replay(batch: LoggedBatch): void {
-    assert(batch.baseOffset >= this.#end, `I28: batch ${batch.baseOffset} below ${this.#end}`);
-    this.#end = batch.baseOffset + batch.lastOffsetDelta + 1;
-    if (batch.producerId !== -1) this.#remember(batch);
-    if (this.#entries.size > this.#producersMax) {
-      // Many at a time: to find the oldest a Map passes over all that was deleted before it.
-      this.forgetOldest(Math.ceil(this.#producersMax * producersForgottenAtOnceShare));
-    }
-  }
-
-  /** After the last batch that was replayed. */
-  get end(): Offset {
-    return this.#end;
-  }
-
-  /** Producer ids that are remembered. */
-  get size(): number {
-    return this.#entries.size;
-  }
-
-  /**
-   * Forgets those that wrote longest ago, for want of memory elsewhere. What is left is still what
-   * the log says of it (I28), as if the others had never written here.
-   */
-  forgetOldest(count: number): void {
-    let left = count;
-    for (const producerId of this.#entries.keys()) {
-      if (left <= 0) return;
-      this.#entries.delete(producerId);
-      left -= 1;
-    }
-  }
-
-  /** The same for those that wrote nothing at or after `offset`. */
-  forgetBelow(offset: Offset): void {
-    for (const { producerId, end } of this.#entries.values()) {
-      if (end > offset) return;
-      this.#entries.delete(producerId);
-    }
-  }
-
-  snapshot(): ProducerSnapshot {
-    return { end: this.#end, entries: [...this.#entries.values()] };
-  }
-
-  #remember(batch: LoggedBatch): void {
-    const before = this.#entries.get(batch.producerId);
-    const isSameEpoch = before !== undefined && before.epoch === batch.producerEpoch;
-    const batches = isSameEpoch ? before.batches : [];
-    this.#entries.delete(batch.producerId);
-    this.#entries.set(batch.producerId, {
-      producerId: batch.producerId,
-      epoch: batch.producerEpoch,
+  /** Applies the next batch of the log. `nowMs` is the broker's monotonic clock. */
+  replay(batch: LoggedBatch, nowMs: Millis): void {
+    const end = batch.baseOffset + batch.lastOffsetDelta + 1;
+    // The batch may begin below the end of the table, because a log can start inside a batch.
+    assert(end > this.#end, `I28: batch ${batch.baseOffset} is below ${this.#end}`);
+    this.#end = end;
+    const { producerId, producerEpoch: epoch } = batch;
+    if (producerId === -1) return;
+    const before = this.get(producerId);
+    const batches = before?.epoch === epoch ? before.batches : [];
+    this.#entries.delete(producerId);
+    this.restore({
+      producerId,
+      epoch,
       end: this.#end,
+      lastAppendMs: nowMs,
+      lastTimestamp: batch.maxTimestamp,
       batches: batch.baseSequence === -1 ? batches : withBatch(batches, batch),
     });
+  }
+
+  /** Removes idle producers, those that have been idle longest first, and returns their number. */
+  expire({ idleSinceMs, highWatermark, countMax }: ExpiryRule): number {
+    let count = 0;
+    for (const [producerId, packed] of this.#entries) {
+      const { lastAppendMs, end } = unpackEntry(producerId, packed);
+      if (count >= countMax || lastAppendMs > idleSinceMs || end > highWatermark) break;
+      this.#entries.delete(producerId);
+      count += 1;
+    }
+    return count;
+  }
+
+  /** Copies two references for each producer. The entries are unpacked as they are read. */
+  snapshot(): ProducerSnapshot {
+    const ids = [...this.#entries.keys()];
+    const packed = [...this.#entries.values()];
+    return {
+      end: this.#end,
+      size: ids.length,
+      *entries() {
+        for (const [i, id] of ids.entries()) yield unpackEntry(id, packed[i] as PackedEntry);
+      },
+    };
   }
 }
 
@@ -178,18 +185,16 @@ function withBatch(
   batches: readonly RememberedBatch[],
   batch: LoggedBatch,
 ): readonly RememberedBatch[] {
-  const kept = batches.length < producerBatchesMax ? batches : batches.slice(1);
-  return [
-    ...kept,
-    {
-      firstSequence: batch.baseSequence,
-      lastSequence: sequenceAfter(batch.baseSequence, batch.lastOffsetDelta),
-      baseOffset: batch.baseOffset,
-      nextOffset: batch.baseOffset + batch.lastOffsetDelta + 1,
-      codec: batch.codec,
-      recordsCrc: batch.recordsCrc,
-    },
-  ];
+  const kept = batches.slice(batches.length < producerBatchesMax ? 0 : 1);
+  kept.push({
+    firstSequence: batch.baseSequence,
+    lastSequence: sequenceAfter(batch.baseSequence, batch.lastOffsetDelta),
+    baseOffset: batch.baseOffset,
+    nextOffset: batch.baseOffset + batch.lastOffsetDelta + 1,
+    codec: batch.codec,
+    recordsCrc: batch.recordsCrc,
+  });
+  return kept;
 }
 
 function duplicateOf(batch: ProducerBatch, entry: ProducerEntry): RememberedBatch | undefined {
@@ -200,20 +205,12 @@ function duplicateOf(batch: ProducerBatch, entry: ProducerEntry): RememberedBatc
 }
 
 /**
- * A client that gives a place in its sequence to other records, since it does not know that the
- * first ones are stored, must not hear that these are (kafkajs does so when sends overlap). Records
- * that the broker packed anew (`compression.type`) cannot be compared: there the sequence decides.
+ * The CRC of a batch that the broker has recompressed (`compression.type`) or compacted says
+ * nothing about its retry. In that case the sequence numbers alone decide, as they always do in
+ * Kafka.
  */
-function hasOtherRecords(batch: ProducerBatch, known: RememberedBatch): boolean {
+function crcDiffers(batch: ProducerBatch, known: RememberedBatch): boolean {
   return batch.codec === known.codec && batch.recordsCrc !== known.recordsCrc;
-}
-
-function reusedSequence(batch: ProducerBatch, known: RememberedBatch): Failure {
-  return failure(
-    "OUT_OF_ORDER_SEQUENCE_NUMBER",
-    `producer ${batch.producerId} epoch ${batch.producerEpoch} sent other records as sequence ` +
-      `${batch.baseSequence} than those stored at offset ${known.baseOffset}; nothing was stored`,
-  );
 }
 
 function fencedProducer(batch: ProducerBatch, entry: ProducerEntry): Failure {

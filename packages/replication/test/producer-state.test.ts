@@ -1,12 +1,18 @@
-import { isFailure, sequenceAfter } from "@sordini/base";
+import { isFailure, joinBytes, sequenceAfter } from "@sordini/base";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { ProducerTable, type LoggedBatch, type ProducerBatch } from "../src/index.ts";
+import {
+  decodeProducers,
+  encodeProducers,
+  type LoggedBatch,
+  type ProducerSnapshot,
+  ProducerTable,
+} from "../src/index.ts";
 
 const sequenceMax = 2 ** 31 - 1;
 
 /** Batches as `producer/epoch:first-last`, and `!crc` or `!crc!codec` where the records matter. */
-function batch(text: string): ProducerBatch {
+function batch(text: string): Omit<LoggedBatch, "baseOffset"> {
   const match = /^(\d+)\/(\d+):(\d+)-(\d+)(?:!(\d+))?(?:!(\d+))?$/.exec(text);
   const [producerId, producerEpoch, baseSequence, last, crc = 0, codec = 0] = match!
     .slice(1)
@@ -19,19 +25,27 @@ function batch(text: string): ProducerBatch {
     lastOffsetDelta: span < 0 ? span + sequenceMax + 1 : span,
     codec,
     recordsCrc: crc,
+    maxTimestamp: 5,
   };
 }
 
 /** Appends what the table allows and tells what became of each batch. */
-function feed(table: ProducerTable, texts: string): string[] {
+function feed(table: ProducerTable, texts: string, nowMs = 0): string[] {
   return texts.split(" ").map((text) => {
     const verdict = table.check(batch(text));
     if (isFailure(verdict)) return verdict.error;
-    if (verdict.kind === "duplicate") return `=${verdict.baseOffset}`;
+    if (verdict.kind === "duplicate")
+      return `${verdict.crcDiffers ? "?" : "="}${verdict.baseOffset}`;
     const baseOffset = table.snapshot().end;
-    table.replay({ ...batch(text), baseOffset });
+    table.replay({ ...batch(text), baseOffset }, nowMs);
     return `@${baseOffset}`;
   });
+}
+
+function restored(snapshot: ProducerSnapshot | null): ProducerTable {
+  const table = new ProducerTable(snapshot?.end);
+  for (const entry of snapshot?.entries() ?? []) table.restore(entry);
+  return table;
 }
 
 function check(batches: string, expected: string): void {
@@ -61,8 +75,8 @@ describe("I27: sequences", () => {
     check("7/0:0-4 7/0:0-3", `@0 ${gap}`);
   });
 
-  test("other records at a known place of the sequence are no duplicate", () => {
-    check("7/0:0-0!1 7/0:0-0!2 7/0:0-0!1 7/0:1-1!2", `@0 ${gap} =0 @1`);
+  test("a retry with another CRC has to be compared with the stored records", () => {
+    check("7/0:0-0!1 7/0:0-0!2 7/0:0-0!1 7/0:1-1!2", "@0 ?0 =0 @1");
   });
 
   test("records that were packed anew since cannot be told from others", () => {
@@ -84,8 +98,8 @@ describe("I27: sequences", () => {
     const table = new ProducerTable();
     const plain = { ...batch("1/0:0-4"), producerId: -1, producerEpoch: -1, baseSequence: -1 };
     expect(table.check(plain)).toEqual({ kind: "append" });
-    table.replay({ ...plain, baseOffset: 0 });
-    expect(table.snapshot()).toEqual({ end: 5, entries: [] });
+    table.replay({ ...plain, baseOffset: 0 }, 0);
+    expect(table.snapshot()).toMatchObject({ end: 5, size: 0 });
   });
 
   test("a control batch with a newer epoch fences, and the next sequence is 0", () => {
@@ -93,32 +107,61 @@ describe("I27: sequences", () => {
     feed(table, "7/0:0-4");
     const marker = { ...batch("7/1:0-0"), baseSequence: -1 };
     expect(table.check(marker)).toEqual({ kind: "append" });
-    table.replay({ ...marker, baseOffset: 5 });
+    table.replay({ ...marker, baseOffset: 5 }, 0);
     expect(feed(table, "7/0:5-9 7/1:1-1 7/1:0-0").join(" ")).toBe(`${fenced} ${gap} @6`);
   });
 });
 
 describe("I28: the table is a function of the log", () => {
-  const limits = { producersMax: 3 };
+  const all = { highWatermark: Infinity, countMax: Infinity };
 
-  test("those who wrote nothing from some offset on can be forgotten", () => {
+  test("producers expire in the order of their last batches (I30)", () => {
     const table = new ProducerTable();
-    feed(table, "7/0:0-4 8/0:0-0 9/0:0-0 7/0:5-5");
-    table.forgetBelow(6);
-    expect(table.snapshot().entries.map((entry) => entry.producerId)).toEqual([9, 7]);
-    expect(feed(table, "8/0:0-0 7/0:0-4").join(" ")).toBe("@8 =0");
+    feed(table, "7/0:0-4 8/0:0-0", 100);
+    feed(table, "9/0:0-0 7/0:5-5", 200);
+    expect(table.expire({ ...all, idleSinceMs: 99 })).toBe(0);
+    expect(table.expire({ ...all, idleSinceMs: 199 })).toBe(1);
+    expect(table.expire({ ...all, idleSinceMs: 200, countMax: 1 })).toBe(1);
+    expect(feed(table, "8/0:0-0 9/0:0-0 7/0:0-4").join(" ")).toBe("@8 @9 =0");
   });
 
-  test("of too many producers the one that wrote longest ago is forgotten", () => {
-    const table = new ProducerTable(undefined, limits);
-    feed(table, "1/0:0-0 2/0:0-0 3/0:0-0 1/0:1-1 4/0:0-0");
-    expect(table.snapshot().entries.map((entry) => entry.producerId)).toEqual([3, 1, 4]);
+  test("a producer does not expire while its last batch is not committed", () => {
+    const table = new ProducerTable();
+    feed(table, "7/0:0-4 8/0:0-0");
+    expect(table.expire({ ...all, idleSinceMs: 1, highWatermark: 5 })).toBe(1);
+    expect(table.has(8)).toBe(true);
+  });
+
+  test("idle times continue on the clock of the process that loads a snapshot", () => {
+    const table = new ProducerTable();
+    feed(table, "7/0:0-4", 1_000_000);
+    const content = joinBytes([...encodeProducers(table.snapshot(), 1_000_300)]);
+    const loaded = restored(decodeProducers({ content, end: 5 }, 20));
+    expect(loaded.get(7)).toMatchObject({ lastAppendMs: -280, lastTimestamp: 5 });
+  });
+
+  test("a snapshot of Sordini 0.2 has no times, so its producers count as active", () => {
+    const table = new ProducerTable();
+    feed(table, "7/0:0-4");
+    const content = joinBytes([...encodeProducers(table.snapshot(), 300)]).subarray(0, -16);
+    const loaded = restored(decodeProducers({ content, end: 5 }, 20));
+    expect(loaded.get(7)).toMatchObject({ lastAppendMs: 20, lastTimestamp: -1 });
+    expect(feed(loaded, "7/0:0-4")).toEqual(["=0"]);
+  });
+
+  test("arbitrary bytes are either refused or can be restored", () => {
+    const withHeader = (bytes: Uint8Array) => joinBytes([Uint8Array.of(2, 0, 0, 0, 1), bytes]);
+    fc.assert(
+      fc.property(fc.uint8Array({ maxLength: 200, size: "max" }).map(withHeader), (content) => {
+        expect(restored(decodeProducers({ content, end: 5 }, 0)).size).toBeLessThanOrEqual(1);
+      }),
+    );
   });
 
   test("a batch below the end is a bug of the caller", () => {
     const table = new ProducerTable();
     feed(table, "7/0:0-4");
-    expect(() => table.replay({ ...batch("7/0:5-5"), baseOffset: 4 })).toThrow(/I28/);
+    expect(() => table.replay({ ...batch("7/0:5-5"), baseOffset: 4 }, 0)).toThrow(/I28/);
   });
 
   const log = fc
@@ -128,8 +171,9 @@ describe("I28: the table is a function of the log", () => {
         producerEpoch: fc.integer({ min: 0, max: 2 }),
         baseSequence: fc.constantFrom(0, 1, 5, sequenceMax - 1, -1),
         lastOffsetDelta: fc.integer({ min: 0, max: 4 }),
-        codec: fc.nat(4),
-        recordsCrc: fc.constant(9), // no log has other records at the same place of a sequence
+        codec: fc.integer({ min: -1, max: 4 }),
+        maxTimestamp: fc.maxSafeInteger(),
+        recordsCrc: fc.constant(0xffff_fff9),
       }),
       { maxLength: 60 },
     )
@@ -145,17 +189,18 @@ describe("I28: the table is a function of the log", () => {
   test("snapshot and replay of the rest equals full replay, whatever was asked between", () => {
     fc.assert(
       fc.property(log, fc.nat(60), (batches, cut) => {
-        const full = new ProducerTable(undefined, limits);
+        const full = new ProducerTable();
         for (const one of batches) {
           full.check(one);
-          full.replay(one);
+          full.replay(one, 0);
         }
-        const first = new ProducerTable(undefined, limits);
-        for (const one of batches.slice(0, cut)) first.replay(one);
-        const stored = JSON.parse(JSON.stringify(first.snapshot()));
-        const second = new ProducerTable(stored, limits);
-        for (const one of batches.slice(cut)) second.replay(one);
-        expect(second.snapshot()).toEqual(full.snapshot());
+        const first = new ProducerTable();
+        for (const one of batches.slice(0, cut)) first.replay(one, 0);
+        const content = joinBytes([...encodeProducers(first.snapshot(), 0)]);
+        const second = restored(decodeProducers({ content, end: first.end }, 0));
+        for (const one of batches.slice(cut)) second.replay(one, 0);
+        expect(second.end).toBe(full.end);
+        expect([...second.snapshot().entries()]).toEqual([...full.snapshot().entries()]);
       }),
     );
   });
@@ -163,9 +208,9 @@ describe("I28: the table is a function of the log", () => {
   test("every remembered batch is answered as a duplicate of itself", () => {
     fc.assert(
       fc.property(log, (batches) => {
-        const table = new ProducerTable(undefined, limits);
-        for (const one of batches) table.replay(one);
-        for (const entry of table.snapshot().entries) {
+        const table = new ProducerTable();
+        for (const one of batches) table.replay(one, 0);
+        for (const entry of table.snapshot().entries()) {
           const last = entry.batches.at(-1);
           if (last === undefined) continue;
           const retry = {

@@ -110,6 +110,8 @@ export interface PartitionLog {
   readonly durableEnd: Offset;
   readonly epochs: EpochHistory;
   readonly sizeBytes: number;
+  /** The base offset of the segment that is being appended to. It rises with each roll. */
+  readonly activeSegmentBase: Offset;
   /** False once the log is corrupt or closing, or its directory is offline (I26): no appends. */
   readonly online: boolean;
 
@@ -200,17 +202,21 @@ export interface DirtyPart {
 
 export interface CleaningOptions {
   readonly highWatermark: Offset;
-  /**
-   * First offsets of the batches by which idempotent producers are known: their headers stay when
-   * no record is left.
-   */
-  readonly keptBatches: ReadonlySet<Offset>;
+  readonly producers: RetainedProducers;
   /** For the places of keys. */
   readonly mapBytesMax: number;
   /** Random, and another one for each pass. */
   readonly secret: HashSecret;
   /** Resolves when so many bytes more may be read or written. False: the pass is to end. */
   readonly pace: (bytes: number) => Promise<boolean>;
+}
+
+/** The idempotent producers of a log that have not expired. */
+export interface RetainedProducers {
+  /** False for an expired producer. The cleaner removes its id from the batches that remain. */
+  has(producerId: number): boolean;
+  /** True for the last five batches of a producer. Their headers remain even without records. */
+  needsBatch(header: { readonly producerId: number; readonly baseOffset: Offset }): boolean;
 }
 
 export interface CleaningReport {

@@ -33,7 +33,7 @@ export function cleaningUpTo(
 ): CleaningOptions {
   return {
     highWatermark,
-    keptBatches: new Set(),
+    producers: { has: () => true, needsBatch: () => false },
     mapBytesMax: 1 << 20,
     secret: [1, 2, 3, 4],
     pace: () => Promise.resolve(true),

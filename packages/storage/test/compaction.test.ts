@@ -53,7 +53,10 @@ class Story {
         const [end, ...settings] = words;
         const { kept, keys } = Object.fromEntries(settings.map((word) => word.split("=")));
         const options = {
-          ...(kept === undefined ? {} : { keptBatches: new Set([Number(kept)]) }),
+          producers: {
+            has: () => true,
+            needsBatch: (header: { baseOffset: number }) => header.baseOffset === Number(kept),
+          },
           ...(keys === undefined ? {} : { mapBytesMax: 20 * Math.ceil(Number(keys) / 0.75) }),
         };
         const report = await log.clean(cleaningUpTo(Number(end), options));

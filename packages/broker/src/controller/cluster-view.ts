@@ -146,6 +146,11 @@ export class ClusterView implements MetadataView {
     return serverConfigValue(this.image, key, this.#configs);
   }
 
+  /** Whether the metadata names this broker as the partition's leader. */
+  isLeader(ref: PartitionRef): boolean {
+    return partitionOf(this.image, ref)?.leader === this.#configs.brokerId;
+  }
+
   endpointOf(nodeId: NodeId, listener: string): Endpoint | undefined {
     const endpoints = this.image.brokers.get(nodeId)?.endpoints;
     return endpoints?.find((endpoint) => endpoint.listener === listener);

@@ -6,6 +6,7 @@ import { findLed, type Whereabouts } from "../replicas/find-led.ts";
 import { followedOf } from "../replicas/followed.ts";
 import { Led } from "../replicas/led.ts";
 import type { Readable } from "../replicas/readable.ts";
+import { readSkippingEmptyBatches } from "./empty-batches.ts";
 
 /** One look at one partition: committed batches, nothing yet, or an error. */
 export type Look = PartitionRead | PartitionFailure | typeof notYetKnown;
@@ -84,7 +85,8 @@ export class FetchReader {
     const { bytesMax, isStrict } = limit;
     if (isStrict && bytesMax === 0) return nothingIn(replica, asked);
     try {
-      const read = replica.read({ offset: asked.offset, bytesMax, isStrict, end });
+      const request = { offset: asked.offset, bytesMax, isStrict, end };
+      const read = readSkippingEmptyBatches(replica, request);
       if (!(read instanceof Promise)) return { ...bounds, ...read };
       return read.then(
         (result) => ({ ...bounds, ...result }),

@@ -33,14 +33,18 @@ import type { Led } from "../replicas/led.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { AppendedRun } from "../replicas/produce-waiters.ts";
-import type { DuplicateRun, RunVerdict } from "../replicas/producer-history.ts";
+import type { ProducerBudget } from "../replicas/producer-budget.ts";
+import type { DuplicateBatches, SequenceVerdict } from "../replicas/sequence-check.ts";
+import { ProducerAdmission } from "./producer-admission.ts";
 import { checkQuestion, RecordChecks } from "./record-checks.ts";
+import { RetryComparer } from "./retry-comparer.ts";
 
 export interface ProducePathOptions {
   readonly partitions: PartitionTable;
   readonly view: ClusterView;
   readonly waits: LeaderWaits;
   readonly budget: CallerBudget;
+  readonly producerBudget: ProducerBudget;
   readonly crc32c: Crc32c;
   readonly inspector: RecordInspector;
   readonly clock: Clock;
@@ -76,6 +80,8 @@ export class ProducePath {
   readonly #budget: CallerBudget;
   readonly #crc32c: Crc32c;
   readonly #checks: RecordChecks;
+  readonly #admission: ProducerAdmission;
+  readonly #comparer: RetryComparer;
   readonly #clock: Clock;
   readonly #wheel: DeadlineWheel;
 
@@ -86,6 +92,8 @@ export class ProducePath {
     this.#budget = budget;
     this.#crc32c = crc32c;
     this.#checks = new RecordChecks({ inspector, crc32c });
+    this.#admission = new ProducerAdmission(options.producerBudget, clock);
+    this.#comparer = new RetryComparer(inspector);
     this.#clock = clock;
     this.#wheel = wheel;
   }
@@ -138,8 +146,7 @@ export class ProducePath {
     const question = checkQuestion(config, this.#clock.wallMs());
     const { caller } = request;
     const sent = { bytes: asked.batches, batches };
-    const looked = this.#checks.check(sent, { question, caller });
-    const checked = withProducers(led, batches, looked);
+    const checked = this.#checks.check(sent, { question, caller });
     const isFirst = !inCheck.has(caller);
     if (isFirst && !(checked instanceof Promise)) return this.#take(run, checked, led);
     this.#takeLater(run, checked, led);
@@ -194,17 +201,42 @@ export class ProducePath {
     if (isFailure<CheckedRun>(checked)) return this.#refuse(run, checked, led);
     const { batches } = checked;
     // As they were sent: a retry is known by that, whatever the topic's settings made of it.
-    const verdict = isIdempotent(run.batches) ? judge(led, run.batches) : newRun;
-    if (isFailure<RunVerdict>(verdict)) return unlessInCheck(led, run.batches, verdict);
+    const verdict = isIdempotent(run.batches) ? checkSequences(led, run.batches) : newRun;
+    if (isFailure<SequenceVerdict>(verdict)) return unlessInCheck(led, run.batches, verdict);
+    if (verdict.kind === "duplicate") return this.#acknowledgeRetry(run, verdict, led);
     const count = batches.reduce((sum, { header }) => sum + header.recordCount, 0);
     const left = Math.min(produceRunRecordsMax, Number.MAX_SAFE_INTEGER - led.logEnd);
     if (count > left) {
       const what = `${count} records for ${led.name} in one request, ${left} at most may be`;
       return failure("INVALID_RECORD", what);
     }
-    const place = verdict.kind === "duplicate" ? placeOf(verdict) : this.#place(checked, led);
-    answerWhenSafe(run, place, led);
+    if (verdict.isNewProducer) {
+      const refusal = this.#admission.admit(led.name, (run.batches[0] as LocatedBatch).header);
+      if (refusal !== null) return unlessInCheck(led, run.batches, refusal);
+    }
+    answerWhenSafe(run, this.#place(checked, led), led);
     return null;
+  }
+
+  /** Responds to a retry with the offset of its first copy, unless its records are different. */
+  #acknowledgeRetry(run: ValidRun, verdict: DuplicateBatches, led: Led): null {
+    if (verdict.toCompare.length === 0) answerWhenSafe(run, placeOf(verdict), led);
+    else void this.#compareRetry(run, verdict, led);
+    return null;
+  }
+
+  /** A retry is never appended, so later requests of its connection need not wait for this. */
+  async #compareRetry(run: ValidRun, verdict: DuplicateBatches, led: Led): Promise<void> {
+    const { asked, batches, caller } = run;
+    const heldBytes = asked.batches.length + produceOverheadBytes;
+    this.#budget.take(caller, heldBytes);
+    const retry = { bytes: asked.batches, batches, caller, toCompare: verdict.toCompare };
+    const isWanted = () => this.#whyNotAnyMore(run, led) === null;
+    const mismatch = await this.#comparer.compare(retry, { log: led, isWanted });
+    this.#budget.release(caller, heldBytes);
+    const refusal = this.#whyNotAnyMore(run, led) ?? mismatch;
+    if (refusal === null) answerWhenSafe(run, placeOf(verdict), led);
+    else run.done(run.index, refusal);
   }
 
   /** Appends the run. */
@@ -226,12 +258,11 @@ export class ProducePath {
     const limits = { batchBytesMax: run.asked.batches.length, batchCountMax: produceBatchCountMax };
     const batches = validateProduced(run.asked.batches, this.#crc32c, limits);
     if (isFailure<readonly LocatedBatch[]>(batches) || !isIdempotent(batches)) return why;
-    const isKnown = led.learnProducers() === null;
-    const verdict = judge(led, batches);
-    if (isFailure<RunVerdict>(verdict)) return isKnown ? unlessInCheck(led, batches, why) : verdict;
-    if (verdict.kind === "append") return unlessInCheck(led, batches, why);
-    answerWhenSafe(run, placeOf(verdict), led);
-    return null;
+    const verdict = checkSequences(led, batches);
+    if (isFailure<SequenceVerdict>(verdict) || verdict.kind === "append") {
+      return unlessInCheck(led, batches, why);
+    }
+    return this.#acknowledgeRetry({ ...run, batches }, verdict, led);
   }
 
   #overrun(caller: CallerId): Failure | null {
@@ -301,18 +332,8 @@ function invalidAcks(acks: number): Failure {
   return failure("INVALID_REQUIRED_ACKS", `acks is ${acks}; it may be 0, 1 or -1 (all)`);
 }
 
-/** The first of a producer comes after a restart: it waits until its partition knows them all. */
-function withProducers(
-  led: Led,
-  batches: readonly LocatedBatch[],
-  checked: RunChecked | Promise<RunChecked>,
-): RunChecked | Promise<RunChecked> {
-  const learning = isIdempotent(batches) ? led.learnProducers() : null;
-  return learning === null ? checked : learning.then(() => checked);
-}
-
 /** Of a run that is there already. */
-function placeOf({ baseOffset, nextOffset }: DuplicateRun): Place {
+function placeOf({ baseOffset, nextOffset }: DuplicateBatches): Place {
   return { baseOffset, end: nextOffset, sizeBytes: 0, appendTimeMs: -1 };
 }
 
@@ -323,13 +344,10 @@ function answerWhenSafe(run: ProducedRun, place: Place, led: Led): void {
   led.waitFor({ caller, acks, index, done, ...place }, run.timeoutMs);
 }
 
-const newRun: RunVerdict = { kind: "append" };
+const newRun: SequenceVerdict = { kind: "append", isNewProducer: false };
 
-function judge(led: Led, batches: readonly LocatedBatch[]): RunVerdict | Failure {
-  const verdict = led.judge(batches.map(({ header }) => header));
-  if (verdict !== null) return verdict;
-  const what = `the idempotent producers of ${led.name} are not known; try again`;
-  return failure("NOT_LEADER_OR_FOLLOWER", what);
+function checkSequences(led: Led, batches: readonly LocatedBatch[]): SequenceVerdict | Failure {
+  return led.checkSequences(batches.map(({ header }) => header));
 }
 
 function isIdempotent(batches: readonly LocatedBatch[]): boolean {

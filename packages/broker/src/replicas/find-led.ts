@@ -30,7 +30,11 @@ export function findLed(
     return partition?.trouble ?? view.whyNotHere(asked);
   }
   const leader = leaderFor(partition.replica, asked.leaderEpoch);
-  if (isFailure<Leader>(leader)) return view.withLeader(leader, asked);
+  if (isFailure<Leader>(leader)) {
+    // A log that fails while its producer state is loaded keeps the named leader from leading.
+    const isStuck = partition.replica.role !== "leader" && view.isLeader(asked);
+    return (isStuck ? partition.trouble : null) ?? view.withLeader(leader, asked);
+  }
   const led = ledOf(partition);
   assert(led !== null, "who has a leader's state leads");
   return led;

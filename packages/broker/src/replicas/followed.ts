@@ -12,6 +12,7 @@ import {
   type Offset,
 } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
+import { iterateBatches } from "@sordini/records";
 import {
   attachAnswered,
   beginAttach,
@@ -34,10 +35,11 @@ import {
 } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
 import { attachAnswerOf } from "./attach-answers.ts";
-import { baseWithin, endsOfRuns, recordProducers } from "./replicated-runs.ts";
+import { baseWithin, endsOfRuns } from "./replicated-runs.ts";
 import { pushSizeBytes, type ReplicaPosition, type ReplicaPush } from "../replication-stream.ts";
 import { whyUnreadable } from "./out-of-service.ts";
 import type { Partition, Role } from "./partition.ts";
+import type { ProducerStateManager } from "./producer-state-manager.ts";
 import type { Readable, ReplicaObserver } from "./readable.ts";
 
 /** What a follower asks of the broker around it: the stream to its leader. */
@@ -66,6 +68,7 @@ export type PushOutcome = "kept" | "done" | "reattach" | Failure;
 export class Followed implements Role, Readable {
   readonly #partition: Partition;
   readonly #log: PartitionLog;
+  readonly #producers: ProducerStateManager;
   readonly #host: FollowedHost;
   #state: Follower;
   /** Credit of pushes that are appended but not durable: given back as they become so. */
@@ -79,9 +82,13 @@ export class Followed implements Role, Readable {
   readonly #observers = new Set<ReplicaObserver>();
 
   constructor(partition: Partition, state: Follower, host: FollowedHost) {
-    assert(partition.log !== null, "only a replica with a log follows");
+    assert(
+      partition.log !== null && partition.producers !== null,
+      "only a replica with a log follows",
+    );
     this.#partition = partition;
     this.#log = partition.log;
+    this.#producers = partition.producers;
     this.#state = state;
     this.#host = host;
   }
@@ -246,7 +253,9 @@ export class Followed implements Role, Readable {
     for (const [i, bytes] of runs.entries()) {
       const base = ends[i - 1] ?? baseOffset;
       this.#log.append({ bytes, baseOffset: base, nextOffset: ends[i] as Offset });
-      recordProducers(this.#partition.producers, bytes);
+      for (const { header } of iterateBatches(bytes)) {
+        this.#producers.appended(header, header.baseOffset);
+      }
     }
   }
 
@@ -275,9 +284,11 @@ export class Followed implements Role, Readable {
     const log = this.#log;
     const follower = this.#state;
     this.#partition.exclusively(async () => {
-      this.#partition.producers.forget();
-      if (action.kind === "truncate") await log.truncateTo(action.to);
-      else await log.truncateFullyAndStartAt(action.at, producers);
+      await this.#producers.whileTruncating(() =>
+        action.kind === "truncate"
+          ? log.truncateTo(action.to)
+          : log.truncateFullyAndStartAt(action.at, producers),
+      );
       if (log.online) fill?.(); // A truncation also completes on a log that is being closed.
       truncated(follower, log);
     });

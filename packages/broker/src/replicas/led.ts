@@ -41,7 +41,8 @@ import type { Acks, ActiveProducer, PartitionFailure } from "../api.ts";
 import type { CallerBudget } from "../callers/caller-budget.ts";
 import type { DeadlineWheel } from "../callers/deadlines.ts";
 import { type AppendedRun, ProduceWaiters } from "./produce-waiters.ts";
-import { judgeRun, type RunVerdict } from "./producer-history.ts";
+import type { ProducerStateManager } from "./producer-state-manager.ts";
+import { checkSequences, type SequenceVerdict } from "./sequence-check.ts";
 import { type RunChecked, RunsInCheck } from "./runs-in-check.ts";
 import { Followers, type Leadership } from "./followers.ts";
 import { whyUnchanging, whyUnreadable } from "./out-of-service.ts";
@@ -75,6 +76,7 @@ export interface DeletionUnderWay {
 export class Led implements Role, Leadership, Readable {
   readonly #partition: Partition;
   readonly #log: PartitionLog;
+  readonly #producers: ProducerStateManager;
   readonly #host: LedHost;
   #state: Leader;
   #isOver = false;
@@ -88,9 +90,13 @@ export class Led implements Role, Leadership, Readable {
   #wantedStart: Offset | null = null;
 
   constructor(partition: Partition, state: Leader, host: LedHost) {
-    assert(partition.log !== null, "only a replica with a log leads");
+    assert(
+      partition.log !== null && partition.producers !== null,
+      "only a replica with a log leads",
+    );
     this.#partition = partition;
     this.#log = partition.log;
+    this.#producers = partition.producers;
     this.#state = state;
     this.#host = host;
     this.followers = new Followers(this, { log: this.#log, clock: host.clock });
@@ -207,42 +213,33 @@ export class Led implements Role, Leadership, Readable {
     return whyUnchanging(this.#partition);
   }
 
-  /** How a run of one idempotent producer stands to what the log holds; null: not known now. */
-  judge(batches: readonly BatchHeader[]): RunVerdict | Failure | null {
-    return judgeRun(this.#partition.producers, batches);
+  /** Checks the batches of one idempotent producer against the log. The log must be writable. */
+  checkSequences(batches: readonly BatchHeader[]): SequenceVerdict | Failure {
+    const { table } = this.#producers;
+    assert(table !== null, "I28: a leader accepts records only with its producer state loaded");
+    return checkSequences(table, batches);
   }
 
-  /** Idempotent producers whose last batches are remembered. */
-  async producers(): Promise<readonly ActiveProducer[]> {
-    await this.learnProducers();
-    return this.#partition.producers.producers;
-  }
-
-  /** Null: it is known what idempotent producers wrote here. */
-  learnProducers(): Promise<void> | null {
-    const { producers } = this.#partition;
-    return producers.isKnown ? null : this.#partition.learnProducers(this.#log);
-  }
-
-  /**
-   * Now and then: forgets idempotent producers that have not written for long. Not in a compacted
-   * log: their last batches would go, and who copies it would know them by earlier ones.
-   */
-  forgetIdleProducers(idleMsMax: Millis): void {
-    if (this.#log.config.compaction !== null) return;
-    const now = this.#host.clock.monotonicMs();
-    this.#partition.producers.forgetIdle({ now, idleMsMax });
+  /** The idempotent producers that have not expired, the longest idle first. */
+  activeProducers(): readonly ActiveProducer[] | Failure {
+    const { table } = this.#producers;
+    if (table === null) return this.whyUnchanging();
+    return Array.from(table.snapshot().entries(), (entry) => ({
+      producerId: entry.producerId,
+      producerEpoch: entry.epoch,
+      lastSequence: entry.batches.at(-1)?.lastSequence ?? -1,
+      lastTimestamp: entry.lastTimestamp,
+    }));
   }
 
   /** Stamps their place in the log into the batches and appends them. Returns where they end. */
   append(bytes: Uint8Array, batches: readonly LocatedBatch[]): Offset {
     const { leaderEpoch, followers } = this.#state;
-    const { producers } = this.#partition;
     const baseOffset = this.#log.logEnd;
     let end = baseOffset;
     for (const { position, header } of batches) {
       stampBatch(bytes, position, { baseOffset: end, leaderEpoch });
-      producers.appended(header, end);
+      this.#producers.appended(header, end);
       end += header.lastOffsetDelta + 1;
     }
     this.#log.append({ bytes, baseOffset, nextOffset: end });

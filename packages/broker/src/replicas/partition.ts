@@ -3,11 +3,12 @@ import { isInternalTopic, type PartitionRef, type TopicConfig } from "@sordini/m
 import { newReplica, type Replica, takeOffline } from "@sordini/replication";
 import { LogClosedError, type PartitionLog, storageErrorOr } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
-import { type ProducerCensus, ProducerHistory } from "./producer-history.ts";
+import { logRetryMsMax } from "../limits.ts";
+import { type ProducerStateContext, ProducerStateManager } from "./producer-state-manager.ts";
 
 /** What a partition asks of the broker around it. */
 export interface PartitionHost {
-  readonly census: ProducerCensus;
+  readonly producerState: ProducerStateContext;
   /** No work changes the log any more: look at the metadata again. */
   settled(partition: Partition): void;
   /** The partition's log was found damaged and is out of service. */
@@ -36,7 +37,7 @@ export interface ReplicaView {
   readonly log: PartitionLog | null;
   readonly replica: Replica;
   readonly isBusy: boolean;
-  readonly producers: Pick<ProducerHistory, "remembered">;
+  readonly producers: Pick<ProducerStateManager, "table"> | null;
 }
 
 /**
@@ -48,10 +49,10 @@ export class Partition implements ReplicaView {
   readonly topicName: string;
   /** Brokers write it, and clients may only read. */
   readonly isInternal: boolean;
-  /** What idempotent producers wrote to the log: known or not, in every role. */
-  readonly producers: ProducerHistory;
   readonly #host: PartitionHost;
   log: PartitionLog | null = null;
+  /** The producer state of `log`. It is null exactly when `log` is. */
+  producers: ProducerStateManager | null = null;
   role: Role = new Idle(newReplica(0));
   /** Why the log is out of service, or could not be opened: what clients are told. */
   trouble: Failure | null = null;
@@ -60,6 +61,8 @@ export class Partition implements ReplicaView {
   attachedEpoch = -1;
   /** The partition epoch in which the replica asked to leave the in-sync set. */
   resignedEpoch = -1;
+  /** After a failed load of the producer state, a follower waits until then (monotonic clock). */
+  #nextLoadMs = 0;
   #workCount = 0;
   #work: Promise<void> = Promise.resolve();
 
@@ -73,7 +76,6 @@ export class Partition implements ReplicaView {
     this.isInternal = isInternalTopic(topicName);
     this.config = config;
     this.#host = host;
-    this.producers = new ProducerHistory(host.census);
   }
 
   get name(): string {
@@ -90,13 +92,14 @@ export class Partition implements ReplicaView {
     this.log = log;
     this.trouble = null;
     this.role = new Idle(newReplica(log.logStart));
-    if (log.logEnd === 0) this.producers.startEmpty();
+    this.producers = new ProducerStateManager(log, this, this.#host.producerState);
   }
 
   /** The log is given up; the replica begins again with another one. */
   close(): void {
     this.log = null;
-    this.producers.forget();
+    this.producers?.unload();
+    this.producers = null;
   }
 
   /** Another role from now on; who waits in the one before is told `why` it is over. */
@@ -109,7 +112,7 @@ export class Partition implements ReplicaView {
   /** Does nothing any more until the metadata names a later epoch. */
   rest(why: PartitionFailure): void {
     this.take(new Idle(takeOffline(this.replica).replica), why);
-    this.producers.forget();
+    this.producers?.unload();
   }
 
   /** True while work changes the log itself: no role may change then. */
@@ -143,10 +146,10 @@ export class Partition implements ReplicaView {
 
   /** Deletes what is below `start`, which is committed. Who wrote it stays known. */
   async raiseLogStart(start: Offset): Promise<void> {
-    const { log } = this;
-    if (log === null || start <= log.logStart) return;
-    const isKept = await this.producers.keepBelow(start, log, this.replica);
-    if (isKept) await log.raiseLogStart(start);
+    const { log, producers } = this;
+    if (log === null || producers === null || start <= log.logStart) return;
+    const snapshot = await producers.snapshotCovering(start);
+    if (snapshot !== null) await log.raiseLogStart(start);
   }
 
   /** Something is so with the log from now on: its ends, its start, or that it is damaged. */
@@ -155,20 +158,39 @@ export class Partition implements ReplicaView {
     if (log === null) return;
     if (!log.online && this.trouble === null) this.#host.damaged(this);
     this.role.onProgress();
-    this.#keepProducers(log);
+    this.loadProducersAsFollower();
+    this.producers?.onProgress()?.catch((error: unknown) => this.failed(error));
   }
 
-  /** Resolves when it is known what idempotent producers wrote, or cannot be for now. */
-  learnProducers(log: PartitionLog): Promise<void> {
-    return this.producers.learn(log, this.replica).catch((error: unknown) => this.failed(error));
+  /** Stores the producer state if that shortens the next start. Errors are logged. */
+  async beforeShutdown(): Promise<void> {
+    await this.producers?.snapshotBeforeShutdown()?.catch((error: unknown) => this.failed(error));
   }
 
-  /** Also by a replica that does not know them, as a scan would become longer and longer. */
-  #keepProducers(log: PartitionLog): void {
-    if (this.producers.isKnown) {
-      const kept = this.producers.keep(log, this.replica);
-      kept?.catch((error: unknown) => this.failed(error));
-    } else if (!this.isBusy && this.producers.isDue(log)) void this.learnProducers(log);
+  /** Loads the producer state before the replica leads. The partition is busy until then. */
+  loadProducersAsLeader(): void {
+    this.exclusively(async () => {
+      try {
+        await this.producers?.load({ asLeader: true });
+      } catch (error) {
+        this.failed(error);
+        if (this.log?.online !== true) return;
+        const { timers } = this.#host.producerState;
+        await new Promise<void>((resolve) => timers.after(logRetryMsMax, resolve));
+      }
+    });
+  }
+
+  /** A follower loads its producer state while it replicates, so that commits do not wait. */
+  loadProducersAsFollower(): void {
+    const { producers, log } = this;
+    if (producers?.needsLoad !== true || log?.online !== true) return;
+    const { clock } = this.#host.producerState;
+    if (this.replica.role !== "follower" || clock.monotonicMs() < this.#nextLoadMs) return;
+    producers.load({ asLeader: false }).catch((error: unknown) => {
+      this.#nextLoadMs = clock.monotonicMs() + logRetryMsMax;
+      this.failed(error);
+    });
   }
 }
 

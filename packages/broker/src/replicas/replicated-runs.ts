@@ -8,7 +8,6 @@ import {
 } from "@sordini/base";
 import { isBatchIntact, iterateBatches, readBatchHeader } from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
-import type { ProducerHistory } from "./producer-history.ts";
 import type { ReplicaPush } from "../replication-stream.ts";
 
 /** What a follower expects of a run that its leader pushed. */
@@ -87,9 +86,4 @@ export function baseWithin(
 
 function corrupt(what: string): Failure {
   return failure("CORRUPT_MESSAGE", what);
-}
-
-/** Lets the history learn of a run that was checked and appended. */
-export function recordProducers(history: ProducerHistory, run: Uint8Array): void {
-  for (const { header } of iterateBatches(run)) history.appended(header, header.baseOffset);
 }

@@ -1,5 +1,4 @@
-import type { Clock, LogSink, Millis, Offset, Rng, Timer, Timers } from "@sordini/base";
-import type { ProducerEntry } from "@sordini/replication";
+import type { Clock, LogSink, Millis, Rng, Timer, Timers } from "@sordini/base";
 import {
   type CleaningReport,
   type DirtyPart,
@@ -11,6 +10,7 @@ import type { ClusterView } from "../controller/cluster-view.ts";
 import { cleanerRestMsMin, partitionLooksPerTurnMax } from "../limits.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
+import { retainedProducersOf } from "./retained-producers.ts";
 import { Pace } from "./pace.ts";
 
 export interface CleanerKeeperOptions {
@@ -98,18 +98,17 @@ export class CleanerKeeper {
 
   /** False: it came to nothing. */
   async #clean({ partition, part }: Candidate): Promise<boolean> {
-    const { log: sink, view, rng, clock } = this.#options;
-    const { log } = partition;
-    if (log === null || partition.isBusy) return false; // turns have passed since it was chosen
+    const { log: sink, view, rng, clock, timers } = this.#options;
+    const { log, producers } = partition;
+    // The partition may have changed since it was chosen.
+    if (log === null || producers === null || partition.isBusy) return false;
     const startedMs = clock.monotonicMs();
     try {
-      await partition.learnProducers(log);
-      const { role, highWatermark } = partition.replica;
-      const producers = await partition.producers.committed(log, { role, highWatermark });
-      if (producers === null) return false; // the log was cut meanwhile
+      const retained = await retainedProducersOf(producers, { below: part.to, timers });
+      if (retained === null) return false; // the log was truncated meanwhile
       const report = await log.clean({
-        highWatermark,
-        keptBatches: lastBatchesOf(producers),
+        highWatermark: Math.min(partition.replica.highWatermark, retained.end),
+        producers: retained,
         mapBytesMax: view.setting("log.cleaner.dedupe.buffer.size"),
         secret: [rng.uint32(), rng.uint32(), rng.uint32(), rng.uint32()],
         pace: (bytes) => this.#pace.take(bytes),
@@ -139,11 +138,6 @@ function partWorthCleaning({ log, isBusy, replica }: Partition): DirtyPart | nul
   const part = log.dirtyPart(replica.highWatermark);
   if (part === null) return null;
   return part.isOverdue || dirtyRatioOf(part) > compaction.dirtyRatioMin ? part : null;
-}
-
-/** Without these a leader or a follower that begins anew would take a retry for a new batch. */
-function lastBatchesOf(producers: readonly ProducerEntry[]): ReadonlySet<Offset> {
-  return new Set(producers.flatMap(({ batches }) => batches.map(({ baseOffset }) => baseOffset)));
 }
 
 /** What is overdue comes before all that is not. */

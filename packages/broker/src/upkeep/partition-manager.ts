@@ -280,6 +280,9 @@ export class PartitionManager {
       if (kind === "damaged") this.#replace(partition, state);
       const isForReaders = kind === "exhausted" && state.leader === this.#options.nodeId;
       if (!isForReaders) return;
+    } else if (state.leader === this.#options.nodeId && partition.producers?.table === null) {
+      partition.loadProducersAsLeader();
+      return;
     }
     const change = applyAssignment(partition.replica, assignmentOf(state), {
       nodeId: this.#options.nodeId,
@@ -290,6 +293,7 @@ export class PartitionManager {
       now: this.#options.clock.monotonicMs(),
     });
     this.#changeRole(partition, log, change);
+    partition.loadProducersAsFollower();
   }
 
   #changeRole(partition: Partition, log: PartitionLog, change: RoleChange): void {

@@ -1,8 +1,7 @@
 import type { LogSink, Millis, Timer, Timers } from "@sordini/base";
 import { LogClosedError, storageErrorOr } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import { partitionLooksPerTurnMax } from "../limits.ts";
-import { ledOf } from "../replicas/led.ts";
+import { partitionLooksPerTurnMax, producersExpiredPerTickMax } from "../limits.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 
@@ -17,8 +16,7 @@ export interface RetentionKeeperOptions {
 }
 
 /**
- * Lets every log drop what its retention no longer keeps, one log after the other, and every leader
- * the producers that have not written for long.
+ * Periodically applies retention to every log, one after the other, and expires its idle producers.
  */
 export class RetentionKeeper {
   readonly #options: RetentionKeeperOptions;
@@ -43,7 +41,7 @@ export class RetentionKeeper {
   }
 
   async #check(): Promise<void> {
-    const { partitions, view, timers } = this.#options;
+    const { partitions, timers } = this.#options;
     for (const [index, partition] of [...partitions].entries()) {
       // Most have nothing to drop, and would all be asked in this turn.
       const isTurnOver = index % partitionLooksPerTurnMax === partitionLooksPerTurnMax - 1;
@@ -52,14 +50,24 @@ export class RetentionKeeper {
       if (this.#stopped || log === null || partition.isBusy) continue;
       if (!log.online) this.#options.onOffline(partition);
       if (!log.online) continue;
-      ledOf(partition)?.forgetIdleProducers(view.setting("producer.id.expiration.ms"));
       try {
         await partition.applyRetention();
+        await this.#expireProducers(partition);
       } catch (error) {
         if (error instanceof LogClosedError) continue;
         const fields = { partition: partition.name, error: String(storageErrorOr(error)) };
         this.#options.log.error("retention failed", fields);
       }
     }
+  }
+
+  async #expireProducers({ producers }: Partition): Promise<void> {
+    const { view, timers } = this.#options;
+    const idleMs = view.setting("producer.id.expiration.ms");
+    const countMax = producersExpiredPerTickMax;
+    while (producers?.expire({ idleMs, countMax }) === countMax) {
+      await new Promise<void>((resolve) => timers.soon(resolve));
+    }
+    await producers?.refreshSnapshot();
   }
 }

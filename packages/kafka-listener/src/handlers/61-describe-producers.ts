@@ -8,7 +8,7 @@ import { type Context, handler } from "./handler.ts";
 /**
  * DescribeProducers v0: the idempotent producers that a partition remembers.
  *
- * Not done: when each wrote last, which is not kept, and transactions.
+ * Transactions are not supported yet, so their fields are -1.
  */
 export const describeProducers = handler({
   api: apis.describeProducers,

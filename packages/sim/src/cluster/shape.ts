@@ -67,6 +67,8 @@ export interface Shape {
   readonly racks: number;
   /** Clients do often what is rare: send out of order, retry very late, read from any replica. */
   readonly erratic: boolean;
+  /** The bound of the producer state at the start, which then rises in steps; 0: the default. */
+  readonly producerEntriesMax: number;
 }
 
 /** Of a node, or of the reader with that number. */
@@ -147,6 +149,7 @@ export function drawShape(chance: Chance): Shape {
     straggles: chance.isHit(0.15),
     erratic: chance.isHit(0.2),
     tombstoneMs: chance.pick([dayMs, dayMs, dayMs, 0, 300]),
+    producerEntriesMax: chance.pick([0, 0, 0, 1, 3]),
   };
   return {
     ...drawn,
@@ -233,6 +236,7 @@ export function staticConfigsOf(shape: Shape): ReadonlyMap<string, string> {
     ["log.message.timestamp.before.max.ms", `${timestampMsMax.before}`],
     ["log.message.timestamp.after.max.ms", `${timestampMsMax.after}`],
     ["log.cleaner.backoff.ms", `${shape.cleanerBackoffMs || dayMs}`],
+    ["sordini.producer.state.max.entries", `${shape.producerEntriesMax || 1_000_000}`],
   ]);
 }
 

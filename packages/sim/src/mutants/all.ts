@@ -81,6 +81,7 @@ import producerGapNotNoticed from "./planted/producer-gap-not-noticed.ts";
 import producerRetryAnsweredWithLogEnd from "./planted/producer-retry-answered-with-log-end.ts";
 import producerSequenceIsEnough from "./planted/producer-sequence-is-enough.ts";
 import producerSnapshotAheadOfTheLog from "./planted/producer-snapshot-ahead-of-the-log.ts";
+import producersEvictedAtTheBound from "./planted/producers-evicted-at-the-bound.ts";
 import producersForgottenAtAStart from "./planted/producers-forgotten-at-a-start.ts";
 import producersGoWithDeletedRecords from "./planted/producers-go-with-deleted-records.ts";
 import producersKeptAcrossATruncation from "./planted/producers-kept-across-a-truncation.ts";
@@ -196,6 +197,7 @@ export const mutants: readonly Mutant[] = [
   producerRetryAnsweredWithLogEnd,
   producerSequenceIsEnough,
   producerSnapshotAheadOfTheLog,
+  producersEvictedAtTheBound,
   producersForgottenAtAStart,
   producersGoWithDeletedRecords,
   producersKeptAcrossATruncation,

@@ -13,7 +13,7 @@ import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { RaftChecker } from "../checkers/raft/raft-checker.ts";
 import { ReplicationChecker } from "../checkers/replication/replication-checker.ts";
 import { checkLogsAgree, whyNotAtRest } from "../checkers/convergence.ts";
-import { checkProducersKnown } from "../checkers/producers-known.ts";
+import { checkProducerState } from "../checkers/producer-state.ts";
 import { TurnChecker } from "../checkers/turn-checker.ts";
 import { judge } from "../checkers/log-history.ts";
 import { dropsTombstones, isCrowded, rackOf } from "../cluster/shape.ts";
@@ -28,6 +28,7 @@ import { KeyedLoad, keyedTopic } from "../workload/keyed-load.ts";
 import { LoadProducer } from "../workload/load-producer.ts";
 import { LoadReader } from "../workload/load-reader.ts";
 import { readFromReplacedLeaders } from "../workload/quorum-reads.ts";
+import { raiseProducerBound } from "../workload/producer-bound.ts";
 import { RecordDeletions } from "../workload/record-deletions.ts";
 import { Recorder } from "../workload/recorder.ts";
 import { RecurringLoad } from "../workload/recurring-load.ts";
@@ -238,6 +239,7 @@ class Run {
     this.#cluster.startSpares();
     for (const each of this.#load) each.start();
     this.#recurring?.start();
+    void raiseProducerBound(this.#cluster, this.#scenario.faultsMs);
     // Groups that have to form under faults rarely do, and then have nothing to lose.
     if (this.#scenario.shape.groups === 0) return;
     const formMs = new Chance(this.#world.stream("forming")).pick([0, 1_500, 1_500, 1_500]);
@@ -315,7 +317,7 @@ class Run {
     if (left !== null) throw new InvariantViolation(left.invariant, left.text);
     let outcome: "agree" | "rot" | null = null;
     const compared = checkLogsAgree(this.#cluster, this.#staleEndOf);
-    void Promise.all([compared, checkProducersKnown(this.#cluster)]).then(
+    void Promise.all([compared, checkProducerState(this.#cluster)]).then(
       () => (outcome = "agree"),
       (error: unknown) => {
         if (error instanceof LogDamagedError && this.#mayRot) outcome = "rot";

@@ -1,8 +1,9 @@
 import { type ErrorName, isFailure, type Millis } from "@sordini/base";
 import type { PartitionFailure, ProduceSuccess } from "@sordini/broker";
 import type { RecordName } from "../checkers/history.ts";
+import { keepsRecords } from "../cluster/shape.ts";
 import { callerNamed, type Location, type PartitionName } from "./cluster-client.ts";
-import { batchOf } from "./load-batches.ts";
+import { batchOf, rebuiltBatchOf } from "./load-batches.ts";
 import type { LoadProducerOptions } from "./load-producer.ts";
 import { LoadLoop } from "./load-loop.ts";
 
@@ -26,6 +27,8 @@ const recordErrors: ReadonlySet<ErrorName> = new Set(["MESSAGE_TOO_LARGE", "INVA
 
 /** Of answers after which their batch comes again, as over a network that was slow. */
 const againProbability = 0.3;
+/** The share of those repeated batches that are built again with other timestamps. */
+const rebuiltProbability = 0.3;
 /** Of batches before which a producer begins its sequence anew, in its next epoch. */
 const nextEpochProbability = 0.1;
 /** Of producer ids that give the place of their last batch to other records in the end. */
@@ -43,6 +46,8 @@ interface Batch {
 }
 
 interface StoredBatch extends Batch {
+  /** The same records with other timestamps, as sarama sends them in a retry. */
+  readonly rebuilt: Uint8Array;
   readonly baseOffset: number;
 }
 
@@ -103,7 +108,8 @@ export class IdempotentProducer extends LoadLoop {
       if (baseOffset !== null) {
         if (late !== null) await this.#sendLate(late, partition, topicId);
         late = null;
-        stored.push({ names, bytes, baseOffset });
+        const rebuilt = rebuiltBatchOf(names, { startMs, producer: { ...producer, baseSequence } });
+        stored.push({ names, bytes, rebuilt, baseOffset });
         if (chance.isHit(againProbability)) await this.#again(stored, partition, topicId);
       }
       recorder.pending -= 1;
@@ -201,8 +207,10 @@ export class IdempotentProducer extends LoadLoop {
     const { client, recorder } = this.#options;
     const location = await this.#locate(partition);
     if (location?.topicId !== topicId) return;
-    const { names, bytes, baseOffset } = client.chance.pick(stored.slice(-rememberedMax));
-    const result = await this.#send(bytes, location);
+    const { names, bytes, rebuilt, baseOffset } = client.chance.pick(stored.slice(-rememberedMax));
+    // A rebuilt batch is compared with the stored records, so those must not have been deleted.
+    const isRebuilt = keepsRecords(client.cluster.shape) && client.chance.isHit(rebuiltProbability);
+    const result = await this.#send(isRebuilt ? rebuilt : bytes, location);
     if (result === null) return;
     const number = recorder.partition(topicId, partition.partition);
     const [first = 0] = names;

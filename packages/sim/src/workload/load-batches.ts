@@ -27,6 +27,16 @@ export interface BatchOptions {
   };
 }
 
+/** The records of `batchOf` without compression, all with the same timestamp. */
+export function rebuiltBatchOf(
+  names: readonly RecordName[],
+  { startMs, producer }: Required<Pick<BatchOptions, "startMs" | "producer">>,
+): Uint8Array {
+  const builder = new BatchBuilder({ bytesMax: 1 << 20 });
+  for (const name of names) builder.append({ value: `${name}` }, startMs);
+  return builder.build({ crc32c, producer });
+}
+
 /** One record for each name, whose value is the name in digits. */
 export function batchOf(
   names: readonly RecordName[],

@@ -10,6 +10,7 @@ import {
   type RecordKeys,
   recordKinds,
   withKept,
+  withoutProducer,
 } from "@sordini/records";
 import { turnOf } from "../journal/checkpoint.ts";
 import type { SegmentState } from "../journal/log-state.ts";
@@ -178,7 +179,7 @@ export class CleaningPass<Segment extends PassedSegment> {
       if (dropped !== null && dropped.batch.header.leaderEpoch !== leaderEpoch) {
         await add(emptied(dropped.bytes, dropped.batch, crc32c));
       }
-      const kept = await this.#keptOf(found, rules);
+      const kept = this.#withoutExpiredProducer(await this.#keptOf(found, rules), found);
       dropped = kept === null ? found : null;
       hasChanged ||= kept?.buffer !== found.bytes.buffer;
       if (kept !== null) await add(kept);
@@ -188,13 +189,25 @@ export class CleaningPass<Segment extends PassedSegment> {
     return hasChanged;
   }
 
+  /**
+   * The last batches of an expired producer may be removed while earlier ones remain. If those kept
+   * the producer id, a replica that copies the log would expect a sequence number that is long
+   * past.
+   */
+  #withoutExpiredProducer(kept: Uint8Array | null, { batch }: FoundBatch): Uint8Array | null {
+    const { producerId, isTransactional } = batch.header;
+    if (kept === null || producerId === -1 || isTransactional) return kept;
+    if (this.#options.producers.has(producerId)) return kept;
+    return withoutProducer(kept, this.#ports.crc32c);
+  }
+
   /** What is left of a batch; null: nothing. One that cannot be looked into stays as it is. */
   async #keptOf(found: FoundBatch, rules: CleaningRules): Promise<Uint8Array | null> {
     const { bytes, batch } = found;
     const { header, position } = batch;
     const { crc32c } = this.#ports;
     const whole = bytes.subarray(position, position + header.sizeBytes);
-    const isKnown = this.#options.keptBatches.has(header.baseOffset);
+    const isKnown = this.#options.producers.needsBatch(header);
     if (header.isControl) return whole;
     if (header.recordCount === 0) return isKnown ? whole : null;
     const keys = await this.#keysOf(found);

@@ -49,9 +49,6 @@ export class LogSnapshots {
   async store(end: Offset, content: Iterable<Uint8Array>): Promise<void> {
     const { logStart, durableEnd } = this.#log;
     if (end <= logStart || end > durableEnd) return;
-    // It would say the same, and a crash in the middle of it would leave neither.
-    const isKept = (await this.#ends()).includes(end) && (await this.#read(end)) !== null;
-    if (isKept) return;
     const epoch = this.#log.epochs.epochOf(end - 1);
     await this.#write(headOf({ end, epoch }, this.#reader.pointBefore(end)), end, content);
     await this.#removeOthers(end);
@@ -75,7 +72,9 @@ export class LogSnapshots {
 
   async #write(head: Uint8Array, end: Offset, content: Iterable<Uint8Array>): Promise<void> {
     const { files, timers, crc32c } = this.#ports;
-    await withFile(files, { path: this.#pathOf(end), mode: "replace" }, async (file) => {
+    // A snapshot may replace one with the same end, and a crash must leave one of the two.
+    const temporary = `${this.#path}/unfinished.producers`;
+    await withFile(files, { path: temporary, mode: "replace" }, async (file) => {
       await file.write([head], 0);
       let position = head.length;
       let crc = crc32c(head);
@@ -88,6 +87,7 @@ export class LogSnapshots {
       await file.write([new ByteWriter(4).uint32(crc).written], position);
       await file.sync();
     });
+    await files.rename({ from: temporary, to: this.#pathOf(end) });
     await files.syncDirectory(this.#path);
   }
 

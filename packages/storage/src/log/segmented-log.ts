@@ -117,6 +117,10 @@ export class SegmentedLog implements PartitionLog {
     return this.contents.segments.sizeBytes;
   }
 
+  get activeSegmentBase(): Offset {
+    return this.contents.segments.active.baseOffset;
+  }
+
   get online(): boolean {
     return this.#shared.commits.online && this.#lifecycle.phase === "open";
   }

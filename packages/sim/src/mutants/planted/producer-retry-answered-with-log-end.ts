@@ -7,8 +7,9 @@ export default {
   edits: [
     {
       file: "packages/broker/src/produce/produce.ts",
-      fragment: '"duplicate" ? placeOf(verdict)',
-      replacement: '"duplicate" ? placeOf({ ...verdict, baseOffset: led.logEnd })',
+      fragment: "=== 0) answerWhenSafe(run, placeOf(verdict), led);",
+      replacement:
+        "=== 0) answerWhenSafe(run, placeOf({ ...verdict, baseOffset: led.logEnd }), led);",
     },
   ],
 } satisfies Mutant;

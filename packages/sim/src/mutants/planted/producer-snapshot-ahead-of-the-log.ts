@@ -6,9 +6,9 @@ export default {
   breaks: ["I28"],
   edits: [
     {
-      file: "packages/broker/src/replicas/producer-history.ts",
-      fragment: "return log.storeSnapshot(snapshot.end, encodeProducers(snapshot))",
-      replacement: "return log.storeSnapshot(highWatermark, encodeProducers(snapshot))",
+      file: "packages/broker/src/replicas/producer-state-manager.ts",
+      fragment: "storeSnapshot(snapshot.end, content)",
+      replacement: "storeSnapshot(this.#owner.replica.highWatermark, content)",
     },
   ],
 } satisfies Mutant;

@@ -6,14 +6,9 @@ export default {
   breaks: ["I27", "B47"],
   edits: [
     {
-      file: "packages/broker/src/replicas/producer-history.ts",
-      fragment: "offset = snapshot?.end ?? log.logStart;",
-      replacement: "offset = log.logEnd;",
-    },
-    {
-      file: "packages/broker/src/replicas/producer-history.ts",
-      fragment: "new ProducerTable(snapshot ?? undefined)",
-      replacement: "new ProducerTable()",
+      file: "packages/broker/src/replicas/producer-replay.ts",
+      fragment: "(await restore(stored, job)) ?? new ProducerTable(log.logStart)",
+      replacement: "new ProducerTable(log.logEnd)",
     },
   ],
 } satisfies Mutant;

@@ -7,7 +7,7 @@ export default {
   edits: [
     {
       file: "packages/broker/src/replicas/partition.ts",
-      fragment: "await this.producers.keepBelow(start, log, this.replica)",
+      fragment: "await producers.snapshotCovering(start)",
       replacement: "true",
     },
   ],

@@ -6,13 +6,13 @@ export default {
   breaks: ["I28", "B45"],
   edits: [
     {
-      file: "packages/broker/src/replicas/followed.ts",
-      fragment: "this.#partition.producers.forget();",
+      file: "packages/broker/src/replicas/producer-state-manager.ts",
+      fragment: "this.unload();",
       replacement: "",
     },
     {
       file: "packages/replication/src/producer-state.ts",
-      fragment: "assert(batch.baseOffset >= this.#end,",
+      fragment: "assert(end > this.#end,",
       replacement: "assert(true,",
     },
   ],

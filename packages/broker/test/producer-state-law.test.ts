@@ -10,7 +10,9 @@ import {
 import { MemoryFiles } from "@sordini/storage/testing";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { ProducerCensus, ProducerHistory } from "../src/replicas/producer-history.ts";
+import { JobLimiter } from "../src/callers/job-limiter.ts";
+import { loggedBatchOf } from "../src/replicas/producer-replay.ts";
+import { ProducerStateManager } from "../src/replicas/producer-state-manager.ts";
 import { TestInspector } from "./test-inspector.ts";
 import { FactLog, VirtualTime } from "./virtual-time.ts";
 
@@ -41,13 +43,13 @@ interface Written {
   readonly offset: number;
 }
 
-/** One log and its producers' history, in one life after another. */
+/** One log and its producer state, in one life after another. */
 class Life {
   readonly #rng: Prng;
   readonly #time = new VirtualTime();
   #files = new MemoryFiles();
   #directory: LogDirectory | undefined;
-  #history = new ProducerHistory(new ProducerCensus());
+  #producers!: ProducerStateManager;
   #leaderEpoch = 0;
   /** Nothing below it is ever cut away. */
   #highWatermark = 0;
@@ -57,6 +59,10 @@ class Life {
 
   constructor(seed: number) {
     this.#rng = new Prng(seed);
+  }
+
+  get replica() {
+    return { role: "leader", highWatermark: this.#highWatermark } as const;
   }
 
   async open(): Promise<void> {
@@ -76,7 +82,12 @@ class Life {
     if (isFailure(opened)) throw new Error(opened.message);
     this.#directory = opened;
     if (this.#log === undefined) await opened.create(id, config);
-    this.#history = new ProducerHistory(new ProducerCensus());
+    this.#producers = new ProducerStateManager(this.#log as PartitionLog, this, {
+      clock: this.#time,
+      timers: { soon, after: never },
+      budget: { update: () => undefined },
+      replays: new JobLimiter(1),
+    });
     this.#leaderEpoch += 1; // as after each start of a leader
   }
 
@@ -88,7 +99,7 @@ class Life {
       else if (roll < 93) await this.#directory?.flush();
       else if (roll < 96) await this.#truncate(log);
       else if (roll < 98) await this.#delete(log);
-      else await this.#history.learn(log, { role: "leader" });
+      else await this.#producers.load({ asLeader: true });
     }
   }
 
@@ -101,12 +112,11 @@ class Life {
   }
 
   /**
-   * What the history says otherwise than was written: each of a producer's last five batches is
+   * Where the state differs from what was written: each of a producer's last five batches is
    * known, also when they are deleted, and its next one expected.
    */
   async mistakes(): Promise<string[]> {
-    const log = this.#log as PartitionLog;
-    await this.#history.learn(log, { role: "leader" });
+    await this.#producers.load({ asLeader: true });
     this.snapshots += this.#files.paths().filter((path) => path.endsWith(".producers")).length;
     return [...new Set(this.#written.map((written) => written.id))].flatMap((producer) => {
       const own = this.#written.filter((written) => written.id === producer);
@@ -122,8 +132,8 @@ class Life {
   }
 
   #differs(written: Written, expected: string): string[] {
-    const verdict = this.#history.check(headerOf(written));
-    if (verdict === null) return ["nothing is known"];
+    const verdict = this.#producers.table?.check(loggedBatchOf(headerOf(written)));
+    if (verdict === undefined) return ["nothing is known"];
     const found = isFailure<ProducerVerdict>(verdict)
       ? verdict.error
       : verdict.kind === "append"
@@ -141,13 +151,13 @@ class Life {
     const log = this.#log;
     if (files !== this.#files || log === undefined) return;
     if (randomBelow(this.#rng, 2) === 0) this.#highWatermark = log.durableEnd;
-    void this.#history.keep(log, { highWatermark: this.#highWatermark });
+    void this.#producers.onProgress();
   }
 
   async #delete(log: PartitionLog): Promise<void> {
     const highWatermark = this.#highWatermark;
     const start = this.#between(log.logStart, highWatermark);
-    await this.#history.keepBelow(start, log, { role: "leader", highWatermark });
+    await this.#producers.snapshotCovering(start);
     await log.raiseLogStart(start);
   }
 
@@ -161,7 +171,7 @@ class Life {
     const bytes = bytesOf(written);
     stampBatch(bytes, 0, { baseOffset: log.logEnd, leaderEpoch: this.#leaderEpoch });
     this.#written.push(written);
-    this.#history.appended(headerOf(written), log.logEnd);
+    this.#producers.appended(headerOf(written), log.logEnd);
     log.append({ bytes, baseOffset: log.logEnd, nextOffset: log.logEnd + 1 });
   }
 
@@ -169,8 +179,7 @@ class Life {
   async #truncate(log: PartitionLog): Promise<void> {
     await this.#directory?.flush(); // nothing is committed while a log is cut
     const end = this.#between(this.#highWatermark, log.logEnd);
-    this.#history.forget();
-    await log.truncateTo(end);
+    await this.#producers.whileTruncating(() => log.truncateTo(end));
     this.#written = this.#written.filter(({ offset }) => offset < end);
     this.#leaderEpoch += 1;
   }

@@ -1,0 +1,85 @@
+import type { Offset } from "@sordini/base";
+import { baseOffsetAt, batchSizeAt, nextOffsetAt, recordCountAt } from "@sordini/records";
+import type { ReadRequest, ReadResult } from "@sordini/storage";
+import { emptyBatchesSkippedBytesMax } from "../limits.ts";
+import type { Readable } from "../replicas/readable.ts";
+
+type Log = Pick<Readable, "read" | "logStart" | "logEnd">;
+
+/**
+ * Reads for a consumer, as the log's `read` does, but leaves out batches without records.
+ *
+ * Compaction keeps such batches for other replicas, which learn from them each producer's last
+ * sequence numbers and where each leader epoch ended. They mean nothing to a consumer, and kafka-go
+ * panics at two in a row. A consumer gets one only if no record follows, so that it can advance.
+ */
+export function readSkippingEmptyBatches(
+  log: Log,
+  request: ReadRequest,
+): ReadResult | Promise<ReadResult> {
+  const filter = (read: ReadResult): ReadResult | Promise<ReadResult> => {
+    if (!read.runs.some(hasEmptyBatch)) return read;
+    return withRecords(read) ?? readAfterEmptyBatches(log, request, read);
+  };
+  const read = log.read(request);
+  return read instanceof Promise ? read.then(filter) : filter(read);
+}
+
+/** Searches for the next batch with records, and repeats the request there with its limits. */
+async function readAfterEmptyBatches(
+  log: Log,
+  request: ReadRequest,
+  empty: ReadResult,
+): Promise<ReadResult> {
+  const { end } = request;
+  const isReadable = (offset: Offset) =>
+    offset >= log.logStart && offset < Math.min(end, log.logEnd);
+  let last = empty;
+  let skippedBytes = empty.sizeBytes;
+  while (skippedBytes < emptyBatchesSkippedBytesMax && isReadable(last.nextOffset)) {
+    const read = await log.read({ offset: last.nextOffset, bytesMax: skipReadBytes, end });
+    if (read.sizeBytes === 0) break;
+    const [first] = withRecords(read)?.runs ?? [];
+    if (first !== undefined) {
+      const offset = baseOffsetAt(first, 0);
+      if (!isReadable(offset)) break;
+      const found = await log.read({ ...request, offset });
+      if (found.sizeBytes === 0) return { ...found, nextOffset: request.offset };
+      const records = withRecords(found);
+      if (records !== null) return records;
+      break; // The cleaner has just emptied it.
+    }
+    last = read;
+    skippedBytes += read.sizeBytes;
+  }
+  const lastBatch = [...batchesOf(last)].at(-1) as Uint8Array;
+  const result = { runs: [lastBatch], sizeBytes: lastBatch.length, nextOffset: last.nextOffset };
+  // The response has to end here, or the next read could add a second empty batch to it.
+  return last.nextOffset < end ? { ...result, isLimited: true } : result;
+}
+
+const skipReadBytes = 64 * 1024;
+
+function hasEmptyBatch(bytes: Uint8Array): boolean {
+  for (let position = 0; position < bytes.length; position += batchSizeAt(bytes, position)) {
+    if (recordCountAt(bytes, position) === 0) return true;
+  }
+  return false;
+}
+
+/** The result without its empty batches, or null if it has no others. */
+function withRecords(read: ReadResult): ReadResult | null {
+  const runs = [...batchesOf(read)].filter((batch) => recordCountAt(batch, 0) > 0);
+  const last = runs.at(-1);
+  if (last === undefined) return null;
+  const sizeBytes = runs.reduce((sum, batch) => sum + batch.length, 0);
+  return { ...read, runs, sizeBytes, nextOffset: nextOffsetAt(last, 0) };
+}
+
+function* batchesOf({ runs }: ReadResult): Iterable<Uint8Array> {
+  for (const bytes of runs) {
+    for (let position = 0; position < bytes.length; position += batchSizeAt(bytes, position)) {
+      yield bytes.subarray(position, position + batchSizeAt(bytes, position));
+    }
+  }
+}

@@ -1,0 +1,62 @@
+import { type Clock, type Failure, failure, type Millis, sequenceAfter } from "@sordini/base";
+import type { BatchHeader } from "@sordini/records";
+import { refusedProducerMsMax, refusedProducersMax } from "../limits.ts";
+import type { ProducerBudget } from "../replicas/producer-budget.ts";
+
+type FirstBatch = Pick<BatchHeader, "producerId" | "producerEpoch" | "baseSequence">;
+
+/**
+ * Decides whether a leader accepts the first batch of a producer that its partition does not know.
+ *
+ * Such a producer may begin at any sequence number. If its first batch is refused and capacity
+ * becomes free before the next one in its pipeline arrives, that one would be stored and the retry
+ * of the first would be out of order. So later batches are refused until the first has been stored.
+ */
+export class ProducerAdmission {
+  readonly #budget: Pick<ProducerBudget, "checkCapacity">;
+  readonly #clock: Pick<Clock, "monotonicMs">;
+  // Two generations of refusals: dropping the older one bounds their number.
+  #recent = new Map<string, Refusal>();
+  #older = new Map<string, Refusal>();
+
+  constructor(budget: Pick<ProducerBudget, "checkCapacity">, clock: Pick<Clock, "monotonicMs">) {
+    this.#budget = budget;
+    this.#clock = clock;
+  }
+
+  /** Returns null if the batch may be appended now, and otherwise a retriable error. */
+  admit(partition: string, batch: FirstBatch): Failure | null {
+    const key = `${partition} ${batch.producerId} ${batch.producerEpoch}`;
+    const nowMs = this.#clock.monotonicMs();
+    const earlier = this.#recent.get(key) ?? this.#older.get(key);
+    const isWaiting = earlier !== undefined && nowMs - earlier.atMs < refusedProducerMsMax;
+    if (isWaiting && isAfter(batch.baseSequence, earlier.sequence)) {
+      return failure(
+        "NOT_ENOUGH_REPLICAS",
+        `Cannot append sequence ${batch.baseSequence} of producer ${batch.producerId} to ` +
+          `${partition} before sequence ${earlier.sequence}, which was refused at ` +
+          "sordini.producer.state.max.entries. Nothing was stored. Retry both in order.",
+      );
+    }
+    this.#older.delete(key);
+    const refusal = this.#budget.checkCapacity(partition);
+    if (refusal === null) this.#recent.delete(key);
+    else this.#recent.set(key, { sequence: batch.baseSequence, atMs: nowMs });
+    if (this.#recent.size >= refusedProducersMax / 2) {
+      this.#older = this.#recent;
+      this.#recent = new Map();
+    }
+    return refusal;
+  }
+}
+
+interface Refusal {
+  readonly sequence: number;
+  readonly atMs: Millis;
+}
+
+/** Sequence numbers wrap at 2^31, so "after" means less than half a cycle ahead. */
+function isAfter(sequence: number, other: number): boolean {
+  const distance = sequenceAfter(sequence, 2 ** 31 - other);
+  return distance > 0 && distance < 2 ** 30;
+}

@@ -1,0 +1,122 @@
+import { type Failure, failure, isFailure, type Offset } from "@sordini/base";
+import {
+  type BatchHeader,
+  type ClosedBatch,
+  closedBatch,
+  type ContentCrc,
+  iterateBatches,
+  type LocatedBatch,
+} from "@sordini/records";
+import type { RecordInspector } from "@sordini/storage";
+import type { CallerId } from "../callers/caller.ts";
+import { JobLimiter } from "../callers/job-limiter.ts";
+import type { Readable } from "../replicas/readable.ts";
+import type { StoredCopy } from "../replicas/sequence-check.ts";
+
+/** Batches whose sequence numbers the log already has. */
+export interface Retry {
+  readonly bytes: Uint8Array;
+  readonly batches: readonly LocatedBatch[];
+  readonly toCompare: readonly StoredCopy[];
+  readonly caller: CallerId;
+}
+
+export interface ComparisonSource {
+  readonly log: Pick<Readable, "read" | "logStart" | "logEnd" | "whyUnreadable">;
+  /** False once the leadership has ended. The log is not read then, and the result is void. */
+  isWanted(): boolean;
+}
+
+/**
+ * Compares a retry with its stored copy when their CRCs differ. sarama builds a retry again with
+ * new timestamps, which makes it a duplicate all the same. kafkajs can reuse a sequence number for
+ * other records, and must not be told that those are stored (Kafka tells it so, and loses them).
+ */
+export class RetryComparer {
+  readonly #inspector: RecordInspector;
+  /** A small request can name a large stored batch, so only one is in memory at a time. */
+  readonly #limiter = new JobLimiter(1);
+
+  constructor(inspector: RecordInspector) {
+    this.#inspector = inspector;
+  }
+
+  /**
+   * Resolves to null if the keys, values and headers are the same. OUT_OF_ORDER_SEQUENCE_NUMBER
+   * means that they differ, or that the stored records are gone and cannot prove otherwise. Other
+   * errors are retriable, except for malformed records.
+   */
+  async compare(retry: Retry, source: ComparisonSource): Promise<Failure | null> {
+    for (const { index, baseOffset } of retry.toCompare) {
+      const sent = closedBatch(retry.bytes, retry.batches[index] as LocatedBatch);
+      const pair = { sent, baseOffset, caller: retry.caller };
+      const mismatch = await this.#limiter.run(() => this.#compareBatch(pair, source));
+      if (mismatch !== null) return mismatch;
+    }
+    return null;
+  }
+
+  async #compareBatch(pair: BatchPair, source: ComparisonSource): Promise<Failure | null> {
+    const { sent, baseOffset, caller } = pair;
+    const stored = source.isWanted() ? await readBatch(source.log, baseOffset) : null;
+    if (stored !== null && isFailure<ClosedBatch>(stored)) return stored;
+    if (stored?.header.recordCount !== sent.header.recordCount) {
+      return cannotCompare(sent.header, baseOffset);
+    }
+    const crcs: number[] = [];
+    for (const batch of [sent, stored]) {
+      const content = await this.#inspector.inspect(batch, { kind: "content" }, caller);
+      if (isFailure<ContentCrc>(content)) return asProduceError(content);
+      crcs.push(content.contentCrc);
+    }
+    return crcs[0] === crcs[1] ? null : reusedSequence(sent.header, baseOffset);
+  }
+}
+
+interface BatchPair {
+  readonly sent: ClosedBatch;
+  /** The offset of the stored copy. */
+  readonly baseOffset: Offset;
+  readonly caller: CallerId;
+}
+
+/** Resolves to null if the batch has been deleted or compacted away. */
+async function readBatch(
+  log: ComparisonSource["log"],
+  offset: Offset,
+): Promise<ClosedBatch | Failure | null> {
+  if (offset < log.logStart || offset >= log.logEnd) return null;
+  try {
+    const [bytes] = (await log.read({ offset, bytesMax: 1, end: offset + 1 })).runs;
+    if (bytes === undefined) return null;
+    const [batch] = iterateBatches(bytes);
+    return batch?.header.baseOffset === offset ? closedBatch(bytes, batch) : null;
+  } catch (error) {
+    return log.whyUnreadable(error);
+  }
+}
+
+/**
+ * The inspector's overload error would tell the producer that a stored batch is not stored (I23).
+ */
+function asProduceError(error: Failure): Failure {
+  if (error.error !== "THROTTLING_QUOTA_EXCEEDED") return error;
+  return failure("REQUEST_TIMED_OUT", "The broker is too busy to compare this retry. Retry again.");
+}
+
+function reusedSequence(sent: BatchHeader, baseOffset: Offset): Failure {
+  return failure(
+    "OUT_OF_ORDER_SEQUENCE_NUMBER",
+    `producer ${sent.producerId} epoch ${sent.producerEpoch} sent other records as sequence ` +
+      `${sent.baseSequence} than those stored at offset ${baseOffset}; nothing was stored`,
+  );
+}
+
+function cannotCompare(sent: BatchHeader, baseOffset: Offset): Failure {
+  return failure(
+    "OUT_OF_ORDER_SEQUENCE_NUMBER",
+    `producer ${sent.producerId} epoch ${sent.producerEpoch} sent sequence ${sent.baseSequence} ` +
+      `again with another CRC, and the records at offset ${baseOffset} have been deleted or ` +
+      "compacted, so they cannot be compared; nothing was stored",
+  );
+}

@@ -1,0 +1,110 @@
+import { assert, type Clock, type Offset, type Timers } from "@sordini/base";
+import {
+  type BatchHeader,
+  codecNumber,
+  isCompacted,
+  iterateBatches,
+  recordsCrcOf,
+} from "@sordini/records";
+import {
+  decodeProducers,
+  type LoggedBatch,
+  producersPerPieceMax,
+  ProducerTable,
+} from "@sordini/replication";
+import type { LogSnapshot, PartitionLog } from "@sordini/storage";
+import { producerReplayOverheadBytes, producerReplayReadBytes } from "../limits.ts";
+
+/** The producer state that a snapshot and the batches after it add up to. */
+export interface Replay {
+  readonly table: ProducerTable;
+  /** The offset at which the replay of batches began. */
+  readonly snapshotEnd: Offset;
+  /** The bytes that were replayed, including an overhead for each batch. */
+  replayedBytes: number;
+}
+
+export interface ReplayJob {
+  readonly clock: Clock;
+  readonly timers: Timers;
+  /** A leader's log is complete, so it ignores a snapshot that is ahead of the log. */
+  readonly asLeader: boolean;
+  /** The offset up to which to replay. It may grow while the job runs. */
+  end(): Offset;
+  isCancelled(): boolean;
+  /** Called synchronously when the replay reaches `end()`, so that no append can come between. */
+  onReplayed(replay: Replay): void;
+  /** Called instead if the newest snapshot ends at `snapshotEnd`, beyond the end of the log. */
+  onLogTooShort(snapshotEnd: Offset): void;
+}
+
+/**
+ * Rebuilds the producer state of a log. A replayed batch counts as appended now, because the log
+ * does not record when it was: a producer may expire late, but never early. Rejects as the log's
+ * `read` and `loadSnapshot` do.
+ */
+export async function replayProducers(log: PartitionLog, job: ReplayJob): Promise<void> {
+  let replay: Replay | null = null;
+  while (!job.isCancelled()) {
+    if (replay === null || replay.table.end < log.logStart) {
+      // If a deletion has overtaken the replay, a newer snapshot covers the deleted batches.
+      const stored = await log.loadSnapshot({ ahead: !job.asLeader });
+      if (job.isCancelled()) return;
+      if (stored !== null && stored.end > log.logEnd) return job.onLogTooShort(stored.end);
+      const table = (await restore(stored, job)) ?? new ProducerTable(log.logStart);
+      replay = { table, snapshotEnd: table.end, replayedBytes: 0 };
+    } else if (replay.table.end >= job.end()) {
+      return job.onReplayed(replay);
+    } else {
+      await replayNextBatches(log, replay, job);
+    }
+  }
+}
+
+/** The fields of a batch header that the producer state uses. */
+export function loggedBatchOf(header: BatchHeader, baseOffset = header.baseOffset): LoggedBatch {
+  const { producerId, producerEpoch, baseSequence, lastOffsetDelta, maxTimestamp } = header;
+  return {
+    producerId,
+    producerEpoch,
+    baseSequence,
+    lastOffsetDelta,
+    baseOffset,
+    maxTimestamp,
+    codec: isCompacted(header) ? compactedCodec : codecNumber(header.compression),
+    recordsCrc: producerId === -1 ? 0 : recordsCrcOf(header),
+  };
+}
+
+/** No produced batch has this codec, so the CRC of a compacted batch is never compared. */
+const compactedCodec = -1;
+
+async function restore(stored: LogSnapshot | null, job: ReplayJob): Promise<ProducerTable | null> {
+  const snapshot = stored && decodeProducers(stored, job.clock.monotonicMs());
+  if (snapshot === null) return null;
+  const table = new ProducerTable(snapshot.end);
+  let count = 0;
+  for (const entry of snapshot.entries()) {
+    table.restore(entry);
+    count += 1;
+    if (count % producersPerPieceMax === 0) await new Promise<void>((go) => job.timers.soon(go));
+  }
+  return table;
+}
+
+async function replayNextBatches(log: PartitionLog, replay: Replay, job: ReplayJob): Promise<void> {
+  const { table } = replay;
+  const offset = table.end;
+  // `job.end()` may lie in a gap that compaction left. The batch after the gap is committed too.
+  const read = await log.read({ offset, bytesMax: producerReplayReadBytes, end: log.logEnd });
+  if (job.isCancelled() || offset < log.logStart) return;
+  assert(read.nextOffset > offset, `the log has nothing at ${offset}, below its end`);
+  const nowMs = job.clock.monotonicMs();
+  for (const run of read.runs) {
+    for (const { header } of iterateBatches(run)) {
+      if (table.end >= job.end()) return;
+      table.replay(loggedBatchOf(header), nowMs);
+      replay.replayedBytes += header.sizeBytes + producerReplayOverheadBytes;
+    }
+  }
+}

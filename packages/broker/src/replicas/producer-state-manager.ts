@@ -1,0 +1,264 @@
+import type { Clock, Millis, Offset, Timers } from "@sordini/base";
+import type { BatchHeader } from "@sordini/records";
+import {
+  decodeProducers,
+  encodeProducers,
+  producerBytesMax,
+  type ProducerEntry,
+  type ProducerSnapshot,
+  ProducerTable,
+  type Replica,
+} from "@sordini/replication";
+import type { PartitionLog } from "@sordini/storage";
+import {
+  producerReplayBytesIdleMax,
+  producerReplayBytesMax,
+  producerReplayOverheadBytes,
+  producerSnapshotAgeMsMax,
+  producerSnapshotShareMax,
+} from "../limits.ts";
+import type { ProducerBudget } from "./producer-budget.ts";
+import { loggedBatchOf, type Replay, replayProducers } from "./producer-replay.ts";
+import type { JobLimiter } from "../callers/job-limiter.ts";
+
+/** What the producer state of all partitions of a broker shares. */
+export interface ProducerStateContext {
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly budget: Pick<ProducerBudget, "update">;
+  /** Limits how many logs are replayed at a time, which bounds read buffers and open files. */
+  readonly replays: JobLimiter;
+}
+
+/** The replica that owns the log. Its role and high watermark are read when they are needed. */
+export interface ProducerStateOwner {
+  readonly replica: Pick<Replica, "role" | "highWatermark">;
+}
+
+/**
+ * The producer state of one log (I27, I28; docs/adr/0027). It is loaded from the newest snapshot
+ * and the batches after it, and every append of a leader or follower then updates it. A replica
+ * does not lead before the state is loaded, and a producer leaves it only by expiring.
+ */
+export class ProducerStateManager {
+  readonly #log: PartitionLog;
+  readonly #owner: ProducerStateOwner;
+  readonly #context: ProducerStateContext;
+  #table: ProducerTable | null = null;
+  #loading: Promise<void> | null = null;
+  /** Changes whenever the state is unloaded, which cancels the replays that are running. */
+  #generation = 0;
+  #isSuspended = false;
+  /** A follower that was given its leader's snapshot cannot load before its log is this long. */
+  #loadableEnd: Offset = 0;
+  /** Describes the newest snapshot. `takenAtMs` is null if it is from before the last load. */
+  #snapshot: { readonly end: Offset; readonly takenAtMs: Millis | null } = noSnapshot;
+  /** What a load would have to replay after the newest snapshot. */
+  #replayBytes = 0;
+  #hasExpiredSinceSnapshot = false;
+  /** A snapshot that is waiting for the high watermark to reach its end. */
+  #uncommitted: ProducerSnapshot | null = null;
+  #storesRunning = 0;
+
+  constructor(log: PartitionLog, owner: ProducerStateOwner, context: ProducerStateContext) {
+    this.#log = log;
+    this.#owner = owner;
+    this.#context = context;
+    if (log.logEnd === 0) this.#table = new ProducerTable();
+  }
+
+  /** The state at the log's end, or null while it is not loaded. */
+  get table(): Pick<ProducerTable, "check" | "has" | "size" | "snapshot"> | null {
+    return this.#table;
+  }
+
+  /** True if the state is not loaded, and a call of `load` by a follower would change that. */
+  get needsLoad(): boolean {
+    const isIdle = this.#table === null && this.#loading === null && !this.#isSuspended;
+    return isIdle && this.#log.logEnd >= this.#loadableEnd;
+  }
+
+  /**
+   * Loads the state while appends may continue. It is still not loaded afterwards if the log was
+   * truncated or closed meanwhile, or if a follower's log is shorter than the snapshot that its
+   * leader sent. A leader ignores such a snapshot. Rejects as the log's `read` does.
+   */
+  load({ asLeader }: { readonly asLeader: boolean }): Promise<void> {
+    if (this.#table !== null) return Promise.resolve();
+    const onReplayed = ({ table, snapshotEnd, replayedBytes }: Replay): void => {
+      this.#table = table;
+      this.#snapshot = { end: snapshotEnd, takenAtMs: null };
+      this.#replayBytes = replayedBytes;
+      this.#context.budget.update(this, table.size);
+    };
+    this.#loading ??= this.#replay({ asLeader, end: () => this.#log.logEnd, onReplayed }).finally(
+      () => {
+        this.#loading = null;
+      },
+    );
+    return this.#loading;
+  }
+
+  /** Drops the state from memory and cancels a load. */
+  unload(): void {
+    this.#generation += 1;
+    this.#table = null;
+    this.#loadableEnd = 0;
+    this.#uncommitted = null;
+    this.#context.budget.update(this, 0);
+  }
+
+  /** Runs a truncation of the log. The state has to be loaded again afterwards. */
+  async whileTruncating(truncate: () => Promise<void>): Promise<void> {
+    this.unload();
+    this.#isSuspended = true;
+    try {
+      await truncate();
+    } finally {
+      this.#isSuspended = false;
+    }
+  }
+
+  /** Must be called for every appended batch, in order. A load that is running reads it itself. */
+  appended(header: BatchHeader, baseOffset: Offset): void {
+    const table = this.#table;
+    if (table === null) return;
+    this.#replayBytes += header.sizeBytes + producerReplayOverheadBytes;
+    const sizeBefore = table.size;
+    table.replay(loggedBatchOf(header, baseOffset), this.#context.clock.monotonicMs());
+    if (table.size > sizeBefore) this.#context.budget.update(this, table.size);
+  }
+
+  /**
+   * Removes at most `countMax` producers that have been idle for `idleMs`, and counts them (I30).
+   */
+  expire({ idleMs, countMax }: { readonly idleMs: Millis; readonly countMax: number }): number {
+    const table = this.#table;
+    if (table === null) return 0;
+    const idleSinceMs = this.#context.clock.monotonicMs() - idleMs;
+    const { highWatermark } = this.#owner.replica;
+    const count = table.expire({ idleSinceMs, highWatermark, countMax });
+    if (count === 0) return 0;
+    this.#hasExpiredSinceSnapshot = true;
+    this.#context.budget.update(this, table.size);
+    return count;
+  }
+
+  /**
+   * Takes a snapshot after a segment roll, or when the replay after a crash would be long. Returns
+   * the write that this starts, or null.
+   */
+  onProgress(): Promise<void> | null {
+    const hasRolled = this.#log.activeSegmentBase > this.#snapshot.end;
+    const isDue = hasRolled || this.#replayBytes >= producerReplayBytesMax;
+    // Without this, a large table would be rewritten for every tiny segment.
+    const snapshotBytes = (this.#table?.size ?? 0) * producerBytesMax;
+    const isCheap = snapshotBytes <= this.#replayBytes * producerSnapshotShareMax;
+    return this.#snapshotIf(isDue && isCheap);
+  }
+
+  /**
+   * For periodic maintenance. Takes a snapshot if that shortens the next load noticeably, or if the
+   * stored idle times are out of date: they do not advance on disk.
+   */
+  refreshSnapshot(): Promise<void> | null {
+    const { takenAtMs } = this.#snapshot;
+    const nowMs = this.#context.clock.monotonicMs();
+    const isOld = takenAtMs === null || nowMs - takenAtMs >= producerSnapshotAgeMsMax;
+    const hasProducers = (this.#table?.size ?? 0) > 0;
+    const isStale = this.#hasExpiredSinceSnapshot || (isOld && hasProducers);
+    return this.#snapshotIf(isStale || this.#replayBytes >= producerReplayBytesIdleMax);
+  }
+
+  /** For a clean shutdown. Takes a snapshot if that shortens the next start noticeably. */
+  snapshotBeforeShutdown(): Promise<void> | null {
+    return this.#snapshotIf(this.#replayBytes >= producerReplayBytesIdleMax);
+  }
+
+  /**
+   * Makes sure that a stored snapshot covers the log below `offset`, which must be committed. Only
+   * then may batches below it be deleted or compacted. Returns that snapshot, or null if the log
+   * was truncated or closed meanwhile. Rejects as the log's `read` and `storeSnapshot` do.
+   */
+  async snapshotCovering(offset: Offset): Promise<ProducerSnapshot | null> {
+    const generation = this.#generation;
+    const asLeader = this.#owner.replica.role === "leader";
+    const stored = await this.#log.loadSnapshot({ ahead: !asLeader });
+    if (this.#generation !== generation) return null;
+    const decoded = stored && decodeProducers(stored, this.#context.clock.monotonicMs());
+    if (decoded !== null && decoded.end >= offset) return decoded;
+    await this.load({ asLeader });
+    const snapshot = await this.#committedState();
+    if (snapshot === null || snapshot.end < offset || this.#generation !== generation) return null;
+    if (snapshot.size > 0 || stored !== null) await this.#store(snapshot);
+    return this.#generation === generation ? snapshot : null;
+  }
+
+  /** The state at the high watermark, which no truncation can invalidate. */
+  async #committedState(): Promise<ProducerSnapshot | null> {
+    const table = this.#table;
+    if (table === null) return null;
+    const { highWatermark } = this.#owner.replica;
+    if (highWatermark >= table.end) return table.snapshot();
+    let snapshot: ProducerSnapshot | null = null;
+    const onReplayed = (replay: Replay): void => {
+      snapshot = withIdleTimesOf(table, replay.table.snapshot());
+    };
+    await this.#replay({ asLeader: true, end: () => highWatermark, onReplayed });
+    return snapshot;
+  }
+
+  async #replay(options: {
+    readonly asLeader: boolean;
+    readonly end: () => Offset;
+    readonly onReplayed: (replay: Replay) => void;
+  }): Promise<void> {
+    if (this.#isSuspended) return;
+    const generation = this.#generation;
+    const { clock, timers, replays } = this.#context;
+    const isCancelled = () => this.#generation !== generation;
+    const onLogTooShort = (end: Offset): void => {
+      this.#loadableEnd = end;
+    };
+    const job = { ...options, clock, timers, isCancelled, onLogTooShort };
+    await replays.run(() => replayProducers(this.#log, job));
+  }
+
+  /** A snapshot is stored only when all that it covers is committed, so it stays true (I28). */
+  #snapshotIf(isDue: boolean): Promise<void> | null {
+    const table = this.#table;
+    if (table === null || !this.#log.online) return null;
+    if (isDue && this.#uncommitted === null && this.#storesRunning === 0) {
+      this.#uncommitted = table.snapshot();
+      this.#snapshot = { end: table.end, takenAtMs: this.#context.clock.monotonicMs() };
+      this.#replayBytes = 0;
+      this.#hasExpiredSinceSnapshot = false;
+    }
+    const snapshot = this.#uncommitted;
+    if (snapshot === null || this.#owner.replica.highWatermark < snapshot.end) return null;
+    this.#uncommitted = null;
+    return this.#store(snapshot);
+  }
+
+  async #store(snapshot: ProducerSnapshot): Promise<void> {
+    this.#storesRunning += 1;
+    try {
+      const content = encodeProducers(snapshot, this.#context.clock.monotonicMs());
+      await this.#log.storeSnapshot(snapshot.end, content);
+    } finally {
+      this.#storesRunning -= 1;
+    }
+  }
+}
+
+const noSnapshot = { end: 0, takenAtMs: null };
+
+/** A replay cannot know when batches were appended or who has expired, but the live table does. */
+function withIdleTimesOf(live: ProducerTable, replayed: ProducerSnapshot): ProducerSnapshot {
+  const merged = new ProducerTable(replayed.end);
+  for (const entry of replayed.entries()) {
+    const current: ProducerEntry | undefined = live.get(entry.producerId);
+    if (current !== undefined) merged.restore({ ...entry, lastAppendMs: current.lastAppendMs });
+  }
+  return merged.snapshot();
+}

@@ -1,0 +1,74 @@
+import { type Failure, failure, isFailure, type Offset, sequenceAfter } from "@sordini/base";
+import type { BatchHeader } from "@sordini/records";
+import type { ProducerTable, ProducerVerdict } from "@sordini/replication";
+import { loggedBatchOf } from "./producer-replay.ts";
+
+/** How the batches that a producer sent for one partition relate to the log. */
+export type SequenceVerdict =
+  /** `isNewProducer` is true if the append would add an entry to the producer state. */
+  { readonly kind: "append"; readonly isNewProducer: boolean } | DuplicateBatches;
+
+/** The log has batches with the same sequence numbers, consecutively. */
+export interface DuplicateBatches {
+  readonly kind: "duplicate";
+  readonly baseOffset: Offset;
+  readonly nextOffset: Offset;
+  /** The batches whose CRC differs from that of the stored copy. */
+  readonly toCompare: readonly StoredCopy[];
+}
+
+export interface StoredCopy {
+  /** The index of the batch among those that were sent. */
+  readonly index: number;
+  readonly baseOffset: Offset;
+}
+
+/**
+ * Checks the batches of one idempotent producer against the producer state. They are appended
+ * together or not at all (I23), so they must continue each other's sequence (INVALID_RECORD).
+ *
+ * The response has one offset for all of them. A retry that combines stored batches with new ones,
+ * or with batches that are stored elsewhere, is therefore refused with DUPLICATE_SEQUENCE_NUMBER.
+ * The other errors are those of `ProducerTable.check`.
+ */
+export function checkSequences(
+  table: Pick<ProducerTable, "check" | "has">,
+  batches: readonly BatchHeader[],
+): SequenceVerdict | Failure {
+  if (batches.some((batch, i) => i > 0 && !follows(batches[i - 1] as BatchHeader, batch))) {
+    const message = "the batches for one partition must follow each other in a producer's sequence";
+    return failure("INVALID_RECORD", message);
+  }
+  const first = batches[0] as BatchHeader;
+  const verdict = table.check(loggedBatchOf(first));
+  if (isFailure<ProducerVerdict>(verdict)) return verdict;
+  if (verdict.kind === "append") {
+    return { kind: "append", isNewProducer: !table.has(first.producerId) };
+  }
+  const toCompare: StoredCopy[] = [];
+  let nextOffset = verdict.baseOffset;
+  for (const [index, batch] of batches.entries()) {
+    const stored = table.check(loggedBatchOf(batch));
+    const isDuplicate = !isFailure<ProducerVerdict>(stored) && stored.kind === "duplicate";
+    if (!isDuplicate || stored.baseOffset !== nextOffset) return notConsecutive(batch);
+    if (stored.crcDiffers) toCompare.push({ index, baseOffset: stored.baseOffset });
+    nextOffset = stored.nextOffset;
+  }
+  return { kind: "duplicate", baseOffset: verdict.baseOffset, nextOffset, toCompare };
+}
+
+function notConsecutive({ producerId, baseSequence }: BatchHeader): Failure {
+  return failure(
+    "DUPLICATE_SEQUENCE_NUMBER",
+    `producer ${producerId} sent stored batches together with batches that are new or stored ` +
+      `elsewhere, from sequence ${baseSequence} on; nothing was appended: send each batch alone`,
+  );
+}
+
+function follows(previous: BatchHeader, batch: BatchHeader): boolean {
+  return (
+    batch.producerId === previous.producerId &&
+    batch.producerEpoch === previous.producerEpoch &&
+    batch.baseSequence === sequenceAfter(previous.baseSequence, previous.lastOffsetDelta + 1)
+  );
+}

@@ -1,0 +1,32 @@
+import type { Offset, Timers } from "@sordini/base";
+import { producersPerPieceMax, ProducerTable } from "@sordini/replication";
+import type { RetainedProducers } from "@sordini/storage";
+import type { ProducerStateManager } from "../replicas/producer-state-manager.ts";
+
+/**
+ * Tells the cleaner which producers and batches a replica that copies the log needs for its
+ * producer state. The result holds for the log below its `end`, which is at least `below`. It comes
+ * from a committed snapshot, because later batches may still be truncated. Resolves to null if the
+ * log was truncated or closed meanwhile, and rejects as `snapshotCovering` does.
+ */
+export async function retainedProducersOf(
+  producers: ProducerStateManager,
+  { below, timers }: { readonly below: Offset; readonly timers: Timers },
+): Promise<(RetainedProducers & { readonly end: Offset }) | null> {
+  const snapshot = await producers.snapshotCovering(below);
+  if (snapshot === null) return null;
+  const retained = new ProducerTable();
+  let count = 0;
+  for (const entry of snapshot.entries()) {
+    const hasExpired = producers.table?.has(entry.producerId) === false;
+    if (!hasExpired) retained.restore(entry);
+    count += 1;
+    if (count % producersPerPieceMax === 0) await new Promise<void>((go) => timers.soon(go));
+  }
+  return {
+    end: snapshot.end,
+    has: (producerId) => retained.has(producerId),
+    needsBatch: ({ producerId, baseOffset }) =>
+      retained.get(producerId)?.batches.some((each) => each.baseOffset === baseOffset) === true,
+  };
+}

@@ -1,0 +1,91 @@
+import type { Offset } from "@sordini/base";
+import type { ReplicaView } from "@sordini/broker";
+import { type BatchHeader, iterateBatches } from "@sordini/records";
+import { decodeProducers, type ProducerSnapshot } from "@sordini/replication";
+import type { PartitionLog } from "@sordini/storage";
+import { type ClusterView, InvariantViolation } from "./cluster-view.ts";
+
+const readBytes = 1_048_576;
+
+/**
+ * I28: the producer state of each replica, in memory and in its newest snapshot, matches its log.
+ * A batch in the state must be in the log, or a retry would be acknowledged for records that are
+ * missing. The last batch of each producer in the log must be in the state, or a retry would be
+ * stored twice; no run is long enough for a producer to expire.
+ *
+ * Call it at rest. Throws `InvariantViolation`, and what `read` and `loadSnapshot` reject with.
+ */
+export async function checkProducerState(cluster: ClusterView): Promise<void> {
+  for (const { nodeId, broker } of cluster.nodes()) {
+    for (const replica of broker?.replicas ?? []) await checkReplica(replica, nodeId);
+  }
+}
+
+async function checkReplica(replica: ReplicaView, nodeId: number): Promise<void> {
+  const { log, producers } = replica;
+  if (log?.online !== true || replica.isBusy) return;
+  const stored = await log.loadSnapshot();
+  const states = [producers?.table?.snapshot() ?? null, stored && decodeProducers(stored, 0)];
+  for (const state of states) {
+    const batches = state && (await batchesOf(log, state.end));
+    if (state === null || batches === null || replica.isBusy) continue;
+    const mismatch = findInvented(state, batches, log.logStart) ?? findDropped(state, batches);
+    if (mismatch === null) continue;
+    const message = `the producer state of ${replica.name} on ${nodeId} ${mismatch}`;
+    throw new InvariantViolation("I28", message);
+  }
+}
+
+function findInvented(
+  state: ProducerSnapshot,
+  batches: readonly BatchHeader[],
+  logStart: Offset,
+): string | null {
+  const inLog = new Set(batches.map(describe));
+  for (const batch of batchesIn(state)) {
+    if (batch.baseOffset < logStart || inLog.has(describe(batch))) continue;
+    return `has ${describe(batch)}, which is not in the log`;
+  }
+  return null;
+}
+
+function findDropped(state: ProducerSnapshot, batches: readonly BatchHeader[]): string | null {
+  const inState = new Set(batchesIn(state).map(describe));
+  const lastBatches = new Map(batches.map((batch) => [batch.producerId, batch]));
+  for (const batch of lastBatches.values()) {
+    if (batch.producerId !== -1 && !inState.has(describe(batch))) return `lacks ${describe(batch)}`;
+  }
+  return null;
+}
+
+/** The headers below `end`, or null if retention or a truncation removed some of them meanwhile. */
+async function batchesOf(log: PartitionLog, end: Offset): Promise<BatchHeader[] | null> {
+  const batches: BatchHeader[] = [];
+  let offset = log.logStart;
+  while (offset < end) {
+    if (offset < log.logStart || offset >= log.logEnd) return null;
+    const read = await log.read({ offset, bytesMax: readBytes, end: Math.min(end, log.logEnd) });
+    for (const run of read.runs) {
+      for (const { header } of iterateBatches(run)) batches.push(header);
+    }
+    if (read.nextOffset <= offset) return null;
+    offset = read.nextOffset;
+  }
+  return batches;
+}
+
+type BatchIdentity = Pick<BatchHeader, "producerId" | "baseSequence" | "baseOffset">;
+
+function batchesIn(state: ProducerSnapshot): BatchIdentity[] {
+  return [...state.entries()].flatMap(({ producerId, batches }) =>
+    batches.map(({ firstSequence, baseOffset }) => ({
+      producerId,
+      baseSequence: firstSequence,
+      baseOffset,
+    })),
+  );
+}
+
+function describe({ producerId, baseSequence, baseOffset }: BatchIdentity): string {
+  return `sequence ${baseSequence} of producer ${producerId} at ${baseOffset}`;
+}
