@@ -14,6 +14,14 @@ SESSION_TIMEOUT_MS = 6_000
 HEARTBEAT_INTERVAL_MS = 1_000
 
 
+def encoded(value):
+    return None if value is None else value.encode()
+
+
+def text(value):
+    return None if value is None else value.decode()
+
+
 class Member:
     """A consumer of a group that reads in the background, and leaves when the adapter ends."""
 

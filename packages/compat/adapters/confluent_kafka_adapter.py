@@ -13,7 +13,7 @@ from confluent_kafka.admin import (
     ResourceType,
 )
 
-from answering import HEARTBEAT_INTERVAL_MS, SESSION_TIMEOUT_MS, Member, answer_lines
+from answering import HEARTBEAT_INTERVAL_MS, SESSION_TIMEOUT_MS, Member, answer_lines, text
 
 bootstrap = {"bootstrap.servers": sys.argv[1]}
 admin = AdminClient(bootstrap)
@@ -45,10 +45,6 @@ def produce(topic, records, codec, acks):
         producer.poll(0)
     if producer.flush(120) > 0 or errors:
         raise RuntimeError(f"not delivered: {errors[:1]}")
-
-
-def text(value):
-    return None if value is None else value.decode()
 
 
 def read(topic, partition, count, **start):

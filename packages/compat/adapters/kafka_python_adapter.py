@@ -1,10 +1,14 @@
-"""kafka-python as the exam asks for it (src/client-port.ts)."""
+"""The adapter for kafka-python. It implements the operations of src/client-port.ts.
+
+It also runs with version 2.0.2 of 2020, which is still widely installed. That version has no
+idempotence, static membership, cooperative rebalancing or DeleteRecords, and it does not retry.
+"""
 
 import sys
 
+import kafka
 from kafka import KafkaConsumer, KafkaProducer, OffsetAndMetadata, TopicPartition
 from kafka.admin import ConfigResource, ConfigResourceType, KafkaAdminClient, NewPartitions, NewTopic
-from kafka.coordinator.assignors.cooperative_sticky import CooperativeStickyAssignor
 from kafka.coordinator.assignors.range import RangePartitionAssignor
 
 from answering import (
@@ -13,28 +17,20 @@ from answering import (
     Member,
     Unsupported,
     answer_lines,
+    encoded,
+    text,
 )
+
+IS_LEGACY = kafka.__version__ == "2.0.2"
 
 bootstrap = {"bootstrap_servers": sys.argv[1].split(",")}
 admin = KafkaAdminClient(**bootstrap)
 
 
-def encoded(value):
-    return None if value is None else value.encode()
-
-
-def text(value):
-    return None if value is None else value.decode()
-
-
 def produce(topic, records, codec, acks):
     compression = None if codec == "none" else codec
-    producer = KafkaProducer(
-        **bootstrap,
-        compression_type=compression,
-        acks=acks,
-        enable_idempotence=acks == "all",
-    )
+    idempotence = {} if IS_LEGACY else {"enable_idempotence": acks == "all"}
+    producer = KafkaProducer(**bootstrap, **idempotence, compression_type=compression, acks=acks)
     sent = [
         producer.send(
             topic,
@@ -71,17 +67,24 @@ def read(topic, partition, count, **start):
     return found
 
 
-assignors = {"classic": RangePartitionAssignor, "cooperative": CooperativeStickyAssignor}
+assignors = {"classic": RangePartitionAssignor}
+if not IS_LEGACY:
+    from kafka.coordinator.assignors.cooperative_sticky import CooperativeStickyAssignor
+
+    assignors["cooperative"] = CooperativeStickyAssignor
 
 
 def join(group, topic, protocol, instance):
     if protocol not in assignors:
-        raise Unsupported(f"it knows no {protocol} groups")
+        raise Unsupported(f"it does not implement the {protocol} rebalance protocol")
+    if IS_LEGACY and instance is not None:
+        raise Unsupported("it does not implement static membership")
+    static_membership = {} if instance is None else {"group_instance_id": instance}
     consumer = KafkaConsumer(
         topic,
         **bootstrap,
+        **static_membership,
         group_id=group,
-        group_instance_id=instance,
         partition_assignment_strategy=[assignors[protocol]],
         auto_offset_reset="earliest",
         session_timeout_ms=SESSION_TIMEOUT_MS,
@@ -100,7 +103,8 @@ def commit(group, topic, offset):
         topic, **bootstrap, group_id=group, enable_auto_commit=False, auto_offset_reset="earliest"
     )
     next(consumer)
-    consumer.commit({TopicPartition(topic, 0): OffsetAndMetadata(offset, "", -1)})
+    position = OffsetAndMetadata(offset, "") if IS_LEGACY else OffsetAndMetadata(offset, "", -1)
+    consumer.commit({TopicPartition(topic, 0): position})
     consumer.close()
 
 
@@ -128,7 +132,22 @@ def topic_config(topic, **configs):
     return ConfigResource(ConfigResourceType.TOPIC, topic, **configs)
 
 
+def delete_records(topic, partition, offset):
+    if IS_LEGACY:
+        raise Unsupported("it does not implement DeleteRecords")
+    admin.delete_records({TopicPartition(topic, partition): offset})
+
+
+def list_brokers():
+    id_field = "node_id" if IS_LEGACY else "broker_id"
+    return [broker[id_field] for broker in admin.describe_cluster()["brokers"]]
+
+
 def get_config(topic, name):
+    if IS_LEGACY:
+        [response] = admin.describe_configs([topic_config(topic)])
+        *_, entries = response.resources[0]
+        return next(value for key, value, *_ in entries if key == name)
     described = admin.describe_configs([topic_config(topic)], config_filter="all")
     return described["topic"][topic][name]["value"]
 
@@ -145,10 +164,7 @@ answer_lines(
         )
         and None,
         "countPartitions": lambda topic: len(admin.describe_topics([topic])[0]["partitions"]),
-        "deleteRecords": lambda topic, partition, offset: admin.delete_records(
-            {TopicPartition(topic, partition): offset}
-        )
-        and None,
+        "deleteRecords": delete_records,
         "setConfig": lambda topic, name, value: admin.alter_configs(
             [topic_config(topic, configs={name: value})]
         )
@@ -158,8 +174,6 @@ answer_lines(
         "commit": commit,
         "lag": lag,
         "progress": Member.progress,
-        "listBrokers": lambda: [
-            broker["broker_id"] for broker in admin.describe_cluster()["brokers"]
-        ],
+        "listBrokers": list_brokers,
     }
 )

@@ -144,6 +144,8 @@ export type Partitioner = "murmur2" | "crc32" | "fnv1a";
 export interface ClientUnderTest {
   readonly name: string;
   readonly partitioner: Partitioner;
+  /** Whether the library has an idempotent producer. Without one, a retry may store a duplicate. */
+  readonly isIdempotent: boolean;
   /** Installs what it needs. Rejects with a MissingRuntimeError where that cannot be. */
   prepare(): Promise<Prepared>;
 }

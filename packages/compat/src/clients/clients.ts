@@ -1,10 +1,10 @@
 import type { ClientUnderTest } from "../client-port.ts";
-import { franzGo, sarama } from "./go.ts";
+import { franzGo, kafkaGo, sarama } from "./go.ts";
 import { kafkaClients } from "./java.ts";
 import { kafkajs } from "./kafkajs.ts";
 import { kcat } from "./kcat.ts";
 import { platformatic } from "./platformatic.ts";
-import { confluentKafka, kafkaPython } from "./python.ts";
+import { aiokafka, confluentKafka, kafkaPython, legacyKafkaPython } from "./python.ts";
 
 /** In the order of the report. */
 export const clients: readonly ClientUnderTest[] = [
@@ -13,7 +13,10 @@ export const clients: readonly ClientUnderTest[] = [
   kcat,
   confluentKafka,
   kafkaPython,
+  legacyKafkaPython,
+  aiokafka,
   franzGo,
   sarama,
+  kafkaGo,
   kafkaClients,
 ];

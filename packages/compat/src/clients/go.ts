@@ -7,13 +7,16 @@ interface GoClient {
   readonly name: string;
   readonly module: string;
   readonly partitioner: Partitioner;
+  readonly isIdempotent: boolean;
 }
 
 /** Versions are those of `adapters/go/go.mod`. */
-function goClient({ name, module, partitioner }: GoClient): ClientUnderTest {
+function goClient({ name, module, partitioner, isIdempotent }: GoClient): ClientUnderTest {
   const folder = join(adaptersFolder, "go");
   return {
-    ...{ name, partitioner },
+    name,
+    partitioner,
+    isIdempotent,
     async prepare() {
       const program = join(installFolder("go"), name);
       await run("go", ["build", "-o", program, `./${name}`], { folder });
@@ -27,9 +30,22 @@ function goClient({ name, module, partitioner }: GoClient): ClientUnderTest {
 }
 
 export const franzGo = goClient({
-  ...{ name: "franz-go", module: "github.com/twmb/franz-go", partitioner: "murmur2" },
+  name: "franz-go",
+  module: "github.com/twmb/franz-go",
+  partitioner: "murmur2",
+  isIdempotent: true,
 });
 
 export const sarama = goClient({
-  ...{ name: "sarama", module: "github.com/IBM/sarama", partitioner: "fnv1a" },
+  name: "sarama",
+  module: "github.com/IBM/sarama",
+  partitioner: "fnv1a",
+  isIdempotent: true,
+});
+
+export const kafkaGo = goClient({
+  name: "kafka-go",
+  module: "github.com/segmentio/kafka-go",
+  partitioner: "fnv1a",
+  isIdempotent: false,
 });

@@ -37,6 +37,7 @@ export async function kafkaClassPath(): Promise<string> {
 export const kafkaClients: ClientUnderTest = {
   name: "kafka-clients",
   partitioner: "murmur2",
+  isIdempotent: true,
   async prepare() {
     const command = [...(await javaCommand()), join(adaptersFolder, "java", "KafkaClients.java")];
     return { version: kafkaVersion, open: async (bootstrap) => openPiped(command, bootstrap) };

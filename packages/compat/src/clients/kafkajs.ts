@@ -22,6 +22,7 @@ import { openerApart } from "./apart.ts";
 export const kafkajs: ClientUnderTest = {
   name: "kafkajs",
   partitioner: "murmur2",
+  isIdempotent: true,
   prepare: async () => ({
     version: (createRequire(import.meta.url)("kafkajs/package.json") as { version: string })
       .version,

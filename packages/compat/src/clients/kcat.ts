@@ -16,6 +16,7 @@ import { run } from "./install.ts";
 export const kcat: ClientUnderTest = {
   name: "kcat",
   partitioner: "crc32",
+  isIdempotent: true,
   async prepare() {
     const version = await run("kcat", ["-V"]);
     const [, own = "?", library = "?"] = /Version (\S+).*librdkafka (\S+)/s.exec(version) ?? [];

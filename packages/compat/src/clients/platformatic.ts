@@ -24,6 +24,7 @@ import { openerApart } from "./apart.ts";
 export const platformatic: ClientUnderTest = {
   name: "@platformatic/kafka",
   partitioner: "murmur2",
+  isIdempotent: true,
   prepare: async () => ({
     version: versionOf("@platformatic/kafka"),
     open,

@@ -5,13 +5,13 @@ import { adaptersFolder, installFolder, run } from "./install.ts";
 import { openPiped } from "./piped.ts";
 
 interface PythonClient {
-  /** As pip calls it. */
   readonly name: string;
   readonly version: string;
-  /** What pip installs beside it: codecs, mostly. */
-  readonly extras?: string;
+  /** The arguments of `pip install`: the library at that version, and its codecs. */
+  readonly requirements: readonly string[];
   readonly adapter: string;
   readonly partitioner: Partitioner;
+  readonly isIdempotent: boolean;
 }
 
 export interface PythonClientUnderTest extends ClientUnderTest {
@@ -20,9 +20,12 @@ export interface PythonClientUnderTest extends ClientUnderTest {
 }
 
 function pythonClient(client: PythonClient): PythonClientUnderTest {
-  const { name, version, adapter, partitioner } = client;
+  const { name, version, adapter, partitioner, isIdempotent } = client;
   return {
-    ...{ name, partitioner, python: () => install(client) },
+    name,
+    partitioner,
+    isIdempotent,
+    python: () => install(client),
     async prepare() {
       const command = [await install(client), join(adaptersFolder, adapter)];
       return { version, open: async (bootstrap) => openPiped(command, bootstrap) };
@@ -31,24 +34,50 @@ function pythonClient(client: PythonClient): PythonClientUnderTest {
 }
 
 /** In an environment of its own, which later runs find again. */
-async function install({ name, version, extras = "" }: PythonClient): Promise<string> {
+async function install({ name, version, requirements }: PythonClient): Promise<string> {
   const folder = installFolder(`${name}-${version}`);
   const python = join(folder, "bin", "python");
   if (!existsSync(join(folder, "installed"))) {
     await run("python3", ["-m", "venv", folder]);
-    await run(python, ["-m", "pip", "install", "--quiet", `${name}${extras}==${version}`]);
+    await run(python, ["-m", "pip", "install", "--quiet", ...requirements]);
     await run("touch", [join(folder, "installed")]);
   }
   return python;
 }
 
 export const confluentKafka = pythonClient({
-  ...{ name: "confluent-kafka", version: "2.16.2", partitioner: "crc32" },
+  name: "confluent-kafka",
+  version: "2.16.2",
+  requirements: ["confluent-kafka==2.16.2"],
   adapter: "confluent_kafka_adapter.py",
+  partitioner: "crc32",
+  isIdempotent: true,
 });
 
 export const kafkaPython = pythonClient({
-  ...{ name: "kafka-python", version: "3.0.13", partitioner: "murmur2" },
-  extras: "[snappy,lz4,zstd]",
+  name: "kafka-python",
+  version: "3.0.13",
+  requirements: ["kafka-python[snappy,lz4,zstd]==3.0.13"],
   adapter: "kafka_python_adapter.py",
+  partitioner: "murmur2",
+  isIdempotent: true,
+});
+
+/** The latest release from 2020 to 2025, and so still common. It needs Python 3.11 or older. */
+export const legacyKafkaPython = pythonClient({
+  name: "kafka-python-legacy",
+  version: "2.0.2",
+  requirements: ["kafka-python==2.0.2", "python-snappy", "lz4", "zstandard"],
+  adapter: "kafka_python_adapter.py",
+  partitioner: "murmur2",
+  isIdempotent: false,
+});
+
+export const aiokafka = pythonClient({
+  name: "aiokafka",
+  version: "0.15.0",
+  requirements: ["aiokafka[snappy,lz4,zstd]==0.15.0"],
+  adapter: "aiokafka_adapter.py",
+  partitioner: "murmur2",
+  isIdempotent: true,
 });

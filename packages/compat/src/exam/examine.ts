@@ -21,8 +21,9 @@ export const checks: readonly Check[] = [
   ...[...administering, ...surviving],
 ];
 
-/** Of the brokers: members of consumer groups are missed as soon as those of classic ones. */
+/** Broker settings that shorten the waits for compaction and for a dead group member. */
 export const brokerSettings = {
+  "log.cleaner.backoff.ms": "500",
   "group.consumer.session.timeout.ms": String(sessionTimeoutMs),
   "group.consumer.heartbeat.interval.ms": String(heartbeatIntervalMs),
 };

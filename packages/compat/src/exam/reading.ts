@@ -4,10 +4,12 @@ import {
   type Check,
   createTopic,
   equal,
+  readAll,
   recordsOf,
   same,
   type Surroundings,
 } from "./surroundings.ts";
+import { until } from "./waiting.ts";
 
 /** By our own client, to one partition. */
 async function fill(surroundings: Surroundings, count: number): Promise<void> {
@@ -22,6 +24,27 @@ async function fill(surroundings: Surroundings, count: number): Promise<void> {
 const startMs = Date.now() - 100_000;
 function timeOf(index: number): number {
   return startMs + 1000 * index;
+}
+
+/** Overwrites one key in 20 batches, and waits until the cleaner has removed the old values. */
+async function fillAndCompact(surroundings: Surroundings): Promise<void> {
+  const { sordini, admin, topic } = surroundings;
+  const config = {
+    "cleanup.policy": "compact",
+    "segment.ms": "200",
+    "min.cleanable.dirty.ratio": "0.01",
+  };
+  await admin.createTopics([{ name: topic, partitions: 1, replicationFactor: 3, config }]);
+  await using producer = sordini.producer();
+  for (const record of recordsOf(20)) await producer.send(topic, record);
+  await using segmentRoller = sordini.producer();
+  await until(
+    () => "the cleaner removed the old values",
+    async () => {
+      await segmentRoller.send(topic, { key: "other", value: "rolls the segment" });
+      return (await readAll(surroundings)).filter(({ key }) => key === "k").length === 1;
+    },
+  );
 }
 
 function offsetsOf(records: readonly ReadRecord[]): readonly number[] {
@@ -57,6 +80,16 @@ export const reading: readonly Check[] = [
         offsetsOf(await ask(surroundings, "read", { topic, partition: 0, from, count: 2 }));
       equal(await read({ offset: 20 }), [20, 21]);
       equal(await read({ timeMs: timeOf(30) - 1 }), [30, 31]);
+    },
+  },
+  {
+    name: "reads a compacted topic",
+    async run(surroundings) {
+      await fillAndCompact(surroundings);
+      const { topic } = surroundings;
+      const from = { offset: 0 };
+      const [first] = await ask(surroundings, "read", { topic, partition: 0, from, count: 1 });
+      equal([first?.offset, first?.value], [19, "value 19"]);
     },
   },
   {

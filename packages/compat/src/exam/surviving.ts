@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { UnsupportedError } from "../client-port.ts";
 import { ask, type Check, createTopic, readAll, same, type Surroundings } from "./surroundings.ts";
 
 /** So much that no client has sent it all when the first of it is there. */
@@ -10,7 +11,8 @@ export const surviving: readonly Check[] = [
   {
     name: "loses and doubles nothing when its leader is killed",
     async run(surroundings) {
-      const { topic, admin, cluster } = surroundings;
+      const { topic, admin, cluster, client } = surroundings;
+      if (!client.isIdempotent) throw new UnsupportedError("it has no idempotent producer");
       await createTopic(surroundings, 1);
       const [described] = await admin.describeTopics([topic]);
       const leader = cluster.node(described?.partitions[0]?.leader ?? 1);
