@@ -1,43 +1,71 @@
-import { defineConfig } from "vitest/config";
+import { defineConfig, type ViteUserConfig } from "vitest/config";
 
-// unit:    pure cores, ports and single components; milliseconds each.
-// cluster: real processes or whole clusters in one process; seconds each, so few at a time.
-// tidy:    the shape of the repository itself.
-// docker:  real containers, by vitest.docker.config.ts only.
-// packed:  the tarballs as users install them, by vitest.packed.config.ts only.
-export default defineConfig({
-  test: {
-    // Two workers keep two cores busy; more would make the timing of clusters a lottery.
+/** `npm test` runs the quick tier, and `npm run test:full` runs the full one. */
+export type Tier = "quick" | "full";
+
+declare module "vitest" {
+  export interface ProvidedContext {
+    /** Tests that scale with the tier read it with `inject("tier")`. */
+    tier: Tier;
+    /** Expensive property tests multiply their number of runs by this factor. */
+    runsFactor: number;
+  }
+}
+
+export default configOf("quick");
+
+/**
+ * Returns the Vitest configuration of one tier. A file's name decides which project runs it:
+ *
+ * - `*.test.ts` (unit): cores, ports and single components, in the test's own process.
+ * - `packages/sim/test` (sim): the simulator. It forbids real clocks and timers while it runs, so
+ *   it cannot share a worker with tests that use them.
+ * - `*.cluster.test.ts` (cluster): real server processes.
+ * - `scripts/*.test.ts` (tidy): rules about the repository itself.
+ *
+ * Only the full tier runs files with `.full.` in their name. `*.docker.test.ts` and
+ * `*.packed.test.ts` need a container engine or the npm registry, and have their own commands.
+ */
+export function configOf(tier: Tier): ViteUserConfig {
+  const otherTier = tier === "quick" ? ["**/*.full.*"] : [];
+  const shared = {
+    provide: { tier, runsFactor: tier === "quick" ? 1 : 5 },
+    // Node runs the sources itself, as in production, and each worker loads them only once. Tests
+    // must therefore leave no global state behind.
+    experimental: { viteModuleRunner: false, nodeLoader: false },
+    isolate: false,
+    restoreMocks: true,
+    unstubEnvs: true,
+    // The timeouts are generous because they only have to end tests that hang.
+    testTimeout: 120_000,
+    hookTimeout: 120_000,
+    expect: { poll: { timeout: 60_000 } },
+  };
+  const unit = {
+    name: "unit",
+    include: ["packages/*/test/**/*.test.ts"],
+    exclude: ["packages/sim/**", "**/*.{cluster,docker,packed}.test.ts", ...otherTier],
+  };
+  const sim = { name: "sim", include: ["packages/sim/test/**/*.test.ts"], exclude: otherTier };
+  const tidy = { name: "tidy", include: ["scripts/*.test.ts"] };
+  const cluster = {
+    name: "cluster",
+    include: ["{packages,examples}/*/test/**/*.cluster.test.ts", "scripts/docs/*.cluster.test.ts"],
+    exclude: otherTier,
+    // Clusters run last and two at a time, so that a failover does not compete for the CPU with
+    // the simulator or with many other clusters.
+    sequence: { groupOrder: 1 },
     maxWorkers: 2,
-    reporters: ["default", "./scripts/passed-failed-reporter.ts"],
-    projects: [
-      {
-        test: {
-          name: "unit",
-          include: ["packages/*/test/**/*.test.ts"],
-          exclude: ["**/*.cluster.test.ts", "**/*.docker.test.ts", "**/*.packed.test.ts"],
-          // Only for what hangs: what takes 100 ms takes seconds where others use the machine.
-          testTimeout: 60_000,
-          hookTimeout: 60_000,
-          expect: { poll: { timeout: 30_000 } },
-        },
-      },
-      {
-        test: {
-          name: "cluster",
-          include: [
-            "{packages,examples}/*/test/**/*.cluster.test.ts",
-            "scripts/docs/*.cluster.test.ts",
-          ],
-          testTimeout: 120_000,
-          hookTimeout: 120_000,
-          expect: { poll: { timeout: 60_000 } },
-          fileParallelism: false,
-          // After everything else, so that no unit test competes with a failover for the cores.
-          sequence: { groupOrder: 1 },
-        },
-      },
-      { test: { name: "tidy", include: ["scripts/*.test.ts"] } },
-    ],
-  },
-});
+  };
+  return defineConfig({
+    test: {
+      maxWorkers: 3,
+      reporters: [
+        "default",
+        "./scripts/slowest-files-reporter.ts",
+        "./scripts/passed-failed-reporter.ts",
+      ],
+      projects: [unit, sim, tidy, cluster].map((project) => ({ test: { ...shared, ...project } })),
+    },
+  });
+}

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import vitestConfig from "../vitest.config.ts";
 import dockerConfig from "../vitest.docker.config.ts";
+import fullConfig from "../vitest.full.config.ts";
 import packedConfig from "../vitest.packed.config.ts";
 import * as imports from "./tidy/imports.ts";
 import { readRepository } from "./tidy/repository.ts";
@@ -65,7 +65,7 @@ describe("text", () => {
     check(text.invariantsNameTheirGuard(repository));
   });
   test("every test file is run by one vitest project", () => {
-    const configs = [vitestConfig, dockerConfig, packedConfig];
+    const configs = [fullConfig, dockerConfig, packedConfig];
     const projects = configs.flatMap((config) => config.test?.projects ?? []);
     check(text.testsAreRun(repository, projects.map(testProject)));
   });

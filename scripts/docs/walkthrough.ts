@@ -17,7 +17,7 @@ export interface CommandStep {
   readonly text: string;
   /** Runs on while the next steps do, as in a terminal of its own. */
   readonly background: boolean;
-  /** What it takes beyond Node and bash; `npm test` leaves such a step out. */
+  /** What it takes beyond Node and bash; the test tiers leave such a step out. */
   readonly needs: string | null;
   /** Lines that it has to print, in this order; `...` stands for any text. */
   readonly output: readonly string[];

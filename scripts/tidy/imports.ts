@@ -295,4 +295,8 @@ function entriesOf(user: Package, root: Package): string[] {
 }
 
 // Files of the root that vitest loads by itself.
-const toolEntries = ["vitest.config.ts", "scripts/passed-failed-reporter.ts"];
+const toolEntries = [
+  "vitest.config.ts",
+  "scripts/slowest-files-reporter.ts",
+  "scripts/passed-failed-reporter.ts",
+];

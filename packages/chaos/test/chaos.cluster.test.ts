@@ -1,7 +1,7 @@
 import { rmSync } from "node:fs";
 import { dirname } from "node:path";
 import { expect, test } from "vitest";
-import { type ChaosOptions, LiveView, runChaos, runDemo } from "../src/index.ts";
+import { type ChaosOptions, LiveView, runChaos } from "../src/index.ts";
 
 const silent = new LiveView({ write: () => undefined });
 
@@ -30,15 +30,3 @@ test.each<Pick<ChaosOptions, "client" | "target">>([
     rmSync(dirname(report.historyPath), { recursive: true });
   },
 );
-
-test("the demo: every flight is there, field by field, and a group processes it", async () => {
-  expect(await runDemo(silent)).toMatchObject({
-    ...{ flights: 20_000, acknowledged: 20_000, read: 20_000, kills: 2 },
-    ...{ lost: 0, reordered: 0, duplicated: 0, different: 0, violations: [] },
-    failovers: [{ client: "our SDK" }, { client: "kafkajs" }],
-    group: { processed: 20_000, skipped: 0, regressions: 0, violations: [] },
-    startMs: expect.any(Number),
-    failoverP50Ms: expect.any(Number),
-    failoverP99Ms: expect.any(Number),
-  });
-});

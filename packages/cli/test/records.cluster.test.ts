@@ -1,7 +1,7 @@
 import { appendFileSync, readdirSync, readFileSync, truncateSync } from "node:fs";
 import { join } from "node:path";
 import { type Cluster, freePorts, startCluster } from "@sordini/testing";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
 import { type Finished, Sordini, sordini } from "./support/binary.ts";
 import { runAt } from "./support/console.ts";
 
@@ -26,7 +26,7 @@ function runWith(stdin: string | Uint8Array, ...commandLine: string[]): Promise<
 }
 
 describe("produce and consume", () => {
-  const count = 50_000;
+  const count = 10_000 * inject("runsFactor");
   const input = Array.from({ length: count }, (_, i) => `${i} ${"ü".repeat(i % 50)}\n`).join("");
 
   test("a file comes back as the same file, whatever the codec", async () => {
@@ -34,7 +34,7 @@ describe("produce and consume", () => {
       const topic = `file-${codec}`;
       await run("topic", "create", topic, "--partitions", "1");
       const sent = await runWith(input, "produce", topic, "--compression", codec);
-      expect(sent.stderr).toMatch(/^50000 records acknowledged, /m); // a busy machine is waited for
+      expect(sent.stderr).toMatch(new RegExp(`^${count} records acknowledged, `, "m"));
       expect(sent).toMatchObject({ exitCode: 0, stdout: "" });
       const { stdout, stderr, exitCode } = await run("consume", topic, "--exit-at-end");
       expect(stdout === input).toBe(true);
@@ -232,7 +232,7 @@ describe("bad input is one line on stderr and 1", () => {
     expect(read.stdout).toBe("small\nalso small\n");
   });
 
-  test.each([
+  test.concurrent.each([
     ["topic", "list"],
     ["topic", "create", "lines"],
     ["produce", "lines"],

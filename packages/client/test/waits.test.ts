@@ -43,7 +43,7 @@ async function world(): Promise<World> {
   };
 }
 
-describe("while no broker answers", () => {
+describe.concurrent("while no broker answers", () => {
   test("records wait until their deadline, and it is told what for", async () => {
     const port = closedPort;
     const heard: Waiting[] = [];
@@ -144,7 +144,7 @@ describe("while no broker answers", () => {
   });
 });
 
-test("a topic that nobody knows is waited for, not in silence", async () => {
+test.concurrent("a topic that nobody knows is waited for, not in silence", async () => {
   await using w = await world();
   const heard: string[] = [];
   const producer = w.client.producer({
@@ -156,7 +156,7 @@ test("a topic that nobody knows is waited for, not in silence", async () => {
   expect(heard).toEqual([expect.stringMatching(/^waiting for topic "ordesr" for \d+\.\d s: /)]);
 });
 
-test("brokers that know nothing yet are waited for longer than a missing topic", async () => {
+test.concurrent("brokers that know nothing yet are waited for longer than a missing topic", async () => {
   await using w = await world();
   let isStarting = true;
   w.cluster.onMetadata = () => (isStarting ? "LEADER_NOT_AVAILABLE" : null);
@@ -167,7 +167,7 @@ test("brokers that know nothing yet are waited for longer than a missing topic",
   expect(await sent).toMatchObject({ offset: 0 });
 });
 
-test("a leader that cannot be reached: what connecting to it said, and who answers", async () => {
+test.concurrent("a leader that cannot be reached: what connecting to it said, and who answers", async () => {
   await using w = await world();
   const port = closedPort;
   w.cluster.advertisedPorts.set(0, port);
@@ -195,7 +195,7 @@ test("a leader that cannot be reached: what connecting to it said, and who answe
   expect(heard[0]?.message).toContain(why);
 });
 
-test.each([0, "earliest"] as const)("reading from %j says so too", async (from) => {
+test.concurrent.each([0, "earliest"] as const)("reading from %j says so too", async (from) => {
   await using w = await world();
   const port = closedPort;
   w.cluster.advertisedPorts.set(0, port);
@@ -209,7 +209,7 @@ test.each([0, "earliest"] as const)("reading from %j says so too", async (from) 
   expect((await next).done).toBe(true);
 });
 
-test("too few replicas in sync: waited for, not in silence", async () => {
+test.concurrent("too few replicas in sync: waited for, not in silence", async () => {
   await using w = await world();
   w.cluster.onProduce = () => ({ error: "NOT_ENOUGH_REPLICAS" });
   const heard = Promise.withResolvers<Waiting>();
@@ -220,7 +220,7 @@ test("too few replicas in sync: waited for, not in silence", async () => {
   expect(await sent).toMatchObject({ offset: 0 });
 });
 
-test("a request without an answer is something that is waited for", async () => {
+test.concurrent("a request without an answer is something that is waited for", async () => {
   await using w = await world();
   w.cluster.onProduce = () => "ignore";
   const heard = Promise.withResolvers<Waiting>();
@@ -229,7 +229,7 @@ test("a request without an answer is something that is waited for", async () => 
   expect((await heard.promise).message).toMatch(/^waiting for t-0 for \d+\.\d s: no answer yet$/);
 });
 
-test("nothing is said of a partition that is idle, nor of one that recovered", async () => {
+test.concurrent("nothing is said of a partition that is idle, nor of one that recovered", async () => {
   await using w = await world();
   const heard: Waiting[] = [];
   const onWaiting = (waiting: Waiting): unknown => heard.push(waiting);

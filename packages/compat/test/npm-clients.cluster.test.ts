@@ -1,12 +1,16 @@
 import { type Cluster, startCluster } from "@sordini/testing";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { kafkajs } from "../src/clients/kafkajs.ts";
 import { platformatic } from "../src/clients/platformatic.ts";
 import { brokerSettings, checks, examine } from "../src/exam/examine.ts";
 
-/** Of those about groups some take a minute, and `npm run compat` runs them all. */
-const ofGroups = ["shares partitions out in a group", "goes on where its group has stopped"];
-const quick = checks.filter(({ name }) => !name.includes("group") || ofGroups.includes(name));
+// Checks that wait for a rebalance or a failover take seconds each. The quick tier leaves them to
+// the cluster tests of the Kafka listener and of the chaos package. `npm run compat` runs them all.
+const groupChecks = ["shares partitions out in a group", "goes on where its group has stopped"];
+const selected = checks.filter(({ name }) => {
+  if (inject("tier") === "quick") return !/group|killed/.test(name);
+  return !name.includes("group") || groupChecks.includes(name);
+});
 
 let cluster: Cluster;
 
@@ -20,7 +24,7 @@ test.each([kafkajs, platformatic])("$name does what its users do", async (client
     client,
     prepared: await client.prepare(),
     cluster,
-    checks: quick,
+    checks: selected,
   });
   expect(results.filter(({ outcome }) => outcome === "failed")).toEqual([]);
   expect(results.filter(({ outcome }) => outcome === "passed").length).toBeGreaterThan(10);

@@ -1,9 +1,9 @@
 import * as fc from "fast-check";
-import { describe, expect, test } from "vitest";
+import { describe, expect, inject, test } from "vitest";
 import { decodeRecord, emptyImage, replayAll, stateOf } from "../src/index.ts";
 import { Clients, type Event, events, groupId, partitions } from "./classic-clients.ts";
 
-const runs = { numRuns: 40 };
+const runs = { numRuns: 20 * inject("runsFactor") };
 
 /** Every plan on the way is checked, too (invariants.ts). */
 function clientsAfter(history: readonly Event[]): Clients {

@@ -1,5 +1,5 @@
 import * as fc from "fast-check";
-import { describe, expect, test } from "vitest";
+import { describe, expect, inject, test } from "vitest";
 import { decodeRecord, emptyImage, keysOf, replayAll, stateOf } from "../src/index.ts";
 import { Clients, events, groupId, readBy } from "./consumer-clients.ts";
 
@@ -15,7 +15,7 @@ describe("whatever members, time and coordinators do", () => {
       const { log, state } = clients.coordinator;
       expect(replayAll(emptyImage, log.map(decodeRecord))).toEqual(state.image);
     });
-    fc.assert(law, { numRuns: 40 });
+    fc.assert(law, { numRuns: 20 * inject("runsFactor") });
   });
 
   test("the group converges once it is left in peace: everything is read (L5)", () => {

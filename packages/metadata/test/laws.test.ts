@@ -1,6 +1,6 @@
 import { isFailure, Prng } from "@sordini/base";
 import * as fc from "fast-check";
-import { describe, expect, test } from "vitest";
+import { describe, expect, inject, test } from "vitest";
 import {
   applyBatch,
   type CommandKind,
@@ -18,7 +18,7 @@ import {
 import { contextWith, history } from "./histories.ts";
 import { checkImage, checkStep } from "./invariants.ts";
 
-const runs = { numRuns: 150 };
+const runs = { numRuns: 100 * inject("runsFactor") };
 
 describe("laws, over random histories", () => {
   test("every image keeps the invariants, and every step", () => {

@@ -1,5 +1,5 @@
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { type Answer, Pipeline } from "../src/index.ts";
 import { type Add, ledger, refused, ScriptedLog, settled } from "./ledger.ts";
 
@@ -75,5 +75,5 @@ test("every answer is true of the committed log", async () => {
       await Promise.all(answers);
     },
   );
-  await fc.assert(property, { numRuns: 300 });
+  await fc.assert(property, { numRuns: 300 * inject("runsFactor") });
 });

@@ -10,7 +10,7 @@ import {
   property,
   record,
 } from "fast-check";
-import { describe, expect, test } from "vitest";
+import { describe, expect, inject, test } from "vitest";
 import { isQuorum } from "../src/quorum.ts";
 import { Checkers } from "./checkers.ts";
 import { Cluster } from "./cluster.ts";
@@ -35,7 +35,7 @@ interface World {
 
 type Action = (world: World) => void;
 
-const runs = 500;
+const runs = 200 * inject("runsFactor");
 /** Nodes that may join those that vote from the start. */
 const joinersMax = 2;
 

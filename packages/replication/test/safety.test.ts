@@ -1,6 +1,6 @@
 import { Prng, randomBelow, type NodeId, type Offset } from "@sordini/base";
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { clientHighWatermark } from "../src/index.ts";
 import type { Downward, IsrRequest, SimulatedNode, Upward } from "./simulated-partition.ts";
 import { SimulatedPartition } from "./simulated-partition.ts";
@@ -23,7 +23,7 @@ test("no schedule loses an acknowledged record", { timeout: 60_000 }, () => {
       for (let step = 0; step < stepCount; step++) schedule.step();
       schedule.tally(coverage);
     }),
-    { numRuns: 400, seed: 20261121 },
+    { numRuns: 400 * inject("runsFactor"), seed: 20261121 },
   );
   // A schedule in which nothing happens proves nothing.
   expect(coverage.acknowledged).toBeGreaterThan(3_000);

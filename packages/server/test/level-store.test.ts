@@ -24,7 +24,7 @@ import {
 } from "@sordini/storage/testing";
 import { assert as check, asyncProperty, integer, nat } from "fast-check";
 import { Level } from "level";
-import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, inject, test, vi } from "vitest";
 import { LevelStorePlace } from "../src/level-store.ts";
 
 let root: string;
@@ -140,7 +140,9 @@ describe("a damaged Raft store on LevelDB", () => {
     const { size } = await stat(join(original, log));
     const positions = Array.from({ length: size }, (_, i) => i);
     const lastWrite = size - 320;
-    for (const position of positions.filter((at) => at >= lastWrite || at % 97 === 0)) {
+    const selected = positions.filter((at) => at >= lastWrite || at % 97 === 0);
+    const step = inject("tier") === "full" ? 1 : 8;
+    for (const position of selected.filter((_, index) => index % step === 0)) {
       const copy = await copyOf(original);
       await truncate(join(copy, log), position);
       await check(copy, `${log} cut at ${position} of ${size}`);

@@ -1,5 +1,5 @@
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import type { PartitionLog } from "../src/index.ts";
 import { MemoryFiles } from "../src/testing.ts";
 import {
@@ -96,7 +96,9 @@ test("each key has its last value, and all that is left was written there", asyn
   };
   const steps = fc.array(step, { minLength: 1, maxLength: 60, size: "max" });
   const tailBytesMax = fc.constantFrom(0, 2048, 1 << 20);
-  await fc.assert(fc.asyncProperty(steps, tailBytesMax, run), { numRuns: 150 });
+  await fc.assert(fc.asyncProperty(steps, tailBytesMax, run), {
+    numRuns: 100 * inject("runsFactor"),
+  });
 });
 
 /** What a reader from the start ends up with: the place of each key's last value. */

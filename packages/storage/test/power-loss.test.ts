@@ -1,6 +1,6 @@
 import { assert as check, Prng, randomBelow } from "@sordini/base";
 import { assert, asyncProperty, integer, nat } from "fast-check";
-import { test } from "vitest";
+import { inject, test } from "vitest";
 import { type File, readWhole } from "../src/index.ts";
 import { MemoryFiles } from "../src/testing.ts";
 
@@ -169,6 +169,6 @@ test("a power loss keeps what was synced, and makes nothing up", async () => {
       await work.run(steps);
       await work.mustExplain(work.files.losePower(new Prng(seed)));
     }),
-    { seed: 4, numRuns: 1_500 },
+    { seed: 4, numRuns: 750 * inject("runsFactor") },
   );
 });

@@ -1,7 +1,7 @@
 import { crc32c, isFailure, Prng, utf8Decode, utf8Encode } from "@sordini/base";
 import { assert, asyncProperty, integer, nat } from "fast-check";
 import { MemoryFiles, MemoryKeyValueStorePlace } from "@sordini/storage/testing";
-import { describe, expect, test, vi } from "vitest";
+import { describe, expect, inject, test, vi } from "vitest";
 import { entryKey, stateKey } from "../../src/raft-store/keys.ts";
 import { type OpenedRaftStore, openRaftStore } from "../../src/raft-store/open.ts";
 import { DirectoryRaftFiles } from "../../src/raft-store/raft-files.ts";
@@ -351,7 +351,7 @@ describe("laws", () => {
         expect(opened.canVote ? whole : opened.reason !== null).toBe(true);
         await opened.store.close();
       }),
-      { numRuns: 150 },
+      { numRuns: 100 * inject("runsFactor") },
     );
   });
 

@@ -15,7 +15,7 @@ import { buildTesting } from "../src/standalone.ts";
 import { UserShell } from "./user-shell.ts";
 
 // What bundling can break: everything that is loaded on demand, or found by its path. Without the
-// registry, and so part of `npm test`; tarballs.packed.test.ts installs the real thing.
+// registry, and so part of `npm run test:full`; tarballs.packed.test.ts installs the real thing.
 
 let folder: string;
 let sdk: typeof Sdk;

@@ -1,0 +1,58 @@
+import { spawnSync } from "node:child_process";
+import { describe, expect, inject, test } from "vitest";
+import { runMany } from "../../src/cli/run-many.ts";
+import type { SimReport } from "../../src/cli/tally.ts";
+
+const jobs = 2;
+const minuteMs = 60_000;
+const isFullTier = inject("tier") === "full";
+
+interface Seeds {
+  readonly from: number;
+  readonly to: number;
+  readonly twice?: boolean;
+  readonly runnerUrl?: URL;
+}
+
+function run({ from, to, twice = false, ...runner }: Seeds): Promise<SimReport> {
+  const onProgress = (): void => undefined;
+  return runMany({ from, to, twice, jobs, minutes: null }, { ...runner, onProgress });
+}
+
+describe("the simulated cluster", { timeout: 10 * minuteMs }, () => {
+  const from = firstSeedOfCommit();
+  const to = from + (isFullTier ? 300 : 70) - 1;
+
+  test(`keeps every invariant in seeds ${from}..${to}, which the commit hash selects`, async () => {
+    const report = await run({ from, to });
+    expect(report.violations).toEqual([]);
+    expect(report.seeds).toBe(to - from + 1);
+  });
+
+  test("does the same again with the same seed", async () => {
+    const report = await run({ from: 1, to: isFullTier ? 30 : 4, twice: true });
+    expect(report.violations.filter(isOfDeterminism)).toEqual([]);
+  });
+
+  test("a planted nondeterminism is caught", async () => {
+    const runnerUrl = new URL("./fixtures/unsteady-runner.ts", import.meta.url);
+    const report = await run({ from: 1, to: 2, twice: true, runnerUrl });
+    expect(report.violations.filter(isOfDeterminism)).toHaveLength(2);
+  });
+});
+
+function isOfDeterminism({ invariant }: { readonly invariant: string }): boolean {
+  return invariant === "determinism";
+}
+
+/**
+ * Every commit tests new seeds, and the same commit always tests the same ones. Sources without a
+ * git history start at seed 1.
+ */
+function firstSeedOfCommit(): number {
+  const git = spawnSync("git", ["rev-parse", "HEAD"], {
+    cwd: import.meta.dirname,
+    encoding: "utf8",
+  });
+  return git.status === 0 ? 1 + Number.parseInt(git.stdout.slice(0, 7), 16) : 1;
+}
