@@ -156,7 +156,7 @@ test.concurrent("a topic that nobody knows is waited for, not in silence", async
   expect(heard).toEqual([expect.stringMatching(/^waiting for topic "ordesr" for \d+\.\d s: /)]);
 });
 
-test.concurrent("brokers that know nothing yet are waited for longer than a missing topic", async () => {
+test.concurrent("the client waits longer for starting brokers than for a topic", async () => {
   await using w = await world();
   let isStarting = true;
   w.cluster.onMetadata = () => (isStarting ? "LEADER_NOT_AVAILABLE" : null);
@@ -167,7 +167,7 @@ test.concurrent("brokers that know nothing yet are waited for longer than a miss
   expect(await sent).toMatchObject({ offset: 0 });
 });
 
-test.concurrent("a leader that cannot be reached: what connecting to it said, and who answers", async () => {
+test.concurrent("an unreachable leader is reported with its connection error", async () => {
   await using w = await world();
   const port = closedPort;
   w.cluster.advertisedPorts.set(0, port);
@@ -229,7 +229,7 @@ test.concurrent("a request without an answer is something that is waited for", a
   expect((await heard.promise).message).toMatch(/^waiting for t-0 for \d+\.\d s: no answer yet$/);
 });
 
-test.concurrent("nothing is said of a partition that is idle, nor of one that recovered", async () => {
+test.concurrent("idle and recovered partitions are not reported as waiting", async () => {
   await using w = await world();
   const heard: Waiting[] = [];
   const onWaiting = (waiting: Waiting): unknown => heard.push(waiting);

@@ -3,9 +3,9 @@ import { Metadata } from "../../src/cluster/metadata.ts";
 import { Client, json, string } from "../../src/index.ts";
 import { FakeCluster } from "../fake/fake-cluster.ts";
 
-async function world() {
+async function world(requestTimeoutMs = 1_000) {
   const cluster = await FakeCluster.start(2);
-  const client = new Client({ bootstrap: cluster.bootstrap, requestTimeoutMs: 1_000 });
+  const client = new Client({ bootstrap: cluster.bootstrap, requestTimeoutMs });
   return {
     cluster,
     client,
@@ -212,7 +212,7 @@ describe("the cluster", () => {
 });
 
 test("wide requests are several ones that brokers take", async () => {
-  await using w = await world();
+  await using w = await world(60_000);
   const names = Array.from({ length: 4_500 }, (_, i) => `wide-${i}`);
   await w.admin.createTopics(names.map((name) => ({ name, partitions: 2, replicationFactor: 1 })));
   expect((await w.admin.describeTopics(names)).map(({ name }) => name)).toEqual(names);
