@@ -4,7 +4,9 @@ import { randomInt } from "node:crypto";
 import { createServer } from "node:net";
 
 /** Clients' ports of `sordini dev` first; then controllers, replication, and docker-compose.yml. */
-const documented = [9092, 9093, 9094, 9192, 9193, 9194, 9292, 9293, 9294, 29092, 39092, 49092];
+const documented = [
+  9092, 9093, 9094, 9192, 9193, 9194, 9195, 9196, 9292, 9293, 9294, 29092, 39092, 49092,
+];
 
 /** Below the ports that kernels hand out, so that none is taken while a page restarts its node. */
 const range = { from: 10_000, to: 29_000 };

@@ -27,6 +27,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Restart and upgrade": "operations/restart",
     "Back up and restore": "operations/backup",
     "Disk failures": "operations/disk-failures",
+    "Replace a controller": "operations/replace-a-controller",
     "Recover a lost quorum": "recover-a-quorum",
     "Log messages": "operations/log-messages",
   },

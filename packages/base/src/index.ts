@@ -1,6 +1,7 @@
 export * from "./assert.ts";
 export * from "./bytes.ts";
 export * from "./crc32c.ts";
+export * from "./endpoints.ts";
 export * from "./epoch-history.ts";
 export * from "./errors.ts";
 export * from "./fifo.ts";

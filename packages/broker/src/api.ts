@@ -23,6 +23,7 @@ import type {
   QuorumVoters,
   ReplyTo,
 } from "@sordini/metadata";
+import type { DiskSpace } from "@sordini/storage";
 import type { RecordError } from "@sordini/records";
 import type { GroupsApi } from "./groups/api.ts";
 import type { Endpoint } from "./ports.ts";
@@ -87,7 +88,7 @@ export interface BrokerApi {
     caller: Caller,
   ): Promise<readonly ActiveProducer[] | PartitionFailure>;
   /** The log directories of this broker. */
-  describeDirectories(caller: Caller): readonly DirectoryDescription[];
+  describeDirectories(caller: Caller): Promise<readonly DirectoryDescription[]>;
   /**
    * An identity for an idempotent producer: a new one, or the next epoch of `known`. Never rejects.
    * COORDINATOR_LOAD_IN_PROGRESS: not now.
@@ -152,6 +153,8 @@ export interface MetadataView {
   configsOf(resource: ConfigResource): readonly DescribedConfig[] | Failure;
   /** The configs of a topic that overrides none of them. */
   topicDefaults(): readonly DescribedConfig[];
+  /** The name of the controllers' listener: the first of `controller.listener.names`. */
+  readonly controllerListenerName: string;
   /** A setting of this broker that may change at any time: ask each time that it is needed. */
   setting<K extends DynamicKey>(key: K): DynamicValue<K>;
   /** Where a broker listens under a listener name; undefined for one that does not. */
@@ -244,6 +247,8 @@ export interface DirectoryDescription {
   readonly path: string;
   /** False: its disk failed or is full. */
   readonly isOnline: boolean;
+  /** The size of its file system; null if the disk has failed or does not respond. */
+  readonly space: DiskSpace | null;
   readonly logs: readonly (PartitionRef & { readonly sizeBytes: number })[];
 }
 

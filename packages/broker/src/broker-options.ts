@@ -1,4 +1,14 @@
-import type { Clock, Crc32c, LogSink, Millis, NodeId, Rng, Timers, Uuid } from "@sordini/base";
+import type {
+  Clock,
+  ControllerAddress,
+  Crc32c,
+  LogSink,
+  Millis,
+  NodeId,
+  Rng,
+  Timers,
+  Uuid,
+} from "@sordini/base";
 import type { MatchTopics } from "@sordini/coordinators";
 import type { BrokerEndpoint } from "@sordini/metadata";
 import type { RecordInspector } from "@sordini/storage";
@@ -18,7 +28,8 @@ export interface BrokerConfig {
   readonly endpoints: readonly BrokerEndpoint[];
   /** The listener name under which brokers reach each other for replication. */
   readonly replicationListener: string;
-  readonly controllers: readonly NodeId[];
+  /** `controller.quorum.voters`: where to look for the quorum at first. */
+  readonly controllers: readonly ControllerAddress[];
   /** What server.properties says, by key. */
   readonly staticConfigs: ReadonlyMap<string, string>;
   /** `replica.lag.time.max.ms`. */

@@ -212,6 +212,7 @@ export class Broker implements BrokerApi {
     const manager = this.#createManager(logs);
     this.#logs = logs;
     this.#manager = manager;
+    this.#active.setVoters(logs.voters);
     let isNew = logs.brokerEpoch === 0 && [...logs.all()].length === 0;
     const { clusterId, nodeId, incarnationId, endpoints, rack } = config;
     this.#session = new ControllerSession({
@@ -249,6 +250,10 @@ export class Broker implements BrokerApi {
       onNewBrokerEpoch: (brokerEpoch) => {
         logs.recordBrokerEpoch(brokerEpoch);
         this.#receivers.onOwnEpoch();
+      },
+      onVoters: (voters) => {
+        this.#active.setVoters(voters);
+        logs.recordVoters(voters);
       },
       onCaughtUp: () => {
         this.#view.isWhole = true;
@@ -359,7 +364,7 @@ export class Broker implements BrokerApi {
     return isFailure<Led>(led) ? led : led.activeProducers();
   }
 
-  describeDirectories(): readonly DirectoryDescription[] {
+  async describeDirectories(): Promise<readonly DirectoryDescription[]> {
     return this.#logs?.describe() ?? [];
   }
 

@@ -1,4 +1,4 @@
-import type { Millis, NodeId, Offset } from "@sordini/base";
+import type { ControllerAddress, Endpoint, Millis, Offset } from "@sordini/base";
 import type {
   Command,
   CommandReply,
@@ -26,7 +26,7 @@ export interface Peers {
   ): ReceiverStream;
   /** Opens the broker's session with one controller, active or not. */
   openSession(
-    controller: NodeId,
+    controller: ControllerAddress,
     registration: Registration,
     events: SessionEvents,
   ): ControllerSessionStream;
@@ -35,20 +35,24 @@ export interface Peers {
    * Never rejects. NOT_CONTROLLER and BROKER_NOT_AVAILABLE say that the command was not submitted;
    * after REQUEST_TIMED_OUT and NETWORK_EXCEPTION nobody knows.
    */
-  submit(controller: NodeId, command: Command, timeoutMs: Millis): Promise<CommandReply | Redirect>;
-  describeQuorum(controller: NodeId, timeoutMs: Millis): Promise<QuorumDescription | Redirect>;
+  submit(
+    controller: ControllerAddress,
+    command: Command,
+    timeoutMs: Millis,
+  ): Promise<CommandReply | Redirect>;
+  describeQuorum(
+    controller: ControllerAddress,
+    timeoutMs: Millis,
+  ): Promise<QuorumDescription | Redirect>;
   /** Asks one controller to change the voters; errors as those of `submit`. */
   changeQuorum(
-    controller: NodeId,
+    controller: ControllerAddress,
     change: QuorumChange,
     timeoutMs: Millis,
   ): Promise<QuorumVoters | Redirect>;
 }
 
-export interface Endpoint {
-  readonly host: string;
-  readonly port: number;
-}
+export type { Endpoint };
 
 export interface ControllerSessionStream {
   heartbeat(heartbeat: SessionHeartbeat): void;

@@ -92,7 +92,7 @@ export class TestCluster {
           return { listener, host: "broker", port: id };
         }),
         replicationListener,
-        controllers: controllerIds,
+        controllers: controllerIds.map((nodeId) => ({ nodeId, host: "controller", port: nodeId })),
         staticConfigs: new Map(),
         replicaLagMsMax: 1000,
         retentionCheckMs,

@@ -1,4 +1,4 @@
-import { failure, Prng } from "@sordini/base";
+import { type ControllerAddress, failure, Prng } from "@sordini/base";
 import type { Command, CommandReply, Redirect } from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
 import { ActiveController } from "../src/controller/active-controller.ts";
@@ -26,12 +26,14 @@ async function ask(command: Command, answers: readonly (CommandReply | Redirect)
   const time = new VirtualTime();
   const asked: number[] = [];
   const peers = {
-    submit: (node: number) => {
-      asked.push(node);
+    submit: ({ nodeId }: ControllerAddress) => {
+      asked.push(nodeId);
       return Promise.resolve(answers[Math.min(asked.length, answers.length) - 1]);
     },
   } as unknown as Peers;
-  const active = new ActiveController([1, 2, 3]);
+  const active = new ActiveController(
+    [1, 2, 3].map((nodeId) => ({ nodeId, host: "controller", port: nodeId })),
+  );
   const rng = new Prng(1);
   const client = new ControllerClient({ peers, active, clock: time, timers: time, rng });
   let reply: object | undefined;

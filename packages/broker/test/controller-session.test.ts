@@ -39,7 +39,7 @@ describe("the session", () => {
     const waits = () => told("waits for a controller that takes this broker");
     await cluster.time.advance(3_500);
     expect(waits()).toHaveLength(1);
-    const answers = ["101: another one", "102: another one"];
+    const answers = ["101@controller:101: another one", "102@controller:102: another one"];
     expect(waits()[0]?.fields).toMatchObject({ answers });
     await cluster.time.advance(57_000);
     expect(waits().length).toBeLessThan(6);

@@ -79,17 +79,17 @@ export class MemoryNetwork {
       openReplication: (target, hello, events) =>
         this.#openReplication({ from: node, to: target.port }, hello, events),
       openSession: (controller, registration, events) =>
-        this.#openSession({ from: node, to: controller }, registration, events),
+        this.#openSession({ from: node, to: controller.nodeId }, registration, events),
       submit: (controller, command, timeoutMs) => {
         const answer = () => this.#active().answer(command);
-        const asked = this.#ask({ from: node, to: controller }, timeoutMs, answer);
+        const asked = this.#ask({ from: node, to: controller.nodeId }, timeoutMs, answer);
         return asked as Promise<CommandReply | Redirect>;
       },
       describeQuorum: (controller, timeoutMs) => {
         const highWatermark = () => this.#active().entries.length + 1;
         const quorum = { leaderId: controller, leaderEpoch: 1, voters: [], observers: [] };
         const answer = () => ({ ...quorum, highWatermark: highWatermark() });
-        const asked = this.#ask({ from: node, to: controller }, timeoutMs, answer);
+        const asked = this.#ask({ from: node, to: controller.nodeId }, timeoutMs, answer);
         return asked as Promise<QuorumDescription | Redirect>;
       },
       changeQuorum: () => Promise.resolve(this.#redirect()),

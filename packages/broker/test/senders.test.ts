@@ -49,9 +49,13 @@ class World {
   readonly time = new VirtualTime();
   readonly closed: Failure[] = [];
   readonly pushes: ReplicaPush[] = [];
-  readonly view = new ClusterView(clusterId, new ActiveController([101]), {
-    staticConfigs: new Map(),
-  });
+  readonly view = new ClusterView(
+    clusterId,
+    new ActiveController([{ nodeId: 101, host: "controller", port: 1 }]),
+    {
+      staticConfigs: new Map(),
+    },
+  );
   readonly senders = new ReplicationSenders({
     nodeId: 1,
     view: this.view,

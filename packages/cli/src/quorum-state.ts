@@ -20,12 +20,35 @@ export function replacedVoters({ voters, observers }: QuorumDescription): string
     });
 }
 
-/** A sentence if one more voter would let the quorum survive one more failure, and one is there. */
-export function missingVoter({ voters, observers }: QuorumDescription): string | undefined {
-  const id = observers.find((each) => !isDown(each))?.nodeId;
-  if (id === undefined || voters.length % 2 === 1) return undefined;
-  const cure = `\`sordini quorum add ${id}\``;
-  return `there are ${voters.length} voters, and controller ${id} has no vote (${cure})`;
+/**
+ * Returns a sentence if the quorum has fewer voters than it should. Without `wanted`, the number is
+ * inferred from the leader's settings. They may be old, but they still tell whether an even number
+ * was intended, and how many failures the quorum was meant to survive.
+ */
+export function missingVoter(quorum: QuorumDescription, wanted?: number): string | undefined {
+  const count = quorum.voters.length;
+  const observerId = quorum.observers.find((each) => !isDown(each))?.nodeId;
+  const expected = wanted ?? expectedVoterCount(quorum, observerId !== undefined);
+  if (count >= expected) return undefined;
+  const found = count === 1 ? "there is 1 voter" : `there are ${count} voters`;
+  if (observerId !== undefined) {
+    const command = `\`sordini quorum add ${observerId}\``;
+    return `${found}, and controller ${observerId} has no vote (${command})`;
+  }
+  const fix = "start another controller, then `sordini quorum add` it";
+  if (wanted !== undefined) return `${found}, not ${expected} (${fix})`;
+  const accept = `if that is intended, use \`sordini cluster wait --voters ${count}\``;
+  return `${found}, not ${expected} (${fix}; ${accept})`;
+}
+
+function expectedVoterCount(quorum: QuorumDescription, hasObserver: boolean): number {
+  const count = quorum.voters.length;
+  const configured = quorum.configuredVoterCount ?? count;
+  // An even number survives no more failures than one voter less, so it is rarely intended.
+  const isUnfinished = count % 2 === 0 && (hasObserver || count !== configured);
+  // A list that names both a replaced controller and its successor is one longer than the quorum.
+  const configuredOdd = configured % 2 === 0 ? configured - 1 : configured;
+  return Math.max(isUnfinished ? count + 1 : count, configuredOdd);
 }
 
 /** Without a controller nobody is fenced, so that the dead look active and in sync. */

@@ -67,7 +67,7 @@ test("a controller that lost its disk is replaced; then another may be lost (I14
 });
 
 test("what cannot be is said", async () => {
-  const stranger = await run("quorum", "add", "9");
+  const stranger = await run("quorum", "add", "9", "--timeout", "3s");
   expect(stranger.stderr).toContain("controller 9 is not among the observers");
   const nobody = await run("quorum", "remove", "9");
   expect(nobody.stderr).toContain("controller 9 is not one of the voters");

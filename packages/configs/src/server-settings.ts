@@ -73,8 +73,9 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
     type: anyText("list"),
     fallback: null,
     doc:
-      "Where the controllers are, as id@host:port, the same list on every node. At a cluster's " +
-      "first start all of them vote; later `sordini quorum add` and `remove` say who does.",
+      "Controllers as id@host:port. A new cluster needs the same list on every node, and all of " +
+      "them vote. Later the Raft log knows the voters and their addresses, and the list only " +
+      "says where to look for them. A controller's own entry is where other nodes reach it.",
   },
   {
     key: "listeners",

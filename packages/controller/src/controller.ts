@@ -1,15 +1,17 @@
 import {
   bounded,
   type Clock,
+  type ControllerAddress,
   type DirectoryId,
+  type Endpoint,
   failure,
   isFailure,
+  isSameEndpoint,
   type LogSink,
   type Millis,
   type NodeId,
   type Offset,
   type Rng,
-  type Steps,
   type Timer,
   type Timers,
 } from "@sordini/base";
@@ -19,54 +21,62 @@ import {
   decodeBatch,
   decodeRecords,
   emptyImage,
-  encodeImage,
   type Image,
-  joinBatches,
   metadataVersionOf,
   serverConfigValue,
   NewerRecordError,
   newestMetadataVersion,
   type PlanContext,
+  type QuorumChange,
   type QuorumDescription,
   type QuorumVoters,
   type Redirect,
   type Registration,
   replayAll,
   supportedLevelOf,
+  voterEndpointsLevel,
 } from "@sordini/metadata";
 import {
   currentVoters,
   type Entry,
-  isNamedNode,
+  isChanging,
+  isSame,
   type Peer,
   type RaftOptions,
   type Term,
-  type Voter,
-  type VoterChange,
 } from "@sordini/raft";
 import type { BrokerProbe } from "./sessions/absent-brokers.ts";
 import type { SessionHandle, SessionSink } from "./sessions/broker-session.ts";
 import { BrokerSessions } from "./sessions/broker-sessions.ts";
 import type { ControllerConfig } from "./config.ts";
 import { applyEntry } from "./contradiction.ts";
-import { snapshotParts } from "./limits.ts";
+import { encodeInSteps } from "./image-snapshot.ts";
 import { submitInParts } from "./plan/parts.ts";
+import { AddressBook } from "./quorum/address-book.ts";
 import { PeerLevels } from "./quorum/peer-levels.ts";
 import { redirectTo, throttled } from "./plan/answers.ts";
 import { Planner } from "./plan/planner.ts";
 import { describeQuorum } from "./quorum/quorum.ts";
 import { QuorumWatch } from "./quorum/quorum-watch.ts";
-import { RaftNode, type RaftTransport, type StateMachine } from "./raft-node/raft-node.ts";
+import { RaftNode, type StateMachine } from "./raft-node/raft-node.ts";
 import type { OpenedRaftStore } from "./raft-store/open.ts";
 import { whyUnfitToRegister } from "./sessions/registration-checks.ts";
 import type { CommittedLog } from "./sessions/session-feed.ts";
 import { changeVoters } from "./quorum/voter-changes.ts";
+import { movedVoters, voterAddresses } from "./quorum/voter-endpoints.ts";
 import { deafHandle, WaitingSessions } from "./sessions/waiting-sessions.ts";
+
+/** Carries messages between controllers. It may lose and delay them, but never changes them. */
+export interface RaftTransport {
+  send(to: ControllerAddress, message: Uint8Array): void;
+}
 
 export interface ControllerOptions {
   readonly nodeId: NodeId;
-  /** The configured controllers, the same on every node. */
-  readonly bootstrapVoters: readonly Voter[];
+  /** Where this controller listens. The transport advertises the same endpoint. */
+  readonly endpoint: Endpoint | undefined;
+  /** `controller.quorum.voters`: the voters of a new cluster, and later where to look for them. */
+  readonly configuredVoters: readonly ControllerAddress[];
   /** From `openRaftStore`; the controller closes it. */
   readonly opened: OpenedRaftStore;
   readonly transport: RaftTransport;
@@ -99,6 +109,7 @@ export class Controller {
   readonly #options: ControllerOptions;
   readonly #node: RaftNode;
   readonly #watch: QuorumWatch;
+  readonly #addresses: AddressBook;
   readonly #waiting = new WaitingSessions();
   readonly #supportedLevel: number;
   readonly #peerLevels = new PeerLevels();
@@ -112,8 +123,17 @@ export class Controller {
     this.#options = options;
     const { config, supportedLevel = newestMetadataVersion } = options;
     this.#supportedLevel = supportedLevel;
+    const { configuredVoters: configured, transport, clock } = options;
+    const voters = () => currentVoters(this.#node.core);
+    this.#addresses = new AddressBook({ configured, voters, clock });
     this.#node = new RaftNode({
       ...options,
+      bootstrapVoters: configured.map(({ nodeId }) => ({ nodeId, directoryId: null })),
+      send: (to, message) => {
+        for (const { host, port } of this.#addresses.endpointsOf(to)) {
+          transport.send({ nodeId: to.nodeId, host, port }, message);
+        }
+      },
       machine: this.#machine(),
       snapshotInterval: {
         entries: config.snapshotIntervalEntries,
@@ -131,7 +151,7 @@ export class Controller {
       quorum: () => ({
         self: this.#node.self,
         leaderId: this.#node.leader?.nodeId ?? null,
-        voters: currentVoters(this.#node.core),
+        voters: voters(),
       }),
     });
   }
@@ -163,15 +183,34 @@ export class Controller {
     return this.#node.self;
   }
 
+  /** Where this controller listens; undefined if it advertises no endpoint. */
+  get endpoint(): Endpoint | undefined {
+    return this.#options.endpoint;
+  }
+
   /** The Raft node under this controller: to look at, for descriptions and checkers. */
   get raft(): RaftNode {
     return this.#node;
   }
 
-  /** A message from another controller. Throws MalformedError: then close the connection. */
-  receive(from: Peer, message: Uint8Array): void {
+  /**
+   * Handles a message from another controller. `advertised` is where the sender says that it
+   * listens; older versions do not say. Throws MalformedError: then close the connection.
+   */
+  receive(from: Peer, message: Uint8Array, advertised?: Endpoint): void {
+    if (advertised !== undefined) this.#addresses.noteAdvertised(from, advertised);
     this.#node.receive(from, message);
     this.#watch.heard(from);
+    this.#recordEndpoints();
+  }
+
+  /** A connection to that address broke or was refused. */
+  connectionFailed(address: ControllerAddress): void {
+    const { leader } = this.#node;
+    // While several endpoints are tried, some must fail, which says nothing about the leader.
+    const tried = leader === null ? [] : this.#addresses.endpointsOf(leader);
+    this.#addresses.noteConnectionFailed(address);
+    if (tried.every((endpoint) => isSameEndpoint(endpoint, address))) this.peerLost(address.nodeId);
   }
 
   /**
@@ -185,11 +224,6 @@ export class Controller {
   /** A controller has connected, and says which level of metadata.version it reads. */
   peerFound(nodeId: NodeId, supportedLevel: number): void {
     this.#peerLevels.heard(nodeId, supportedLevelOf({ supportedLevel }));
-  }
-
-  /** True where the settings or the log name a controller of that id. */
-  names(nodeId: NodeId): boolean {
-    return isNamedNode(this.#node.core, nodeId);
   }
 
   /**
@@ -247,7 +281,7 @@ export class Controller {
     if (refused === null && leaderId === this.#options.nodeId && !this.#waiting.isFull) {
       return this.#waiting.add(registration, sink);
     }
-    sink.rejected(refused ?? this.#notActive());
+    sink.rejected(refused ?? this.#redirectSession());
     return deafHandle;
   }
 
@@ -255,7 +289,7 @@ export class Controller {
   async describeQuorum(): Promise<QuorumDescription | Redirect> {
     if (this.#leadership === null) return this.#notActive();
     const read = await this.#node.readIndex();
-    const described = describeQuorum(this.#node, this.#node.now);
+    const described = describeQuorum(this.#node, (peer) => this.#endpointOf(peer));
     return read.outcome === "ready" && described !== null ? described : this.#notActive();
   }
 
@@ -265,12 +299,14 @@ export class Controller {
    * once the change is committed, and before `timeoutMs` is over; errors as in voter-changes.ts.
    */
   async changeVoters(
-    change: VoterChange,
+    change: QuorumChange,
     timeoutMs: Millis = Number.POSITIVE_INFINITY,
   ): Promise<QuorumVoters | Redirect> {
     if (this.#leadership === null) return this.#notActive();
     const { nodeId, clock, timers } = this.#options;
-    return changeVoters({ nodeId, node: this.#node, clock, timers, timeoutMs }, change);
+    const quorum = { nodeId, node: this.#node, addresses: this.#addresses };
+    const canRecordEndpoints = metadataVersionOf(this.#image) >= voterEndpointsLevel;
+    return changeVoters({ ...quorum, canRecordEndpoints, clock, timers, timeoutMs }, change);
   }
 
   addVoter(peer: Peer): Promise<QuorumVoters | Redirect> {
@@ -301,6 +337,29 @@ export class Controller {
     return redirectTo(leaderId, `controller ${nodeId} is not the active one: ${who}`);
   }
 
+  /** A broker's settings may not list the active controller, so the response has its endpoint. */
+  #redirectSession(): Redirect {
+    const { leader } = this.#node;
+    const controllerEndpoint = leader === null ? undefined : this.#endpointOf(leader);
+    const redirect = this.#notActive();
+    return controllerEndpoint === undefined ? redirect : { ...redirect, controllerEndpoint };
+  }
+
+  #endpointOf(peer: Peer): Endpoint | undefined {
+    if (isSame(peer, this.self)) return this.#options.endpoint;
+    return this.#addresses.endpointsOf(peer)[0];
+  }
+
+  /** Appends the endpoints of voters that have moved. After a refusal, the next message retries. */
+  #recordEndpoints(): void {
+    const { core } = this.#node;
+    if (this.#leadership === null || isChanging(core)) return;
+    if (metadataVersionOf(this.#image) < voterEndpointsLevel) return;
+    const voters = movedVoters(core, { own: this.#options.endpoint, addresses: this.#addresses });
+    if (voters.length === 0) return;
+    this.#node.changeVoters({ kind: "updateEndpoints", voters }, () => undefined);
+  }
+
   // ------------------------------------------------------------------------------ the applied log
 
   #machine(): StateMachine {
@@ -325,6 +384,7 @@ export class Controller {
       this.#checkLevel();
     }
     this.#leadership?.sessions.pump();
+    this.#recordEndpoints();
   }
 
   #restore(payload: Uint8Array, index: Offset): void {
@@ -362,11 +422,13 @@ export class Controller {
       config,
       probe,
       committed: () => this.#committed(),
+      voters: () => voterAddresses(this.#node.core),
       submit: (command) => planner.submit(command),
     });
     this.#leadership = { term, planner, sessions };
     log.info("this is the active controller", { nodeId, epoch: term });
     if (this.#image === emptyImage) this.#beginAtNewest(planner);
+    this.#recordEndpoints();
     sessions.start();
     this.#waiting.releaseAll((registration, sink) => sessions.open(registration, sink));
     if (config.rebalanceLeaders) this.#rebalanceAfter(config.rebalanceIntervalMs);
@@ -397,7 +459,7 @@ export class Controller {
 
   #sendWaitingAway(): void {
     this.#waiting.releaseAll((_, sink) => {
-      sink.rejected(this.#notActive());
+      sink.rejected(this.#redirectSession());
       return deafHandle;
     });
   }
@@ -417,15 +479,6 @@ export class Controller {
       void this.#submitTo(planner, command);
     });
   }
-}
-
-function* encodeInSteps(image: Image): Steps<Uint8Array> {
-  const parts: Uint8Array[] = [];
-  for (const part of encodeImage(image, snapshotParts)) {
-    parts.push(part);
-    yield;
-  }
-  return joinBatches(parts);
 }
 
 function isOfSession({ kind }: Command): boolean {

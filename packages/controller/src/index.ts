@@ -6,7 +6,7 @@ export { ContradictionError } from "./contradiction.ts";
 export * from "./controller.ts";
 export * from "./limits.ts";
 export * from "./raft-node/raft-codec.ts";
-export type { RaftNode, RaftTransport } from "./raft-node/raft-node.ts";
+export type { RaftNode } from "./raft-node/raft-node.ts";
 export { decodeEntry } from "./raft-store/entry-codec.ts";
 export { entryKey, stateKey } from "./raft-store/keys.ts";
 export { storedClusterId } from "./raft-store/slots.ts";

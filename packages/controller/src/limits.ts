@@ -66,3 +66,7 @@ export const partitionsPerPartMax = 500;
 export const recoveryEpochGap = 10_000;
 /** The same for producer ids. */
 export const recoveryProducerIdGap = 100_000_000;
+/** Advertised endpoints of other controllers that a controller remembers. */
+export const advertisedEndpointsMax = 256;
+/** After a connection to an advertised endpoint fails, the other endpoints are tried this long. */
+export const endpointFallbackMs = 10_000;

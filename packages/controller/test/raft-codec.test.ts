@@ -42,6 +42,7 @@ const messages: readonly Message[] = [
   { kind: "snapshotChunkReply", term: 10, snapshot: last, position: -1 },
   { kind: "timeoutNow", term: 10 },
   { kind: "observe", term: 10 },
+  { kind: "observeReply", term: 10, leaderId: 4, leaderEndpoint: { host: "::1", port: 9093 } },
 ];
 
 const addressed: readonly Addressed[] = messages.flatMap((message) =>

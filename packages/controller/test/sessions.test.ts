@@ -65,7 +65,12 @@ describe("registration", () => {
     await world.time.runUntil(() => broker.brokerEpoch > 0);
     broker.heartbeat({ metadataOffset: 1 });
     await world.time.runUntil(() => broker.replies.length > 0);
-    expect(broker.replies.at(-1)).toEqual({ fenced: true, mayShutDown: false, leadershipsLeft: 0 });
+    expect(broker.replies.at(-1)).toEqual({
+      fenced: true,
+      mayShutDown: false,
+      leadershipsLeft: 0,
+      voters: [],
+    });
     broker.drain();
     await world.time.runUntil(() => broker.image.brokers.has(1));
     broker.heartbeat({ wantsUnfenced: false });

@@ -2,7 +2,7 @@ import { isFailure } from "@sordini/base";
 import type { Command } from "@sordini/metadata";
 import type { Peer } from "@sordini/raft";
 import { describe, expect, test } from "vitest";
-import { voterChangeWaitMs } from "../src/limits.ts";
+import { newVoterWaitMs, voterChangeWaitMs } from "../src/limits.ts";
 import { type Node, resolved, World } from "./world.ts";
 
 /** A change of the metadata that needs no broker. */
@@ -73,7 +73,7 @@ describe("voters that change (I10)", () => {
   });
 
   test("a new controller joins: it follows, is added, and may lead", async () => {
-    const world = await World.started({ controllers: 1, spares: 1 });
+    const world = await World.started({ controllers: 1, spares: 1, supportedLevel: 2 });
     await commits(world, "1");
     expect(await add(world, world.node(2).controller.self)).toMatchObject({
       voters: [{ nodeId: 1 }, { nodeId: 2 }],
@@ -100,7 +100,7 @@ describe("voters that change (I10)", () => {
   });
 
   test("changes that are asked for together are made one after the other", async () => {
-    const world = await World.started({ controllers: 1, spares: 2 });
+    const world = await World.started({ controllers: 1, spares: 2, supportedLevel: 2 });
     const { controller } = await world.active();
     const peers = [world.node(2), world.node(3)].map((node) => node.controller.self);
     const replies = Promise.all(peers.map((peer) => controller.addVoter(peer)));
@@ -110,7 +110,7 @@ describe("voters that change (I10)", () => {
 
   test("voters that changed survive the loss of all processes, also behind snapshots", async () => {
     const config = { snapshotIntervalEntries: 5 };
-    const world = await World.started({ controllers: 1, spares: 2, config });
+    const world = await World.started({ controllers: 1, spares: 2, supportedLevel: 2, config });
     await add(world, world.node(2).controller.self);
     await add(world, world.node(3).controller.self);
     for (let i = 0; i < 20; i++) await commits(world, `${i}`);
@@ -148,7 +148,7 @@ describe("what is refused", () => {
     const reply = await add(world, { nodeId: 9, directoryId: "d" });
     expect(reply).toMatchObject({ error: "REQUEST_TIMED_OUT" });
     expect(reply).toHaveProperty("message", expect.stringContaining("is not among the observers"));
-    expect(world.time.monotonicMs() - before).toBeLessThan(voterChangeWaitMs + 500);
+    expect(world.time.monotonicMs() - before).toBeLessThan(newVoterWaitMs + 500);
   });
 
   test("a node that was just started is waited for until it comes, if it is named", async () => {

@@ -1,5 +1,13 @@
-import { assert, crc32c, isFailure, type LogSink, type NodeId, Prng } from "@sordini/base";
-import type { Message, Peer, RaftOptions, Voter } from "@sordini/raft";
+import {
+  assert,
+  type ControllerAddress,
+  crc32c,
+  isFailure,
+  type LogSink,
+  type NodeId,
+  Prng,
+} from "@sordini/base";
+import type { Message, Peer, RaftOptions } from "@sordini/raft";
 import { MemoryKeyValueStorePlace } from "@sordini/storage/testing";
 import { type ControllerConfig, defaultControllerConfig } from "../src/config.ts";
 import { Controller } from "../src/controller.ts";
@@ -24,7 +32,7 @@ const raft: RaftOptions = {
 
 export interface WorldOptions {
   readonly controllers?: number;
-  /** Nodes that start later, with settings that name them, too (docs/adr/0014). */
+  /** Nodes that start later. Only their own settings name them (docs/adr/0031). */
   readonly spares?: number;
   readonly seed?: number;
   readonly config?: Partial<ControllerConfig>;
@@ -38,12 +46,14 @@ export class World {
   readonly nodes: readonly Node[];
   /** Ports at which nothing listens any more. */
   readonly refusing = new Set<number>();
+  /** Hosts that can send but not receive. */
+  readonly unreachableHosts = new Set<string>();
   readonly #cut = new Set<NodeId>();
 
   constructor(options: WorldOptions = {}) {
     const { controllers = 3, spares = 0, seed = 1, config = {}, supportedLevel = 1 } = options;
     const ids = Array.from({ length: controllers + spares }, (_, i) => i + 1);
-    const voters = ids.map((nodeId): Voter => ({ nodeId, directoryId: null }));
+    const voters = ids.map((nodeId) => ({ nodeId, host: `host-${nodeId}`, port: 9093 }));
     this.nodes = ids.map(
       (nodeId) =>
         new Node(this, {
@@ -93,15 +103,21 @@ export class World {
     this.#cut.clear();
   }
 
-  deliver({ from, to, bytes }: { from: Peer; to: NodeId; bytes: Uint8Array }): void {
-    checkSynced(this.node(from.nodeId), decodeMessage(bytes).message);
-    const receiver = this.node(to);
+  deliver({ from, to, bytes }: { from: Peer; to: ControllerAddress; bytes: Uint8Array }): void {
+    const sender = this.node(from.nodeId);
+    checkSynced(sender, decodeMessage(bytes).message);
+    const advertised = { host: sender.address.host, port: sender.address.port };
+    const receiver = this.node(to.nodeId);
     const incarnation = receiver.incarnation;
     this.time.schedule(0.2, () => {
-      if (this.#cut.has(from.nodeId) || this.#cut.has(to)) return;
+      if (this.#cut.has(from.nodeId) || this.#cut.has(to.nodeId)) return;
+      if (to.host !== receiver.address.host || this.unreachableHosts.has(to.host)) {
+        if (sender.running) sender.controller.connectionFailed(to);
+        return;
+      }
       if (receiver.running && receiver.incarnation === incarnation) {
         receiver.controller.peerFound(from.nodeId, this.node(from.nodeId).supportedLevel);
-        receiver.controller.receive(from, bytes);
+        receiver.controller.receive(from, bytes, advertised);
       }
     });
   }
@@ -128,7 +144,7 @@ function checkSynced({ id, files }: Node, message: Message): void {
 interface NodeOptions {
   readonly nodeId: NodeId;
   readonly seed: number;
-  readonly voters: readonly Voter[];
+  readonly voters: readonly ControllerAddress[];
   readonly config: ControllerConfig;
   readonly supportedLevel: number;
 }
@@ -142,6 +158,10 @@ export class Node {
   place: MemoryKeyValueStorePlace;
   files: MemoryRaftFiles;
   incarnation = 0;
+  /** Where it listens. */
+  address: ControllerAddress;
+  /** `controller.quorum.voters`, for the next start. */
+  configuredVoters: readonly ControllerAddress[];
   /** Another version of Sordini is started the next time. */
   supportedLevel: number;
   failure: unknown = null;
@@ -152,6 +172,8 @@ export class Node {
     this.id = options.nodeId;
     this.#world = world;
     this.#options = options;
+    this.address = { nodeId: this.id, host: `host-${this.id}`, port: 9093 };
+    this.configuredVoters = options.voters;
     this.supportedLevel = options.supportedLevel;
     [this.place, this.files] = this.#newDisk();
   }
@@ -166,7 +188,7 @@ export class Node {
   }
 
   async start(): Promise<void> {
-    const { nodeId, seed, voters, config } = this.#options;
+    const { nodeId, seed, config } = this.#options;
     const { time } = this.#world;
     this.incarnation += 1;
     const rng = new Prng(seed * 1_000 + this.incarnation);
@@ -183,7 +205,8 @@ export class Node {
     assert(!isFailure(opened), "the store was refused");
     const controller: Controller = new Controller({
       nodeId,
-      bootstrapVoters: voters,
+      endpoint: { host: this.address.host, port: this.address.port },
+      configuredVoters: this.configuredVoters,
       opened,
       transport: {
         send: (to, bytes) => this.#world.deliver({ from: controller.self, to, bytes }),

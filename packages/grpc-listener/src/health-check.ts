@@ -1,8 +1,8 @@
 import { type ServiceError, status as statusCode } from "@grpc/grpc-js";
-import type { Endpoint } from "@sordini/broker";
+import { type Endpoint, formatEndpoint } from "@sordini/base";
 import { grpc, healthService, toCallError } from "@sordini/rpc";
 import { identify, type NodeIdentity } from "./identify.ts";
-import { addressOf, callOnce } from "./one-call.ts";
+import { callOnce } from "./one-call.ts";
 
 export type { NodeRole } from "./identify.ts";
 
@@ -18,7 +18,7 @@ export async function checkHealth(
   expected: NodeIdentity,
   timeoutMs: number,
 ): Promise<string | null> {
-  const address = addressOf(endpoint);
+  const address = formatEndpoint(endpoint);
   try {
     const found = await identify(endpoint, timeoutMs);
     const stranger = differenceOf(expected, found);

@@ -99,3 +99,5 @@ export const requestTimeoutMsMax = 300_000;
 export const groupCallMs = 5_000;
 /** A member with so many answers that have not left asks without reading them. */
 export const sessionAnswersUnsentMax = 8;
+/** Addresses of other controllers to which a controller keeps connections. */
+export const raftLinksMax = 128;

@@ -7,7 +7,7 @@ import { serving } from "./serving.ts";
 
 const command: Command = { kind: "finalizeMetadataVersion", level: 2 };
 
-async function ask(asked: Command, controllerId = 1) {
+async function ask(asked: Command) {
   const server = new GrpcServer();
   const { finalizeMetadataVersion } = adminService;
   const refusal = toServiceError({ errorCode: 41, message: "ask 3", controllerId: 3 });
@@ -16,9 +16,9 @@ async function ask(asked: Command, controllerId = 1) {
     { finalizeMetadataVersion: () => Promise.reject(refusal) },
   );
   using place = await serving(server);
-  const peers = createGrpcPeers(new Map([[1, { host: "127.0.0.1", port: place.port }]]));
+  const peers = createGrpcPeers();
   try {
-    return await peers.submit(controllerId, asked, 5_000);
+    return await peers.submit({ nodeId: 1, host: "127.0.0.1", port: place.port }, asked, 5_000);
   } finally {
     peers.close();
   }
@@ -31,7 +31,6 @@ describe("a command that is sent to a controller", () => {
   });
 
   test("that cannot be sent is a mistake of ours, and no answer", async () => {
-    await expect(ask(command, 7)).rejects.toThrow("controller 7 is not in controller.quorum");
     const nonsense = { kind: "deleteTopics", names: [null], topicIds: [] } as unknown as Command;
     await expect(ask(nonsense)).rejects.toThrow(TypeError);
   });

@@ -119,7 +119,7 @@ check(unregisterBroker, {
 });
 
 check(finalizeMetadataVersion, {
-  command: { kind: "finalizeMetadataVersion", level: 0 },
+  command: { kind: "finalizeMetadataVersion", level: 0, validateOnly: true },
   reply: { kind: "finalizeMetadataVersion", level: 3 },
 });
 

@@ -230,6 +230,8 @@ export interface FinalizeMetadataVersion {
   readonly kind: "finalizeMetadataVersion";
   /** 0: the newest that the active controller knows; it says which one. */
   readonly level: number;
+  /** True: check everything and change nothing. */
+  readonly validateOnly?: boolean;
 }
 
 export interface FinalizeMetadataVersionReply {

@@ -26,8 +26,11 @@ export const levelOfKind: Readonly<Record<RecordKind, number>> = {
   featureLevel: 1,
 };
 
+/** From this level on, voter sets in the Raft log may carry endpoints (docs/adr/0031). */
+export const voterEndpointsLevel = 2;
+
 /** The highest level that this version of Sordini reads. */
-export const newestMetadataVersion = Math.max(...Object.values(levelOfKind));
+export const newestMetadataVersion = Math.max(voterEndpointsLevel, ...Object.values(levelOfKind));
 
 /** The finalized level; 1 where none was, as in every log that 0.1 wrote. */
 export function metadataVersionOf({ features }: Image): number {

@@ -1,6 +1,8 @@
 import type {
   BrokerEpoch,
+  ControllerAddress,
   DirectoryId,
+  Endpoint,
   Failure,
   Millis,
   NodeId,
@@ -15,6 +17,8 @@ import type {
 /** A failure that may know the active controller (-1: unknown). */
 export interface Redirect extends Failure {
   readonly controllerId: NodeId;
+  /** Where that controller listens. Only a rejected session carries it. */
+  readonly controllerEndpoint?: Endpoint;
 }
 
 export interface Registration {
@@ -64,6 +68,8 @@ export interface HeartbeatReply {
   readonly mayShutDown: boolean;
   /** While it shuts down; otherwise 0: to count them at each heartbeat would cost their number. */
   readonly leadershipsLeft: number;
+  /** The voters whose endpoints are in the Raft log; absent or empty before metadata.version 2. */
+  readonly voters?: readonly ControllerAddress[];
 }
 
 export interface QuorumDescription {
@@ -72,11 +78,15 @@ export interface QuorumDescription {
   readonly highWatermark: Offset;
   readonly voters: readonly QuorumReplica[];
   readonly observers: readonly QuorumReplica[];
+  /** How many controllers the leader's `controller.quorum.voters` lists; 0 from older versions. */
+  readonly configuredVoterCount: number;
 }
 
 export interface QuorumReplica {
   readonly nodeId: NodeId;
   readonly directoryId: DirectoryId;
+  /** Where it listens, as far as the leader knows. */
+  readonly endpoint: Endpoint | null;
   readonly logEnd: Offset;
   /** Milliseconds since the leader last heard of it; 0 for the leader itself, -1 for never. */
   readonly lastContactMs: Millis;
@@ -94,6 +104,8 @@ export interface QuorumVoter {
 export interface QuorumChange {
   readonly kind: "addVoter" | "removeVoter";
   readonly peer: QuorumVoter;
+  /** If there are any, a controller is added only if it advertises one of these endpoints. */
+  readonly expectedEndpoints?: readonly Endpoint[];
 }
 
 /** The voters after a change. */

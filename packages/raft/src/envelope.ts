@@ -1,19 +1,15 @@
-import type { NodeId } from "@sordini/base";
 import { termMax } from "./limits.ts";
 import type { RaftState } from "./state.ts";
 import { currentVoters } from "./state.ts";
-import { isMember, isPinned, isSame } from "./voters.ts";
-import type { Input, Message, Peer, Voter } from "./types.ts";
+import { isPinned, isSame } from "./voters.ts";
+import type { Input, Message, Voter } from "./types.ts";
 
-// Who is believed (docs/adr/0021). A message is judged by its envelope first: from whom, and to
-// whom. Anybody may ask to observe, and changes nothing by it. Whatever else arrives must name this
-// node by its directory, which only those know that hold the log or are fed from it; and to lead,
-// its sender must be somebody whom the log or the settings name, or whom this node elected itself.
+// Which messages are trusted (docs/adr/0021, docs/adr/0031). A message is checked by its envelope
+// first. Any node may ask to observe, which changes nothing. Every other message must name this
+// node's directory, which only nodes that hold the log, or that this node has contacted, can know.
 //
-// The settings are needed where our log is older than an election: the voters may have changed
-// since, and the leader be one that our log does not know yet. They name nodes, not directories, so
-// that a leader with a new disk is believed as well; that it knows our directory shows that it has
-// the log.
+// A leader need not be in this node's log or settings: voters may have been added while this node
+// was down, and it can learn of them only by following the leader.
 
 type Received = Extract<Input, { kind: "message" }>;
 
@@ -29,10 +25,6 @@ export function whyNotBelieved(state: RaftState, { from, to, message }: Received
     case "preVote":
     case "vote":
       return null;
-    case "append":
-    case "snapshotChunk":
-    case "timeoutNow":
-      return whyNotLeader(state, from) ?? whyNotAddressed(to);
     default:
       return whyNotAddressed(to);
   }
@@ -49,21 +41,6 @@ export function isQuestionOfVoter(state: RaftState, to: Voter): boolean {
 
 function whyNotAddressed({ directoryId }: Voter): string | null {
   return directoryId === null ? "it does not name the directory that it is for" : null;
-}
-
-/** True where the settings or any set of the log name that node. */
-export function isNamedNode({ log, bootstrapVoters }: RaftState, nodeId: NodeId): boolean {
-  const sets = [bootstrapVoters, ...log.voters.entries.map(({ voters }) => voters)];
-  return sets.some((voters) => voters.some((voter) => voter.nodeId === nodeId));
-}
-
-function whyNotLeader({ log, bootstrapVoters, disk }: RaftState, from: Peer): string | null {
-  const { vote } = disk.hardState;
-  if (vote !== null && isSame(vote, from)) return null;
-  if (bootstrapVoters.some((voter) => voter.nodeId === from.nodeId)) return null;
-  if (log.voters.entries.some(({ voters }) => isMember(voters, from))) return null;
-  const who = `node ${from.nodeId} with directory ${from.directoryId}`;
-  return `${who} is named neither by the log nor by the settings, and cannot lead`;
 }
 
 /** Why a leader's message says what cannot be; null: it is sound. */

@@ -5,7 +5,7 @@ import type { Leader, Progress } from "./roles.ts";
 import { currentTerm, currentVoters } from "./state.ts";
 import type { RaftState } from "./state.ts";
 import { isMember, isSame, peerKey } from "./voters.ts";
-import type { ChangeAnswer, ChangeRefusal, Voter, VoterChange } from "./types.ts";
+import type { ChangeAnswer, ChangeRefusal, EndpointUpdate, Voter, VoterChange } from "./types.ts";
 import type { Work } from "./work.ts";
 
 // Changes of the voter set (thesis, chapter 4; KIP-853; I10). One voter at a time: then a majority
@@ -23,12 +23,33 @@ export function leaderChangeVoters(work: Work, role: Leader, change: VoterChange
   return { accepted: true, term: currentTerm(state), index };
 }
 
+/**
+ * Appends the current voter set with new endpoints. The members stay the same, but the entry is a
+ * voter set like any other, so it waits for the same conditions as a change of members.
+ */
+export function leaderUpdateEndpoints(
+  work: Work,
+  role: Leader,
+  update: EndpointUpdate,
+): ChangeAnswer {
+  const { state } = work;
+  const reason = refusalNow(state, role);
+  if (reason !== null) return { accepted: false, refusal: { reason, leader: state.self } };
+  const voters = currentVoters(state).map(
+    (voter) => update.voters.find((moved) => isSame(voter, moved)) ?? voter,
+  );
+  const index = work.create([{ kind: "voters", voters }]);
+  return { accepted: true, term: currentTerm(state), index };
+}
+
 type Reason = ChangeRefusal["reason"];
 
-function votersAfter(voters: readonly Voter[], { kind, peer }: VoterChange): readonly Voter[] {
+function votersAfter(voters: readonly Voter[], change: VoterChange): readonly Voter[] {
+  const { kind, peer, endpoint } = change;
   const others = voters.filter((voter) => !isSame(voter, peer));
   if (kind === "removeVoter") return others;
-  return [...others, peer].toSorted((a, b) => a.nodeId - b.nodeId);
+  const added = endpoint === undefined ? peer : { ...peer, endpoint };
+  return [...others, added].toSorted((a, b) => a.nodeId - b.nodeId);
 }
 
 /** Whatever the change: is this the time for one? */

@@ -4,6 +4,7 @@ import { candidateReply } from "./candidate.ts";
 import { becomeFollower, followerAppend, followLeader } from "./follower.ts";
 import { leaderAdvance, leaderObserve } from "./leader.ts";
 import { progressAccepted, progressChunkReply, progressRejected } from "./follower-progress.ts";
+import { noteLeaderHint, redirectObserver } from "./observing.ts";
 import { prospectiveReply } from "./prospective.ts";
 import type { Transition } from "./roles.ts";
 import { isQuestionOfVoter, whyNotBelieved, whyUnsound } from "./envelope.ts";
@@ -41,6 +42,9 @@ export function receive(work: Work, received: Received): Transition | null {
       return receiveFromLeader(work, from, message);
     case "observe":
       return receiveObserve(work, from);
+    case "observeReply":
+      noteLeaderHint(work, message);
+      return null;
     case "preVote":
     case "vote":
       if (isQuestionOfVoter(state, to)) answerQuestion(work, from, message);
@@ -112,6 +116,7 @@ function idOf({ index, term }: { readonly index: number; readonly term: number }
 function receiveObserve(work: Work, from: Peer): null {
   const { role } = work.state;
   if (role.kind === "leader") leaderObserve(work, role, from);
+  else redirectObserver(work, from);
   return null;
 }
 

@@ -13,6 +13,8 @@ export interface RaftState {
   canVote: boolean;
   /** Where a node that is no voter asks for the log, besides the voters that it knows. */
   readonly bootstrapVoters: readonly Voter[];
+  /** The leader that a follower has named since this node last asked to observe. */
+  leaderHint: Voter | null;
   readonly options: RaftOptions;
   readonly random: Rng;
   readonly log: LogView;
@@ -38,6 +40,7 @@ export function createRaft(start: RaftStart): RaftState {
     self: start.self,
     canVote: start.canVote,
     bootstrapVoters: start.bootstrapVoters,
+    leaderHint: null,
     options,
     random: start.random,
     log,

@@ -13,7 +13,7 @@ import {
   leaderTransfer,
   leaderWakeAt,
 } from "./leader.ts";
-import { hasLeft, leaderChangeVoters } from "./membership.ts";
+import { hasLeft, leaderChangeVoters, leaderUpdateEndpoints } from "./membership.ts";
 import { becomeProspective, prospectiveTick } from "./prospective.ts";
 import { requestRead } from "./reads.ts";
 import { receive } from "./receive.ts";
@@ -21,7 +21,14 @@ import type { Transition } from "./roles.ts";
 import { snapshotFailed, snapshotLoaded, snapshotWritten } from "./snapshots.ts";
 import { knownLeader } from "./state.ts";
 import type { RaftState } from "./state.ts";
-import type { IndexRange, Input, Output } from "./types.ts";
+import type {
+  ChangeAnswer,
+  EndpointUpdate,
+  IndexRange,
+  Input,
+  Output,
+  VoterChange,
+} from "./types.ts";
 import { Work } from "./work.ts";
 
 /**
@@ -83,17 +90,21 @@ function handle(work: Work, input: Input): Transition | null {
       return role.kind === "leader" ? leaderResign(work, role, "it resigned") : null;
     case "addVoter":
     case "removeVoter":
-      work.changed =
-        role.kind === "leader"
-          ? leaderChangeVoters(work, role, input)
-          : {
-              accepted: false,
-              refusal: { reason: "notLeader", leader: knownLeader(work.state) },
-            };
+    case "updateEndpoints":
+      work.changed = changeVoters(work, input);
       return null;
     default:
       return unreachable(input);
   }
+}
+
+function changeVoters(work: Work, change: VoterChange | EndpointUpdate): ChangeAnswer {
+  const { role } = work.state;
+  if (role.kind !== "leader") {
+    return { accepted: false, refusal: { reason: "notLeader", leader: knownLeader(work.state) } };
+  }
+  if (change.kind === "updateEndpoints") return leaderUpdateEndpoints(work, role, change);
+  return leaderChangeVoters(work, role, change);
 }
 
 function tick(work: Work): Transition | null {

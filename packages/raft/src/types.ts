@@ -1,4 +1,4 @@
-import type { DirectoryId, EpochStart, Millis, NodeId, Rng } from "@sordini/base";
+import type { DirectoryId, Endpoint, EpochStart, Millis, NodeId, Rng } from "@sordini/base";
 
 // What goes into `step` and what comes out. The core knows the log only as (index, term) pairs and
 // voter sets; payloads and snapshot bytes pass through it unread. Section numbers are those of the
@@ -23,6 +23,11 @@ export interface Peer {
 export interface Voter {
   readonly nodeId: NodeId;
   readonly directoryId: DirectoryId | null;
+  /**
+   * Where the voter listens (KIP-853). It is not part of the voter's identity, and the core only
+   * passes it on. It is absent until a leader has recorded it.
+   */
+  readonly endpoint?: Endpoint;
 }
 
 /** A position in a log and the term that wrote it. Equal pairs mean equal prefixes (I3). */
@@ -165,6 +170,14 @@ export interface ObserveMessage {
   readonly term: Term;
 }
 
+/** A follower tells a node that asked to observe where the leader is. The term is only a hint. */
+export interface ObserveReply {
+  readonly kind: "observeReply";
+  readonly term: Term;
+  readonly leaderId: NodeId;
+  readonly leaderEndpoint: Endpoint;
+}
+
 /** A message as it travels and arrives. */
 export type Message =
   | PreVoteMessage
@@ -177,7 +190,8 @@ export type Message =
   | SnapshotChunkMessage
   | SnapshotChunkReply
   | TimeoutNowMessage
-  | ObserveMessage;
+  | ObserveMessage
+  | ObserveReply;
 
 // ------------------------------------------------------------------------------------------ inputs
 
@@ -230,12 +244,22 @@ export type Input =
   /** Stop leading (shutdown): the most advanced voter is told to campaign. */
   | { readonly kind: "resign" }
   /** Answered in `output.changed`. */
-  | VoterChange;
+  | VoterChange
+  | EndpointUpdate;
+
+/** Records new endpoints for voters. The members of the set stay the same (KIP-853). */
+export interface EndpointUpdate {
+  readonly kind: "updateEndpoints";
+  /** The voters that have moved. Those that are not members are ignored. */
+  readonly voters: readonly Voter[];
+}
 
 /** One change of the voter set: a node with exactly that directory joins or leaves (I10, I14). */
 export interface VoterChange {
   readonly kind: "addVoter" | "removeVoter";
   readonly peer: Peer;
+  /** The endpoint to record for a voter that is added. */
+  readonly endpoint?: Endpoint | undefined;
   /**
    * Only voters that have answered since then count for the next set's majority: one that has just
    * died seems to keep up for an election timeout.
@@ -373,7 +397,7 @@ export interface Output {
   readonly committed: IndexRange | null;
   /** Answer to the `propose` of the same step. */
   readonly proposed: ProposalAnswer | null;
-  /** Answer to the `addVoter` or `removeVoter` of the same step. */
+  /** Answer to the `addVoter`, `removeVoter` or `updateEndpoints` of the same step. */
   readonly changed: ChangeAnswer | null;
   readonly reads: readonly ReadAnswer[];
   readonly received: ReceivedChunk | null;
@@ -434,8 +458,8 @@ export interface VotersAt {
 export interface RaftStart {
   readonly self: Peer;
   /**
-   * The configured controllers: the voter set before the log holds one, the same on every node.
-   * Give directory ids where they are known, null where not.
+   * The configured controllers. They are the voter set until the log holds one, and must be the
+   * same on every node of a new cluster. Give directory ids where they are known, null where not.
    */
   readonly bootstrapVoters: readonly Voter[];
   readonly recovered: Recovered;

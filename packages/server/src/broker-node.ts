@@ -50,7 +50,6 @@ import { ServerError } from "./server-error.ts";
 export interface BrokerNodeOptions {
   readonly config: ServerConfig;
   readonly clusterId: Uuid;
-  readonly controllers: ReadonlyMap<number, Endpoint>;
   readonly rng: Rng;
   readonly log: ServerLog;
   readonly reception: Reception;
@@ -96,7 +95,7 @@ export class BrokerNode {
    * that is `ready`. Throws ServerError for what a user can mend.
    */
   static async start(options: BrokerNodeOptions): Promise<BrokerNode> {
-    const { config, controllers, log, reception } = options;
+    const { config, log, reception } = options;
     // The broker learns its ports before it exists: services answer once it has started.
     const { brokerListeners, ownListener } = config;
     const opened = ownListener === null ? brokerListeners : [...brokerListeners, ownListener];
@@ -108,7 +107,7 @@ export class BrokerNode {
       listeners.filter(({ name }) => name === config.replicationListener),
       log,
     );
-    const peers = createGrpcPeers(controllers, log);
+    const peers = createGrpcPeers(log);
     const health = new Health();
     const { promise: ready, resolve: onReady } = Promise.withResolvers<void>();
     const onFencing = (fenced: boolean): void => {
@@ -185,7 +184,7 @@ function createBroker(
   options: BrokerNodeOptions,
   { peers, listeners, onFencing }: BrokerSurroundings,
 ): Broker {
-  const { config, clusterId, controllers, rng, log, reception } = options;
+  const { config, clusterId, rng, log, reception } = options;
   const { onFailed, onWantsRestart } = options;
   const { replicationListener } = config;
   assert(replicationListener !== null, "a broker has a listener for replication");
@@ -200,7 +199,7 @@ function createBroker(
         advertised === null ? [] : [{ listener: name, ...advertised }],
       ),
       replicationListener,
-      controllers: [...controllers.keys()],
+      controllers: config.voters,
       staticConfigs: config.settings,
       replicaLagMsMax: config.number("replica.lag.time.max.ms"),
       produceInFlightBytesMax: config.number("sordini.produce.in.flight.bytes"),

@@ -1,4 +1,11 @@
-import { type Failure, isFailure, type LogSink, type Rng, type Uuid } from "@sordini/base";
+import {
+  type Failure,
+  isFailure,
+  isValidEndpoint,
+  type LogSink,
+  type Rng,
+  type Uuid,
+} from "@sordini/base";
 import type { Endpoint } from "@sordini/broker";
 import {
   ContradictionError,
@@ -49,7 +56,6 @@ export interface ControllerNodeOptions {
   readonly clusterId: Uuid;
   /** Folder of the Raft log. */
   readonly directory: string;
-  readonly controllers: ReadonlyMap<number, Endpoint>;
   readonly rng: Rng;
   readonly log: LogSink;
   readonly reception: Reception;
@@ -76,18 +82,17 @@ export class ControllerNode {
 
   /** Opens the Raft log, listens, joins the quorum. Throws ServerError for what a user can mend. */
   static async start(options: ControllerNodeOptions): Promise<ControllerNode> {
-    const { config, clusterId, log, controllers, reception } = options;
+    const { config, clusterId, log, reception } = options;
     const opened = await openStore(options);
     const { directoryId } = opened.store;
     tellOfDamage(options, opened);
     const { nodeId } = config;
-    const onPeerLost = (peer: number): void => controller.peerLost(peer);
     const transport = new GrpcRaftTransport({
       clusterId,
       nodeId,
       directoryId,
-      controllers,
-      onPeerLost,
+      endpoint: advertisedEndpoint(config),
+      onConnectionFailed: (address) => controller.connectionFailed(address),
       log,
     });
     const controller: Controller = createController(options, { opened, transport });
@@ -109,8 +114,7 @@ export class ControllerNode {
         raftHandlers({
           clusterId,
           nodeId,
-          receive: (from, message) => controller.receive(from, message),
-          isNamed: (peer) => controller.names(peer),
+          receive: (from, message, advertised) => controller.receive(from, message, advertised),
           onPeerFound: ({ nodeId: peer }, supportedLevel) => {
             controller.peerFound(peer, supportedLevel);
             transport.peerFound(peer);
@@ -132,6 +136,15 @@ export class ControllerNode {
     this.#transport.close();
     closeListeners(this.#listeners);
   }
+}
+
+/**
+ * Where other nodes reach this controller: its own entry in `controller.quorum.voters`. There is
+ * none for a single node whose port the kernel chooses.
+ */
+function advertisedEndpoint({ voters, nodeId }: ServerConfig): Endpoint | undefined {
+  const own = voters.find((voter) => voter.nodeId === nodeId);
+  return own !== undefined && isValidEndpoint(own) ? { host: own.host, port: own.port } : undefined;
 }
 
 /** What a newer version wrote is nothing for this one: ServerError says so. */
@@ -201,7 +214,7 @@ export function whyStopped(error: unknown): string {
 }
 
 function createController(
-  { config, controllers, rng, log, onFailed }: ControllerNodeOptions,
+  { config, rng, log, onFailed }: ControllerNodeOptions,
   {
     opened,
     transport,
@@ -210,7 +223,8 @@ function createController(
   const electionMs = config.number("controller.quorum.election.timeout.ms");
   return new Controller({
     nodeId: config.nodeId,
-    bootstrapVoters: [...controllers.keys()].map((nodeId) => ({ nodeId, directoryId: null })),
+    endpoint: advertisedEndpoint(config),
+    configuredVoters: config.voters,
     opened,
     transport,
     probe: connectionProbe,

@@ -79,6 +79,11 @@ export class NodeFiles implements Files {
     return bavail * bsize;
   }
 
+  async totalBytes(directory: string): Promise<number> {
+    const { blocks, bsize } = await translated(directory, () => fs.promises.statfs(directory));
+    return blocks * bsize;
+  }
+
   async syncDirectory(directory: string): Promise<void> {
     if (process.platform === "win32") return; // cannot be opened there; NTFS journals its entries
     await translated(directory, async () => {

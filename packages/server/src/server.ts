@@ -68,10 +68,7 @@ async function startIn(
   const clusterId = await withoutStack(() => findClusterId({ config, rng, log, reception, stop }));
   if (clusterId === null) return null;
   if (config.isBroker) await refuseLogs(config, clusterId);
-  const controllers = new Map(
-    config.voters.map(({ nodeId, host, port }) => [nodeId, { host, port }] as const),
-  );
-  const shared = { config, clusterId, controllers, rng, log, reception, onFailed };
+  const shared = { config, clusterId, rng, log, reception, onFailed };
   const controller = config.isController
     ? await ControllerNode.start({ ...shared, directory: folders.metadata })
     : null;

@@ -38,6 +38,7 @@ function setting(nodeId: number, pattern: RegExp): string {
 
 const clusterId = () => setting(1, /^sordini\.cluster\.id=(.*)$/m);
 const controllerAt = (nodeId: number) => ({
+  nodeId,
   host: "127.0.0.1",
   port: Number(setting(nodeId, /^listeners=.*CONTROLLER:\/\/127\.0\.0\.1:(\d+)/m)),
 });
@@ -49,12 +50,10 @@ function ownListenerOf(nodeId: number): { host: string; port: number } {
   return { host: "127.0.0.1", port };
 }
 
-const controllers = () => new Map([1, 2, 3].map((nodeId) => [nodeId, controllerAt(nodeId)]));
-
 function strangerInRaft(nodeId: number): GrpcRaftTransport {
   return new GrpcRaftTransport({
-    ...{ clusterId: clusterId(), nodeId, directoryId: forgedId, controllers: controllers() },
-    onPeerLost: ignore,
+    ...{ clusterId: clusterId(), nodeId, directoryId: forgedId, endpoint: undefined },
+    onConnectionFailed: ignore,
     log: silent,
   });
 }
@@ -69,7 +68,7 @@ async function isWell(): Promise<void> {
 
 test("garbage between controllers ends its stream, and no process", async () => {
   const raft = strangerInRaft(2);
-  for (const to of [1, 3]) raft.send(to, Uint8Array.of(9));
+  for (const to of [1, 3]) raft.send(controllerAt(to), Uint8Array.of(9));
   await expect.poll(() => lines.join("\n")).toContain("something came that makes no sense");
   raft.close();
   await isWell();
@@ -87,8 +86,8 @@ test("a leader that nobody elected deletes no topic", async () => {
     for (const to of [1, 2, 3]) {
       const bytes = (directoryId: string | null) =>
         encodeMessage({ to: { nodeId: to, directoryId }, message });
-      raft.send(to, bytes(null));
-      raft.send(to, bytes(forgedId));
+      raft.send(controllerAt(to), bytes(null));
+      raft.send(controllerAt(to), bytes(forgedId));
     }
     await new Promise((resolve) => setTimeout(resolve, 100));
     raft.close();
@@ -115,10 +114,10 @@ test.each(wrong)("%s is never registered", async (_, part) => {
     ...{ endpoints: [], rack: null, wasCleanShutdown: true, metadataOffset: 0 },
     ...{ previousBrokerEpoch: -1, recordedBrokerEpoch: 0, ...part },
   };
-  const peers = createGrpcPeers(controllers());
+  const peers = createGrpcPeers();
   const { leaderId } = await client.admin().describeQuorum();
   const rejected = await new Promise((settle) => {
-    peers.openSession(leaderId, registration, {
+    peers.openSession(controllerAt(leaderId), registration, {
       onRejected: ({ error }) => settle(error),
       onAccepted: () => settle("NONE"),
       onClosed: settle,
@@ -134,7 +133,7 @@ test("a forged broker epoch acknowledges nothing", async () => {
   const [description] = await client.admin().describeTopics(["t"]);
   const [partition] = description?.partitions ?? [];
   const leaderId = partition?.leader ?? -1;
-  const peers = createGrpcPeers(controllers());
+  const peers = createGrpcPeers();
   const pushes: ReplicaPush[] = [];
   const forge = (followerId: number, place: { host: string; port: number }) => {
     const hello = { clusterId: clusterId(), followerId, brokerEpoch: 1_000, leaderId };

@@ -1,5 +1,6 @@
 import type {
   BrokerEpoch,
+  ControllerAddress,
   Epoch,
   EpochHistory,
   Failure,
@@ -287,6 +288,12 @@ export interface LogDirectoryEvents {
  */
 export type Outage = "exhausted" | "failed";
 
+/** The size of a file system, and how much of it this process may still use. */
+export interface DiskSpace {
+  readonly totalBytes: number;
+  readonly usableBytes: number;
+}
+
 export interface LogDirectory {
   /** Where it is, as the node's settings name it. */
   readonly path: string;
@@ -294,6 +301,10 @@ export interface LogDirectory {
   readonly directoryId: string;
   /** The newest that was recorded here; 0 for none. */
   readonly brokerEpoch: BrokerEpoch;
+  /** The quorum's voters as they were last recorded here; empty for none. */
+  readonly voters: readonly ControllerAddress[];
+  /** Stores the voters in the background, so that the broker finds them after a restart. */
+  recordVoters(voters: readonly ControllerAddress[]): void;
   readonly online: boolean;
   /** Null while it is online, and once it is closed. */
   readonly outage: Outage | null;
@@ -342,6 +353,8 @@ export interface LogDirectory {
    * The old files are kept: `aside` is their folder. Nobody may use the log meanwhile.
    */
   repair(id: LogId): Promise<{ readonly report: RepairReport; readonly aside: string } | Failure>;
+  /** Of its file system; null if the disk has failed or reports an error. */
+  space(): Promise<DiskSpace | null>;
   /** Free bytes with which a directory that is exhausted goes on. */
   readonly roomBytesWanted: number;
   /** Whether it could now, once it is opened anew; the log is told while it can not. */

@@ -1,47 +1,78 @@
-import { assert, type NodeId } from "@sordini/base";
+import {
+  assert,
+  type ControllerAddress,
+  distinctEndpoints,
+  isSameEndpoint,
+  type NodeId,
+} from "@sordini/base";
+import type { Redirect } from "@sordini/metadata";
+
+/** What a failed request says about the active controller. */
+export type ControllerHint = Partial<Pick<Redirect, "controllerId" | "controllerEndpoint">>;
 
 /**
- * Which controller to ask: the one that was named last, else the configured ones in turn. Session
- * and commands share it, so what one of them learns helps the other.
+ * Chooses the controller for the next request: the one that was named last, or else the known ones
+ * in rotation. The session and the commands share it, so what one of them learns helps the other.
  */
 export class ActiveController {
-  readonly #controllers: readonly NodeId[];
-  #known: NodeId = -1;
-  #turn = 0;
+  readonly #configured: readonly ControllerAddress[];
+  #candidates: readonly ControllerAddress[];
+  #known: ControllerAddress | undefined;
+  #rotation = 0;
 
-  constructor(controllers: readonly NodeId[]) {
-    assert(controllers.length > 0, "a broker needs at least one controller");
-    this.#controllers = controllers;
+  /** `configured` is `controller.quorum.voters`. */
+  constructor(configured: readonly ControllerAddress[]) {
+    assert(configured.length > 0, "a broker needs at least one controller");
+    this.#configured = configured;
+    this.#candidates = configured;
   }
 
-  /** -1 while unknown. */
+  /** The id of the active controller, or -1 while it is unknown. */
   get known(): NodeId {
-    return this.#known;
+    // The settings may give an address to a node id that has since been replaced by another.
+    const listed = this.#candidates.find((each) => isSameEndpoint(each, this.#known));
+    return (listed ?? this.#known)?.nodeId ?? -1;
   }
 
-  get candidate(): NodeId {
-    if (this.#known >= 0) return this.#known;
-    return this.#controllers[this.#turn % this.#controllers.length] as NodeId;
-  }
-
-  /** `node` answered as the active controller. */
-  confirm(node: NodeId): void {
-    this.#known = node;
+  get candidate(): ControllerAddress {
+    const next = this.#candidates[this.#rotation % this.#candidates.length];
+    return this.#known ?? (next as ControllerAddress);
   }
 
   /**
-   * `node` is not the active controller or cannot be reached; `hint` is who it takes for it, or -1.
-   * True when the hint names another one worth asking at once.
+   * Takes the voters from the Raft log. The configured addresses remain as a fallback, because an
+   * operator who moves the whole quorum at once can only say so in the settings.
    */
-  refute(node: NodeId, hint: NodeId): boolean {
-    if (hint >= 0 && hint !== node && this.#controllers.includes(hint)) {
-      this.#known = hint;
+  setVoters(voters: readonly ControllerAddress[]): void {
+    this.#candidates = distinctEndpoints([...voters, ...this.#configured]);
+  }
+
+  /** The node at this address responded as the active controller. */
+  confirm(address: ControllerAddress): void {
+    this.#known = address;
+  }
+
+  /**
+   * The node at this address is not the active controller, or cannot be reached. Returns true if
+   * the hint names another controller that is worth trying at once.
+   */
+  refute(address: ControllerAddress, hint: ControllerHint = {}): boolean {
+    const named = this.#addressOf(hint);
+    if (named !== undefined && named.nodeId !== address.nodeId) {
+      this.#known = named;
       return true;
     }
-    if (this.#known === node || this.#known < 0) {
-      this.#known = -1;
-      this.#turn += 1;
+    if (this.#known === undefined || isSameEndpoint(this.#known, address)) {
+      this.#known = undefined;
+      this.#rotation += 1;
     }
     return false;
+  }
+
+  #addressOf(hint: ControllerHint): ControllerAddress | undefined {
+    const { controllerId: nodeId = -1, controllerEndpoint } = hint;
+    if (nodeId < 0) return undefined;
+    if (controllerEndpoint !== undefined) return { nodeId, ...controllerEndpoint };
+    return this.#candidates.find((each) => each.nodeId === nodeId);
   }
 }

@@ -142,6 +142,11 @@ export class ClusterView implements MetadataView {
     return describeConfigs(this.image, { type: "topic", name: "" }, { staticConfigs });
   }
 
+  get controllerListenerName(): string {
+    const names = this.#configs.staticConfigs.get("controller.listener.names") ?? "CONTROLLER";
+    return (names.split(",")[0] as string).trim().toUpperCase();
+  }
+
   setting<K extends DynamicKey>(key: K): DynamicValue<K> {
     return serverConfigValue(this.image, key, this.#configs);
   }

@@ -1,11 +1,11 @@
 import {
   type Clock,
+  type ControllerAddress,
   type ErrorName,
   type Failure,
   failure,
   isFailure,
   type Millis,
-  type NodeId,
   type Rng,
   type Timers,
 } from "@sordini/base";
@@ -103,7 +103,7 @@ export class ControllerClient {
       }
       const unsent = unsentErrors.has(answer.error);
       if (!unsent && !(question.repeatable && lostErrors.has(answer.error))) return answer;
-      const hint = "controllerId" in answer ? answer.controllerId : -1;
+      const hint = "controllerId" in answer ? answer : {};
       const pauseMs = this.#active.refute(node, hint) ? 0 : backoff.next();
       if (this.#clock.monotonicMs() + pauseMs >= deadlineMs) return outOfTime(answer, question);
       if (pauseMs > 0) await this.#pause(pauseMs);
@@ -124,7 +124,7 @@ interface Question<R> {
   readonly repeatable: boolean;
   /** Default: `submitAttemptMsMax`. */
   readonly attemptMsMax?: Millis;
-  readonly attempt: (node: NodeId, attemptMs: Millis) => Promise<R | Redirect>;
+  readonly attempt: (node: ControllerAddress, attemptMs: Millis) => Promise<R | Redirect>;
 }
 
 /** The command did not reach an active controller: sending it again cannot do it twice. */

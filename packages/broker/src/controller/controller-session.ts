@@ -1,12 +1,13 @@
 import {
   type BrokerEpoch,
   type Clock,
+  type ControllerAddress,
   type DirectoryId,
+  formatEndpoint,
   LastingTrouble,
   type LogSink,
   MalformedError,
   type Millis,
-  type NodeId,
   type Offset,
   type Rng,
   type Timer,
@@ -56,6 +57,8 @@ export interface ControllerSessionOptions {
   readonly onNewBrokerEpoch: (brokerEpoch: BrokerEpoch) => void;
   /** As the log directories remember it; 0 for none. */
   readonly recordedBrokerEpoch: () => BrokerEpoch;
+  /** The active controller has listed the voters, as it does with every heartbeat response. */
+  readonly onVoters: (voters: readonly ControllerAddress[]) => void;
   /** All was applied that was committed when the session began. */
   readonly onCaughtUp: () => void;
   /** The controller fenced or unfenced this broker. */
@@ -75,7 +78,7 @@ export class ControllerSession {
   readonly #backoff: Backoff;
   readonly #waiting: LastingTrouble;
   /** Why each controller that was asked since the last session did not take this broker. */
-  readonly #refusals = new Map<NodeId, string>();
+  readonly #refusals = new Map<string, string>();
   #look: Timer | undefined;
   #brokerEpoch: BrokerEpoch = -1;
   #fenced = true;
@@ -121,10 +124,10 @@ export class ControllerSession {
   #lookAround(): void {
     this.#look = this.#options.timers.after(troubleLookMs, () => {
       this.#lookAround();
-      const answers = [...this.#refusals].sort((a, b) => a[0] - b[0]);
+      const answers = [...this.#refusals].map(([node, answer]) => `${node}: ${answer}`).sort();
       const trouble = {
         fact: "waits for a controller that takes this broker",
-        fields: { answers: answers.map(([node, answer]) => `${node}: ${answer}`) },
+        fields: { answers },
       };
       this.#waiting.look(this.#current?.isAccepted === true ? null : trouble);
     });
@@ -195,14 +198,14 @@ export class ControllerSession {
     };
   }
 
-  #accepted(node: NodeId, { brokerEpoch }: SessionAccepted): void {
+  #accepted(node: ControllerAddress, { brokerEpoch }: SessionAccepted): void {
     this.#options.active.confirm(node);
     this.#refusals.clear();
     this.#alone?.cancel();
     this.#alone = undefined;
     const isNew = this.#brokerEpoch !== brokerEpoch;
     this.#brokerEpoch = brokerEpoch;
-    this.#options.log.info("controller session", { controller: node, brokerEpoch });
+    this.#options.log.info("controller session", { controller: node.nodeId, brokerEpoch });
     if (isNew) this.#options.onNewBrokerEpoch(brokerEpoch);
   }
 
@@ -212,12 +215,16 @@ export class ControllerSession {
   }
 
   #rejected(attempt: Attempt, redirect: Redirect): void {
-    const redirected = this.#options.active.refute(attempt.node, redirect.controllerId);
-    const isKnown = this.#refusals.get(attempt.node) === redirect.message;
-    this.#refusals.set(attempt.node, redirect.message);
+    const redirected = this.#options.active.refute(attempt.node, redirect);
+    const isKnown = this.#refusals.get(nameOf(attempt.node)) === redirect.message;
+    this.#refusals.set(nameOf(attempt.node), redirect.message);
     if (redirect.error !== "NOT_CONTROLLER" && !isKnown) {
       const { error, message } = redirect;
-      this.#options.log.warn("registration rejected", { controller: attempt.node, error, message });
+      this.#options.log.warn("registration rejected", {
+        controller: attempt.node.nodeId,
+        error,
+        message,
+      });
     }
     if (redirect.error === "DUPLICATE_BROKER_REGISTRATION" && this.#isReplaced()) {
       this.stop();
@@ -238,7 +245,8 @@ export class ControllerSession {
     return now - this.#duplicateSinceMs >= duplicateWaitMsMax;
   }
 
-  #replied({ fenced, mayShutDown }: HeartbeatReply): void {
+  #replied({ fenced, mayShutDown, voters = [] }: HeartbeatReply): void {
+    if (voters.length > 0) this.#options.onVoters(voters);
     if (fenced !== this.#fenced) {
       this.#fenced = fenced;
       this.#options.onFencing(fenced);
@@ -248,10 +256,13 @@ export class ControllerSession {
 
   #ended(attempt: Attempt, reason: string, wasAccepted: boolean): void {
     if (wasAccepted) {
-      this.#options.log.warn("controller session broken", { controller: attempt.node, reason });
+      this.#options.log.warn("controller session broken", {
+        controller: attempt.node.nodeId,
+        reason,
+      });
     }
-    this.#options.active.refute(attempt.node, -1);
-    this.#refusals.set(attempt.node, reason);
+    this.#options.active.refute(attempt.node);
+    this.#refusals.set(nameOf(attempt.node), reason);
     // What ended it before it had caught up may be the metadata itself, which comes again.
     this.#again(attempt, attempt.caughtUp ? 0 : this.#backoff.next());
   }
@@ -262,6 +273,10 @@ export class ControllerSession {
     if (this.#shuttingDown !== undefined) this.#waitAlone();
     this.#retry = this.#options.timers.after(delayMs, () => this.#connect());
   }
+}
+
+function nameOf(controller: ControllerAddress): string {
+  return `${controller.nodeId}@${formatEndpoint(controller)}`;
 }
 
 interface AttemptOwner {
@@ -276,7 +291,7 @@ interface AttemptOwner {
 
 /** One stream to one controller, from its opening to its end; what comes later is not heard. */
 class Attempt {
-  readonly node: NodeId;
+  readonly node: ControllerAddress;
   readonly #options: ControllerSessionOptions;
   readonly #owner: AttemptOwner;
   #stream: ControllerSessionStream | undefined;
@@ -289,7 +304,7 @@ class Attempt {
   /** True once all was applied that was committed when the session began. */
   caughtUp = false;
 
-  constructor(node: NodeId, options: ControllerSessionOptions, owner: AttemptOwner) {
+  constructor(node: ControllerAddress, options: ControllerSessionOptions, owner: AttemptOwner) {
     this.node = node;
     this.#options = options;
     this.#owner = owner;
@@ -333,7 +348,7 @@ class Attempt {
     if (this.#ended) return;
     this.#ended = true;
     this.#timer?.cancel();
-    this.#options.log.debug("controller stream closed", { controller: this.node, reason });
+    this.#options.log.debug("controller stream closed", { controller: this.node.nodeId, reason });
     this.#stream?.close();
   }
 
@@ -350,7 +365,7 @@ class Attempt {
       } catch (error) {
         if (!(error instanceof MalformedError)) throw error;
         this.#options.log.error("unreadable metadata", {
-          controller: this.node,
+          controller: this.node.nodeId,
           error: error.message,
         });
         this.#fail(error.message);

@@ -1,5 +1,6 @@
 import {
   type BrokerEpoch,
+  type ControllerAddress,
   type DirectoryId,
   type Failure,
   failure,
@@ -57,12 +58,13 @@ export class ReplicaLogs {
   }
 
   /** What administrators are told of the disks. */
-  describe(): readonly DirectoryDescription[] {
-    return this.#directories.map((directory) => ({
-      path: directory.path,
-      isOnline: directory.online,
-      logs: Array.from(directory.logs(), ({ id, sizeBytes }) => ({ ...id, sizeBytes })),
-    }));
+  describe(): Promise<readonly DirectoryDescription[]> {
+    const described = this.#directories.map(async (directory) => {
+      const space = await directory.space();
+      const logs = Array.from(directory.logs(), ({ id, sizeBytes }) => ({ ...id, sizeBytes }));
+      return { path: directory.path, isOnline: directory.online, space, logs };
+    });
+    return Promise.all(described);
   }
 
   get offlinePaths(): string[] {
@@ -91,6 +93,15 @@ export class ReplicaLogs {
 
   recordBrokerEpoch(brokerEpoch: BrokerEpoch): void {
     for (const directory of this.#directories) directory.recordBrokerEpoch(brokerEpoch);
+  }
+
+  /** The quorum's voters as this broker last heard of them, also before a restart. */
+  get voters(): readonly ControllerAddress[] {
+    return this.#directories.flatMap(({ voters }) => voters);
+  }
+
+  recordVoters(voters: readonly ControllerAddress[]): void {
+    for (const directory of this.#directories) directory.recordVoters(voters);
   }
 
   /** Undefined also for one whose deletion is under way: `create` waits for its end. */

@@ -33,7 +33,11 @@ function columnsWith<Extra>(extra: readonly Column<Extra>[]): Column<Row & Extra
 const replicaColumns = columnsWith(placeColumns);
 const directoryColumns = columnsWith<{ readonly replicas: number }>([
   { title: "REPLICAS", value: ({ replicas }) => replicas, align: "right" },
-]);
+]).toSpliced(-1, 0, {
+  title: "FREE-BYTES",
+  value: ({ usableBytes }) => usableBytes,
+  align: "right",
+});
 
 /** `sordini cluster log-dirs` */
 export function clusterLogDirs(context: Context): Command {

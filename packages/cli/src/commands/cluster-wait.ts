@@ -16,6 +16,7 @@ import { isDown, missingVoter, replacedVoters } from "../quorum-state.ts";
 
 interface Options {
   readonly brokers?: number;
+  readonly voters?: number;
   readonly timeout?: number;
 }
 
@@ -28,17 +29,23 @@ const pauseMsMax = 1_000;
 export function clusterWait(context: Context): Command {
   return adminCommand("wait", {
     summary:
-      "Wait until every broker and controller is up and every replica is in sync.\n" +
+      "Wait until every node is up, the quorum has all its voters and every replica is in sync.\n" +
       "Then the next node may be stopped. Exit code 1 if that is not so by --timeout.",
     examples: ["sordini cluster wait --timeout 10m", "sordini cluster wait --brokers 3"],
   })
     .option("--brokers <count>", "also wait until this many have registered", wholeNumber(1))
-    .action(async ({ brokers = 1, timeout = timeoutMsDefault }: Options, command: Command) => {
+    .option(
+      "--voters <count>",
+      "how many voters the quorum should have (default: inferred)",
+      wholeNumber(1),
+    )
+    .action(async (options: Options, command: Command) => {
+      const { timeout = timeoutMsDefault } = options;
       const deadline = AbortSignal.timeout(timeout);
       await withAdmin(context, command, async (admin) => {
         let told = "";
         for (let pauseMs = pauseMsMin; ; pauseMs = Math.min(2 * pauseMs, pauseMsMax)) {
-          const { isReady, state } = await look(admin, brokers);
+          const { isReady, state } = await look(admin, options);
           if (isReady) return write(context.stdout, `${state}\n`);
           if (deadline.aborted) throw new UserError(`${state}: --timeout waits longer`);
           if (pauseMs === pauseMsMax && state !== told) {
@@ -51,7 +58,8 @@ export function clusterWait(context: Context): Command {
     });
 }
 
-async function look(admin: Admin, wanted: number): Promise<{ isReady: boolean; state: string }> {
+async function look(admin: Admin, options: Options): Promise<{ isReady: boolean; state: string }> {
+  const { brokers: wanted = 1, voters } = options;
   const notYet = (state: string) => ({ isReady: false, state });
   const { brokers, controllerId } = await admin.describeCluster();
   // Without a controller nobody is fenced, so the dead would look active and in sync.
@@ -61,7 +69,7 @@ async function look(admin: Admin, wanted: number): Promise<{ isReady: boolean; s
   if (fenced !== undefined) return notYet(`broker ${fenced.nodeId} is fenced (down, or starting)`);
 
   const quorum = await admin.describeQuorum();
-  const voteless = replacedVoters(quorum)[0] ?? missingVoter(quorum);
+  const voteless = replacedVoters(quorum)[0] ?? missingVoter(quorum, voters);
   if (voteless !== undefined) return notYet(voteless);
   const down = quorum.voters.find(isDown);
   if (down !== undefined) return notYet(`controller ${down.nodeId} is down`);

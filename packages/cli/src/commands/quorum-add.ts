@@ -5,7 +5,12 @@ import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import { write } from "../output/byte-sink.ts";
+import { isDown } from "../quorum-state.ts";
 import { changeLine, type VoterOptions, withVoter } from "../quorum-voters.ts";
+
+interface Options extends VoterOptions {
+  readonly endpoint?: string;
+}
 
 /** A wait that lasts is told of. */
 const quietMsMax = 5_000;
@@ -18,27 +23,35 @@ export function quorumAdd(context: Context): Command {
       summary: "Make a controller that runs, one of the observers, a voter of the quorum.",
       examples: [
         "sordini quorum add 4",
-        "sordini quorum remove 3 && sordini quorum add 3    # after node 3 lost its disk",
+        "sordini quorum add 4 --endpoint 10.0.0.14:9093",
+        "sordini quorum remove 3 && sordini quorum add 3    # node 3 has a new disk or machine",
       ],
     }),
     "its directory, or how that begins (default: the one that the quorum observes)",
-  ).action(async (nodeId: number, { directory }: VoterOptions, command: Command) => {
-    await withAdmin(context, command, async (admin) => {
-      const voter = { nodeId, directoryId: directory ?? (await observedDirectory(admin, nodeId)) };
-      const telling = setTimeout(() => {
-        const what = `controller ${nodeId} is not ready to vote yet: waiting for it`;
-        context.stderr.write(`sordini: ${what}\n`);
-      }, quietMsMax);
-      const voters = await admin.addQuorumVoter(voter).finally(() => clearTimeout(telling));
-      const added = voters.find((each) => each.nodeId === nodeId) ?? voter;
-      await write(context.stdout, changeLine("added", added, voters));
+  )
+    .option("--endpoint <host:port>", "add it only if it advertises this controller endpoint")
+    .action(async (nodeId: number, { directory, endpoint }: Options, command: Command) => {
+      await withAdmin(context, command, async (admin) => {
+        const voter = {
+          nodeId,
+          directoryId: directory ?? (await observedDirectory(admin, nodeId)),
+        };
+        const telling = setTimeout(() => {
+          const what = `controller ${nodeId} is not ready to vote yet: waiting for it`;
+          context.stderr.write(`sordini: ${what}\n`);
+        }, quietMsMax);
+        const voters = await admin
+          .addQuorumVoter(endpoint === undefined ? voter : { ...voter, endpoint })
+          .finally(() => clearTimeout(telling));
+        const added = voters.find((each) => each.nodeId === nodeId) ?? voter;
+        await write(context.stdout, changeLine("added", added, voters));
+      });
     });
-  });
 }
 
 /**
- * Empty for a node that is not seen yet. It may just have been started, or be named nowhere: the
- * quorum waits for it, and takes the directory that it comes with, or says what is wrong.
+ * Empty for a node that is not seen yet. It may just have been started: the active controller waits
+ * for it and takes the directory that it comes with, or says what is wrong.
  */
 async function observedDirectory(admin: Admin, nodeId: number): Promise<string> {
   const { observers, voters } = await describeLiving(admin, nodeId);
@@ -49,7 +62,12 @@ async function observedDirectory(admin: Admin, nodeId: number): Promise<string> 
     const what = `controller ${nodeId} was seen with several directories (${known})`;
     throw new UserError(`${what}: choose one with --directory`);
   }
-  if (voters.some((voter) => voter.nodeId === nodeId)) {
+  const voter = voters.find((each) => each.nodeId === nodeId);
+  if (voter !== undefined && isDown(voter)) {
+    const fix = `To replace it, run \`sordini quorum remove ${nodeId}\` first`;
+    throw new UserError(`controller ${nodeId} is a voter already, and is down. ${fix}`);
+  }
+  if (voter !== undefined) {
     throw new UserError(`controller ${nodeId} is a voter already: see \`sordini quorum status\``);
   }
   return "";

@@ -4,7 +4,7 @@ import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { type OutputFormat, outputOption, printObject } from "../output/listing.ts";
 import { type Column, formatTable } from "../output/table.ts";
-import { isDown, replacedVoters, warnWithoutController } from "../quorum-state.ts";
+import { isDown, missingVoter, replacedVoters, warnWithoutController } from "../quorum-state.ts";
 
 interface Row extends QuorumReplica {
   readonly role: "leader" | "follower" | "observer";
@@ -21,6 +21,7 @@ const columns: readonly Column<Row>[] = [
   { title: "CONTACT-MS", value: ({ lastContactMs }) => lastContactMs, align: "right" },
   { title: "CAUGHT-UP-MS", value: ({ lastCaughtUpMs }) => lastCaughtUpMs, align: "right" },
   { title: "DIRECTORY", value: ({ directoryId }) => directoryId },
+  { title: "ENDPOINT", value: ({ endpoint }) => endpoint },
 ];
 
 /** `sordini quorum status`, or `describe` as Kafka's tool calls it */
@@ -39,7 +40,9 @@ export function quorumStatus(context: Context): Command {
         const heading = `leader ${leaderId}, epoch ${leaderEpoch}, high watermark ${highWatermark}`;
         const down = quorum.voters.filter(isDown).map(({ nodeId }) => nodeId);
         const warned = heading + warningOf(down, quorum.voters.length);
-        const top = [warned, ...replacedVoters(quorum)].join("\n");
+        const top = [warned, ...replacedVoters(quorum), missingVoter(quorum) ?? []]
+          .flat()
+          .join("\n");
         await printObject(context, output, {
           object: { ...quorum, down },
           text: () => `${top}\n\n${formatTable(columns, rowsOf(quorum), context.stdout)}`,

@@ -12,6 +12,7 @@ interface State {
   /** Of the voter on node 2. */
   readonly lastContactMs?: number;
   readonly observers?: readonly number[];
+  readonly configuredVoterCount?: number;
   /** The broker whose replica is damaged. */
   readonly damagedOn?: number;
   /** The broker that the command line cannot reach. */
@@ -26,7 +27,7 @@ const gone = new SordiniError("UNKNOWN_TOPIC_OR_PARTITION", 'there is no topic "
 const well: State = { controllerId: 1, registered: [1, 2], fenced: [], leader: 1, isr: [1, 2] };
 
 /** The cluster goes through `states`, one at each look, and stays in the last. */
-function wait(states: State[], timeout: string) {
+function wait(states: State[], timeout: string, ...more: string[]) {
   let state = well;
   const topic = { name: "orders", topicId: "id" };
   const admin: Partial<Admin> = {
@@ -39,20 +40,38 @@ function wait(states: State[], timeout: string) {
       return { clusterId: "id", controllerId: state.controllerId, metadataVersion: 1, brokers };
     },
     describeQuorum: async () => {
-      const up = { directoryId: "d", logEndOffset: 9, lastContactMs: 0, lastCaughtUpMs: 0 };
+      const up = {
+        directoryId: "d",
+        endpoint: "host:9093",
+        logEndOffset: 9,
+        lastContactMs: 0,
+        lastCaughtUpMs: 0,
+      };
       const voters = [
         { ...up, nodeId: 1 },
         { ...up, nodeId: 2, lastContactMs: state.lastContactMs ?? 0 },
       ];
+      const { configuredVoterCount = 2 } = state;
       const observers = (state.observers ?? []).map((nodeId) => ({ ...up, nodeId }));
-      return { leaderId: 1, leaderEpoch: 1, highWatermark: 9, voters, observers };
+      return {
+        leaderId: 1,
+        leaderEpoch: 1,
+        highWatermark: 9,
+        voters,
+        observers,
+        configuredVoterCount,
+      };
     },
     describeLogDirs: async () =>
       state.registered.map((nodeId) => {
         if (nodeId === state.hidden) return { nodeId, logDirs: [], error: refused };
         const held = { topic: "orders", partition: 0, sizeBytes: 0 };
         const replicas = nodeId === state.damagedOn ? [] : [held];
-        return { nodeId, logDirs: [{ path: "/data", online: true, replicas }], error: null };
+        return {
+          nodeId,
+          logDirs: [{ path: "/data", online: true, totalBytes: null, usableBytes: null, replicas }],
+          error: null,
+        };
       }),
     listTopics: async () => [{ ...topic, partitions: 1, replicationFactor: 2 }],
     describeTopics: async () => {
@@ -61,7 +80,7 @@ function wait(states: State[], timeout: string) {
       return [{ ...topic, partitions }];
     },
   };
-  const words = ["cluster", "wait", "--brokers", "2", "--timeout", timeout];
+  const words = ["cluster", "wait", "--brokers", "2", "--timeout", timeout, ...more];
   return runIn({ client: new FakeClient({ admin }) }, words);
 }
 
@@ -81,12 +100,21 @@ test("a broker that cannot be asked from here is judged by what the controllers 
   expect(await wait([{ ...well, hidden: 2 }], "1ms")).toMatchObject({ exitCode: 0 });
 });
 
+test("--voters says how many voters are intended", async () => {
+  const shrunk = { ...well, configuredVoterCount: 3 };
+  expect(await wait([shrunk], "1ms", "--voters", "2")).toMatchObject({ exitCode: 0 });
+  expect(await wait([well], "1ms", "--voters", "3")).toMatchObject({ exitCode: 1 });
+});
+
 test.each([
   [{ controllerId: null }, "there is no active controller"],
   [{ registered: [1] }, "1 of 2 brokers registered"],
   [{ fenced: [2] }, "broker 2 is fenced"],
   [{ lastContactMs: 5_000 }, "controller 2 is down"],
   [{ observers: [2] }, "controller 2 has a new disk and no vote (`sordini quorum remove 2`"],
+  [{ configuredVoterCount: 3 }, "there are 2 voters, not 3 (start another controller"],
+  [{ configuredVoterCount: 4 }, "there are 2 voters, not 3 (start another controller"],
+  [{ configuredVoterCount: 5 }, "there are 2 voters, not 5 (start another controller"],
   [{ observers: [3] }, "there are 2 voters, and controller 3 has no vote (`sordini quorum add 3`)"],
   [{ isr: [1] }, "1 partition not in sync, such as orders-0"],
   [{ damagedOn: 2 }, "orders-0 on broker 2 is out of service"],

@@ -122,7 +122,7 @@ test("sordini cluster finalize asks for the newest level, or for a given one", a
 });
 
 test("sordini quorum status shows how far each voter is behind", async () => {
-  const voter = { directoryId: "d", lastContactMs: 0, lastCaughtUpMs: 0 };
+  const voter = { directoryId: "d", endpoint: "host:9093", lastContactMs: 0, lastCaughtUpMs: 0 };
   const describeQuorum = async () => ({
     leaderId: 1,
     leaderEpoch: 3,
@@ -133,6 +133,7 @@ test("sordini quorum status shows how far each voter is behind", async () => {
       { ...voter, nodeId: 3, logEndOffset: 30, lastContactMs: 9000 },
     ],
     observers: [],
+    configuredVoterCount: 3,
   });
   const cluster = { clusterId: "c", controllerId: null, metadataVersion: 1, brokers: [] };
   const admin = { describeQuorum, describeCluster: async () => cluster };
@@ -142,10 +143,10 @@ test("sordini quorum status shows how far each voter is behind", async () => {
     "leader 1, epoch 3, high watermark 40",
     "down: node 3; 2 of 3 voters are up, 2 are needed",
     "",
-    "NODE  ROLE      STATE  LOG-END  LAG  CONTACT-MS  CAUGHT-UP-MS  DIRECTORY",
-    "   1  leader    up          41    0           0             0  d",
-    "   2  follower  up          38    3          12             -  d",
-    "   3  follower  down        30   11        9000             0  d",
+    "NODE  ROLE      STATE  LOG-END  LAG  CONTACT-MS  CAUGHT-UP-MS  DIRECTORY  ENDPOINT",
+    "   1  leader    up          41    0           0             0  d          host:9093",
+    "   2  follower  up          38    3          12             -  d          host:9093",
+    "   3  follower  down        30   11        9000             0  d          host:9093",
     "",
   ]);
 });

@@ -4,13 +4,19 @@ import { type Ran, runIn } from "../support/console.ts";
 import { FakeClient } from "../support/fake-client.ts";
 
 const replica = (nodeId: number, directoryId: string): QuorumReplica => ({
-  ...{ nodeId, directoryId, logEndOffset: 9, lastContactMs: 0, lastCaughtUpMs: 0 },
+  nodeId,
+  directoryId,
+  endpoint: null,
+  logEndOffset: 9,
+  lastContactMs: 0,
+  lastCaughtUpMs: 0,
 });
 
 const quorum = {
   leaderId: 1,
   leaderEpoch: 3,
   highWatermark: 9,
+  configuredVoterCount: 3,
   voters: [replica(1, "one"), replica(2, "two"), replica(3, "old")],
   observers: [replica(3, "new"), replica(4, "four")],
 };

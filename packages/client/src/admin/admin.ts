@@ -1,3 +1,4 @@
+import type { Endpoint } from "@sordini/base";
 import {
   adminService,
   clientService,
@@ -33,6 +34,7 @@ import type {
   ElectionResult,
   ListedOffset,
   NewTopic,
+  NewQuorumVoter,
   QuorumDescription,
   QuorumVoter,
   RecordDeletion,
@@ -74,6 +76,7 @@ import {
   toListing,
   toNewTopic,
   topicOutcome,
+  toEndpoint,
   toReplica,
 } from "./translate.ts";
 
@@ -249,11 +252,13 @@ export class ClusterAdmin implements Admin {
       highWatermark,
       voters: voters.map(toReplica),
       observers: observers.map(toReplica),
+      configuredVoterCount: quorum.configuredVoterCount || null,
     };
   }
 
-  addQuorumVoter(voter: QuorumVoter): Promise<QuorumVoter[]> {
-    return this.#changeQuorum(adminService.addQuorumVoter, voter);
+  async addQuorumVoter(voter: NewQuorumVoter): Promise<QuorumVoter[]> {
+    const expectedEndpoints = voter.endpoint === undefined ? [] : [toEndpoint(voter.endpoint)];
+    return this.#changeQuorum(adminService.addQuorumVoter, voter, { expectedEndpoints });
   }
 
   removeQuorumVoter(voter: QuorumVoter): Promise<QuorumVoter[]> {
@@ -263,13 +268,14 @@ export class ClusterAdmin implements Admin {
   async #changeQuorum(
     method: typeof adminService.addQuorumVoter | typeof adminService.removeQuorumVoter,
     { nodeId, directoryId }: QuorumVoter,
+    more: { readonly expectedEndpoints?: Endpoint[] } = {},
   ): Promise<QuorumVoter[]> {
     const named = { nodeId, directoryId };
     const known = Object.keys(named);
     refuseUnknown(named, { what: "a voter", known, required: known });
     checkTypes(named, { nodeId: "int32", directoryId: "string" });
     const request = { voter: named, timeoutMs: this.#timeoutMs };
-    const { voters } = await this.#call(method, request);
+    const { voters } = await this.#call(method, { ...request, ...more });
     return voters.map((voter) => ({ nodeId: voter.nodeId, directoryId: voter.directoryId }));
   }
 

@@ -14,12 +14,16 @@ export async function describeLogDirs(
   const call = { method: adminService.describeLogDirs, request: {}, ms };
   const answer = await settled(`broker ${nodeId}`, brokers.callAtLeader({ host, port }, call));
   if (answer.error !== null) return { nodeId, logDirs: [], error: answer.error };
-  const logDirs = answer.value.logDirs.map(({ path, online, replicas }) => ({
-    path,
-    online,
-    replicas: inOrder(replicas).map(({ topic, partition, sizeBytes }) => {
-      return { topic, partition, sizeBytes };
+  const logDirs = answer.value.logDirs.map(
+    ({ path, online, totalBytes, usableBytes, replicas }) => ({
+      path,
+      online,
+      totalBytes: totalBytes > 0 ? totalBytes : null,
+      usableBytes: totalBytes > 0 ? usableBytes : null,
+      replicas: inOrder(replicas).map(({ topic, partition, sizeBytes }) => {
+        return { topic, partition, sizeBytes };
+      }),
     }),
-  }));
+  );
   return { nodeId, logDirs, error: null };
 }

@@ -1,3 +1,4 @@
+import { type Endpoint, formatEndpoint, parseEndpoint } from "@sordini/base";
 import type { adminService, clientService, ReceivedResponseOf } from "@sordini/rpc";
 import { SordiniError } from "../errors.ts";
 import { checkArray, checkTypes, refuseUnknown } from "../options.ts";
@@ -128,11 +129,22 @@ export function brokerIn({ brokers }: ClusterDescription, id: number | string): 
   throw new SordiniError("BROKER_ID_NOT_REGISTERED", what);
 }
 
+/** Reads a controller's endpoint, `host:port`. Throws SordiniError for anything else. */
+export function toEndpoint(text: string): Endpoint {
+  const endpoint = parseEndpoint(text);
+  if (endpoint !== null) return endpoint;
+  throw new SordiniError(
+    "INVALID_REQUEST",
+    `a voter's endpoint must be host:port, found "${text}"`,
+  );
+}
+
 export function toReplica(replica: Quorum["voters"][number]): QuorumReplica {
   const { nodeId, directoryId, logEndOffset, lastContactMs, lastCaughtUpMs } = replica;
   return {
     nodeId,
     directoryId,
+    endpoint: replica.endpoint ? formatEndpoint(replica.endpoint) : null,
     logEndOffset,
     lastContactMs: lastContactMs < 0 ? null : lastContactMs,
     lastCaughtUpMs: lastCaughtUpMs < 0 ? null : lastCaughtUpMs,

@@ -130,6 +130,8 @@ export interface QuorumDescription {
   readonly highWatermark: number;
   readonly voters: readonly QuorumReplica[];
   readonly observers: readonly QuorumReplica[];
+  /** How many controllers the leader's `controller.quorum.voters` lists; null if unknown. */
+  readonly configuredVoterCount: number | null;
 }
 
 /** A controller that votes. A new directory makes it another voter: replace the old one by it. */
@@ -139,9 +141,17 @@ export interface QuorumVoter {
   readonly directoryId: string;
 }
 
+/** A controller that is to become a voter. */
+export interface NewQuorumVoter extends QuorumVoter {
+  /** `host:port`. If it is given, the controller is added only if it advertises this endpoint. */
+  readonly endpoint?: string;
+}
+
 export interface QuorumReplica {
   readonly nodeId: number;
   readonly directoryId: string;
+  /** `host:port` of its controller listener; null if the leader does not know it. */
+  readonly endpoint: string | null;
   readonly logEndOffset: number;
   /** Since the leader last heard of it; 0 for the leader, null for never. */
   readonly lastContactMs: number | null;
@@ -184,6 +194,10 @@ export interface LogDirDescription {
   readonly path: string;
   /** False: its disk is full, or has failed. */
   readonly online: boolean;
+  /** The size of its file system; null if the broker does not know it. */
+  readonly totalBytes: number | null;
+  /** How much of the file system the broker may still use; null if it does not know. */
+  readonly usableBytes: number | null;
   /** In order of topic and partition. */
   readonly replicas: readonly (TopicPartition & { readonly sizeBytes: number })[];
 }
@@ -231,9 +245,11 @@ export interface Admin extends AsyncDisposable {
   /**
    * A controller that runs and follows, one of `observers`, becomes a voter, and the call answers
    * with all voters. One change at a time. Rejects with DUPLICATE_VOTER when that node is a voter
-   * already, and with TimeoutError when it does not catch up in time.
+   * already, with TimeoutError when it does not catch up in time, and with INVALID_REQUEST when it
+   * advertises another endpoint than the given one. Its endpoint is stored in the Raft log, so no
+   * other node needs new settings.
    */
-  addQuorumVoter(voter: QuorumVoter): Promise<QuorumVoter[]>;
+  addQuorumVoter(voter: NewQuorumVoter): Promise<QuorumVoter[]>;
   /**
    * A voter stops voting; it goes on as an observer while it runs. Rejects with VOTER_NOT_FOUND,
    * and with INVALID_REQUEST for the last voter and where no quorum would be left.

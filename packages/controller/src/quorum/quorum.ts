@@ -1,28 +1,36 @@
-import type { Millis } from "@sordini/base";
+import type { Endpoint, Millis } from "@sordini/base";
 import type { QuorumDescription, QuorumReplica } from "@sordini/metadata";
 import { currentTerm, currentVoters, isSame, type Peer, type Progress } from "@sordini/raft";
 import type { RaftNode } from "../raft-node/raft-node.ts";
 
 /** The quorum as its leader sees it; null on any other node. */
-export function describeQuorum(node: RaftNode, now: Millis): QuorumDescription | null {
-  const { core, self } = node;
+export function describeQuorum(
+  node: RaftNode,
+  endpointOf: (peer: Peer) => Endpoint | undefined,
+): QuorumDescription | null {
+  const { core, self, now } = node;
   if (core.role.kind !== "leader") return null;
   const followers = [...core.role.followers.values()].map((progress) =>
     describeFollower(progress, now),
   );
-  const all = [describeSelf(node, self), ...followers].sort((a, b) => a.nodeId - b.nodeId);
+  const all = [describeSelf(node, self), ...followers]
+    .map((replica) => ({ ...replica, endpoint: endpointOf(replica) ?? null }))
+    .sort((a, b) => a.nodeId - b.nodeId);
   const voters = currentVoters(core);
-  const isVoter = (replica: QuorumReplica) => voters.some((voter) => isSame(voter, replica));
+  const isVoter = (replica: Peer) => voters.some((voter) => isSame(voter, replica));
   return {
     leaderId: self.nodeId,
     leaderEpoch: currentTerm(core),
     highWatermark: node.applied + 1,
     voters: all.filter(isVoter),
     observers: all.filter((replica) => !isVoter(replica)),
+    configuredVoterCount: core.bootstrapVoters.length,
   };
 }
 
-function describeSelf(node: RaftNode, { nodeId, directoryId }: Peer): QuorumReplica {
+type ReplicaProgress = Omit<QuorumReplica, "endpoint">;
+
+function describeSelf(node: RaftNode, { nodeId, directoryId }: Peer): ReplicaProgress {
   return {
     nodeId,
     directoryId,
@@ -32,7 +40,7 @@ function describeSelf(node: RaftNode, { nodeId, directoryId }: Peer): QuorumRepl
   };
 }
 
-function describeFollower(progress: Progress, now: Millis): QuorumReplica {
+function describeFollower(progress: Progress, now: Millis): ReplicaProgress {
   const { peer, match, contactAt, caughtUpAt } = progress;
   return {
     nodeId: peer.nodeId,

@@ -1,25 +1,30 @@
 import {
   type Clock,
+  type Endpoint,
   type ErrorName,
+  type Failure,
   failure,
+  formatEndpoint,
+  isSameEndpoint,
   type Millis,
   type NodeId,
   shownDirectory,
   type Timers,
   unreachable,
 } from "@sordini/base";
-import type { QuorumVoters, Redirect } from "@sordini/metadata";
+import type { QuorumChange, QuorumVoters, Redirect } from "@sordini/metadata";
 import {
   type ChangeRefusal,
   currentVoters,
   isMember,
-  isNamedNode,
   type Peer,
+  peerKey,
   type RaftState,
   type Voter,
   type VoterChange,
   votersMax,
 } from "@sordini/raft";
+import type { AddressBook } from "./address-book.ts";
 import { peerMeant } from "./directories.ts";
 import {
   callerWaitShare,
@@ -38,6 +43,9 @@ export interface VoterChangeOptions {
     readonly now: Millis;
     changeVoters(change: VoterChange, done: (result: ChangeResult) => void): void;
   };
+  readonly addresses: AddressBook;
+  /** False until the cluster's metadata.version allows endpoints in the log. */
+  readonly canRecordEndpoints: boolean;
   readonly clock: Clock;
   readonly timers: Timers;
   /** How long the caller waits for the answer. */
@@ -50,11 +58,12 @@ export interface VoterChangeOptions {
  * those of Kafka's AddRaftVoter and RemoveRaftVoter (KIP-853): DUPLICATE_VOTER,
  * VOTER_NOT_FOUND, NOT_CONTROLLER, REQUEST_TIMED_OUT when the wait was in vain (its message says
  * whether anything may have changed); and INVALID_REQUEST for a set that could not commit its own
- * entry, a check that Kafka does not make.
+ * entry, a check that Kafka does not make, or for an endpoint other than the expected one.
+ * UNSUPPORTED_VERSION means that the new voter's endpoint cannot be recorded yet.
  */
 export async function changeVoters(
   options: VoterChangeOptions,
-  change: VoterChange,
+  change: QuorumChange,
 ): Promise<QuorumVoters | Redirect> {
   const { nodeId, node, clock, timers } = options;
   const since = clock.monotonicMs();
@@ -62,24 +71,58 @@ export async function changeVoters(
   for (;;) {
     const peer = peerMeant(node.core, change);
     if (peer === "several") return ambiguous(change, nodeId);
-    const result = await attempt(options, { ...change, peer, askedAt });
-    if (result.outcome === "committed") return { voters: currentVoters(node.core) as Peer[] };
+    const refused = checkEndpoint(options, { ...change, peer });
+    if (refused !== null) return { ...refused, controllerId: nodeId };
+    const endpoint = options.canRecordEndpoints ? options.addresses.advertisedBy(peer) : undefined;
+    const result = await attempt(options, { kind: change.kind, peer, endpoint, askedAt });
+    if (result.outcome === "committed") return { voters: currentVoters(node.core).map(toPeer) };
     if (result.outcome === "unknown") return inDoubt(result.leader?.nodeId ?? null, nodeId);
     const { refusal } = result;
     const waitedMs = clock.monotonicMs() - since;
-    if (waitedMs >= patienceWith(refusal, options, change)) {
+    if (waitedMs >= patienceWith(refusal, options)) {
       return explain(refusal, options, { ...change, peer, waitedMs });
     }
     await pause(timers, voterChangeRetryMs);
   }
 }
 
+function toPeer({ nodeId, directoryId }: Voter): Peer {
+  return { nodeId, directoryId: directoryId ?? "" };
+}
+
+/** Checks the endpoint that a controller advertises before it becomes a voter. */
+function checkEndpoint(
+  { addresses, canRecordEndpoints }: VoterChangeOptions,
+  { kind, peer, expectedEndpoints = [] }: QuorumChange,
+): Failure | null {
+  const advertised = addresses.advertisedBy(peer);
+  if (kind !== "addVoter" || advertised === undefined) return null;
+  const found = `${name(peer)} advertises ${formatEndpoint(advertised)}`;
+  const isExpected = expectedEndpoints.some((expected) => matches(expected, advertised));
+  if (expectedEndpoints.length > 0 && !isExpected) {
+    const expected = expectedEndpoints.map(formatEndpoint).join(" or ");
+    return failure(
+      "INVALID_REQUEST",
+      `${found}, not ${expected}. ` +
+        "Correct the request, or that node's own entry in controller.quorum.voters",
+    );
+  }
+  if (canRecordEndpoints || isSameEndpoint(advertised, addresses.configuredFor(peer))) return null;
+  return failure(
+    "UNSUPPORTED_VERSION",
+    `${found}, and a new address needs metadata.version 2. ` +
+      "Upgrade every node, then run `sordini cluster finalize`",
+  );
+}
+
+/** Kafka's tool sends "localhost" for a listener without a host, so that matches every host. */
+function matches(expected: Endpoint, advertised: Endpoint): boolean {
+  const isAnyHost = ["", "localhost", "0.0.0.0", "::"].includes(expected.host);
+  return expected.port === advertised.port && (isAnyHost || expected.host === advertised.host);
+}
+
 /** How long to wait for that to pass. */
-function patienceWith(
-  { reason }: ChangeRefusal,
-  { node, timeoutMs }: VoterChangeOptions,
-  { peer }: VoterChange,
-): Millis {
+function patienceWith({ reason }: ChangeRefusal, { timeoutMs }: VoterChangeOptions): Millis {
   const longest = timeoutMs * callerWaitShare;
   switch (reason) {
     case "busy":
@@ -88,10 +131,8 @@ function patienceWith(
     case "losesQuorum":
       return Math.min(voterChangeWaitMs, longest);
     case "notObserving":
-      // It may just have been started. One that nobody names would not be let in (docs/adr/0021).
-      if (!isNamedNode(node.core, peer.nodeId)) return Math.min(voterChangeWaitMs, longest);
-      return Math.min(newVoterWaitMs, longest);
     case "lagging":
+      // The controller may just have been started.
       return Math.min(newVoterWaitMs, longest);
     default:
       return 0;
@@ -110,9 +151,10 @@ function pause(timers: Timers, millis: Millis): Promise<void> {
 
 function explain(
   { reason, leader }: ChangeRefusal,
-  { nodeId, node }: VoterChangeOptions,
+  options: VoterChangeOptions,
   { peer, waitedMs }: VoterChange & { readonly waitedMs: Millis },
 ): Redirect {
+  const { nodeId, node } = options;
   const voters = currentVoters(node.core);
   const fail = (error: ErrorName, message: string): Redirect => ({
     ...failure(error, message),
@@ -129,9 +171,11 @@ function explain(
     case "changing":
       return fail("REQUEST_TIMED_OUT", `an earlier change is not committed yet: ${unchanged}`);
     case "notObserving":
-      return fail("REQUEST_TIMED_OUT", `${notObserving(node.core, peer, waitedMs)}; ${unchanged}`);
     case "lagging":
-      return fail("REQUEST_TIMED_OUT", `${name(peer)} has not caught up yet: ${unchanged}`);
+      return fail(
+        "REQUEST_TIMED_OUT",
+        `${describeNotReady(options, peer, waitedMs)}; ${unchanged}`,
+      );
     case "alreadyVoter":
       return fail("DUPLICATE_VOTER", alreadyVoter(peer, voters));
     case "notVoter":
@@ -181,7 +225,25 @@ function notObserving(core: RaftState, peer: Peer, waitedMs: Millis): string {
   const waited = `${Math.round(waitedMs / 1000)} s`;
   return (
     `${name(peer)} is not among the observers (${known}), and did not come within ${waited}. ` +
-    "Start it first, with controller.quorum.voters naming it on every node"
+    "Start it first, with a controller.quorum.voters that lists itself and the running controllers"
+  );
+}
+
+/** Says whether the controller is behind, cannot be reached, or has never been heard from. */
+function describeNotReady(options: VoterChangeOptions, peer: Peer, waitedMs: Millis): string {
+  const { node, addresses, nodeId } = options;
+  const { role } = node.core;
+  const progress = role.kind === "leader" ? role.followers.get(peerKey(peer)) : undefined;
+  if (progress?.hasAnswered === true) {
+    return `${name(peer)} has not caught up yet. Try again once it shows no lag`;
+  }
+  // The leader keeps dropping an observer that does not respond, so `progress` comes and goes.
+  const advertised = addresses.lastAdvertised(peer);
+  if (advertised === undefined) return notObserving(node.core, peer, waitedMs);
+  return (
+    `${name(peer)} has contacted controller ${nodeId}, ` +
+    `which cannot reach it at ${formatEndpoint(advertised)}. Check that it is running, that no ` +
+    "firewall is in between, and that its own entry in controller.quorum.voters is right"
   );
 }
 

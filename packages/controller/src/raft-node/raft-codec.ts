@@ -10,9 +10,11 @@ import {
 import { raftMessageBytesMax } from "../limits.ts";
 import {
   readBody,
+  readEndpoint,
   readVoter,
   readVoters,
   writeBody,
+  writeEndpoint,
   writeVoter,
   writeVoters,
 } from "../raft-store/entry-codec.ts";
@@ -37,6 +39,8 @@ const kinds = {
   snapshotChunkReply: 8,
   timeoutNow: 9,
   observe: 10,
+  // It repeats an endpoint from the log, so it is never sent before metadata.version 2.
+  observeReply: 11,
 } as const satisfies Record<Message["kind"], number>;
 
 const kindNames = Object.keys(kinds) as Message["kind"][];
@@ -120,6 +124,10 @@ function writeFields(writer: ByteWriter, message: Message): void {
       writeLogId(writer, message.snapshot);
       writer.int64(message.position);
       return;
+    case "observeReply":
+      writer.int32(message.leaderId);
+      writeEndpoint(writer, message.leaderEndpoint);
+      return;
     case "timeoutNow":
     case "observe":
       return;
@@ -156,6 +164,8 @@ function readMessage(
     }
     case "snapshotChunkReply":
       return { kind, term, snapshot: readLogId(reader), position: reader.int64() };
+    case "observeReply":
+      return { kind, term, leaderId: reader.int32(), leaderEndpoint: readEndpoint(reader) };
     case "timeoutNow":
     case "observe":
       return { kind, term };

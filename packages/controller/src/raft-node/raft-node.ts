@@ -12,6 +12,7 @@ import {
 } from "@sordini/base";
 import {
   createRaft,
+  type EndpointUpdate,
   type Entry,
   type Index,
   type IndexRange,
@@ -38,8 +39,9 @@ import { Alarm } from "./alarm.ts";
 import { fillAppend } from "./append-split.ts";
 import { DiskQueue } from "./disk-queue.ts";
 import { EntryLog } from "./entry-log.ts";
+import { RaftEventLog } from "./event-log.ts";
 import { IncomingSnapshot } from "./incoming-snapshot.ts";
-import { refusalLogMsMin, snapshotChunkBytesMax } from "../limits.ts";
+import { snapshotChunkBytesMax } from "../limits.ts";
 import {
   type ChangeDone,
   PendingAnswers,
@@ -52,11 +54,6 @@ import type { OpenedRaftStore } from "../raft-store/open.ts";
 import type { RaftStore } from "../raft-store/raft-store.ts";
 import { SnapshotSchedule } from "./snapshot-schedule.ts";
 import { inTurns } from "./turns.ts";
-
-/** Carries messages between controllers. May lose and delay them, never change them. */
-export interface RaftTransport {
-  send(to: NodeId, message: Uint8Array): void;
-}
 
 /** What the log is for. All calls come in log order, from the node's event loop. */
 export interface StateMachine {
@@ -77,7 +74,8 @@ export interface RaftNodeOptions {
   readonly bootstrapVoters: readonly Voter[];
   readonly opened: OpenedRaftStore;
   readonly machine: StateMachine;
-  readonly transport: RaftTransport;
+  /** Sends an encoded message. It may be lost, delayed or duplicated, but never changed. */
+  readonly send: (to: Voter, message: Uint8Array) => void;
   readonly clock: Clock;
   readonly timers: Timers;
   /** For election jitter. */
@@ -117,6 +115,7 @@ export class RaftNode {
   readonly #inbox: { readonly input: Input; readonly waiting: Waiting }[] = [];
   readonly #core: RaftState;
   readonly #alarm: Alarm;
+  readonly #eventLog: RaftEventLog;
   #running = false;
   #stopped = false;
   #applied: Index;
@@ -126,7 +125,6 @@ export class RaftNode {
   #proposals: Proposal[] = [];
   /** This term's leadership starts to act once the entry is applied. */
   #leadFrom: { readonly term: Term; readonly index: Index } | null = null;
-  #lastRefusal = { text: "", at: Number.NEGATIVE_INFINITY };
   #outgoing: { readonly id: LogId; readonly file: Uint8Array } | null = null;
 
   constructor(options: RaftNodeOptions) {
@@ -134,6 +132,7 @@ export class RaftNode {
     const { snapshot } = opened.recovered;
     this.#options = options;
     this.#store = opened.store;
+    this.#eventLog = new RaftEventLog(options);
     this.self = { nodeId, directoryId: opened.store.directoryId };
     this.entries = new EntryLog(snapshot?.index ?? 0, opened.entries);
     this.#applied = snapshot?.index ?? 0;
@@ -225,8 +224,8 @@ export class RaftNode {
     if (this.#proposals.length === 1) this.#options.timers.soon(() => this.#flushProposals());
   }
 
-  /** Adds or removes a voter (I10). `done` is called exactly once, for a commit as above. */
-  changeVoters(change: VoterChange, done: ChangeDone): void {
+  /** Changes the voter set (I10). `done` is called exactly once, for a commit as above. */
+  changeVoters(change: VoterChange | EndpointUpdate, done: ChangeDone): void {
     if (this.#stopped) {
       done({ outcome: "refused", refusal: { reason: "notLeader", leader: null } });
       return;
@@ -295,7 +294,7 @@ export class RaftNode {
   #onEvents(events: readonly RaftEvent[]): void {
     const { machine } = this.#options;
     for (const event of events) {
-      this.#logEvent(event);
+      this.#eventLog.write(event);
       if (event.kind === "leaderReady") this.#leadFrom = { term: event.term, index: event.index };
       if (event.kind !== "role") continue;
       if (event.role === "leader") continue;
@@ -303,25 +302,6 @@ export class RaftNode {
       this.#pending.onLeadershipLost(event.leader);
       machine.onFollowing(event.leader, event.term);
     }
-  }
-
-  /** A refusal that repeats itself, such as of heartbeats to a replaced disk, is told once. */
-  #logEvent(event: RaftEvent): void {
-    const { log } = this.#options;
-    if (event.kind === "refused" && !this.#isNews(event)) return;
-    const unexpected = event.kind === "refused" || event.kind === "followerRegressed";
-    const { kind, ...facts } = event;
-    const fields = "leader" in facts ? { ...facts, leader: facts.leader?.nodeId ?? null } : facts;
-    log[unexpected ? "warn" : "info"](`raft: ${kind}`, fields);
-  }
-
-  #isNews({ from, reason }: Extract<RaftEvent, { kind: "refused" }>): boolean {
-    const now = this.#options.clock.monotonicMs();
-    const text = `${from.nodeId} ${from.directoryId} ${reason}`;
-    const isTold = text === this.#lastRefusal.text;
-    if (isTold || now - this.#lastRefusal.at < refusalLogMsMin) return false;
-    this.#lastRefusal = { text, at: now };
-    return true;
   }
 
   // -------------------------------------------------------------------------------------- messages
@@ -344,7 +324,7 @@ export class RaftNode {
   }
 
   #transmit(to: Voter, message: Message): void {
-    this.#options.transport.send(to.nodeId, encodeMessage({ to, message }));
+    this.#options.send(to, encodeMessage({ to, message }));
   }
 
   /** A chunk that cannot be sent now is asked for again by the core, after a while. */

@@ -2,6 +2,8 @@ import {
   ByteReader,
   ByteWriter,
   type Crc32c,
+  type Endpoint,
+  isValidEndpoint,
   MalformedError,
   utf8Encode,
   viewOf,
@@ -70,17 +72,52 @@ export function readBody(reader: ByteReader): EntryBody {
   throw new MalformedError(`unknown kind of entry: ${kind}`);
 }
 
+/** Stands where the count of voters would be, and announces a set with endpoints. */
+const withEndpoints = -1;
+
+/**
+ * Writes a voter set for an entry, a snapshot file or a snapshot chunk. A set without endpoints
+ * keeps the format that nodes at metadata.version 1 read.
+ *
+ *   int16 count | voter...
+ *   int16 -1 | int16 count | (voter | int8 hasEndpoint | endpoint if it has one)...
+ */
 export function writeVoters(writer: ByteWriter, voters: readonly Voter[]): void {
+  const hasEndpoints = voters.some(({ endpoint }) => endpoint !== undefined);
+  if (hasEndpoints) writer.int16(withEndpoints);
   writer.int16(voters.length);
-  for (const voter of voters) writeVoter(writer, voter);
+  for (const voter of voters) {
+    writeVoter(writer, voter);
+    if (hasEndpoints) writer.int8(voter.endpoint === undefined ? 0 : 1);
+    if (voter.endpoint !== undefined) writeEndpoint(writer, voter.endpoint);
+  }
 }
 
+/** Reads both formats of `writeVoters`. Throws MalformedError. */
 export function readVoters(reader: ByteReader): readonly Voter[] {
-  const count = reader.int16();
+  const first = reader.int16();
+  const hasEndpoints = first === withEndpoints;
+  const count = hasEndpoints ? reader.int16() : first;
   if (count < 1 || count > votersMax) throw new MalformedError(`${count} voters`);
-  return Array.from({ length: count }, () => readVoter(reader));
+  return Array.from({ length: count }, () => {
+    const voter = readVoter(reader);
+    const hasEndpoint = hasEndpoints && reader.int8() !== 0;
+    return hasEndpoint ? { ...voter, endpoint: readEndpoint(reader) } : voter;
+  });
 }
 
+export function writeEndpoint(writer: ByteWriter, { host, port }: Endpoint): void {
+  writeText(writer, host);
+  writer.int32(port);
+}
+
+export function readEndpoint(reader: ByteReader): Endpoint {
+  const endpoint = { host: readText(reader), port: reader.int32() };
+  if (!isValidEndpoint(endpoint)) throw new MalformedError("a voter's endpoint is not host:port");
+  return endpoint;
+}
+
+/** Writes the voter's identity, without its endpoint. */
 export function writeVoter(writer: ByteWriter, { nodeId, directoryId }: Voter): void {
   writer.int32(nodeId);
   writeText(writer, directoryId ?? "");

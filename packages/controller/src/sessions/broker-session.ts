@@ -1,4 +1,11 @@
-import { type BrokerEpoch, failure, isFailure, type LogSink, type Offset } from "@sordini/base";
+import {
+  type BrokerEpoch,
+  type ControllerAddress,
+  failure,
+  isFailure,
+  type LogSink,
+  type Offset,
+} from "@sordini/base";
 import {
   type BrokerCommand,
   type BrokerImage,
@@ -36,6 +43,8 @@ export interface SessionHost {
   readonly sessionTimeoutMs: number;
   readonly heartbeatIntervalMs: number;
   committed(): CommittedLog;
+  /** The voters whose endpoints are in the Raft log. */
+  voters(): readonly ControllerAddress[];
   /** In a later turn of the event loop. */
   soon(callback: () => void): void;
   submit<C extends BrokerCommand>(command: C): Promise<WholeReply<C> | Redirect>;
@@ -190,6 +199,7 @@ export class BrokerSession implements SessionHandle {
       fenced: image.brokers.get(brokerId)?.fenced ?? true,
       mayShutDown,
       leadershipsLeft,
+      voters: this.#host.voters(),
     };
   }
 }

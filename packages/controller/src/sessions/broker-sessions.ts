@@ -1,4 +1,10 @@
-import { type BrokerEpoch, failure, isFailure, type NodeId } from "@sordini/base";
+import {
+  type BrokerEpoch,
+  type ControllerAddress,
+  failure,
+  isFailure,
+  type NodeId,
+} from "@sordini/base";
 import {
   type BrokerCommand,
   type BrokerImage,
@@ -31,6 +37,8 @@ export interface BrokerSessionsOptions {
   readonly config: ControllerConfig;
   readonly probe: BrokerProbe;
   readonly committed: () => CommittedLog;
+  /** The voters whose endpoints are in the Raft log. */
+  readonly voters: () => readonly ControllerAddress[];
   /** Plans on behalf of this leadership; never throttled. */
   readonly submit: (command: Command) => Promise<CommandReply | Redirect>;
 }
@@ -114,6 +122,10 @@ export class BrokerSessions implements SessionHost {
 
   committed(): CommittedLog {
     return this.#options.committed();
+  }
+
+  voters(): readonly ControllerAddress[] {
+    return this.#options.voters();
   }
 
   soon(callback: () => void): void {

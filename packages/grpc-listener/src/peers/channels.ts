@@ -1,7 +1,6 @@
 import { Client, connectivityState, credentials } from "@grpc/grpc-js";
-import type { Endpoint } from "@sordini/broker";
+import { type Endpoint, formatEndpoint } from "@sordini/base";
 import { channelOptions } from "@sordini/rpc";
-import { addressOf } from "../one-call.ts";
 import type { DataPath } from "../data-path.ts";
 
 /** What a stream to another node needs. */
@@ -15,7 +14,7 @@ export class Channels {
   readonly #clients = new Map<string, Client>();
 
   to(target: Endpoint): Client {
-    const address = addressOf(target);
+    const address = formatEndpoint(target);
     const known = this.#clients.get(address);
     if (known !== undefined) return known;
     const client = new Client(address, credentials.createInsecure(), channelOptions);
@@ -25,11 +24,17 @@ export class Channels {
 
   /** The process there is known to run now: no more waiting after connections that it refused. */
   retry(target: Endpoint): void {
-    const address = addressOf(target);
+    const address = formatEndpoint(target);
     const client = this.#clients.get(address);
     const state = client?.getChannel().getConnectivityState(false);
     if (state !== connectivityState.TRANSIENT_FAILURE) return;
-    client?.close();
+    this.forget(target);
+  }
+
+  /** Closes the connection to this address, if there is one. */
+  forget(target: Endpoint): void {
+    const address = formatEndpoint(target);
+    this.#clients.get(address)?.close();
     this.#clients.delete(address);
   }
 

@@ -1,6 +1,6 @@
 import type { Client } from "@grpc/grpc-js";
-import { assert, errorName, type LogSink, type Millis, type NodeId } from "@sordini/base";
-import type { Endpoint, Peers } from "@sordini/broker";
+import { assert, errorName, type LogSink, type Millis } from "@sordini/base";
+import type { Peers } from "@sordini/broker";
 import type {
   Command,
   CommandKind,
@@ -52,65 +52,48 @@ const senders: Partial<Record<CommandKind, Send>> = {
 export type GrpcPeers = Peers & { close(): void };
 
 /** The broker's way to other nodes, over gRPC. `close` ends every connection. */
-export function createGrpcPeers(
-  controllers: ReadonlyMap<NodeId, Endpoint>,
-  log: LogSink = silentLog,
-): GrpcPeers {
+export function createGrpcPeers(log: LogSink = silentLog): GrpcPeers {
   const dataPath = new DataPath(log);
   const bulk = new Channels();
   const control = new Channels();
-  const clientOf = (controller: NodeId) => control.to(endpointOf(controllers, controller));
 
   return {
     openReplication: (target, hello, events) =>
       openReplication({ channels: bulk, dataPath }, target, { hello, events }),
     openSession: (controller, registration, events) =>
-      openSessionStream({ channels: control, dataPath }, endpointOf(controllers, controller), {
-        registration,
-        events,
-      }),
+      openSessionStream({ channels: control, dataPath }, controller, { registration, events }),
     submit: (controller, command, timeoutMs) => {
       const send = senders[command.kind];
       assert(send !== undefined, `${command.kind} is not sent between nodes`);
-      return answered(() => send(clientOf(controller), command, timeoutMs));
+      return answered(() => send(control.to(controller), command, timeoutMs));
     },
     describeQuorum: (controller, timeoutMs) =>
       answered(async () => {
         const options = { deadline: Date.now() + timeoutMs };
         const call = { method: adminService.describeQuorum, request: {}, options };
-        const { leaderId, leaderEpoch, highWatermark, voters, observers } = await callUnary(
-          clientOf(controller),
-          call,
-        );
+        const quorum = await callUnary(control.to(controller), call);
+        const { leaderId, leaderEpoch, highWatermark, voters, observers } = quorum;
         return {
           leaderId,
           leaderEpoch,
           highWatermark,
           voters: voters.map(toReplica),
           observers: observers.map(toReplica),
+          configuredVoterCount: quorum.configuredVoterCount,
         };
       }),
-    changeQuorum: (controller, { kind, peer }, timeoutMs) => {
+    changeQuorum: (controller, { kind, peer, expectedEndpoints = [] }, timeoutMs) => {
       const method =
         kind === "addVoter" ? adminService.addQuorumVoter : adminService.removeQuorumVoter;
       const options = { deadline: Date.now() + timeoutMs };
-      const call = { method, request: { voter: peer, timeoutMs }, options };
-      return answered(() => callUnary(clientOf(controller), call));
+      const request = { voter: peer, timeoutMs, expectedEndpoints: [...expectedEndpoints] };
+      return answered(() => callUnary(control.to(controller), { method, request, options }));
     },
     close: () => {
       bulk.close();
       control.close();
     },
   };
-}
-
-function endpointOf(controllers: ReadonlyMap<NodeId, Endpoint>, controller: NodeId): Endpoint {
-  const endpoint = controllers.get(controller);
-  if (endpoint === undefined) {
-    const known = [...controllers.keys()].join(", ");
-    throw new Error(`controller ${controller} is not in controller.quorum.voters (${known})`);
-  }
-  return endpoint;
 }
 
 function sender<C extends Command, M extends Method>(translation: Translation<C, M>): Send {
@@ -147,5 +130,6 @@ function transportError(kind: CallErrorKind) {
 
 function toReplica(replica: QuorumReplicaMessage): QuorumReplica {
   const { nodeId, directoryId, logEndOffset, lastContactMs, lastCaughtUpMs } = replica;
-  return { nodeId, directoryId, logEnd: logEndOffset, lastContactMs, lastCaughtUpMs };
+  const endpoint = replica.endpoint && { host: replica.endpoint.host, port: replica.endpoint.port };
+  return { nodeId, directoryId, endpoint, logEnd: logEndOffset, lastContactMs, lastCaughtUpMs };
 }

@@ -1,9 +1,14 @@
-import type { LogSink, NodeId } from "@sordini/base";
-import type { Endpoint } from "@sordini/broker";
+import {
+  type ControllerAddress,
+  type Endpoint,
+  formatEndpoint,
+  type LogSink,
+  type NodeId,
+} from "@sordini/base";
 import { newestMetadataVersion } from "@sordini/metadata";
 import { type ClientStream, openStream, raftService, toCallError } from "@sordini/rpc";
 import { DataPath } from "../data-path.ts";
-import { raftQueuedMessagesMax } from "../limits.ts";
+import { raftLinksMax, raftQueuedMessagesMax } from "../limits.ts";
 import { Channels } from "./channels.ts";
 import { watchStream } from "./stream-events.ts";
 
@@ -13,77 +18,110 @@ export interface RaftTransportOptions {
   readonly clusterId: string;
   readonly nodeId: NodeId;
   readonly directoryId: string;
-  readonly controllers: ReadonlyMap<NodeId, Endpoint>;
-  /** The stream to that controller broke or could not be opened. */
-  readonly onPeerLost: (nodeId: NodeId) => void;
+  /** Where this controller listens. Every stream advertises it, so that peers can respond. */
+  readonly endpoint: Endpoint | undefined;
+  /** The stream to that address broke or could not be opened. */
+  readonly onConnectionFailed: (address: ControllerAddress) => void;
   readonly log: LogSink;
 }
 
+/** The state of the transport for one controller at one address. */
+interface Link {
+  readonly address: ControllerAddress;
+  stream: RaftStream | null;
+  /** The last refusal that was logged. */
+  refusal: string | null;
+}
+
 /**
- * Sends Raft messages over one stream a peer, in order while the stream lasts. A message for a peer
- * that cannot be reached, or that does not read, is dropped: Raft repeats what matters.
+ * Sends Raft messages over one stream per address, in order while the stream lasts. A message for a
+ * peer that cannot be reached, or that does not read, is dropped: Raft repeats what matters.
  */
 export class GrpcRaftTransport {
   readonly #options: RaftTransportOptions;
   readonly #dataPath: DataPath;
   readonly #channels = new Channels();
-  readonly #streams = new Map<NodeId, RaftStream>();
-  readonly #refusals = new Map<NodeId, string>();
+  /** The least recently used link comes first. */
+  readonly #links = new Map<string, Link>();
 
   constructor(options: RaftTransportOptions) {
     this.#options = options;
     this.#dataPath = new DataPath(options.log);
   }
 
-  send(to: NodeId, message: Uint8Array): void {
-    const stream = this.#streams.get(to) ?? this.#open(to);
-    if (stream === null || stream.writableLength >= raftQueuedMessagesMax) return;
-    stream.write({ message });
+  send(to: ControllerAddress, message: Uint8Array): void {
+    const link = this.#use(to);
+    link.stream ??= this.#open(link);
+    if (link.stream.writableLength < raftQueuedMessagesMax) link.stream.write({ message });
   }
 
-  /** That controller has opened its stream to us, so that it can be reached now. */
+  /** That controller has opened its stream to this one, so there is no need to back off. */
   peerFound(nodeId: NodeId): void {
-    const target = this.#options.controllers.get(nodeId);
-    if (target !== undefined) this.#channels.retry(target);
+    for (const { address } of this.#links.values()) {
+      if (address.nodeId === nodeId) this.#channels.retry(address);
+    }
   }
 
   close(): void {
-    const streams = [...this.#streams.values()];
-    this.#streams.clear();
-    for (const stream of streams) stream.end();
+    for (const link of this.#links.values()) end(link);
+    this.#links.clear();
     this.#channels.close();
   }
 
-  #open(to: NodeId): RaftStream | null {
-    const { clusterId, nodeId, directoryId, controllers } = this.#options;
-    const target = controllers.get(to);
-    if (target === undefined) return null;
-    const stream = openStream(this.#channels.to(target), raftService.deliver);
+  #use(address: ControllerAddress): Link {
+    const key = `${address.nodeId}@${formatEndpoint(address)}`;
+    const link = this.#links.get(key) ?? { address, stream: null, refusal: null };
+    this.#links.delete(key);
+    this.#links.set(key, link);
+    for (const [oldKey, old] of this.#links) {
+      if (this.#links.size <= raftLinksMax) break;
+      this.#links.delete(oldKey);
+      end(old);
+      this.#channels.forget(old.address);
+    }
+    return link;
+  }
+
+  #open(link: Link): RaftStream {
+    const { clusterId, nodeId, directoryId, endpoint, onConnectionFailed } = this.#options;
+    const { address } = link;
+    const stream = openStream(this.#channels.to(address), raftService.deliver);
     watchStream(stream, {
       dataPath: this.#dataPath,
-      from: { path: raftService.deliver.path, peer: `controller ${to}` },
+      from: { path: raftService.deliver.path, peer: `controller ${address.nodeId}` },
       onMessage: () => undefined,
       onClosed: (reason, error) => {
-        if (error !== null && toCallError(error).kind === "refused") this.#tell(to, reason);
-        if (this.#streams.get(to) !== stream) return;
-        this.#streams.delete(to);
-        this.#options.onPeerLost(to);
+        if (error !== null && toCallError(error).kind === "refused") this.#logRefusal(link, reason);
+        if (link.stream !== stream) return;
+        link.stream = null;
+        onConnectionFailed(address);
       },
     });
     stream.write({
       hello: {
-        ...{ clusterId, fromNodeId: nodeId, fromDirectoryId: directoryId, toNodeId: to },
+        clusterId,
+        fromNodeId: nodeId,
+        fromDirectoryId: directoryId,
+        fromHost: endpoint?.host ?? "",
+        fromPort: endpoint?.port ?? 0,
+        toNodeId: address.nodeId,
         supportedLevel: newestMetadataVersion,
       },
     });
-    this.#streams.set(to, stream);
     return stream;
   }
 
-  /** That controller does not know this one: what only a person can mend is said once. */
-  #tell(to: NodeId, reason: string): void {
-    if (this.#refusals.get(to) === reason) return;
-    this.#refusals.set(to, reason);
-    this.#options.log.warn("a controller refuses this one", { controller: to, reason });
+  /** Only an operator can fix a refusal, so each one is logged once. */
+  #logRefusal(link: Link, reason: string): void {
+    if (link.refusal === reason) return;
+    link.refusal = reason;
+    const fields = { controller: link.address.nodeId, at: formatEndpoint(link.address), reason };
+    this.#options.log.warn("a controller refuses this one", fields);
   }
+}
+
+function end(link: Link): void {
+  const { stream } = link;
+  link.stream = null;
+  stream?.end();
 }

@@ -1,6 +1,6 @@
-import { errorName } from "@sordini/base";
+import { errorName, isValidEndpoint, MalformedError } from "@sordini/base";
 import type { ControllerSessionStream, Endpoint, SessionEvents } from "@sordini/broker";
-import type { Registration, SessionAccepted } from "@sordini/metadata";
+import type { HeartbeatReply, Registration, SessionAccepted } from "@sordini/metadata";
 import { controllerService, openStream, type ReceivedResponseOf } from "@sordini/rpc";
 import { sessionIntervalMsMax, sessionIntervalMsMin } from "../limits.ts";
 import { quantity, quantityWithin } from "../translate/quantities.ts";
@@ -48,12 +48,24 @@ function deliver(message: SessionResponse, events: SessionEvents): void {
   const { rejected, accepted, snapshot, entries, heartbeatReply } = message;
   if (rejected) {
     const { errorCode, errorMessage, controllerId } = rejected;
-    events.onRejected({ error: errorName(errorCode), message: errorMessage, controllerId });
+    const redirect = { error: errorName(errorCode), message: errorMessage, controllerId };
+    const controllerEndpoint = { host: rejected.controllerHost, port: rejected.controllerPort };
+    const hasEndpoint = isValidEndpoint(controllerEndpoint);
+    events.onRejected(hasEndpoint ? { ...redirect, controllerEndpoint } : redirect);
   }
   if (accepted) events.onAccepted(toAccepted(accepted));
   if (snapshot) events.onSnapshot(snapshot);
   if (entries) events.onEntries(entries.entries, entries.highWatermark);
-  if (heartbeatReply) events.onHeartbeatReply(heartbeatReply);
+  if (heartbeatReply) events.onHeartbeatReply(toHeartbeatReply(heartbeatReply));
+}
+
+function toHeartbeatReply(reply: NonNullable<SessionResponse["heartbeatReply"]>): HeartbeatReply {
+  const { fenced, mayShutDown, leadershipsLeft } = reply;
+  const voters = reply.voters.map(({ nodeId, host, port }) => ({ nodeId, host, port }));
+  if (voters.every((voter) => voter.nodeId >= 0 && isValidEndpoint(voter))) {
+    return { fenced, mayShutDown, leadershipsLeft, voters };
+  }
+  throw new MalformedError("a voter in a heartbeat response is not id@host:port");
 }
 
 /** A heartbeat at every turn, or never, is nothing that a controller of ours asks for. */

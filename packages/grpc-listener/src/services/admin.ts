@@ -147,6 +147,7 @@ export function describeQuorumHandler(
       highWatermark,
       voters: voters.map(toReplica),
       observers: observers.map(toReplica),
+      configuredVoterCount: quorum.configuredVoterCount,
     };
   };
 }
@@ -161,11 +162,17 @@ export function quorumChangeHandlers(
   const handler =
     (kind: QuorumChange["kind"]) =>
     async (
-      { voter, timeoutMs }: ReceivedRequestOf<typeof adminService.addQuorumVoter>,
+      request: ReceivedRequestOf<
+        typeof adminService.addQuorumVoter | typeof adminService.removeQuorumVoter
+      >,
       origin: Origin,
     ) => {
+      const { voter, timeoutMs } = request;
+      const expected = "expectedEndpoints" in request ? request.expectedEndpoints : [];
+      const expectedEndpoints = expected.map(({ host, port }) => ({ host, port }));
       const peer = { nodeId: voter?.nodeId ?? -1, directoryId: voter?.directoryId ?? "" };
-      const reply = await changeQuorum({ kind, peer }, { timeoutMs: timeLimit(timeoutMs), origin });
+      const change = { kind, peer, expectedEndpoints };
+      const reply = await changeQuorum(change, { timeoutMs: timeLimit(timeoutMs), origin });
       if (isFailure(reply)) throw toCallError(reply);
       const voters = reply.voters.map(({ nodeId, directoryId }) => {
         return { nodeId, directoryId: shownDirectory(directoryId) };

@@ -119,14 +119,22 @@ function toRegistration(message: NonNullable<SessionRequest["registration"]>): R
 
 function sinkOf(stream: SessionStream): SessionSink {
   return {
-    rejected: ({ error, message, controllerId }) => {
+    rejected: ({ error, message, controllerId, controllerEndpoint }) => {
       stream.write({
-        rejected: { errorCode: errorCode(error), errorMessage: message, controllerId },
+        rejected: {
+          errorCode: errorCode(error),
+          errorMessage: message,
+          controllerId,
+          controllerHost: controllerEndpoint?.host ?? "",
+          controllerPort: controllerEndpoint?.port ?? 0,
+        },
       });
       stream.end();
     },
     accepted: (accepted) => void stream.write({ accepted }),
-    heartbeatReply: (heartbeatReply) => void stream.write({ heartbeatReply }),
+    heartbeatReply: ({ voters = [], ...reply }) => {
+      stream.write({ heartbeatReply: { ...reply, voters: [...voters] } });
+    },
     snapshot: (snapshot) => stream.write({ snapshot }),
     entries: (entries, highWatermark) =>
       stream.write({ entries: { entries: [...entries], highWatermark } }),

@@ -12,12 +12,13 @@ export function describeLogDirsHandler(
   const callerOf = callersBy(listener);
   return async (_, origin) => {
     needsMetadata(broker);
-    const directories = broker.describeDirectories(callerOf(origin));
+    const directories = await broker.describeDirectories(callerOf(origin));
     const entries = directories.reduce((sum, { logs }) => sum + logs.length, 0);
     return inTurns({ wide: broker.wide, caller: origin.getPeer(), entries }, async () => ({
-      logDirs: directories.map(({ path, isOnline, logs }) => ({
+      logDirs: directories.map(({ path, isOnline, space, logs }) => ({
         path,
         online: isOnline,
+        ...space,
         replicas: logs.flatMap(({ topicId, partition, sizeBytes }) => {
           const topic = broker.metadata.topicName(topicId);
           return topic === undefined ? [] : [{ topic, partition, sizeBytes }];

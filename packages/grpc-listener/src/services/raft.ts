@@ -1,4 +1,11 @@
-import { errorCode, isFailure } from "@sordini/base";
+import {
+  type Endpoint,
+  errorCode,
+  formatEndpoint,
+  isFailure,
+  isValidEndpoint,
+  quoted,
+} from "@sordini/base";
 import { endWithFailure, type Handlers, type raftService } from "@sordini/rpc";
 import { identifyPeer } from "../peer-identity.ts";
 import { refuse } from "../translate/refuse.ts";
@@ -12,10 +19,8 @@ export interface RaftSender {
 export interface RaftServiceOptions {
   readonly clusterId: string;
   readonly nodeId: number;
-  /** Throws MalformedError, which ends the stream. */
-  readonly receive: (from: RaftSender, message: Uint8Array) => void;
-  /** True where the settings or the Raft log name a controller of that id. */
-  readonly isNamed: (nodeId: number) => boolean;
+  /** `advertised` is where the sender listens. Throws MalformedError, which ends the stream. */
+  readonly receive: (from: RaftSender, message: Uint8Array, advertised?: Endpoint) => void;
   /** A controller has opened its stream; 0.1 does not say which metadata.version it reads: 0. */
   readonly onPeerFound: (peer: RaftSender, supportedLevel: number) => void;
   /** Its stream has ended or broken. */
@@ -28,6 +33,7 @@ export function raftHandlers(options: RaftServiceOptions): Handlers<typeof raftS
   return {
     deliver: (stream) => {
       let from: RaftSender | null = null;
+      let advertised: Endpoint | undefined;
       const noLongerWait = awaitHello(stream, options.timers);
       stream.on("data", ({ hello, message }) => {
         if (hello !== null && from === null) {
@@ -40,8 +46,10 @@ export function raftHandlers(options: RaftServiceOptions): Handlers<typeof raftS
             endWithFailure(stream, { errorCode: errorCode(error), message: why, controllerId: -1 });
             return;
           }
-          if (!options.isNamed(fromNodeId)) {
-            refuse(stream, `no controller ${fromNodeId} is named in controller.quorum.voters here`);
+          advertised = hello.fromHost ? { host: hello.fromHost, port: hello.fromPort } : undefined;
+          if (advertised !== undefined && !isValidEndpoint(advertised)) {
+            const found = quoted(formatEndpoint(advertised));
+            refuse(stream, `a controller's endpoint must be host:port, found ${found}`);
             return;
           }
           noLongerWait();
@@ -49,7 +57,7 @@ export function raftHandlers(options: RaftServiceOptions): Handlers<typeof raftS
           stream.write({ errorCode: 0 });
           options.onPeerFound(from, hello.supportedLevel);
         }
-        if (from !== null && message.length > 0) options.receive(from, message);
+        if (from !== null && message.length > 0) options.receive(from, message, advertised);
       });
       const ended = (): void => {
         noLongerWait();

@@ -92,8 +92,12 @@ export const finalizeMetadataVersion: Translation<
   typeof adminService.finalizeMetadataVersion
 > = {
   method: adminService.finalizeMetadataVersion,
-  toRequest: ({ level }) => ({ level }),
-  toCommand: ({ level }) => ({ kind: "finalizeMetadataVersion", level }),
+  toRequest: ({ level, validateOnly = false }) => ({ level, validateOnly }),
+  toCommand: ({ level, validateOnly }) => ({
+    kind: "finalizeMetadataVersion",
+    level,
+    validateOnly,
+  }),
   toResponse: ({ level }) => ({ level }),
   toReply: ({ level }) => ({ kind: "finalizeMetadataVersion", level }),
 };

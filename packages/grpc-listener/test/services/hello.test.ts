@@ -31,7 +31,7 @@ function servedBy(timers: Waits): GrpcServer {
   const server = new GrpcServer({ isForPeers: true });
   const nothing = (): void => undefined;
   const raft = { receive: nothing, onPeerFound: nothing, onPeerLost: nothing, timers };
-  const self = { clusterId: "A".repeat(22), nodeId: 1, isNamed: () => true };
+  const self = { clusterId: "A".repeat(22), nodeId: 1 };
   server.add(raftService, raftHandlers({ ...raft, ...self }));
   server.add(replicationService, replicationHandlers({} as never, timers));
   server.add(controllerService, controllerHandlers({} as never, timers));

@@ -1,12 +1,11 @@
 import { errorCode } from "@sordini/base";
-import { newestMetadataVersion } from "@sordini/metadata";
 import { apis } from "@sordini/wire";
-import { levelFeature } from "../translate/features.ts";
+import { featuresAt } from "../translate/features.ts";
 import { type Context, type Handler, handler } from "./handler.ts";
 
 /**
  * ApiVersions v0-4: which APIs this listener has, in which versions, computed from its handlers,
- * and (v3+) which level of metadata records the cluster may write.
+ * and (v3+) the supported and finalized features.
  *
  * One that is too high is answered, too, in the form of v0 (KIP-511), by `unsupportedVersion`:
  * such a request cannot be read.
@@ -33,12 +32,15 @@ function announcedBy(handlers: Context["handlers"]) {
 }
 
 function featuresOf({ metadata }: Context["broker"]) {
-  const { metadataVersion: maxVersionLevel, metadataOffset: finalizedFeaturesEpoch } = metadata;
-  const lowest = { name: levelFeature, minVersion: 1, minVersionLevel: 1 };
+  const features = featuresAt(metadata.metadataVersion);
   return {
-    supportedFeatures: [{ ...lowest, maxVersion: newestMetadataVersion }],
-    finalizedFeaturesEpoch,
-    finalizedFeatures: [{ ...lowest, maxVersionLevel }],
+    supportedFeatures: features.map(({ name, minVersion, maxVersion }) => {
+      return { name, minVersion, maxVersion };
+    }),
+    finalizedFeaturesEpoch: metadata.metadataOffset,
+    finalizedFeatures: features.map(({ name, finalized }) => {
+      return { name, minVersionLevel: finalized, maxVersionLevel: finalized };
+    }),
   };
 }
 

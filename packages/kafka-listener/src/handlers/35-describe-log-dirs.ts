@@ -8,20 +8,22 @@ type Asked = RequestOf<typeof apis.describeLogDirs>["topics"];
 /**
  * DescribeLogDirs v1-5: which logs lie where on this broker's disks, and how large they are.
  *
- * Not done: the size of the disks (v4+), which the operating system tells better; the lag of a
- * replica, which is told by the leader's high watermark.
+ * Version 4 adds the size of each disk. The lag of a replica is always 0.
  */
 export const describeLogDirs = handler({
   api: apis.describeLogDirs,
   versions: [1, 5],
-  handle: ({ topics }, { broker, caller }) => ({
-    errorCode: 0,
-    results: broker.describeDirectories(caller).map((directory) => ({
+  async handle({ topics }, { broker, caller }) {
+    const directories = await broker.describeDirectories(caller);
+    const results = directories.map((directory) => ({
       errorCode: directory.isOnline ? 0 : errorCode("KAFKA_STORAGE_ERROR"),
       logDir: directory.path,
       topics: topicsIn(directory, topics, broker),
-    })),
-  }),
+      totalBytes: directory.space?.totalBytes ?? -1,
+      usableBytes: directory.space?.usableBytes ?? -1,
+    }));
+    return { errorCode: 0, results };
+  },
 });
 
 function topicsIn({ logs }: DirectoryDescription, asked: Asked, { metadata }: Context["broker"]) {

@@ -9,7 +9,7 @@ import { handler } from "./handler.ts";
  * DescribeQuorum v0-2: the controllers, as the only partition of the metadata's own topic.
  *
  * Directory ids are cut short, as everywhere, since they are what a controller is known by
- * (docs/adr/0021). Not done: the controllers' addresses (v2), which are nothing for clients.
+ * (docs/adr/0021). Version 2 lists each voter's endpoint.
  */
 export const describeQuorum = handler({
   api: apis.describeQuorum,
@@ -19,6 +19,7 @@ export const describeQuorum = handler({
     if (isFailure<QuorumDescription>(quorum))
       return { ...outcomeOf(quorum), topics: [], nodes: [] };
     const described = describe(quorum, Date.now());
+    const name = broker.metadata.controllerListenerName;
     const ofTopic = (topicName: string, partitionIndex: number) =>
       topicName === metadataTopic && partitionIndex === 0
         ? { partitionIndex, ...described }
@@ -30,7 +31,10 @@ export const describeQuorum = handler({
         topicName,
         partitions: partitions.map(({ partitionIndex }) => ofTopic(topicName, partitionIndex)),
       })),
-      nodes: quorum.voters.map(({ nodeId }) => ({ nodeId, listeners: [] })),
+      nodes: quorum.voters.map(({ nodeId, endpoint }) => ({
+        nodeId,
+        listeners: endpoint === null ? [] : [{ name, ...endpoint }],
+      })),
     };
   },
 });

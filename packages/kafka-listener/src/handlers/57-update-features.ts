@@ -1,36 +1,45 @@
-import { failure, isFailure } from "@sordini/base";
-import { apis } from "@sordini/wire";
-import { levelFeature } from "../translate/features.ts";
+import { type Failure, failure, isFailure } from "@sordini/base";
+import { apis, type RequestOf } from "@sordini/wire";
+import { checkFeatureUpdate, levelFeature } from "../translate/features.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { submit } from "../translate/submit.ts";
-import { handler } from "./handler.ts";
+import { type Context, handler } from "./handler.ts";
+
+type Request = RequestOf<typeof apis.updateFeatures>;
 
 /**
- * UpdateFeatures v0-2: there is one feature, the level of metadata records that the cluster may
- * write, which only rises. See `sordini cluster finalize`.
- *
- * Not done: validate-only, which the controllers do not know for it.
+ * UpdateFeatures v0-2. All updates succeed or none does, as in Kafka 4. Only
+ * `sordini.metadata.version` can change, and it only rises: see `sordini cluster finalize`.
  */
 export const updateFeatures = handler({
   api: apis.updateFeatures,
   versions: [0, 2],
-  async handle({ featureUpdates, timeoutMs, validateOnly }, context) {
-    const [update, ...more] = featureUpdates;
-    const isOurs = update?.feature === levelFeature && more.length === 0 && !validateOnly;
-    const outcome = isOurs
-      ? await submit(
-          context,
-          { kind: "finalizeMetadataVersion", level: update.maxVersionLevel },
-          timeoutMs,
-        )
-      : notOurs;
-    const results = featureUpdates.map(({ feature }) => ({ feature, ...outcomeOf(outcome) }));
-    const isRefused = isFailure(outcome);
-    return { ...outcomeOf(outcome), results: isRefused ? [] : results };
+  async handle(request, context) {
+    const outcome = checkUpdates(request) ?? (await finalize(request, context));
+    if (isFailure(outcome)) return { ...outcomeOf(outcome), results: [] };
+    const success = outcomeOf(outcome);
+    const results = request.featureUpdates.map(({ feature }) => ({ feature, ...success }));
+    return { ...success, results };
   },
 });
 
-const notOurs = failure(
-  "INVALID_REQUEST",
-  `the only feature is ${levelFeature}, and it cannot be tried without effect`,
-);
+function checkUpdates({ featureUpdates }: Request): Failure | null {
+  const seen = new Set<string>();
+  for (const { feature, maxVersionLevel } of featureUpdates) {
+    if (seen.has(feature)) {
+      return failure("INVALID_REQUEST", `Feature ${feature} is listed twice. List it once.`);
+    }
+    seen.add(feature);
+    const invalid = checkFeatureUpdate(feature, maxVersionLevel);
+    if (invalid !== null) return invalid;
+  }
+  return null;
+}
+
+async function finalize(request: Request, context: Context): Promise<object | Failure> {
+  const { featureUpdates, validateOnly, timeoutMs } = request;
+  const update = featureUpdates.find(({ feature }) => feature === levelFeature);
+  if (update === undefined) return {};
+  const level = update.maxVersionLevel;
+  return submit(context, { kind: "finalizeMetadataVersion", level, validateOnly }, timeoutMs);
+}

@@ -1,3 +1,4 @@
+import { shownDirectory } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import { outcomeOf } from "../translate/outcome.ts";
 import { otherCluster } from "../translate/places.ts";
@@ -8,15 +9,22 @@ import { handler } from "./handler.ts";
  * AddRaftVoter v0-1: a controller that runs and has caught up becomes a voter (KIP-853). It is
  * answered once that is committed, also where the client would not wait for it.
  *
- * Its addresses are ignored: controllers find each other by `controller.quorum.voters`.
+ * The log records the endpoint that the controller itself advertises. The request's listeners must
+ * include that endpoint, so that a mistaken address is refused instead of silently replaced.
  */
 export const addRaftVoter = handler({
   api: apis.addRaftVoter,
   versions: [0, 1],
-  async handle({ clusterId, voterId: nodeId, voterDirectoryId, timeoutMs }, { broker, caller }) {
+  async handle(request, { broker, caller }) {
+    const { clusterId, voterId: nodeId, voterDirectoryId, listeners, timeoutMs } = request;
     const refused = otherCluster(broker, clusterId);
     if (refused !== null) return outcomeOf(refused);
-    const change = { kind: "addVoter", peer: { nodeId, directoryId: voterDirectoryId } } as const;
+    const change = {
+      kind: "addVoter",
+      // DescribeQuorum shows only the first characters of a directory id, and pads the rest.
+      peer: { nodeId, directoryId: shownDirectory(voterDirectoryId) },
+      expectedEndpoints: listeners.map(({ host, port }) => ({ host, port })),
+    } as const;
     return outcomeOf(
       await broker.changeQuorum(change, { caller, timeoutMs: timeLimit(timeoutMs) }),
     );

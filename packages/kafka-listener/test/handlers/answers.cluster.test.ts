@@ -1,4 +1,6 @@
+import { statfsSync } from "node:fs";
 import { crc32c, errorName } from "@sordini/base";
+import { newestMetadataVersion } from "@sordini/metadata";
 import { BatchBuilder } from "@sordini/records";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { apis, type RequestOf, zeroUuid } from "@sordini/wire";
@@ -352,4 +354,44 @@ test("a topic without a name is refused in versions that cannot say null", async
   expect(topics.map(({ name, errorCode }) => [name, errorName(errorCode)])).toEqual([
     ["", "INVALID_REQUEST"],
   ]);
+});
+
+test("DescribeQuorum lists each voter's controller endpoint", async () => {
+  const topics = [{ topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] }];
+  const { nodes } = await broker.ask(apis.describeQuorum, 2, { topics });
+  const listeners = [{ name: "CONTROLLER", host: "127.0.0.1", port: expect.any(Number) }];
+  expect(nodes).toEqual([1, 2].map((nodeId) => ({ nodeId, listeners })));
+});
+
+test("DescribeLogDirs has the size of the disk", async () => {
+  const { blocks, bsize } = statfsSync(cluster.folder);
+  const [directory] = (await broker.ask(apis.describeLogDirs, 4, { topics: null })).results;
+  expect(directory?.totalBytes).toBe(blocks * bsize);
+  expect(directory?.usableBytes).toBeGreaterThan(0);
+});
+
+test("UpdateFeatures accepts the levels that ApiVersions lists, and no others", async () => {
+  const client = { clientSoftwareName: "test", clientSoftwareVersion: "1" };
+  const { finalizedFeatures } = await broker.ask(apis.apiVersions, 4, client);
+  const levels = finalizedFeatures.map(
+    ({ name, maxVersionLevel }) => [name, maxVersionLevel] as const,
+  );
+  expect(levels).toEqual([
+    ["group.version", 1],
+    ["metadata.version", 25],
+    ["sordini.metadata.version", newestMetadataVersion],
+  ]);
+  const update = async (updates: readonly (readonly [string, number])[]) => {
+    const featureUpdates = updates.map(([feature, maxVersionLevel]) => ({
+      feature,
+      maxVersionLevel,
+    }));
+    const request = { featureUpdates, validateOnly: true };
+    return errorName((await broker.ask(apis.updateFeatures, 2, request)).errorCode);
+  };
+  expect(await update([...levels, ["share.version", 0]])).toBe("NONE");
+  for (const [name, level] of [...levels, ["share.version", 0] as const]) {
+    expect(await update([[name, level + 1]])).toBe("INVALID_UPDATE_VERSION");
+  }
+  expect(await update([["sordini.metadata.version", 0]])).toBe("INVALID_UPDATE_VERSION");
 });

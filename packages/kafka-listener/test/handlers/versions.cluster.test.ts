@@ -124,7 +124,7 @@ const questions: Questions = {
     validateOnly: true,
   }),
   55: () => ({ topics: [{ topicName: "__cluster_metadata", partitions: [offset] }] }),
-  57: () => ({ featureUpdates: [{ feature: "sordini.metadata.version", maxVersionLevel: 1 }] }),
+  57: () => ({ featureUpdates: [{ feature: "sordini.metadata.version", maxVersionLevel: 2 }] }),
   60: () => ({ includeClusterAuthorizedOperations: true }),
   61: () => ({ topics: [{ ...inTopic, partitionIndexes: [0] }] }),
   64: () => ({ brokerId: 7 }),

@@ -16,7 +16,7 @@ import { Draft } from "./draft.ts";
  */
 export function planFinalizeMetadataVersion(
   image: Image,
-  { level }: FinalizeMetadataVersion,
+  { level, validateOnly = false }: FinalizeMetadataVersion,
 ): Plan<FinalizeMetadataVersionReply> | Failure {
   const finalized = metadataVersionOf(image);
   if (!Number.isSafeInteger(level) || level < finalized) {
@@ -31,7 +31,7 @@ export function planFinalizeMetadataVersion(
     return failure("INVALID_UPDATE_VERSION", message);
   }
   const draft = new Draft(image);
-  if (level > finalized) draft.add(metadataVersionRecord(level));
+  if (level > finalized && !validateOnly) draft.add(metadataVersionRecord(level));
   return draft.plan({ kind: "finalizeMetadataVersion", level });
 }
 

@@ -5521,6 +5521,9 @@ export namespace sordini {
                 /** FinalizeMetadataVersionRequest timeoutMs. */
                 timeoutMs: number;
 
+                /** FinalizeMetadataVersionRequest validateOnly. */
+                validateOnly: boolean;
+
                 /**
                  * Creates a new FinalizeMetadataVersionRequest instance using the specified properties.
                  * @param [properties] Properties to set
@@ -5558,6 +5561,9 @@ export namespace sordini {
 
                     /** FinalizeMetadataVersionRequest timeoutMs */
                     timeoutMs?: (number|null);
+
+                    /** FinalizeMetadataVersionRequest validateOnly */
+                    validateOnly?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -5974,6 +5980,9 @@ export namespace sordini {
                 /** DescribeQuorumResponse observers. */
                 observers: sordini.admin.v1.QuorumReplica.$Properties[];
 
+                /** DescribeQuorumResponse configuredVoterCount. */
+                configuredVoterCount: number;
+
                 /**
                  * Creates a new DescribeQuorumResponse instance using the specified properties.
                  * @param [properties] Properties to set
@@ -6027,6 +6036,9 @@ export namespace sordini {
                     /** DescribeQuorumResponse observers */
                     observers?: (sordini.admin.v1.QuorumReplica.$Properties[]|null);
 
+                    /** DescribeQuorumResponse configuredVoterCount */
+                    configuredVoterCount?: (number|null);
+
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
@@ -6068,6 +6080,9 @@ export namespace sordini {
 
                 /** QuorumReplica lastCaughtUpMs. */
                 lastCaughtUpMs: number;
+
+                /** QuorumReplica endpoint. */
+                endpoint?: (sordini.admin.v1.ControllerEndpoint.$Properties|null);
 
                 /**
                  * Creates a new QuorumReplica instance using the specified properties.
@@ -6116,12 +6131,86 @@ export namespace sordini {
                     /** QuorumReplica lastCaughtUpMs */
                     lastCaughtUpMs?: (number|null);
 
+                    /** QuorumReplica endpoint */
+                    endpoint?: (sordini.admin.v1.ControllerEndpoint.$Properties|null);
+
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
 
                 /** Shape of a QuorumReplica. */
                 type $Shape = sordini.admin.v1.QuorumReplica.$Properties;
+            }
+
+            /**
+             * Properties of a ControllerEndpoint.
+             * @deprecated Use sordini.admin.v1.ControllerEndpoint.$Properties instead.
+             */
+            interface IControllerEndpoint extends sordini.admin.v1.ControllerEndpoint.$Properties {
+            }
+
+            /** Represents a ControllerEndpoint. */
+            class ControllerEndpoint {
+
+                /**
+                 * Constructs a new ControllerEndpoint.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.admin.v1.ControllerEndpoint.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ControllerEndpoint host. */
+                host: string;
+
+                /** ControllerEndpoint port. */
+                port: number;
+
+                /**
+                 * Creates a new ControllerEndpoint instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ControllerEndpoint instance
+                 */
+                static create(properties: sordini.admin.v1.ControllerEndpoint.$Shape): sordini.admin.v1.ControllerEndpoint & sordini.admin.v1.ControllerEndpoint.$Shape;
+                static create(properties?: sordini.admin.v1.ControllerEndpoint.$Properties): sordini.admin.v1.ControllerEndpoint;
+
+                /**
+                 * Encodes the specified ControllerEndpoint message. Does not implicitly {@link sordini.admin.v1.ControllerEndpoint.verify|verify} messages.
+                 * @param message ControllerEndpoint message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.admin.v1.ControllerEndpoint.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ControllerEndpoint message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.admin.v1.ControllerEndpoint & sordini.admin.v1.ControllerEndpoint.$Shape} ControllerEndpoint
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.admin.v1.ControllerEndpoint & sordini.admin.v1.ControllerEndpoint.$Shape;
+            }
+
+            namespace ControllerEndpoint {
+
+                /** Properties of a ControllerEndpoint. */
+                interface $Properties {
+
+                    /** ControllerEndpoint host */
+                    host?: (string|null);
+
+                    /** ControllerEndpoint port */
+                    port?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ControllerEndpoint. */
+                type $Shape = sordini.admin.v1.ControllerEndpoint.$Properties;
             }
 
             /**
@@ -6148,6 +6237,9 @@ export namespace sordini {
 
                 /** AddQuorumVoterRequest timeoutMs. */
                 timeoutMs: number;
+
+                /** AddQuorumVoterRequest expectedEndpoints. */
+                expectedEndpoints: sordini.admin.v1.ControllerEndpoint.$Properties[];
 
                 /**
                  * Creates a new AddQuorumVoterRequest instance using the specified properties.
@@ -6186,6 +6278,9 @@ export namespace sordini {
 
                     /** AddQuorumVoterRequest timeoutMs */
                     timeoutMs?: (number|null);
+
+                    /** AddQuorumVoterRequest expectedEndpoints */
+                    expectedEndpoints?: (sordini.admin.v1.ControllerEndpoint.$Properties[]|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -6619,6 +6714,12 @@ export namespace sordini {
                 /** LogDir replicas. */
                 replicas: sordini.admin.v1.LogDirReplica.$Properties[];
 
+                /** LogDir totalBytes. */
+                totalBytes: number;
+
+                /** LogDir usableBytes. */
+                usableBytes: number;
+
                 /**
                  * Creates a new LogDir instance using the specified properties.
                  * @param [properties] Properties to set
@@ -6659,6 +6760,12 @@ export namespace sordini {
 
                     /** LogDir replicas */
                     replicas?: (sordini.admin.v1.LogDirReplica.$Properties[]|null);
+
+                    /** LogDir totalBytes */
+                    totalBytes?: (number|null);
+
+                    /** LogDir usableBytes */
+                    usableBytes?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -9143,6 +9250,12 @@ export namespace sordini {
                 /** SessionRejected controllerId. */
                 controllerId: number;
 
+                /** SessionRejected controllerHost. */
+                controllerHost: string;
+
+                /** SessionRejected controllerPort. */
+                controllerPort: number;
+
                 /**
                  * Creates a new SessionRejected instance using the specified properties.
                  * @param [properties] Properties to set
@@ -9183,6 +9296,12 @@ export namespace sordini {
 
                     /** SessionRejected controllerId */
                     controllerId?: (number|null);
+
+                    /** SessionRejected controllerHost */
+                    controllerHost?: (string|null);
+
+                    /** SessionRejected controllerPort */
+                    controllerPort?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -9522,6 +9641,9 @@ export namespace sordini {
                 /** HeartbeatReply leadershipsLeft. */
                 leadershipsLeft: number;
 
+                /** HeartbeatReply voters. */
+                voters: sordini.peer.v1.VoterAddress.$Properties[];
+
                 /**
                  * Creates a new HeartbeatReply instance using the specified properties.
                  * @param [properties] Properties to set
@@ -9563,12 +9685,92 @@ export namespace sordini {
                     /** HeartbeatReply leadershipsLeft */
                     leadershipsLeft?: (number|null);
 
+                    /** HeartbeatReply voters */
+                    voters?: (sordini.peer.v1.VoterAddress.$Properties[]|null);
+
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
 
                 /** Shape of a HeartbeatReply. */
                 type $Shape = sordini.peer.v1.HeartbeatReply.$Properties;
+            }
+
+            /**
+             * Properties of a VoterAddress.
+             * @deprecated Use sordini.peer.v1.VoterAddress.$Properties instead.
+             */
+            interface IVoterAddress extends sordini.peer.v1.VoterAddress.$Properties {
+            }
+
+            /** Represents a VoterAddress. */
+            class VoterAddress {
+
+                /**
+                 * Constructs a new VoterAddress.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.VoterAddress.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** VoterAddress nodeId. */
+                nodeId: number;
+
+                /** VoterAddress host. */
+                host: string;
+
+                /** VoterAddress port. */
+                port: number;
+
+                /**
+                 * Creates a new VoterAddress instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns VoterAddress instance
+                 */
+                static create(properties: sordini.peer.v1.VoterAddress.$Shape): sordini.peer.v1.VoterAddress & sordini.peer.v1.VoterAddress.$Shape;
+                static create(properties?: sordini.peer.v1.VoterAddress.$Properties): sordini.peer.v1.VoterAddress;
+
+                /**
+                 * Encodes the specified VoterAddress message. Does not implicitly {@link sordini.peer.v1.VoterAddress.verify|verify} messages.
+                 * @param message VoterAddress message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.VoterAddress.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a VoterAddress message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.VoterAddress & sordini.peer.v1.VoterAddress.$Shape} VoterAddress
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.VoterAddress & sordini.peer.v1.VoterAddress.$Shape;
+            }
+
+            namespace VoterAddress {
+
+                /** Properties of a VoterAddress. */
+                interface $Properties {
+
+                    /** VoterAddress nodeId */
+                    nodeId?: (number|null);
+
+                    /** VoterAddress host */
+                    host?: (string|null);
+
+                    /** VoterAddress port */
+                    port?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a VoterAddress. */
+                type $Shape = sordini.peer.v1.VoterAddress.$Properties;
             }
 
             /**
@@ -10281,6 +10483,12 @@ export namespace sordini {
                 /** RaftHello supportedLevel. */
                 supportedLevel: number;
 
+                /** RaftHello fromHost. */
+                fromHost: string;
+
+                /** RaftHello fromPort. */
+                fromPort: number;
+
                 /**
                  * Creates a new RaftHello instance using the specified properties.
                  * @param [properties] Properties to set
@@ -10327,6 +10535,12 @@ export namespace sordini {
 
                     /** RaftHello supportedLevel */
                     supportedLevel?: (number|null);
+
+                    /** RaftHello fromHost */
+                    fromHost?: (string|null);
+
+                    /** RaftHello fromPort */
+                    fromPort?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -8021,6 +8021,7 @@ export const sordini = $root.sordini = (() => {
 
                 FinalizeMetadataVersionRequest.prototype.level = 0;
                 FinalizeMetadataVersionRequest.prototype.timeoutMs = 0;
+                FinalizeMetadataVersionRequest.prototype.validateOnly = false;
 
                 FinalizeMetadataVersionRequest.create = function(properties) {
                     return new FinalizeMetadataVersionRequest(properties);
@@ -8037,6 +8038,8 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(8).uint32(message.level);
                     if (message.timeoutMs != null && $Object.hasOwnProperty.call(message, "timeoutMs") && message.timeoutMs !== 0)
                         writer.uint32(16).uint32(message.timeoutMs);
+                    if (message.validateOnly != null && $Object.hasOwnProperty.call(message, "validateOnly") && message.validateOnly !== false)
+                        writer.uint32(24).bool(message.validateOnly);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -8086,6 +8089,15 @@ export const sordini = $root.sordini = (() => {
                                     message.timeoutMs = value;
                                 else
                                     delete message.timeoutMs;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.validateOnly = value;
+                                else
+                                    delete message.validateOnly;
                                 continue;
                             }
                         }
@@ -8633,6 +8645,7 @@ export const sordini = $root.sordini = (() => {
                 DescribeQuorumResponse.prototype.highWatermark = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 DescribeQuorumResponse.prototype.voters = $util.emptyArray;
                 DescribeQuorumResponse.prototype.observers = $util.emptyArray;
+                DescribeQuorumResponse.prototype.configuredVoterCount = 0;
 
                 DescribeQuorumResponse.create = function(properties) {
                     return new DescribeQuorumResponse(properties);
@@ -8661,6 +8674,8 @@ export const sordini = $root.sordini = (() => {
                     if (message.observers != null && message.observers.length)
                         for (let i = 0; i < message.observers.length; ++i)
                             $root.sordini.admin.v1.QuorumReplica.encode(message.observers[i], writer.uint32(58).fork(), _depth + 1).ldelim();
+                    if (message.configuredVoterCount != null && $Object.hasOwnProperty.call(message, "configuredVoterCount") && message.configuredVoterCount !== 0)
+                        writer.uint32(64).uint32(message.configuredVoterCount);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -8755,6 +8770,15 @@ export const sordini = $root.sordini = (() => {
                                 message.observers.push($root.sordini.admin.v1.QuorumReplica.decode(reader, reader.size(), $undefined, _depth + 1));
                                 continue;
                             }
+                        case 8: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.uint32())
+                                    message.configuredVoterCount = value;
+                                else
+                                    delete message.configuredVoterCount;
+                                continue;
+                            }
                         }
                         reader.skipType(wireType, _depth, tag);
                         if (!reader.discardUnknown) {
@@ -8789,6 +8813,7 @@ export const sordini = $root.sordini = (() => {
                 QuorumReplica.prototype.logEndOffset = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 QuorumReplica.prototype.lastContactMs = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 QuorumReplica.prototype.lastCaughtUpMs = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                QuorumReplica.prototype.endpoint = null;
 
                 QuorumReplica.create = function(properties) {
                     return new QuorumReplica(properties);
@@ -8811,6 +8836,8 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(32).int64(message.lastContactMs);
                     if (message.lastCaughtUpMs != null && $Object.hasOwnProperty.call(message, "lastCaughtUpMs") && (typeof message.lastCaughtUpMs === "object" ? message.lastCaughtUpMs.low || message.lastCaughtUpMs.high : message.lastCaughtUpMs !== 0))
                         writer.uint32(40).int64(message.lastCaughtUpMs);
+                    if (message.endpoint != null && $Object.hasOwnProperty.call(message, "endpoint"))
+                        $root.sordini.admin.v1.ControllerEndpoint.encode(message.endpoint, writer.uint32(50).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -8889,6 +8916,12 @@ export const sordini = $root.sordini = (() => {
                                     delete message.lastCaughtUpMs;
                                 continue;
                             }
+                        case 6: {
+                                if (wireType !== 2)
+                                    break;
+                                message.endpoint = $root.sordini.admin.v1.ControllerEndpoint.decode(reader, reader.size(), $undefined, _depth + 1, message.endpoint);
+                                continue;
+                            }
                         }
                         reader.skipType(wireType, _depth, tag);
                         if (!reader.discardUnknown) {
@@ -8909,9 +8942,108 @@ export const sordini = $root.sordini = (() => {
                 return QuorumReplica;
             })();
 
+            v1.ControllerEndpoint = (function() {
+
+                const ControllerEndpoint = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                ControllerEndpoint.prototype.host = "";
+                ControllerEndpoint.prototype.port = 0;
+
+                ControllerEndpoint.create = function(properties) {
+                    return new ControllerEndpoint(properties);
+                };
+
+                ControllerEndpoint.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.host != null && $Object.hasOwnProperty.call(message, "host") && message.host !== "")
+                        writer.uint32(10).string(message.host);
+                    if (message.port != null && $Object.hasOwnProperty.call(message, "port") && message.port !== 0)
+                        writer.uint32(16).uint32(message.port);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                ControllerEndpoint.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.sordini.admin.v1.ControllerEndpoint();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.host = value;
+                                else
+                                    delete message.host;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.uint32())
+                                    message.port = value;
+                                else
+                                    delete message.port;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return ControllerEndpoint;
+            })();
+
             v1.AddQuorumVoterRequest = (function() {
 
                 const AddQuorumVoterRequest = function (properties) {
+                    this.expectedEndpoints = [];
                     if (properties)
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
@@ -8920,6 +9052,7 @@ export const sordini = $root.sordini = (() => {
 
                 AddQuorumVoterRequest.prototype.voter = null;
                 AddQuorumVoterRequest.prototype.timeoutMs = 0;
+                AddQuorumVoterRequest.prototype.expectedEndpoints = $util.emptyArray;
 
                 AddQuorumVoterRequest.create = function(properties) {
                     return new AddQuorumVoterRequest(properties);
@@ -8936,6 +9069,9 @@ export const sordini = $root.sordini = (() => {
                         $root.sordini.admin.v1.QuorumVoter.encode(message.voter, writer.uint32(10).fork(), _depth + 1).ldelim();
                     if (message.timeoutMs != null && $Object.hasOwnProperty.call(message, "timeoutMs") && message.timeoutMs !== 0)
                         writer.uint32(16).uint32(message.timeoutMs);
+                    if (message.expectedEndpoints != null && message.expectedEndpoints.length)
+                        for (let i = 0; i < message.expectedEndpoints.length; ++i)
+                            $root.sordini.admin.v1.ControllerEndpoint.encode(message.expectedEndpoints[i], writer.uint32(26).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -8982,6 +9118,14 @@ export const sordini = $root.sordini = (() => {
                                     message.timeoutMs = value;
                                 else
                                     delete message.timeoutMs;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.expectedEndpoints && message.expectedEndpoints.length))
+                                    message.expectedEndpoints = [];
+                                message.expectedEndpoints.push($root.sordini.admin.v1.ControllerEndpoint.decode(reader, reader.size(), $undefined, _depth + 1));
                                 continue;
                             }
                         }
@@ -9541,6 +9685,8 @@ export const sordini = $root.sordini = (() => {
                 LogDir.prototype.path = "";
                 LogDir.prototype.online = false;
                 LogDir.prototype.replicas = $util.emptyArray;
+                LogDir.prototype.totalBytes = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                LogDir.prototype.usableBytes = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
 
                 LogDir.create = function(properties) {
                     return new LogDir(properties);
@@ -9560,6 +9706,10 @@ export const sordini = $root.sordini = (() => {
                     if (message.replicas != null && message.replicas.length)
                         for (let i = 0; i < message.replicas.length; ++i)
                             $root.sordini.admin.v1.LogDirReplica.encode(message.replicas[i], writer.uint32(26).fork(), _depth + 1).ldelim();
+                    if (message.totalBytes != null && $Object.hasOwnProperty.call(message, "totalBytes") && (typeof message.totalBytes === "object" ? message.totalBytes.low || message.totalBytes.high : message.totalBytes !== 0))
+                        writer.uint32(32).int64(message.totalBytes);
+                    if (message.usableBytes != null && $Object.hasOwnProperty.call(message, "usableBytes") && (typeof message.usableBytes === "object" ? message.usableBytes.low || message.usableBytes.high : message.usableBytes !== 0))
+                        writer.uint32(40).int64(message.usableBytes);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -9617,6 +9767,24 @@ export const sordini = $root.sordini = (() => {
                                 if (!(message.replicas && message.replicas.length))
                                     message.replicas = [];
                                 message.replicas.push($root.sordini.admin.v1.LogDirReplica.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.totalBytes = value;
+                                else
+                                    delete message.totalBytes;
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.usableBytes = value;
+                                else
+                                    delete message.usableBytes;
                                 continue;
                             }
                         }
@@ -13188,6 +13356,8 @@ export const sordini = $root.sordini = (() => {
                 SessionRejected.prototype.errorCode = 0;
                 SessionRejected.prototype.errorMessage = "";
                 SessionRejected.prototype.controllerId = 0;
+                SessionRejected.prototype.controllerHost = "";
+                SessionRejected.prototype.controllerPort = 0;
 
                 SessionRejected.create = function(properties) {
                     return new SessionRejected(properties);
@@ -13206,6 +13376,10 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(18).string(message.errorMessage);
                     if (message.controllerId != null && $Object.hasOwnProperty.call(message, "controllerId") && message.controllerId !== 0)
                         writer.uint32(24).int32(message.controllerId);
+                    if (message.controllerHost != null && $Object.hasOwnProperty.call(message, "controllerHost") && message.controllerHost !== "")
+                        writer.uint32(34).string(message.controllerHost);
+                    if (message.controllerPort != null && $Object.hasOwnProperty.call(message, "controllerPort") && message.controllerPort !== 0)
+                        writer.uint32(40).uint32(message.controllerPort);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -13264,6 +13438,24 @@ export const sordini = $root.sordini = (() => {
                                     message.controllerId = value;
                                 else
                                     delete message.controllerId;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.controllerHost = value;
+                                else
+                                    delete message.controllerHost;
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.uint32())
+                                    message.controllerPort = value;
+                                else
+                                    delete message.controllerPort;
                                 continue;
                             }
                         }
@@ -13718,6 +13910,7 @@ export const sordini = $root.sordini = (() => {
             v1.HeartbeatReply = (function() {
 
                 const HeartbeatReply = function (properties) {
+                    this.voters = [];
                     if (properties)
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
@@ -13727,6 +13920,7 @@ export const sordini = $root.sordini = (() => {
                 HeartbeatReply.prototype.fenced = false;
                 HeartbeatReply.prototype.mayShutDown = false;
                 HeartbeatReply.prototype.leadershipsLeft = 0;
+                HeartbeatReply.prototype.voters = $util.emptyArray;
 
                 HeartbeatReply.create = function(properties) {
                     return new HeartbeatReply(properties);
@@ -13745,6 +13939,9 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(16).bool(message.mayShutDown);
                     if (message.leadershipsLeft != null && $Object.hasOwnProperty.call(message, "leadershipsLeft") && message.leadershipsLeft !== 0)
                         writer.uint32(24).uint32(message.leadershipsLeft);
+                    if (message.voters != null && message.voters.length)
+                        for (let i = 0; i < message.voters.length; ++i)
+                            $root.sordini.peer.v1.VoterAddress.encode(message.voters[i], writer.uint32(34).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -13805,6 +14002,14 @@ export const sordini = $root.sordini = (() => {
                                     delete message.leadershipsLeft;
                                 continue;
                             }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.voters && message.voters.length))
+                                    message.voters = [];
+                                message.voters.push($root.sordini.peer.v1.VoterAddress.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
                         }
                         reader.skipType(wireType, _depth, tag);
                         if (!reader.discardUnknown) {
@@ -13823,6 +14028,116 @@ export const sordini = $root.sordini = (() => {
                 };
 
                 return HeartbeatReply;
+            })();
+
+            v1.VoterAddress = (function() {
+
+                const VoterAddress = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                VoterAddress.prototype.nodeId = 0;
+                VoterAddress.prototype.host = "";
+                VoterAddress.prototype.port = 0;
+
+                VoterAddress.create = function(properties) {
+                    return new VoterAddress(properties);
+                };
+
+                VoterAddress.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.nodeId != null && $Object.hasOwnProperty.call(message, "nodeId") && message.nodeId !== 0)
+                        writer.uint32(8).int32(message.nodeId);
+                    if (message.host != null && $Object.hasOwnProperty.call(message, "host") && message.host !== "")
+                        writer.uint32(18).string(message.host);
+                    if (message.port != null && $Object.hasOwnProperty.call(message, "port") && message.port !== 0)
+                        writer.uint32(24).uint32(message.port);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                VoterAddress.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.sordini.peer.v1.VoterAddress();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.int32())
+                                    message.nodeId = value;
+                                else
+                                    delete message.nodeId;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.host = value;
+                                else
+                                    delete message.host;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.uint32())
+                                    message.port = value;
+                                else
+                                    delete message.port;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return VoterAddress;
             })();
 
             v1.AlterPartitionRequest = (function() {
@@ -14851,6 +15166,8 @@ export const sordini = $root.sordini = (() => {
                 RaftHello.prototype.fromDirectoryId = "";
                 RaftHello.prototype.toNodeId = 0;
                 RaftHello.prototype.supportedLevel = 0;
+                RaftHello.prototype.fromHost = "";
+                RaftHello.prototype.fromPort = 0;
 
                 RaftHello.create = function(properties) {
                     return new RaftHello(properties);
@@ -14873,6 +15190,10 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(32).int32(message.toNodeId);
                     if (message.supportedLevel != null && $Object.hasOwnProperty.call(message, "supportedLevel") && message.supportedLevel !== 0)
                         writer.uint32(40).uint32(message.supportedLevel);
+                    if (message.fromHost != null && $Object.hasOwnProperty.call(message, "fromHost") && message.fromHost !== "")
+                        writer.uint32(50).string(message.fromHost);
+                    if (message.fromPort != null && $Object.hasOwnProperty.call(message, "fromPort") && message.fromPort !== 0)
+                        writer.uint32(56).uint32(message.fromPort);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -14949,6 +15270,24 @@ export const sordini = $root.sordini = (() => {
                                     message.supportedLevel = value;
                                 else
                                     delete message.supportedLevel;
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.fromHost = value;
+                                else
+                                    delete message.fromHost;
+                                continue;
+                            }
+                        case 7: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.uint32())
+                                    message.fromPort = value;
+                                else
+                                    delete message.fromPort;
                                 continue;
                             }
                         }

@@ -1,8 +1,9 @@
-import type { NodeId, Offset } from "@sordini/base";
+import { isSameEndpoint, type NodeId, type Offset } from "@sordini/base";
 import type { Broker, ReplicaView } from "@sordini/broker";
 import type { Controller } from "@sordini/controller";
 import { nodeCompression } from "@sordini/compression";
 import { type Image, type PartitionRef, type PartitionState, topicsOf } from "@sordini/metadata";
+import { isSame } from "@sordini/raft";
 import { iterateBatches, iterateRecords, recordBytesOf, unpackedBytesMax } from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
 import { type ClusterView, InvariantViolation } from "./cluster-view.ts";
@@ -79,7 +80,15 @@ function whyControllersDiffer(
   const { core, applied } = leader.raft;
   const open = core.log.voters.entries.at(-1)?.index ?? 0;
   if (open > core.commit) return { invariant: "L9", text: "a voter change is not committed" };
-  for (const { self, raft, image } of controllers) {
+  for (const { self, raft, image, endpoint } of controllers) {
+    const voter = core.log.voters.current.find((each) => isSame(each, self));
+    if (
+      voter !== undefined &&
+      endpoint !== undefined &&
+      !isSameEndpoint(voter.endpoint, endpoint)
+    ) {
+      return { invariant: "L9", text: `the log has an old endpoint for voter ${self.nodeId}` };
+    }
     if (raft.applied !== applied) {
       const text = `controller ${self.nodeId} has applied ${raft.applied} of ${applied} entries`;
       return { invariant: "L8", text };

@@ -90,7 +90,7 @@ export class SimCluster implements ClusterView, Doors {
     this.#options = options;
     this.world = world;
     this.shape = shape;
-    this.network = new Network(world, (node, door) => this.#listener(node, door));
+    this.network = new Network(world, (...address) => this.#listener(...address));
     this.network.config = shape.network;
     this.clusterId = randomUuid(world.stream("cluster id"));
     this.#firstVoters = ids(shape.combined ? 1 : firstControllerId, shape.controllers);
@@ -98,6 +98,8 @@ export class SimCluster implements ClusterView, Doors {
     this.controllerIds = [...this.#firstVoters, ...this.#spares];
     this.brokerIds = ids(1, shape.brokers);
     this.machines = this.#createMachines();
+    const firstVoters = this.#firstVoters.map((id) => this.node(id).controllerAddress);
+    for (const node of this.machines.values()) node.configuredVoters = firstVoters;
     this.#checkers = options.checkers(this);
   }
 
@@ -190,14 +192,31 @@ export class SimCluster implements ClusterView, Doors {
     for (const [id, node] of this.machines) if (!this.#spares.includes(id)) node.start();
   }
 
-  /**
-   * Controllers that join a cluster that is there. They know everybody's address; the others learn
-   * theirs from their settings, at a new start.
-   */
+  /** Controllers that join a running cluster. No other node's settings ever list them. */
   startSpares(): void {
-    if (this.#spares.length === 0) return;
-    for (const id of this.#firstVoters) this.kill(this.node(id));
-    for (const id of this.controllerIds) this.node(id).start();
+    for (const id of this.#spares) {
+      this.reconfigure(this.node(id));
+      this.node(id).start();
+    }
+  }
+
+  /** Gives the node the present addresses of all controllers, as its operator would. */
+  reconfigure(node: SimNode): void {
+    node.configuredVoters = this.controllerIds.map((id) => this.node(id).controllerAddress);
+  }
+
+  /**
+   * A node finds the quorum only if one controller that it knows of is still there. This controller
+   * is in every node's settings and never moves; once another has moved, it stays a voter.
+   */
+  get anchor(): SimNode {
+    return this.node(this.controllerIds[0] as NodeId);
+  }
+
+  /** True for the anchor once a controller has moved: other nodes may depend on it. */
+  isNeededAnchor(nodeId: NodeId): boolean {
+    const hasMoved = this.controllerIds.some((id) => this.node(id).moves > 0);
+    return hasMoved && nodeId === this.anchor.nodeId;
   }
 
   kill(node: SimNode): void {
@@ -232,19 +251,12 @@ export class SimCluster implements ClusterView, Doors {
   }
 
   #createMachines(): Map<NodeId, SimNode> {
-    const asVoters = (nodes: readonly NodeId[]) =>
-      nodes.map((nodeId) => ({ nodeId, directoryId: null }));
     const host = {
       world: this.world,
       network: this.network,
       doors: this,
       shape: this.shape,
       clusterId: this.clusterId,
-      configuredVoters: ({ nodeId, incarnation }: SimNode) => {
-        const isFirst = incarnation === 1 && !this.#spares.includes(nodeId);
-        return asVoters(isFirst ? this.#firstVoters : this.controllerIds);
-      },
-      controllers: this.controllerIds,
       log: (node: SimNode) => this.#log(node),
       onRan: (node: SimNode) => void this.#touched.add(node),
       onRaftSend: (node: SimNode, message: Uint8Array) => this.#onRaftSend(node, message),
@@ -263,8 +275,9 @@ export class SimCluster implements ClusterView, Doors {
     );
   }
 
-  #listener(id: NodeId, door: Door): SimProcess | undefined {
+  #listener(id: NodeId, door: Door, host?: string): SimProcess | undefined {
     const node = this.machines.get(id);
+    if (host !== undefined && host !== node?.controllerAddress.host) return undefined;
     const isOpen = door === "controller" ? node?.controller : node?.broker;
     return isOpen === null || isOpen === undefined ? undefined : (node?.process ?? undefined);
   }

@@ -1,4 +1,5 @@
 import {
+  type ControllerAddress,
   crc32c,
   type Failure,
   failure,
@@ -17,7 +18,6 @@ import {
   type OpenedRaftStore,
 } from "@sordini/controller";
 import { type CommittedEntry, emptyImage, topicConfig } from "@sordini/metadata";
-import type { Voter } from "@sordini/raft";
 import {
   type LogDirectory,
   type LogDirectoryEvents,
@@ -44,10 +44,6 @@ export interface NodeHost {
   readonly doors: Doors;
   readonly shape: Shape;
   readonly clusterId: Uuid;
-  /** `controller.quorum.voters`: the first voters, and later everybody who may be one. */
-  readonly configuredVoters: (node: SimNode) => readonly Voter[];
-  /** Where brokers look for the active controller. */
-  readonly controllers: readonly NodeId[];
   readonly log: (node: SimNode) => LogSink;
   /** The node has done something: look at it. */
   readonly onRan: (node: SimNode) => void;
@@ -74,6 +70,10 @@ export class SimNode implements NodeView {
   readonly roles: NodeRoles;
   readonly disk: SimDisk;
   incarnation = 0;
+  /** How often its controller listener has moved to another address. */
+  moves = 0;
+  /** `controller.quorum.voters`, as the next process will read it. */
+  configuredVoters: readonly ControllerAddress[] = [];
   controller: Controller | null = null;
   broker: Broker | null = null;
   process: SimProcess | null = null;
@@ -98,6 +98,11 @@ export class SimNode implements NodeView {
 
   get isRunning(): boolean {
     return this.process !== null;
+  }
+
+  /** Where its controller listens, or will listen at the next start. */
+  get controllerAddress(): ControllerAddress {
+    return { nodeId: this.nodeId, host: `controller-${this.nodeId}-${this.moves}`, port: 9093 };
   }
 
   /** Starts the node's process; what it needs of the disk comes later, in virtual time. */
@@ -191,10 +196,13 @@ export class SimNode implements NodeView {
   }
 
   #createController(process: SimProcess, opened: OpenedRaftStore): Controller {
-    const { network, doors, shape, configuredVoters, log, onRaftSend } = this.#host;
+    const { network, doors, shape, log, onRaftSend } = this.#host;
+    const { host, port } = this.controllerAddress;
+    const endpoint = { host, port };
     const controller: Controller = new Controller({
       nodeId: this.nodeId,
-      bootstrapVoters: configuredVoters(this),
+      endpoint,
+      configuredVoters: this.configuredVoters,
       opened,
       transport: new RaftLinks({
         process,
@@ -202,7 +210,8 @@ export class SimNode implements NodeView {
         doors,
         self: () => controller.self,
         onSend: (message) => onRaftSend(this, message),
-        onPeerLost: (peer) => controller.peerLost(peer),
+        endpoint,
+        onConnectionFailed: (address) => controller.connectionFailed(address),
         queuedMessagesMax: 1_000,
         lossProbability: shape.raftLoss,
       }),
@@ -220,7 +229,7 @@ export class SimNode implements NodeView {
   }
 
   #createBroker(process: SimProcess): Broker {
-    const { shape, clusterId, controllers, network, doors, log, onMetadata } = this.#host;
+    const { shape, clusterId, network, doors, log, onMetadata } = this.#host;
     const inspector = new SimInspector(process, new Chance(this.#rng("inspector")));
     const ports = { clock: process, timers: process, crc32c, log: log(this), inspector };
     const staticConfigs = staticConfigsOf(shape);
@@ -239,7 +248,7 @@ export class SimNode implements NodeView {
           },
         ],
         replicationListener: listenerName,
-        controllers,
+        controllers: this.configuredVoters,
         staticConfigs,
         replicaLagMsMax: shape.replicaLagMs,
         retentionCheckMs: 1_000,

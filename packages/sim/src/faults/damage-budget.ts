@@ -40,7 +40,9 @@ export class DamageBudget {
     return this.#damagedVoters(this.#cluster.voters.voters).size === 0;
   }
 
+  /** A controller that may lose its log needs current settings, or it could found a new quorum. */
   spendRaft(node: SimNode): void {
+    this.#cluster.reconfigure(node);
     this.#controllers.add(node.nodeId);
   }
 

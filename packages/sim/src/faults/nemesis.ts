@@ -72,6 +72,7 @@ export class Nemesis {
     const { voters, isCertain } = cluster.voters;
     const isVoter = ({ nodeId }: SimNode) => voters.some((voter) => voter.nodeId === nodeId);
     const isSpared = (node: SimNode) =>
+      !cluster.isNeededAnchor(node.nodeId) &&
       (!node.roles.controller || isCertain) &&
       (!isVoter(node) || (voters.length >= 3 && budget.areVotersSound)) &&
       (!node.roles.broker || (budget.allowsLogs(node) && this.#isNotNeeded(node)));

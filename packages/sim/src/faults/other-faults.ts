@@ -1,4 +1,4 @@
-import { isSame, type Peer } from "@sordini/raft";
+import { isSame, type Peer, type Voter } from "@sordini/raft";
 import type { Fault } from "./fault.ts";
 
 /** F17: a clock runs faster or slower, and its wall time jumps. */
@@ -35,13 +35,45 @@ const membership: Fault = {
       .filter(({ nodeId }) => budget.isRaftSound(nodeId))
       .flatMap((node) => node.controller?.self ?? []);
     const adds = chance.isHit(0.5) || voters.length === 1;
-    const candidates = adds ? known.filter((peer) => !isVoter(peer)) : voters;
+    const candidates: readonly Voter[] = adds ? known.filter((peer) => !isVoter(peer)) : voters;
     if (candidates.length === 0) return null;
-    const peer = chance.pick(candidates) as Peer;
-    if (peer.directoryId === null) return null;
+    const { nodeId, directoryId } = chance.pick(candidates);
+    if (directoryId === null) return null;
+    const peer = { nodeId, directoryId };
+    if (!adds && cluster.isNeededAnchor(peer.nodeId)) return null;
     cluster.changeVoters({ kind: adds ? "addVoter" : "removeVoter", peer });
     return `${adds ? "add" : "remove"} n${peer.nodeId}`;
   },
 };
 
-export const otherFaults: readonly Fault[] = [clock, administration, membership];
+/**
+ * F18: a controller comes back at another address, with its disk or, as the replacement of a dead
+ * machine, with a new one. Only its own settings change (docs/adr/0031).
+ */
+const moved: Fault = {
+  name: "controller moves",
+  weight: 3,
+  inject(nemesis, chance) {
+    const { cluster, budget } = nemesis;
+    const { anchor } = cluster;
+    const { voters, isCertain } = cluster.voters;
+    const isAnchored = voters.some(({ nodeId }) => nodeId === anchor.nodeId);
+    if (!isCertain || !isAnchored || !budget.isRaftSound(anchor.nodeId)) return null;
+    const movable = cluster.nodes().filter((node) => node.roles.controller && node !== anchor);
+    if (movable.length === 0) return null;
+    const node = chance.pick(movable);
+    const isReplaced = chance.isHit(0.3) && !node.roles.broker && budget.allowsRaft(node);
+    cluster.kill(node);
+    node.moves += 1;
+    cluster.reconfigure(node);
+    if (isReplaced) {
+      budget.spendRaft(node);
+      node.disk.replace();
+    }
+    nemesis.startLater(node, nemesis.pickDownMs(chance));
+    const disk = isReplaced ? "a new disk" : "its disk";
+    return `n${node.nodeId} to ${node.controllerAddress.host}, with ${disk}`;
+  },
+};
+
+export const otherFaults: readonly Fault[] = [clock, administration, membership, moved];

@@ -102,6 +102,8 @@ import raftSnapshotBeyondCommit from "./planted/raft-snapshot-beyond-commit.ts";
 import raftStoreDamageForgiven from "./planted/raft-store-damage-forgiven.ts";
 import raftStoreRecreatedWhenLocked from "./planted/raft-store-recreated-when-locked.ts";
 import raftStoreSyncSkipped from "./planted/raft-store-sync-skipped.ts";
+import raftAdvertisedEndpointIgnored from "./planted/raft-advertised-endpoint-ignored.ts";
+import raftEndpointNotUpdated from "./planted/raft-endpoint-not-updated.ts";
 import raftStrangerLeads from "./planted/raft-stranger-leads.ts";
 import raftTermLoweredOnTruncation from "./planted/raft-term-lowered-on-truncation.ts";
 import raftTruncationKeepsPendingSyncs from "./planted/raft-truncation-keeps-pending-syncs.ts";
@@ -154,6 +156,8 @@ export const mutants: readonly Mutant[] = [
   raftEntryTermUnchecked,
   raftSnapshotBeyondCommit,
   raftStrangerLeads,
+  raftAdvertisedEndpointIgnored,
+  raftEndpointNotUpdated,
   raftStoreRecreatedWhenLocked,
   raftStoreSyncSkipped,
   raftSlotsNotAlternated,

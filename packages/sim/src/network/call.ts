@@ -18,6 +18,7 @@ export interface Call<S, T> {
   readonly network: Network;
   readonly from: SimProcess;
   readonly to: NodeId;
+  readonly host?: string;
   readonly door: Door;
   /** A few words for the timeline. */
   readonly what: string;
@@ -29,11 +30,12 @@ export interface Call<S, T> {
 
 /** One request and its answer over a connection of its own. Never rejects. */
 export function call<S, T>(options: Call<S, T>): Promise<CallResult<T>> {
-  const { network, from, to, door, what, timeoutMs, server, ask } = options;
+  const { network, from, to, host, door, what, timeoutMs, server, ask } = options;
   return new Promise((resolve) => {
     const connection: Connection = network.connect({
       from,
       to,
+      host,
       door,
       what,
       onBroken: (side, why, wasOpen) => {

@@ -8,6 +8,8 @@ export type Side = "client" | "server";
 export interface ConnectOptions {
   readonly from: SimProcess;
   readonly to: NodeId;
+  /** The host name that was dialed, if it matters: a controller may have moved to another. */
+  readonly host?: string | undefined;
   /** Which of that node's listeners. */
   readonly door: Door;
   /** A few words for the timeline. */
@@ -53,9 +55,9 @@ export class Connection {
 
   /** Sends the first packet: somebody listens there, or the connection is refused. */
   open(): void {
-    const { to, door } = this.#options;
+    const { to, door, host } = this.#options;
     this.#send("server", () => {
-      const server = this.#network.listener(to, door);
+      const server = this.#network.listener(to, door, host);
       if (server === undefined) {
         this.break("connection refused");
         return;

@@ -48,7 +48,7 @@ export const defaultNetwork: NetworkConfig = {
 export class Network {
   config: NetworkConfig = defaultNetwork;
   readonly world: World;
-  readonly #isListening: (node: NodeId, door: Door) => SimProcess | undefined;
+  readonly #isListening: Network["listener"];
   readonly #connections = new Set<Connection>();
   readonly #blocked = new Set<Way>();
   readonly #late = new Map<Way, Late>();
@@ -57,7 +57,7 @@ export class Network {
   constructor(
     world: World,
     /** The process behind a door, when there is one. */
-    isListening: (node: NodeId, door: Door) => SimProcess | undefined,
+    isListening: Network["listener"],
   ) {
     this.world = world;
     this.#isListening = isListening;
@@ -70,8 +70,8 @@ export class Network {
     return connection;
   }
 
-  listener(node: NodeId, door: Door): SimProcess | undefined {
-    return this.#isListening(node, door);
+  listener(node: NodeId, door: Door, host?: string): SimProcess | undefined {
+    return this.#isListening(node, door, host);
   }
 
   /** Nothing gets from one node to the other until `unblock`. */

@@ -1,4 +1,12 @@
-import { assert, type Failure, failure, isFailure, type Millis, type NodeId } from "@sordini/base";
+import {
+  assert,
+  type ControllerAddress,
+  type Failure,
+  failure,
+  isFailure,
+  type Millis,
+  type NodeId,
+} from "@sordini/base";
 import type {
   ControllerSessionStream,
   SenderEvents,
@@ -78,12 +86,13 @@ export class NodePeers implements Peers {
   }
 
   openSession(
-    controller: NodeId,
+    controller: ControllerAddress,
     registration: Registration,
     events: SessionEvents,
   ): ControllerSessionStream {
     let handle: SessionHandle | undefined;
-    const connection: Connection = this.#connect(controller, "controller", {
+    const connection: Connection = this.#connect(controller.nodeId, "controller", {
+      host: controller.host,
       what: "session",
       onBroken: (side, reason) => {
         if (side === "client") events.onClosed(reason);
@@ -109,7 +118,7 @@ export class NodePeers implements Peers {
         }),
     };
     connection.deliver("server", () => {
-      handle = this.#controllerAt(controller).openSession(registration, sink);
+      handle = this.#controllerAt(controller.nodeId).openSession(registration, sink);
     });
     return {
       heartbeat: (heartbeat) => connection.deliver("server", () => handle?.heartbeat(heartbeat)),
@@ -118,7 +127,7 @@ export class NodePeers implements Peers {
   }
 
   submit(
-    controller: NodeId,
+    controller: ControllerAddress,
     command: Parameters<Controller["submit"]>[0],
     timeoutMs: number,
   ): Promise<CommandReply | Redirect> {
@@ -126,14 +135,17 @@ export class NodePeers implements Peers {
     return this.#call(controller, { what: command.kind, timeoutMs, ask });
   }
 
-  describeQuorum(controller: NodeId, timeoutMs: Millis): Promise<QuorumDescription | Redirect> {
+  describeQuorum(
+    controller: ControllerAddress,
+    timeoutMs: Millis,
+  ): Promise<QuorumDescription | Redirect> {
     const ask = (asked: Controller) => asked.describeQuorum();
     const call = { what: "describeQuorum", timeoutMs, ask };
     return this.#call(controller, call);
   }
 
   changeQuorum(
-    controller: NodeId,
+    controller: ControllerAddress,
     change: QuorumChange,
     timeoutMs: number,
   ): Promise<QuorumVoters | Redirect> {
@@ -142,7 +154,7 @@ export class NodePeers implements Peers {
   }
 
   async #call<T>(
-    controller: NodeId,
+    controller: ControllerAddress,
     request: {
       readonly what: string;
       readonly timeoutMs: number;
@@ -150,10 +162,17 @@ export class NodePeers implements Peers {
     },
   ): Promise<T | Redirect> {
     const { network, process: from, doors } = this.#options;
-    const server = () => doors.controllerAt(controller);
+    const server = () => doors.controllerAt(controller.nodeId);
     const result = await call({
       ...request,
-      ...{ network, from, to: controller, door: "controller", server },
+      ...{
+        network,
+        from,
+        to: controller.nodeId,
+        host: controller.host,
+        door: "controller",
+        server,
+      },
     });
     if (result.outcome === "answered") return result.reply;
     return { ...failureOf(result), controllerId: -1 };
@@ -168,7 +187,7 @@ export class NodePeers implements Peers {
   #connect(
     to: NodeId,
     door: Door,
-    rest: Pick<Parameters<Network["connect"]>[0], "what" | "onBroken">,
+    rest: Pick<Parameters<Network["connect"]>[0], "host" | "what" | "onBroken">,
   ): Connection {
     const { network, process } = this.#options;
     return network.connect({ from: process, to, door, ...rest });

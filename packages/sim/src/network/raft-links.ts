@@ -1,4 +1,4 @@
-import type { NodeId } from "@sordini/base";
+import type { ControllerAddress, Endpoint } from "@sordini/base";
 import type { RaftTransport } from "@sordini/controller";
 import type { Peer } from "@sordini/raft";
 import type { SimProcess } from "../world/sim-process.ts";
@@ -13,48 +13,53 @@ export interface RaftLinksOptions {
   /** Known once the store is open. */
   readonly self: () => Peer;
   readonly onSend: (message: Uint8Array) => void;
-  readonly onPeerLost: (peer: NodeId) => void;
+  /** Where this controller listens. */
+  readonly endpoint: Endpoint;
+  readonly onConnectionFailed: (address: ControllerAddress) => void;
   /** Messages to one peer on their way, beyond which more are dropped. */
   readonly queuedMessagesMax: number;
   /** Of messages that are dropped for no reason at all: the port may lose them. */
   readonly lossProbability: number;
 }
 
-/** One stream to each other controller, opened by the first message and again after it broke. */
+/** One stream to each address, opened by the first message and again after it broke. */
 export class RaftLinks implements RaftTransport {
   readonly #options: RaftLinksOptions;
-  readonly #streams = new Map<NodeId, Connection>();
+  readonly #streams = new Map<string, Connection>();
 
   constructor(options: RaftLinksOptions) {
     this.#options = options;
   }
 
-  send(to: NodeId, message: Uint8Array): void {
-    const { network, process, doors, self, onSend, lossProbability } = this.#options;
+  send(address: ControllerAddress, message: Uint8Array): void {
+    const { network, process, doors, self, endpoint, onSend, lossProbability } = this.#options;
+    const to = address.nodeId;
     onSend(message);
     if (lossProbability > 0 && network.chance(process.nodeId, to).isHit(lossProbability)) return;
-    const stream = this.#streams.get(to) ?? this.#open(to);
+    const stream = this.#streams.get(address.host) ?? this.#open(address);
     if (stream.inFlight("server") >= this.#options.queuedMessagesMax) return;
     const from = self();
-    stream.deliver("server", () => doors.controllerAt(to)?.receive(from, message));
+    stream.deliver("server", () => doors.controllerAt(to)?.receive(from, message, endpoint));
   }
 
-  #open(to: NodeId): Connection {
-    const { network, process, doors, onPeerLost } = this.#options;
+  #open(address: ControllerAddress): Connection {
+    const { network, process, doors, onConnectionFailed } = this.#options;
+    const { nodeId: to, host } = address;
     const stream: Connection = network.connect({
       from: process,
       to,
+      host,
       door: "controller",
       what: "raft",
       onBroken: (side) => {
         if (side === "server") doors.controllerAt(to)?.peerLost(process.nodeId);
-        else if (this.#streams.get(to) === stream) {
-          this.#streams.delete(to);
-          onPeerLost(to);
+        else if (this.#streams.get(host) === stream) {
+          this.#streams.delete(host);
+          onConnectionFailed(address);
         }
       },
     });
-    this.#streams.set(to, stream);
+    this.#streams.set(host, stream);
     return stream;
   }
 }

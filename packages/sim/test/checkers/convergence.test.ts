@@ -50,7 +50,10 @@ class TestNode {
 
   get view(): NodeView {
     const { nodeId, image, applied, isActive, log, replica } = this;
-    const core = { commit: 7, log: { voters: { entries: [{ index: this.openVoters }] } } };
+    const core = {
+      commit: 7,
+      log: { voters: { current: [], entries: [{ index: this.openVoters }] } },
+    };
     const controller = { isActive, image, self: { nodeId }, raft: { applied, core } };
     const partition = { ref: { topicId, partition: 0 }, name: "orders-0", log, replica };
     const broker = { metadata: { image: this.brokerImage }, replicas: [partition] };

@@ -245,6 +245,7 @@ export class ScriptedBrokers {
     return {
       clusterId: "C".repeat(22),
       controllerId: 1,
+      controllerListenerName: "CONTROLLER",
       metadataVersion: 1,
       metadataOffset: 1,
       isEmpty: false,

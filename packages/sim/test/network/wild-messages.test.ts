@@ -147,7 +147,6 @@ describe("whatever arrives on a stream ends no node", () => {
     const handlers = raftHandlers({
       ...{ clusterId: small.cluster.clusterId, nodeId: 101 },
       receive: (from, said) => small.cluster.controllerAt(101)?.receive(from, said),
-      isNamed: (id) => small.cluster.controllerAt(101)?.names(id) === true,
       onPeerFound: () => undefined,
       onPeerLost: ({ nodeId, directoryId }) =>
         small.cluster.controllerAt(101)?.peerLost(nodeId, directoryId),

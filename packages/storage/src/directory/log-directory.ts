@@ -1,6 +1,7 @@
 import {
   assert,
   type BrokerEpoch,
+  type ControllerAddress,
   type DirectoryId,
   type Failure,
   isFailure,
@@ -14,27 +15,20 @@ import { Checkpointer } from "../journal/checkpointer.ts";
 import { inParallel } from "../journal/concurrency.ts";
 import { type CommitEvents, GroupCommit } from "../journal/group-commit.ts";
 import { Journal } from "../journal/journal.ts";
-import type { JournalBounds } from "../journal/journal-scan.ts";
 import { emptyLogState, type LogState } from "../journal/log-state.ts";
-import {
-  folderRemovalsMax,
-  lastCheckpointSyncsMax,
-  type StorageLimits,
-  sealedIndexesMax,
-} from "../limits.ts";
+import { folderRemovalsMax, lastCheckpointSyncsMax, sealedIndexesMax } from "../limits.ts";
 import type { LogContents } from "../log/log-contents.ts";
 import { logDirectoryName } from "../log/names.ts";
 import { asideName, deletedName, moveAside, removeContent } from "../log/removed-logs.ts";
 import { SealedIndexes } from "../log/sealed-indexes.ts";
 import { SegmentedLog, type SharedByLogs } from "../log/segmented-log.ts";
 import { TailCache } from "../log/tail-cache.ts";
-import type { FileCache } from "../ports/file-cache.ts";
 import { FileError, type FileLock } from "../ports/files.ts";
-import type { StoragePorts } from "../ports/storage-ports.ts";
 import type { RecoveredLog } from "../recovery/log-recovery.ts";
 import type {
   AsideReason,
   DamagedLog,
+  DiskSpace,
   LogConfig,
   LogDirectory,
   LogDirectoryEvents,
@@ -45,25 +39,10 @@ import type {
 } from "../types.ts";
 import { Gate } from "./gate.ts";
 import { LogOperations } from "./log-operations.ts";
-import { MetaKeeper, type MetaProperties } from "./meta-properties.ts";
+import { diskSpaceOf } from "./disk-space.ts";
+import { formatVoters, MetaKeeper } from "./meta-properties.ts";
 import type { Reserve } from "./reserve.ts";
-
-interface StartOptions {
-  readonly ports: StoragePorts;
-  readonly directory: string;
-  readonly meta: MetaProperties;
-  readonly limits: StorageLimits;
-  readonly cache: FileCache;
-  /** Where the journal begins, and how far it reaches already. */
-  readonly bounds: JournalBounds;
-  readonly lock: FileLock;
-  readonly wasClean: boolean;
-  /** Recovered: synced and in the checkpoint file, but for rests, which are journaled. */
-  readonly logs: readonly Omit<RecoveredLog, "rest">[];
-  readonly config: LogConfig;
-  readonly events: LogDirectoryEvents;
-  readonly reserve: Reserve;
-}
+import type { StartOptions } from "./start-options.ts";
 
 /** What appended bytes pass through. */
 interface JournaledParts {
@@ -174,6 +153,10 @@ export class DiskLogDirectory implements LogDirectory {
     return this.#shared.commits.outage;
   }
 
+  async space(): Promise<DiskSpace | null> {
+    return this.outage === "failed" ? null : diskSpaceOf(this.#shared.files, this.path);
+  }
+
   get roomBytesWanted(): number {
     return this.#reserve.wantedBytes;
   }
@@ -195,6 +178,14 @@ export class DiskLogDirectory implements LogDirectory {
   recordBrokerEpoch(brokerEpoch: BrokerEpoch): void {
     if (brokerEpoch <= this.brokerEpoch) return;
     this.#meta.change({ brokerEpoch });
+  }
+
+  get voters(): readonly ControllerAddress[] {
+    return this.#meta.current.voters;
+  }
+
+  recordVoters(voters: readonly ControllerAddress[]): void {
+    if (formatVoters(voters) !== formatVoters(this.voters)) this.#meta.change({ voters });
   }
 
   get queuedBytes(): number {

@@ -1,9 +1,12 @@
 import {
   type BrokerEpoch,
+  type ControllerAddress,
   type Failure,
   failure,
+  formatEndpoint,
   isUuid,
   type NodeId,
+  parseEndpoint,
   type Rng,
   randomUuid,
   type Uuid,
@@ -22,6 +25,8 @@ export interface MetaProperties {
   readonly brokerEpoch: BrokerEpoch;
   /** Why it cannot be told any more which logs were here; null: it can. */
   readonly lostTrack: string | null;
+  /** The quorum's voters as the broker last heard of them; its settings may be older. */
+  readonly voters: readonly ControllerAddress[];
 }
 
 const fileName = "meta.properties";
@@ -52,7 +57,7 @@ export async function createMetaProperties(
 ): Promise<MetaProperties> {
   const { clusterId, nodeId } = owner;
   const whose = { clusterId, nodeId, directoryId: randomUuid(rng) };
-  const created = { ...whose, brokerEpoch: 0, lostTrack: null };
+  const created = { ...whose, brokerEpoch: 0, lostTrack: null, voters: [] };
   await writeMetaProperties({ files, directory }, created);
   return created;
 }
@@ -60,7 +65,7 @@ export async function createMetaProperties(
 /** Replaces the file as a whole; durable once it resolves. Throws what the disk throws. */
 export async function writeMetaProperties(
   { files, directory }: { readonly files: Files; readonly directory: string },
-  { clusterId, nodeId, directoryId, brokerEpoch, lostTrack }: MetaProperties,
+  { clusterId, nodeId, directoryId, brokerEpoch, lostTrack, voters }: MetaProperties,
 ): Promise<void> {
   const lines = [
     "version=1",
@@ -69,6 +74,7 @@ export async function writeMetaProperties(
     `directory.id=${directoryId}`,
     `broker.epoch=${brokerEpoch}`,
     ...(lostTrack === null ? [] : [`lost.track=${lostTrack}`]),
+    ...(voters.length === 0 ? [] : [`quorum.voters=${formatVoters(voters)}`]),
   ];
   const bytes = utf8Encode(`${lines.join("\n")}\n`);
   await replaceFile(files, { directory, name: fileName, bytes });
@@ -102,7 +108,7 @@ export class MetaKeeper {
   }
 
   /** Counts at once. A write that fails takes the directory offline (I26). */
-  change(change: Partial<Pick<MetaProperties, "brokerEpoch" | "lostTrack">>): void {
+  change(change: Partial<Pick<MetaProperties, "brokerEpoch" | "lostTrack" | "voters">>): void {
     const meta = { ...this.#current, ...change };
     this.#current = meta;
     this.#written = this.#written.then(() => this.#write(meta));
@@ -157,5 +163,20 @@ function parse(text: string): MetaProperties | undefined {
   if (!isWhole || !/^\d+$/.test(nodeId) || !/^\d+$/.test(brokerEpoch)) return undefined;
   const lostTrack = values.get("lost.track") ?? null;
   const owner = { clusterId, nodeId: Number(nodeId), directoryId };
-  return { ...owner, brokerEpoch: Number(brokerEpoch), lostTrack };
+  const voters = parseVoters(values.get("quorum.voters") ?? "");
+  return { ...owner, brokerEpoch: Number(brokerEpoch), lostTrack, voters };
+}
+
+/** Writes `id@host:port,...`, as in `controller.quorum.voters`. */
+export function formatVoters(voters: readonly ControllerAddress[]): string {
+  return voters.map((voter) => `${voter.nodeId}@${formatEndpoint(voter)}`).join(",");
+}
+
+/** The list only tells the broker where to look, so an item that is malformed is left out. */
+function parseVoters(text: string): ControllerAddress[] {
+  return text.split(",").flatMap((item) => {
+    const match = /^(\d{1,10})@(.+)$/.exec(item);
+    const endpoint = parseEndpoint(match?.[2] ?? "");
+    return endpoint === null ? [] : [{ nodeId: Number(match?.[1]), ...endpoint }];
+  });
 }

@@ -145,6 +145,9 @@ const directoryQuestions: Questions = {
     const free = await files.freeBytes(directory);
     assert(Number.isSafeInteger(free) && free >= 0, `${free} bytes are free`);
     await fails("ENOENT", () => files.freeBytes(`${directory}/none`));
+    const total = await files.totalBytes(directory);
+    assert(total > 0 && total >= free, `${free} of ${total} bytes are free`);
+    await fails("ENOENT", () => files.totalBytes(`${directory}/none`));
   },
 
   "a directory is locked once, until released": async (files, directory) => {

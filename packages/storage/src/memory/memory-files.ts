@@ -161,6 +161,12 @@ export class MemoryFiles implements Files {
     });
   }
 
+  /** Memory has no size of its own, so this is the most that `free` can be. */
+  async totalBytes(directory: string): Promise<number> {
+    await this.freeBytes(directory);
+    return Number.MAX_SAFE_INTEGER;
+  }
+
   async syncDirectory(directory: string): Promise<void> {
     return this.#perform({ kind: "syncDirectory", path: directory }, () => {
       this.#directory(directory).sync();

@@ -75,6 +75,8 @@ export interface Files {
   remove(path: string): Promise<void>;
   /** Of the file system that holds `directory`, for this process; quotas may leave less. */
   freeBytes(directory: string): Promise<number>;
+  /** The size of the file system that holds `directory`. */
+  totalBytes(directory: string): Promise<number>;
   /** Entries made, renamed or removed in `directory` before this call survive a power loss. */
   syncDirectory(directory: string): Promise<void>;
   /**

@@ -61,5 +61,5 @@ function isSameBytes(a: Uint8Array, b: Uint8Array): boolean {
 }
 
 function textOf(voters: readonly Voter[]): string {
-  return voters.map(peerName).join(" ");
+  return voters.map((voter) => `${peerName(voter)}@${voter.endpoint?.host}`).join(" ");
 }

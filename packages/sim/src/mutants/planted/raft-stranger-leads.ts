@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/raft/src/envelope.ts",
-      fragment: "return whyNotLeader(state, from) ?? whyNotAddressed(to);",
-      replacement: "return null;",
+      fragment: 'case "observe":',
+      replacement: 'case "observe": case "append": case "snapshotChunk": case "timeoutNow":',
     },
   ],
 } satisfies Mutant;

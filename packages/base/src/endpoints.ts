@@ -1,0 +1,45 @@
+import type { NodeId } from "./types.ts";
+
+/** A network address at which a listener can be reached. */
+export interface Endpoint {
+  readonly host: string;
+  readonly port: number;
+}
+
+/** A controller and the endpoint of its controller listener. */
+export interface ControllerAddress extends Endpoint {
+  readonly nodeId: NodeId;
+}
+
+/** Compares host and port as text; it does not resolve names. Undefined equals nothing. */
+export function isSameEndpoint(a: Endpoint | undefined, b: Endpoint | undefined): boolean {
+  return a !== undefined && b !== undefined && a.host === b.host && a.port === b.port;
+}
+
+/** Returns `host:port`, with brackets around an IPv6 address. */
+export function formatEndpoint({ host, port }: Endpoint): string {
+  return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
+}
+
+/** True for a host name or IP address of at most 255 characters and a port from 1 to 65535. */
+export function isValidEndpoint({ host, port }: Endpoint): boolean {
+  return /^[\w.:%-]{1,255}$/.test(host) && Number.isInteger(port) && port >= 1 && port <= 65_535;
+}
+
+/** Reads what `formatEndpoint` writes. Returns null for anything else. */
+export function parseEndpoint(text: string): Endpoint | null {
+  const match = /^(?:\[([^\]]+)\]|([^:]+)):(\d{1,5})$/.exec(text);
+  if (match === null) return null;
+  const endpoint = { host: match[1] ?? match[2] ?? "", port: Number(match[3]) };
+  return isValidEndpoint(endpoint) ? endpoint : null;
+}
+
+/** Keeps the first of each endpoint, in order, and drops undefined items. */
+export function distinctEndpoints<E extends Endpoint>(endpoints: readonly (E | undefined)[]): E[] {
+  const distinct: E[] = [];
+  for (const endpoint of endpoints) {
+    if (endpoint === undefined) continue;
+    if (!distinct.some((known) => isSameEndpoint(known, endpoint))) distinct.push(endpoint);
+  }
+  return distinct;
+}

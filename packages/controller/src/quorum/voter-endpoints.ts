@@ -1,0 +1,30 @@
+import { type ControllerAddress, type Endpoint, isSameEndpoint } from "@sordini/base";
+import { currentVoters, isSame, peerKey, type RaftState, type Voter } from "@sordini/raft";
+import type { AddressBook } from "./address-book.ts";
+
+/**
+ * Returns the voters that advertise another endpoint than the log has for them, each with the
+ * advertised one. The leader records these, as Kafka's does on UpdateRaftVoter (KIP-853). Only a
+ * voter that has responded in this term counts, because an older advertisement may be out of date.
+ */
+export function movedVoters(
+  core: RaftState,
+  { own, addresses }: { readonly own: Endpoint | undefined; readonly addresses: AddressBook },
+): Voter[] {
+  const { role, self } = core;
+  if (role.kind !== "leader") return [];
+  return currentVoters(core).flatMap((voter) => {
+    const hasResponded = role.followers.get(peerKey(voter))?.hasAnswered === true;
+    const advertised = hasResponded ? addresses.advertisedBy(voter) : undefined;
+    const endpoint = isSame(voter, self) ? own : advertised;
+    if (endpoint === undefined || isSameEndpoint(endpoint, voter.endpoint)) return [];
+    return [{ ...voter, endpoint }];
+  });
+}
+
+/** The voters whose endpoints are in the log, as brokers are told of them. */
+export function voterAddresses(core: RaftState): ControllerAddress[] {
+  return currentVoters(core).flatMap(({ nodeId, endpoint }) =>
+    endpoint === undefined ? [] : [{ nodeId, ...endpoint }],
+  );
+}

@@ -1,0 +1,33 @@
+import type { Clock, LogSink } from "@sordini/base";
+import type { RaftEvent } from "@sordini/raft";
+import { refusalLogMsMin } from "../limits.ts";
+
+/** Logs the events of the Raft core. A refusal that repeats itself is logged once. */
+export class RaftEventLog {
+  readonly #log: LogSink;
+  readonly #clock: Clock;
+  #lastRefusal = { text: "", at: Number.NEGATIVE_INFINITY };
+
+  constructor({ log, clock }: { readonly log: LogSink; readonly clock: Clock }) {
+    this.#log = log;
+    this.#clock = clock;
+  }
+
+  write(event: RaftEvent): void {
+    const log = this.#log;
+    if (event.kind === "refused" && !this.#isNew(event)) return;
+    const unexpected = event.kind === "refused" || event.kind === "followerRegressed";
+    const { kind, ...facts } = event;
+    const fields = "leader" in facts ? { ...facts, leader: facts.leader?.nodeId ?? null } : facts;
+    log[unexpected ? "warn" : "info"](`raft: ${kind}`, fields);
+  }
+
+  #isNew({ from, reason }: Extract<RaftEvent, { kind: "refused" }>): boolean {
+    const now = this.#clock.monotonicMs();
+    const text = `${from.nodeId} ${from.directoryId} ${reason}`;
+    const isRepeated = text === this.#lastRefusal.text;
+    if (isRepeated || now - this.#lastRefusal.at < refusalLogMsMin) return false;
+    this.#lastRefusal = { text, at: now };
+    return true;
+  }
+}

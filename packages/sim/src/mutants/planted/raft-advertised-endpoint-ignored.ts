@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "raft-advertised-endpoint-ignored",
+  what: "A controller keeps the first endpoint that a peer advertised, also after it has moved.",
+  breaks: ["L1", "L8"],
+  edits: [
+    {
+      file: "packages/controller/src/quorum/address-book.ts",
+      fragment: "isSameEndpoint(this.advertisedBy(peer), endpoint)",
+      replacement: "this.advertisedBy(peer) !== undefined",
+    },
+  ],
+} satisfies Mutant;

@@ -1,0 +1,27 @@
+import type { JournalBounds } from "../journal/journal-scan.ts";
+import type { StorageLimits } from "../limits.ts";
+import type { FileCache } from "../ports/file-cache.ts";
+import type { FileLock } from "../ports/files.ts";
+import type { StoragePorts } from "../ports/storage-ports.ts";
+import type { RecoveredLog } from "../recovery/log-recovery.ts";
+import type { LogConfig, LogDirectoryEvents } from "../types.ts";
+import type { MetaProperties } from "./meta-properties.ts";
+import type { Reserve } from "./reserve.ts";
+
+/** What `openLogDirectory` hands to the log directory once recovery is complete. */
+export interface StartOptions {
+  readonly ports: StoragePorts;
+  readonly directory: string;
+  readonly meta: MetaProperties;
+  readonly limits: StorageLimits;
+  readonly cache: FileCache;
+  /** Where the journal begins, and how far it reaches already. */
+  readonly bounds: JournalBounds;
+  readonly lock: FileLock;
+  readonly wasClean: boolean;
+  /** Recovered: synced and in the checkpoint file, but for rests, which are journaled. */
+  readonly logs: readonly Omit<RecoveredLog, "rest">[];
+  readonly config: LogConfig;
+  readonly events: LogDirectoryEvents;
+  readonly reserve: Reserve;
+}
