@@ -6,7 +6,9 @@ import {
   acceptedConfigs,
   type ConfigDefinition,
   type ConfigType,
+  consumerGroupConfigs,
   effectiveConfigs,
+  groupConfigs,
   serverConfigs,
   type TopicConfigDefinition,
   topicConfigs,
@@ -47,6 +49,18 @@ const serverIntro = `## Servers
 A change needs a restart, unless the setting is marked as dynamic.
 `;
 
+const groupIntro = `## Groups
+
+Set these with \`sordini config set --group\` or Kafka's tools, even before the group exists. A
+member gets the new values with its next heartbeat.
+`;
+
+const ignoredIntro = `### Server settings without an effect
+
+These only tune Kafka's internals. They are validated, stored and described, and those that Kafka
+lets you change at run time can be changed:
+`;
+
 export function configurationPage(): string {
   const brokerKeys = new Set([...topicConfigs.values()].map(({ brokerKey }) => brokerKey));
   const own = [...serverConfigs.values()].filter(({ key }) => !brokerKeys.has(key));
@@ -56,13 +70,25 @@ export function configurationPage(): string {
     topicIntro,
     ...effective.map(topicSection),
     withoutEffect,
-    `${Object.keys(acceptedConfigs)
-      .toSorted()
-      .map((key) => `\`${key}\``)
-      .join(", ")}.\n`,
+    keyList(Object.keys(acceptedConfigs)),
+    groupIntro,
+    ...Object.entries(consumerGroupConfigs).map(([key, { doc, brokerKey, minKey, maxKey }]) =>
+      section(key, doc, {
+        Allowed: `from ${code(minKey)} to ${code(maxKey)}`,
+        "Broker setting": code(brokerKey),
+      }),
+    ),
+    "### Group settings without an effect\n",
+    keyList([...groupConfigs.keys()].filter((key) => !(key in consumerGroupConfigs))),
     serverIntro,
-    ...own.map(serverSection),
+    ...own.filter(({ isIgnored }) => isIgnored !== true).map(serverSection),
+    ignoredIntro,
+    keyList(own.filter(({ isIgnored }) => isIgnored).map(({ key }) => key)),
   ].join("\n");
+}
+
+function keyList(keys: readonly string[]): string {
+  return `${keys.toSorted().map(code).join(", ")}.\n`;
 }
 
 function topicSection([key, definition]: readonly [string, TopicConfigDefinition]): string {

@@ -37,7 +37,7 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
   BROKER_NOT_AVAILABLE: ["The broker is down or stopping.", "Check `sordini cluster info`."],
   REPLICA_NOT_AVAILABLE: ["This broker cannot serve its replica at the moment.", handled],
   MESSAGE_TOO_LARGE: [
-    "A batch exceeds `max.message.bytes`, or the SDK's limit of 32 MiB.",
+    "A batch exceeds `max.message.bytes`, or the limit of 128 MiB.",
     "Raise the topic's limit, compress, or split the record.",
   ],
   OFFSET_METADATA_TOO_LARGE: [
@@ -118,6 +118,10 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
     "If it lasts, check that a majority of controllers is running.",
   ],
   INVALID_REQUEST: ["The request is malformed or contradicts itself.", correct],
+  TOPIC_DELETION_DISABLED: [
+    "The cluster does not allow topics to be deleted.",
+    "Set `delete.topic.enable=true` on the controllers and restart them.",
+  ],
   POLICY_VIOLATION: [
     "The request exceeds a limit, or is not allowed.",
     "The message names the rule. Split large requests.",

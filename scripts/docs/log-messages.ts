@@ -22,7 +22,11 @@ export const computedMessages: Readonly<Record<string, readonly string[]>> = {
     "if most controllers say so, ...",
   ],
   "listen.ts: openness": ["listener ... is for nodes of this cluster and is open to other ..."],
-  "run-server.ts: text": ["... unknown key ...", "controller.quorum.voters: voter ..."],
+  "run-server.ts: text": [
+    "... unknown key ...",
+    "... the nearest usable value",
+    "controller.quorum.voters: voter ...",
+  ],
 };
 
 /** The sources of a server, by path. */

@@ -56,6 +56,7 @@ const facts = {
   GROUP_ID_NOT_FOUND: { code: 69, retriable: false },
   FETCH_SESSION_ID_NOT_FOUND: { code: 70, retriable: true },
   INVALID_FETCH_SESSION_EPOCH: { code: 71, retriable: true },
+  TOPIC_DELETION_DISABLED: { code: 73, retriable: false },
   FENCED_LEADER_EPOCH: { code: 74, retriable: true },
   UNKNOWN_LEADER_EPOCH: { code: 75, retriable: true },
   UNSUPPORTED_COMPRESSION_TYPE: { code: 76, retriable: false },

@@ -155,6 +155,10 @@ export interface MetadataView {
   topicDefaults(): readonly DescribedConfig[];
   /** The name of the controllers' listener: the first of `controller.listener.names`. */
   readonly controllerListenerName: string;
+  /** The groups that have a setting of their own, sorted by name. */
+  configuredGroups(): readonly string[];
+  /** How long a member of this consumer group (KIP-848) may be silent. */
+  consumerSessionTimeoutMs(groupId: string): Millis;
   /** A setting of this broker that may change at any time: ask each time that it is needed. */
   setting<K extends DynamicKey>(key: K): DynamicValue<K>;
   /** Where a broker listens under a listener name; undefined for one that does not. */

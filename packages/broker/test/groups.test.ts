@@ -340,6 +340,27 @@ test("a member whose session ends while its assignment commits is not given it",
   expect(await outcome(cluster, reply)).toMatchObject({ error: "UNKNOWN_MEMBER_ID" });
 });
 
+test("a group's own session timeout and heartbeat interval apply to it alone", async () => {
+  const cluster = await TestCluster.start([1]);
+  await configure(cluster, "offsets.topic.replication.factor", 1);
+  cluster.controller.run({ kind: "finalizeMetadataVersion", level: 2 });
+  const resource = { type: "group", name: "patient" } as const;
+  const changes = [
+    { resource, key: "consumer.session.timeout.ms", value: "60000" },
+    { resource, key: "consumer.heartbeat.interval.ms", value: "15000" },
+  ];
+  cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  const client = new GroupClient(cluster, "patient");
+  await outcome(cluster, client.find());
+  const heartbeat = (groupId: string, memberEpoch: number) =>
+    outcome(cluster, client.at(1, { ...joining(groupId, ["t"]), memberEpoch }));
+  expect(await heartbeat("patient", 0)).toMatchObject({ heartbeatIntervalMs: 15_000 });
+  expect(await heartbeat("other", 0)).toMatchObject({ heartbeatIntervalMs: 5_000 });
+  await cluster.time.advance(50_000);
+  expect(await heartbeat("patient", 1)).toMatchObject({ memberEpoch: 1 });
+  expect(await heartbeat("other", 1)).toMatchObject({ error: "UNKNOWN_MEMBER_ID" });
+});
+
 test("all coordinators of a broker share one bound on the memory of members", async () => {
   const cluster = await TestCluster.start([1]);
   await configure(cluster, "offsets.topic.replication.factor", 1);

@@ -9,6 +9,7 @@ import { write } from "./output/byte-sink.ts";
 
 export interface OwnerOptions {
   readonly topic?: string;
+  readonly group?: string;
   readonly broker?: number;
 }
 
@@ -16,11 +17,13 @@ export function withOwner(command: Command): Command {
   const broker = new Option("--broker <id>", "of one broker").argParser(wholeNumber(0));
   return command
     .option("--topic <name>", "of one topic (default: of all brokers)")
-    .addOption(broker.conflicts("topic"));
+    .addOption(new Option("--group <id>", "of one consumer group").conflicts("topic"))
+    .addOption(broker.conflicts(["topic", "group"]));
 }
 
-export function ownerOf({ topic, broker }: OwnerOptions): ConfigResource {
+export function ownerOf({ topic, group, broker }: OwnerOptions): ConfigResource {
   if (topic !== undefined) return { type: "topic", name: topic };
+  if (group !== undefined) return { type: "group", name: group };
   return broker === undefined
     ? { type: "cluster", name: "" }
     : { type: "broker", name: `${broker}` };

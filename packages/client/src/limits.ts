@@ -58,12 +58,10 @@ export const batchBytesDefault = 256 << 10;
 export const requestBytesDefault = 1 << 20;
 export const bufferBytesDefault = 32 << 20;
 export const deliveryTimeoutMsDefault = 120_000;
-/**
- * Most bytes of a batch before compression, and of a request. Half of what brokers and consumers
- * unpack of one batch, and of what a broker's stream takes as a message. A record that is larger is
- * refused here.
- */
-export const batchBytesMax = unpackedBytesMax / 2;
+/** Most bytes of a batch of several records before compression, and of a request with several. */
+export const batchBytesMax = 32 << 20;
+/** Most bytes of a batch that holds one large record. No topic accepts more. */
+export const singleRecordBatchBytesMax = unpackedBytesMax;
 /** Batches of one partition in one request; brokers take 1,024. */
 export const batchesPerRequestMax = 256;
 /** Sends that waited and are put into batches in one turn of the event loop. */

@@ -7,7 +7,7 @@ import {
   type BatchHeader,
   inspectRecords,
   type RecordsQuestion,
-  unpackedBytesMax,
+  producedUnpackedBytesDefault,
 } from "@sordini/records";
 import { nodeCompression } from "./node-compression.ts";
 
@@ -38,5 +38,5 @@ parentPort?.on("message", (order: ThreadOrder) => {
   const unpack = { compression: nodeCompression, bytesMax: order.bytesMax };
   const answer = inspectRecords({ header: order.header, block }, order.question, unpack);
   parentPort?.postMessage(answer, []);
-  if (process.memoryUsage().arrayBuffers > unpackedBytesMax / 2) collectGarbage();
+  if (process.memoryUsage().arrayBuffers > producedUnpackedBytesDefault / 2) collectGarbage();
 });

@@ -9,7 +9,7 @@ import {
   closedBatch,
   inspectRecords,
   readBatchHeader,
-  unpackedBytesMax,
+  producedUnpackedBytesDefault,
 } from "@sordini/records";
 import { afterAll, describe, expect, test } from "vitest";
 import {
@@ -55,7 +55,7 @@ describe.each(["none", "gzip", "snappy", "lz4", "zstd"] as const)("%s", (codec) 
     const asked = batch(codec, codec === "none" ? { count: 40_000, valueBytes: 1 } : large);
     const answer = inspector.inspect(asked, check, caller);
     expect(answer).toBeInstanceOf(Promise);
-    const unpack = { compression: nodeCompression, bytesMax: unpackedBytesMax };
+    const unpack = { compression: nodeCompression, bytesMax: producedUnpackedBytesDefault };
     expect(await answer).toEqual(inspectRecords(asked, check, unpack));
   });
 
@@ -103,12 +103,12 @@ test("a small batch is packed at once, so many a turn; a larger one elsewhere", 
 });
 
 test("what unpacks to more than it may is refused by name, the next answer is right", async () => {
-  const bomb = batch("zstd", { count: 1, valueBytes: unpackedBytesMax });
+  const bomb = batch("zstd", { count: 1, valueBytes: producedUnpackedBytesDefault });
   const [refused, sound] = await Promise.all([
     inspector.inspect(bomb, check, caller),
     inspector.inspect(batch("zstd", large), check, caller),
   ]);
-  const what = `the records of a batch may take ${unpackedBytesMax} bytes unpacked`;
+  const what = `the records of a batch may take ${producedUnpackedBytesDefault} bytes unpacked`;
   expect(refused).toEqual({ error: "MESSAGE_TOO_LARGE", message: `${what}, these take more` });
   expect(sound).toEqual({ maxTimestamp: 1099 });
 });

@@ -1,5 +1,7 @@
 import { bounded, type Failure, failure, nearestNames, utf8Encode } from "@sordini/base";
-import type { ConfigType } from "./config-types.ts";
+import { canonicalText, type ConfigType } from "./config-types.ts";
+import { adviceOnRefused } from "./foreign-keys.ts";
+import { groupConfigs } from "./group-configs.ts";
 import { configKeyLengthMax, configValueBytesMax } from "./limits.ts";
 import { serverConfigs } from "./server-settings.ts";
 import { sameByOtherName } from "./similar-names.ts";
@@ -16,11 +18,20 @@ export function checkConfig(
   const tooLong = checkLengths(key, value);
   if (tooLong !== null) return tooLong;
   const type = configTypeOf(owner, key);
-  if (type === undefined) return whyUnknown(owner, key);
+  if (type === undefined) return unknownKey(owner, { key, value });
   if (value === null) return null;
-  const checked = (type.checkChange ?? type.check)(value);
+  const checked = type.check(value);
   if ("value" in checked) return null;
   return failure("INVALID_CONFIG", `${key}=${bounded(value)} ${checked.wrong}`);
+}
+
+/** The form in which a value that passed `checkConfig` is stored. */
+export function storedValue(
+  owner: ConfigResourceType,
+  { key, value }: { readonly key: string; readonly value: string },
+): string {
+  const type = configTypeOf(owner, key);
+  return type === undefined ? value : canonicalText(type, value);
 }
 
 /** Undefined where such a resource has no setting of that name that could be changed. */
@@ -29,6 +40,7 @@ export function configTypeOf(
   key: string,
 ): ConfigType<unknown> | undefined {
   if (owner === "topic") return topicConfigs.get(key)?.type;
+  if (owner === "group") return groupConfigs.get(key)?.type;
   const definition = serverConfigs.get(key);
   const isFree =
     definition?.update === "per-broker" ||
@@ -48,13 +60,23 @@ function checkLengths(key: string, value: string | null): Failure | null {
   return failure("INVALID_CONFIG", `${what}: a value has at most ${configValueBytesMax}`);
 }
 
-function whyUnknown(owner: ConfigResourceType, key: string): Failure {
+function unknownKey(
+  owner: ConfigResourceType,
+  { key, value }: { readonly key: string; readonly value: string | null },
+): Failure {
+  if (owner === "group") {
+    const near = nearestNames(key, [...groupConfigs.keys()]);
+    const hint = near.length > 0 ? `: did you mean ${near.join(" or ")}?` : "";
+    return failure("INVALID_CONFIG", `${key} is not the name of a group configuration${hint}`);
+  }
+  const refusal = owner === "topic" ? null : adviceOnRefused(key, value ?? "");
+  if (refusal !== null) return failure("INVALID_CONFIG", `${key}: ${refusal}`);
   const update = owner === "topic" ? undefined : serverConfigs.get(key)?.update;
   if (update === "cluster-wide") {
     return failure("INVALID_CONFIG", `${key} is the same for all brokers: set it for the cluster`);
   }
   if (update === "read-only") {
-    const advice = "set it in server.properties and start the server anew";
+    const advice = "set it in server.properties and restart the server";
     return failure("INVALID_CONFIG", `${key} cannot be changed while a server runs: ${advice}`);
   }
   const aliased = [...serverConfigs].find(([, { aliases }]) => aliases?.some((a) => a.key === key));

@@ -1,161 +1,210 @@
-// What a configuration value may be. A check returns the value as the program uses it, or says what
-// is wrong as the end of a sentence that begins with the key and the value.
+import { parseDouble, parseInteger, parseList, trimValue } from "./java-syntax.ts";
+
+// The types of setting values. A check returns the value as the program uses it, or says what is
+// wrong as the end of a sentence that begins with the key and the value.
 
 export type Checked<T> = { readonly value: T } | { readonly wrong: string };
 
 export interface ConfigType<T> {
-  /** As DescribeConfigs names it. */
+  /** The type that DescribeConfigs reports. */
   readonly type: "boolean" | "int" | "long" | "double" | "string" | "list";
-  /** For the manual: what may stand there. */
+  /** The valid values, in words, for the manual. */
   readonly allowed: string;
   readonly check: (text: string) => Checked<T>;
-  /** Where a change while servers run is held to more than a file, or what is stored already. */
-  readonly checkChange?: (text: string) => Checked<T>;
 }
 
-/** Java's Long.MAX_VALUE, the usual way to say "never"; as a number it is safely "very large". */
+/**
+ * The plain notation of a valid value, as Kafka describes it: `+05` becomes `5`, `TRUE` becomes
+ * `true`. Values are stored in this form, which older nodes and all tools can read.
+ */
+export function canonicalText({ type }: ConfigType<unknown>, text: string): string {
+  const trimmed = trimValue(text);
+  switch (type) {
+    case "int":
+    case "long":
+      return String(parseInteger(trimmed) ?? trimmed);
+    case "double":
+      return /^\d+(\.\d+)?(E\d+)?$/.test(trimmed) ? trimmed : String(parseDouble(trimmed));
+    case "boolean":
+      return trimmed.toLowerCase();
+    case "list":
+      return parseList(trimmed).join(",");
+    default:
+      return trimmed;
+  }
+}
+
+const intMax = 0x7fff_ffffn;
+/** Java's Long.MAX_VALUE, the usual way to say "never". */
 const longMax = 9_223_372_036_854_775_807n;
 
 /**
- * A whole number from `min` to `max`; without `max`, to the largest of its type. A long beyond what
- * a number holds exactly (docs/adr/0003) is taken for the largest that one does.
+ * An integer from `min` to `max`, which default to the limits of the Java type. A long that a
+ * number cannot hold exactly (docs/adr/0003) becomes the largest safe integer.
  */
 export function integer(
   type: "int" | "long",
-  { min, max }: { min: number; max?: number },
+  { min, max }: { readonly min?: number; readonly max?: number } = {},
 ): ConfigType<number> {
-  const limit = BigInt(max ?? (type === "int" ? 0x7fff_ffff : longMax));
-  const range = max === undefined ? `an integer >= ${min}` : `an integer from ${min} to ${max}`;
+  const typeMax = type === "int" ? intMax : longMax;
+  const lowest = BigInt(min ?? -typeMax - 1n);
+  const highest = BigInt(max ?? typeMax);
+  const range = describeRange(min, max);
   return {
     type,
     allowed: range,
     check(text) {
-      const trimmed = text.trim();
-      if (!/^-?\d{1,19}$/.test(trimmed)) return { wrong: `is not ${range}` };
-      const value = BigInt(trimmed);
-      if (value > limit) return { wrong: `is not ${range}, at most ${limit}` };
-      if (value < min) return { wrong: `is not ${range}` };
+      const value = parseInteger(text);
+      if (value === null || value < lowest) return { wrong: `is not ${range}` };
+      if (value > highest) return { wrong: `is not ${range}, at most ${highest}` };
       return { value: Math.min(Number(value), Number.MAX_SAFE_INTEGER) };
     },
   };
 }
 
+function describeRange(min: number | undefined, max: number | undefined): string {
+  if (min === undefined) return "an integer";
+  return max === undefined ? `an integer >= ${min}` : `an integer from ${min} to ${max}`;
+}
+
 /**
- * A bound, or -1 for none. Kafka takes every negative number for -1, and its files must keep
- * working; in a change, -5 is a slip that would lift the bound in silence.
+ * Accepts every value of `accepted`, which is Kafka's range, but uses the nearest value within the
+ * range that Sordini supports. This suits sizes and intervals, but no promise of safety.
  */
-export function boundOrNone({ min }: { readonly min: number }): ConfigType<number> {
-  const { check, allowed } = integer("long", { min });
-  const checkChange = (text: string): Checked<number> => {
-    const checked = text.trim() === "-1" ? { value: -1 } : check(text);
-    if ("value" in checked) return checked;
-    return { wrong: checked.wrong.replace("is not", "is not -1 (no limit) or") };
+export function clamped(
+  accepted: ConfigType<number>,
+  { min, max }: { readonly min?: number; readonly max?: number },
+): ConfigType<number> {
+  const notes = [
+    ...(min === undefined ? [] : [`less than ${min} acts as ${min}`]),
+    ...(max === undefined ? [] : [`more than ${max} acts as ${max}`]),
+  ];
+  return {
+    type: accepted.type,
+    allowed: `${accepted.allowed} (${notes.join(", ")})`,
+    check(text) {
+      const checked = accepted.check(text);
+      if ("wrong" in checked) return checked;
+      return { value: Math.min(Math.max(checked.value, min ?? -Infinity), max ?? Infinity) };
+    },
   };
+}
+
+/** A limit, or -1 for none. As in Kafka, every negative number means -1. */
+export function boundOrNone(bound: ConfigType<number>): ConfigType<number> {
   return {
     type: "long",
-    allowed: `-1 (no limit) or ${allowed}`,
+    allowed: `-1 (no limit) or ${bound.allowed}`,
     check(text) {
-      const isNegative = /^\s*-\d{1,19}\s*$/.test(text) && -BigInt(text) <= longMax + 1n;
-      return isNegative ? { value: -1 } : checkChange(text);
+      const value = parseInteger(text);
+      if (value !== null && value < 0n && -value <= longMax + 1n) return { value: -1 };
+      const checked = bound.check(text);
+      if ("value" in checked) return checked;
+      return { wrong: checked.wrong.replace("is not", "is not -1 (no limit) or") };
     },
-    checkChange,
   };
 }
 
-export function ratio(): ConfigType<number> {
+/** A double from `min` to `max`. A value beyond the safe integers becomes the largest of them. */
+export function double({
+  min,
+  max,
+}: {
+  readonly min: number;
+  readonly max?: number;
+}): ConfigType<number> {
+  const allowed = max === undefined ? `a number >= ${min}` : `a number from ${min} to ${max}`;
   return {
     type: "double",
-    allowed: "a number from 0 to 1",
+    allowed,
     check(text) {
-      const value = Number(text);
-      const good = /^\s*(\d*\.)?\d+\s*$/.test(text) && value <= 1;
-      return good ? { value } : { wrong: "is not a number from 0 to 1" };
+      const value = parseDouble(text);
+      if (value === null || value < min || value > (max ?? Infinity)) {
+        return { wrong: `is not ${allowed}` };
+      }
+      return { value: Math.min(value, Number.MAX_SAFE_INTEGER) };
     },
   };
 }
 
+/** `true` or `false`, in any case. */
 export function boolean(): ConfigType<boolean> {
   return {
     type: "boolean",
     allowed: "true or false",
     check(text) {
-      const lower = text.trim().toLowerCase();
+      const lower = trimValue(text).toLowerCase();
       if (lower === "true" || lower === "false") return { value: lower === "true" };
       return { wrong: "is neither true nor false" };
     },
   };
 }
 
-/**
- * One of `allowed`. `later` are values that Kafka knows and Sordini does not do: to accept them in
- * silence would promise what does not happen.
- */
-export function oneOf<const T extends string>(
-  allowed: readonly T[],
-  later: readonly string[] = [],
-): ConfigType<T> {
+/** The switch of a feature that Sordini lacks. Accepting `true` would be a false promise. */
+export function alwaysFalse(): ConfigType<boolean> {
+  const { check } = boolean();
+  return {
+    type: "boolean",
+    allowed: "false",
+    check(text) {
+      const checked = check(text);
+      if ("wrong" in checked || !checked.value) return checked;
+      return { wrong: "is not supported yet: only false is" };
+    },
+  };
+}
+
+/** One of the strings in `allowed`. */
+export function oneOf<const T extends string>(allowed: readonly T[]): ConfigType<T> {
   const choices = allowed.join(" or ");
   return {
     type: "string",
     allowed: choices,
     check(text) {
-      const value = allowed.find((each) => each === text.trim());
-      if (value !== undefined) return { value };
-      return later.includes(text.trim())
-        ? { wrong: `is not supported yet: only ${choices} is` }
-        : { wrong: `is not ${choices}` };
+      const value = allowed.find((each) => each === trimValue(text));
+      return value === undefined ? { wrong: `is not ${choices}` } : { value };
     },
   };
 }
 
-export type CleanupPolicy = "delete" | "compact" | "compact,delete";
+/** `none` stands for the empty list, with which Kafka keeps every record. */
+export type CleanupPolicy = "delete" | "compact" | "compact,delete" | "none";
 
-/** `cleanup.policy`: a list in Kafka, in any order. */
+/** `cleanup.policy`: a list in any order, which may be empty. */
 export function cleanupPolicy(): ConfigType<CleanupPolicy> {
   const allowed = "delete or compact or both";
   return {
     type: "list",
-    allowed,
+    allowed: `${allowed}, or empty`,
     check(text) {
-      const items = new Set(text.split(",").map((item) => item.trim()));
-      const strangers = [...items].filter((item) => item !== "delete" && item !== "compact");
-      if (strangers.length > 0) return { wrong: `is not ${allowed}` };
+      const items = new Set(parseList(text));
+      if ([...items].some((item) => item !== "delete" && item !== "compact")) {
+        return { wrong: `is not ${allowed}` };
+      }
+      if (items.size === 0) return { value: "none" };
       if (items.size === 2) return { value: "compact,delete" };
       return { value: items.has("compact") ? "compact" : "delete" };
     },
   };
 }
 
-/** A number of at least `min`, as Java writes a double. */
-export function amount({ min }: { readonly min: number }): ConfigType<number> {
-  const allowed = `a number >= ${min}`;
-  return {
-    type: "double",
-    allowed,
-    check(text) {
-      const value = Number(text);
-      const good = /^\s*\d+(\.\d+)?([eE]\+?\d{1,3})?\s*$/.test(text) && value >= min;
-      return good
-        ? { value: Math.min(value, Number.MAX_SAFE_INTEGER) }
-        : { wrong: `is not ${allowed}` };
-    },
-  };
-}
-
-/** A list of which each item is one of `allowed`. */
+/** A list of at least one item, each of which is one of `allowed`. */
 export function listOf(allowed: readonly string[]): ConfigType<readonly string[]> {
+  const description = `a list of ${allowed.join(" and ")}`;
   return {
     type: "list",
-    allowed: `a list of ${allowed.join(" and ")}`,
+    allowed: description,
     check(text) {
-      const items = text.split(",").map((item) => item.trim());
-      const stranger = items.find((item) => !allowed.includes(item));
-      if (stranger === undefined) return { value: items };
-      return { wrong: `is not a list of ${allowed.join(" and ")}` };
+      const items = parseList(text);
+      if (items.length > 0 && items.every((item) => allowed.includes(item))) {
+        return { value: items };
+      }
+      return { wrong: `is not ${description}` };
     },
   };
 }
 
+/** Text that is not checked here. */
 export function anyText(type: "string" | "list"): ConfigType<string> {
   return { type, allowed: "any text", check: (text) => ({ value: text }) };
 }

@@ -1,31 +1,35 @@
-export interface ListenerEndpoint {
+import { parseInteger, parseList, trimValue } from "./java-syntax.ts";
+
+/** A host name or an IP address without brackets, and a TCP port. */
+export interface HostAndPort {
+  readonly host: string;
+  readonly port: number;
+}
+
+/** An entry of `listeners` or `advertised.listeners`. The host is "" where the entry has none. */
+export interface ListenerEndpoint extends HostAndPort {
   readonly name: string;
-  readonly host: string;
-  readonly port: number;
 }
 
-/** A listener of this server. */
+/** A listener of this server. Its host is the address to bind, and is never empty. */
 export interface Listener extends ListenerEndpoint {
-  /** Where others find it; null for one that nobody is told of. */
-  readonly advertised: { readonly host: string; readonly port: number } | null;
+  /** The address that clients and other nodes are given; null if it is not advertised. */
+  readonly advertised: HostAndPort | null;
 }
 
-export interface Voter {
+export interface Voter extends HostAndPort {
   readonly nodeId: number;
-  readonly host: string;
-  readonly port: number;
 }
 
-/**
- * Reads `NAME://host:port,...`; an empty host means every interface. Throws what would be right.
- */
+/** Parses `NAME://host:port,...`. Throws an Error whose message says what would be valid. */
 export function parseListeners(text: string): ListenerEndpoint[] {
-  const listeners = text.split(",").map((item) => {
-    const match = /^\s*([A-Za-z0-9_-]+):\/\/(\[[^\]]*\]|[^:]*):(\d+)\s*$/.exec(item);
-    const port = Number(match?.[3]);
-    if (match === null || port > 65_535)
-      throw new Error(`NAME://host:port, found "${item.trim()}"`);
-    return { name: (match[1] as string).toUpperCase(), host: hostOf(match[2] as string), port };
+  const listeners = parseList(text).map((item) => {
+    const [, name, rest = ""] = /^([^\s:]+):\/\/(.*)$/.exec(item) ?? [];
+    const address = parseHostAndPort(rest);
+    if (name === undefined || address === null) {
+      throw new Error(`NAME://host:port, found "${item}"`);
+    }
+    return { name: name.toUpperCase(), ...address };
   });
   const names = listeners.map(({ name }) => name);
   const twice = names.find((name, index) => names.indexOf(name) !== index);
@@ -33,41 +37,78 @@ export function parseListeners(text: string): ListenerEndpoint[] {
   return listeners;
 }
 
-/** Reads `id@host:port,...`, in ascending order of id. Throws what would be right. */
+/**
+ * Parses `id@host:port,...` and sorts the voters by id. Throws an Error whose message says what
+ * would be valid.
+ */
 export function parseVoters(text: string): Voter[] {
-  const voters = text.split(",").map((item) => {
-    const match = /^\s*(\d{1,10})@(\[[^\]]*\]|[^:]+):(\d+)\s*$/.exec(item);
-    const port = Number(match?.[3]);
-    if (match === null || port > 65_535) throw new Error(`id@host:port, found "${item.trim()}"`);
-    return { nodeId: Number(match[1]), host: hostOf(match[2] as string), port };
-  });
-  const ids = voters.map(({ nodeId }) => nodeId);
-  const twice = ids.find((id, index) => ids.indexOf(id) !== index);
-  if (twice !== undefined) throw new Error(`each voter id once, found ${twice} twice`);
-  return voters.sort((a, b) => a.nodeId - b.nodeId);
+  const voters = new Map<number, Voter>();
+  for (const item of parseList(text)) {
+    const [, id = "", rest = ""] = /^([^@]*)@(.*)$/.exec(item) ?? [];
+    const nodeId = Number(parseInteger(id) ?? -1);
+    const address = parseRemoteAddress(rest);
+    if (nodeId < 0 || nodeId > 0x7fff_ffff || address === null) {
+      throw new Error(`id@host:port, found "${item}"`);
+    }
+    const earlier = voters.get(nodeId) ?? address;
+    if (earlier.host !== address.host || earlier.port !== address.port) {
+      throw new Error(`each voter id once, found ${nodeId} twice`);
+    }
+    voters.set(nodeId, { nodeId, ...address });
+  }
+  return [...voters.values()].sort((a, b) => a.nodeId - b.nodeId);
 }
 
-function hostOf(text: string): string {
-  const bare = text.replace(/^\[|\]$/g, "");
-  return bare === "" ? "0.0.0.0" : bare;
+/** Parses `host:port,...`. Throws an Error whose message says what would be valid. */
+export function parseBootstrapServers(text: string): HostAndPort[] {
+  return parseList(text).map((item) => {
+    const address = parseRemoteAddress(item);
+    if (address === null) throw new Error(`host:port, found "${item}"`);
+    return address;
+  });
+}
+
+/** In an address to connect to, Kafka ignores a `NAME://` prefix, and no host means localhost. */
+function parseRemoteAddress(text: string): HostAndPort | null {
+  const address = parseHostAndPort(text.replace(/^[\w.%-]*:\/\//, ""));
+  return address?.host === "" ? { ...address, host: "localhost" } : address;
+}
+
+/** The port follows the last colon, so the brackets around an IPv6 address are optional. */
+function parseHostAndPort(text: string): HostAndPort | null {
+  const [, host, digits] = /^\[?([\w.%:-]*)\]?:(\d+)$/.exec(text) ?? [];
+  const port = Number(digits);
+  if (host === undefined || port > 65_535) return null;
+  return { host: shortestForm(host), port };
+}
+
+/** The wildcard and loopback addresses of IPv6 are compared as text, so they get one spelling. */
+function shortestForm(host: string): string {
+  if (!host.includes(":")) return host;
+  if (/^[0:]+$/.test(host)) return "::";
+  return /^[0:]+:0{0,3}1$/.test(host) ? "::1" : host;
 }
 
 const protocolNames = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"];
 
 /**
- * `listener.security.protocol.map`: protocol by listener name. It may speak of listeners that are
- * not there, as Kafka's own server.properties does. Throws with what is wrong.
+ * Parses `listener.security.protocol.map` into the protocol of each listener name. The map may name
+ * listeners that do not exist, as Kafka's own server.properties does. Throws an Error whose message
+ * says what would be valid.
  */
 export function parseProtocols(text: string): ReadonlyMap<string, string> {
   const protocols = new Map<string, string>();
-  for (const item of text.split(",")) {
-    const match = /^\s*([A-Za-z0-9_-]+):([A-Za-z0-9_]+)\s*$/.exec(item);
-    if (match === null) throw new Error(`NAME:PROTOCOL,..., found "${item.trim()}"`);
-    const [name, protocol] = [match[1], match[2]].map((part) => (part as string).toUpperCase());
-    if (name === undefined || protocol === undefined || !protocolNames.includes(protocol)) {
-      throw new Error(`${protocolNames.join(" or ")} as protocol, found "${item.trim()}"`);
+  for (const item of parseList(text)) {
+    const colon = item.lastIndexOf(":");
+    if (colon < 1) throw new Error(`NAME:PROTOCOL,..., found "${item}"`);
+    const name = trimValue(item.slice(0, colon)).toUpperCase();
+    const protocol = trimValue(item.slice(colon + 1)).toUpperCase();
+    if (!protocolNames.includes(protocol)) {
+      throw new Error(`${protocolNames.join(" or ")} as protocol, found "${item}"`);
     }
-    if (protocols.has(name)) throw new Error(`each listener name once, found ${name} twice`);
+    if ((protocols.get(name) ?? protocol) !== protocol) {
+      throw new Error(`one protocol for each listener, found two for ${name}`);
+    }
     protocols.set(name, protocol);
   }
   return protocols;

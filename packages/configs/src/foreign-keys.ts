@@ -1,40 +1,34 @@
-// Keys that Kafka knows and Sordini does not honour. What promises safety stops the start, unless
-// its value asks for nothing: whoever set it would believe to be protected. The rest makes no
-// difference, and a line says so.
+// Keys that Kafka or its images know and that are not in `serverConfigs`. A key that promises
+// safety is refused unless its value asks for nothing, because the user would otherwise rely on
+// protection that does not exist. The others are ignored with one log line.
 
-/** Kafka's keys that make no difference here: accepted, with one line that says so. */
+/** Keys of older versions of Kafka, of its distributions, and of features that Sordini lacks. */
 export const ignoredKeys: readonly RegExp[] = [
-  /^num\.(network|io|replica\.fetchers|recovery)\b/,
-  /^socket\.(send|receive)\.buffer\.bytes$/,
-  /^background\.threads$/,
-  /^log\.message\.format\.version$/,
+  /^log\.message\.(format\.version|timestamp\.difference\.max\.ms)$/,
   /^inter\.broker\.protocol\.version$/,
-  /^confluent\./,
-  /^(heap\.opts|jmx\.)/,
-  /^delete\.topic\.enable$/,
-  /^log\.flush\.(scheduler|offset|start)\./,
-  /^log\.cleaner\./,
-  /^(offsets|transaction|group|share)\./,
-  /^controller\.quorum\.bootstrap\.servers$/,
-  /^controller\.quorum\.(fetch\.timeout\.ms|request\.timeout\.ms|append\.linger\.ms)$/,
+  /^(confluent|zookeeper|remote|metrics?|kafka\.metrics|unstable)\./,
+  /^(offsets|transaction|group|share|controlled\.shutdown)\./,
+  /\.quota\.window\./,
+  /^(reserved\.broker\.max\.id|broker\.id\.generation\.enable)$/,
+  /^(config\.providers|early\.start\.listeners|leader\.imbalance\.per\.broker\.percentage)\b/,
 ];
 
-/** Keys that ask for what Sordini is not; the sentence says what to do instead. */
+/** What to do instead of a setting that Sordini cannot honour; null if it is not such a setting. */
+export function adviceOnRefused(key: string, value: string): string | null {
+  return refusedKeys.find((rule) => rule.key.test(key) && rule.when(value.trim()))?.advice ?? null;
+}
+
+/** Keys that ask for something that Sordini does not do, when their value satisfies `when`. */
 export const refusedKeys: readonly {
   readonly key: RegExp;
   readonly when: (value: string) => boolean;
   readonly advice: string;
 }[] = [
   {
-    key: /^zookeeper\./,
-    when: () => true,
-    advice: "there is no ZooKeeper here: set process.roles and controller.quorum.voters (KRaft)",
-  },
-  {
     key: /^(listener\.name\.[^.]+\.)?(.+\.)?(ssl|sasl)\..+/,
     when: asksForSomething,
     advice:
-      "TLS and SASL are not supported yet: remove the key, and let only friends reach the port",
+      "TLS and SASL are not supported yet: remove the key, and keep the port on a private network",
   },
   {
     key: /^(security\.inter\.broker\.protocol|security\.providers|principal\.builder\.class)$/,
@@ -49,19 +43,19 @@ export const refusedKeys: readonly {
   {
     key: /^(authorizer\.class\.name|super\.users)$/,
     when: asksForSomething,
-    advice: "ACLs are not supported yet and everybody may do everything: remove the key",
+    advice: "ACLs are not supported yet and every client has full access: remove the key",
   },
   {
     key: /^allow\.everyone\.if\.no\.acl\.found$/,
     when: (value) => value.toLowerCase() === "false",
-    advice: "ACLs are not supported yet and everybody may do everything: remove the key",
+    advice: "ACLs are not supported yet and every client has full access: remove the key",
   },
   {
     // What Bitnami's image makes of KAFKA_CLIENT_USERS, KAFKA_TLS_TYPE and the like.
     key: /^(client|inter\.broker|controller)\.(client\.)?(users?|passwords?|secrets?)$|^tls\./,
     when: asksForSomething,
     advice:
-      "TLS and SASL are not supported yet: remove the key, and let only friends reach the port",
+      "TLS and SASL are not supported yet: remove the key, and keep the port on a private network",
   },
   {
     key: /^(create\.topic|alter\.config)\.policy\.class\.name$/,
@@ -69,9 +63,14 @@ export const refusedKeys: readonly {
     advice: "policies are not supported: remove the key",
   },
   {
-    key: /^delete\.topic\.enable$/,
-    when: (value) => value.toLowerCase() === "false",
-    advice: "topics cannot be protected from being deleted yet: remove the key",
+    key: /^max\.connections\.per\.ip\.overrides$/,
+    when: (value) => value !== "",
+    advice: "limits for single addresses are not supported: use max.connections.per.ip",
+  },
+  {
+    key: /^cordoned\.log\.dirs$/,
+    when: (value) => value !== "",
+    advice: "log directories cannot be cordoned: remove the key",
   },
   {
     key: /^remote\.log\.storage\.system\.enable$/,

@@ -1,11 +1,11 @@
-import { type ConfigType, integer } from "./config-types.ts";
+import { clamped, type ConfigType, integer } from "./config-types.ts";
 
 // What a coordinator of consumer groups asks for each time that it needs it. `GroupSettings` of
 // packages/coordinators is made of these.
 
 export const groupSettings = {
   "group.min.session.timeout.ms": define("6000", {
-    type: integer("int", { min: 1 }),
+    type: clamped(integer("int"), { min: 1 }),
     doc: "The shortest session that a member of a group may ask for.",
   }),
   "group.max.session.timeout.ms": define("1800000", {
@@ -27,6 +27,22 @@ export const groupSettings = {
   "group.consumer.heartbeat.interval.ms": define("5000", {
     type: integer("int", { min: 1 }),
     doc: "How often members of consumer groups are to be heard from.",
+  }),
+  "group.consumer.min.session.timeout.ms": define("45000", {
+    type: integer("int", { min: 1 }),
+    doc: "The lowest `consumer.session.timeout.ms` that a single group may be given.",
+  }),
+  "group.consumer.max.session.timeout.ms": define("60000", {
+    type: integer("int", { min: 1 }),
+    doc: "The highest `consumer.session.timeout.ms` that a single group may be given.",
+  }),
+  "group.consumer.min.heartbeat.interval.ms": define("5000", {
+    type: integer("int", { min: 1 }),
+    doc: "The lowest `consumer.heartbeat.interval.ms` that a single group may be given.",
+  }),
+  "group.consumer.max.heartbeat.interval.ms": define("15000", {
+    type: integer("int", { min: 1 }),
+    doc: "The highest `consumer.heartbeat.interval.ms` that a single group may be given.",
   }),
   "group.consumer.max.size": define("2147483647", {
     type: integer("int", { min: 1 }),
@@ -61,7 +77,7 @@ export const groupSettings = {
       "brokers. 1 by default where a broker is the only controller, too: give 3 if more will come.",
   }),
   "offsets.topic.segment.bytes": define("104857600", {
-    type: integer("int", { min: 1_048_576 }),
+    type: clamped(integer("int", { min: 1 }), { min: 1_048_576 }),
     doc: "`segment.bytes` of __consumer_offsets when it is created.",
   }),
 } as const;

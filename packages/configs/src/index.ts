@@ -2,6 +2,8 @@ export * from "./check-config.ts";
 export * from "./config-types.ts";
 export * from "./endpoints.ts";
 export * from "./foreign-keys.ts";
+export * from "./group-configs.ts";
+export * from "./java-syntax.ts";
 export * from "./limits.ts";
 export * from "./server-settings.ts";
 export * from "./similar-names.ts";

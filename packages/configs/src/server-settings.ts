@@ -1,16 +1,21 @@
+import { utf8Encode } from "@sordini/base";
 import {
-  amount,
   anyText,
   boolean,
   boundOrNone,
+  clamped,
   type ConfigType,
+  double,
   integer,
   listOf,
   oneOf,
 } from "./config-types.ts";
 import { parseProtocols } from "./endpoints.ts";
 import { groupSettings } from "./group-settings.ts";
-import { type TopicConfigDefinition, topicConfigs } from "./topic-settings.ts";
+import { ignoredDynamicSettings, ignoredStaticSettings } from "./ignored-settings.ts";
+import { parseList, trimValue } from "./java-syntax.ts";
+import { clusterIdBytesMax } from "./limits.ts";
+import { acceptedConfigs, type TopicConfigDefinition, topicConfigs } from "./topic-settings.ts";
 
 // Every server setting in one table: file, environment, `--override`, documentation and the
 // broker's defaults for topics all read it. Kafka's keys keep Kafka's names, meanings and, where
@@ -36,13 +41,17 @@ export type UpdateMode = "read-only" | "cluster-wide" | "per-broker";
 export interface ConfigDefinition extends ServerSetting {
   readonly key: string;
   readonly update: UpdateMode;
+  /** The setting is accepted for compatibility with Kafka and has no effect. */
+  readonly isIgnored?: boolean;
 }
 
 export interface ConfigAlias {
   readonly key: string;
   /** Turns the alias's number, an int as such keys of Kafka are, into the key's own unit. */
   readonly factor?: number;
-  /** Set beside the key, it must say the same: nobody can tell which one was meant. */
+  /** Kafka describes the default under this key, in its unit, and gives the main key none. */
+  readonly defaultValue?: string;
+  /** The alias is only another name for the key, so the two may not be given different values. */
   readonly mustAgree?: boolean;
 }
 
@@ -78,6 +87,14 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
       "says where to look for them. A controller's own entry is where other nodes reach it.",
   },
   {
+    key: "controller.quorum.bootstrap.servers",
+    type: anyText("list"),
+    fallback: null,
+    doc:
+      "Controllers to contact, as host:port, when controller.quorum.voters is not set. An empty " +
+      "controller starts a new cluster only if this list names no other node.",
+  },
+  {
     key: "listeners",
     type: anyText("list"),
     fallback: null,
@@ -89,7 +106,9 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
     key: "advertised.listeners",
     type: anyText("list"),
     fallback: null,
-    doc: "Where clients and brokers find the listeners; by default where they listen.",
+    doc:
+      "Where clients and brokers find the listeners; by default where they listen. An entry " +
+      "without a host, such as PLAINTEXT://:9092, advertises the machine's host name.",
   },
   {
     key: "controller.listener.names",
@@ -102,8 +121,8 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
     type: anyText("string"),
     fallback: null,
     doc:
-      "Name of the listener on which brokers replicate from each other; by default the only one " +
-      "of the broker, or PLAINTEXT.",
+      "The listener on which brokers replicate from each other. It serves clients too. By " +
+      "default brokers open an extra listener for replication, on a port that the kernel chooses.",
   },
   {
     key: "listener.security.protocol.map",
@@ -113,7 +132,7 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   },
   {
     key: "log.dirs",
-    type: oneFolder(),
+    type: oneDirectory(),
     fallback: "/tmp/sordini-logs",
     doc: "The folder that holds the partition logs and, by default, the metadata log.",
     aliases: [{ key: "log.dir" }],
@@ -152,7 +171,7 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   },
   {
     key: "leader.imbalance.check.interval.seconds",
-    type: integer("int", { min: 1, max: 86_400 }),
+    type: clamped(integer("long", { min: 1 }), { max: 86_400 }),
     fallback: "5",
     doc: "How often preferred leaders are looked for.",
   },
@@ -164,15 +183,19 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   },
   {
     key: "broker.heartbeat.interval.ms",
-    type: integer("int", { min: 10, max: 60_000 }),
+    type: clamped(integer("int", { min: 1 }), { min: 10 }),
     fallback: "1000",
-    doc: "How often a broker tells the active controller that it lives.",
+    doc:
+      "How often a broker sends a heartbeat to the active controller. The interval in use is at " +
+      "most half of broker.session.timeout.ms.",
   },
   {
     key: "broker.session.timeout.ms",
-    type: integer("int", { min: 100, max: 600_000 }),
+    type: clamped(integer("int", { min: 1 }), { min: 100 }),
     fallback: "3000",
-    doc: "A broker that is silent for this long is fenced.",
+    doc:
+      "A broker that is silent for this long is fenced. The default rises to three times " +
+      "broker.heartbeat.interval.ms.",
   },
   {
     key: "sordini.broker.disconnect.grace.ms",
@@ -182,7 +205,7 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   },
   {
     key: "controller.quorum.election.timeout.ms",
-    type: integer("int", { min: 20, max: 60_000 }),
+    type: clamped(integer("int", { min: 0 }), { min: 20 }),
     fallback: "500",
     doc: "A controller that hears from no leader for one to two times this long seeks election.",
   },
@@ -190,7 +213,9 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
     key: "sordini.controller.heartbeat.interval.ms",
     type: integer("int", { min: 5, max: 10_000 }),
     fallback: "250",
-    doc: "How often the Raft leader speaks when it has nothing to say.",
+    doc:
+      "How often an idle Raft leader sends a heartbeat. The interval in use is at most half of " +
+      "controller.quorum.election.timeout.ms.",
   },
   {
     key: "controlled.shutdown.enable",
@@ -199,12 +224,18 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
     doc: "Whether SIGTERM first moves leadership away.",
   },
   {
+    key: "delete.topic.enable",
+    type: boolean(),
+    fallback: "true",
+    doc: "Whether topics may be deleted. The active controller's value decides.",
+  },
+  {
     key: "sordini.cluster.id",
     type: clusterId(),
     fallback: null,
     doc:
-      "The cluster's id, 22 characters; by default that of the folder. A new node takes over the " +
-      "controllers', which draw one at the first start of the cluster.",
+      "The cluster's id; by default the one stored in the data directory. A new node takes " +
+      "over the controllers', which draw one at the first start of the cluster.",
     aliases: [{ key: "cluster.id", mustAgree: true }],
   },
   {
@@ -215,13 +246,13 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   },
   {
     key: "connections.max.idle.ms",
-    type: boundOrNone({ min: 1000 }),
+    type: boundOrNone(clamped(integer("long", { min: 0 }), { min: 1000 })),
     fallback: "600000",
     doc: "A client's connection without a call is closed after this long. -1: never.",
   },
   {
     key: "socket.request.max.bytes",
-    type: integer("int", { min: 1024, max: requestBytesMax }),
+    type: clamped(integer("int", { min: 1 }), { min: 1024, max: requestBytesMax }),
     fallback: "104857600",
     doc: "Longest request of a Kafka client; who sends a longer one is disconnected.",
   },
@@ -292,14 +323,14 @@ export const dynamicSettings = {
   }),
   "log.cleaner.dedupe.buffer.size": define("per-broker", {
     fallback: "134217728",
-    type: integer("long", { min: 1 << 20, max: 2 ** 32 }),
+    type: clamped(integer("long", { min: 1 << 20 }), { max: 2 ** 32 }),
     doc:
       "Bytes of memory for the keys of the log that is being cleaned, 27 for each. With more " +
       "keys than that it takes several passes.",
   }),
   "log.cleaner.io.max.bytes.per.second": define("per-broker", {
     fallback: "1.7976931348623157E308",
-    type: amount({ min: 1 }),
+    type: double({ min: 1 }),
     doc: "Bytes that the cleaner reads and writes in a second at most.",
   }),
   "max.connections": define("per-broker", {
@@ -324,21 +355,26 @@ export const dynamicSettings = {
 
 /** Kafka's other keys for the defaults of topics. */
 const topicAliases: Readonly<Record<string, readonly ConfigAlias[]>> = {
-  "log.roll.ms": [{ key: "log.roll.hours", factor: hourMs }],
+  "log.roll.ms": [{ key: "log.roll.hours", factor: hourMs, defaultValue: "168" }],
+  "log.roll.jitter.ms": [{ key: "log.roll.jitter.hours", factor: hourMs, defaultValue: "0" }],
   "log.retention.ms": [
     { key: "log.retention.minutes", factor: 60_000 },
-    { key: "log.retention.hours", factor: hourMs },
+    { key: "log.retention.hours", factor: hourMs, defaultValue: "168" },
   ],
 };
+
+const ignoredTopicDefaults = new Set(Object.values(acceptedConfigs).map((each) => each.brokerKey));
 
 /** By key, in order of name. */
 export const serverConfigs: ReadonlyMap<string, ConfigDefinition> = new Map(
   [
+    ...ignoredDefinitions(ignoredStaticSettings, "read-only"),
+    ...ignoredDefinitions(ignoredDynamicSettings, "per-broker"),
     ...readOnlySettings.map((setting) => ({ ...setting, update: "read-only" as const })),
     ...Object.entries(dynamicSettings).map(([key, setting]) => ({ key, ...setting })),
     ...[...topicConfigs.values()].map(defaultOfTopics),
   ]
-    .sort((a, b) => (a.key < b.key ? -1 : 1))
+    .sort((a, b) => Number(a.key > b.key) - Number(a.key < b.key))
     .map((definition) => [definition.key, definition]),
 );
 
@@ -348,7 +384,30 @@ function defaultOfTopics(definition: TopicConfigDefinition): ConfigDefinition {
     ...{ key, doc, type: brokerType ?? type, fallback: defaultValue },
     update: isForCluster === true ? "cluster-wide" : "per-broker",
     aliases: topicAliases[key] ?? [],
+    isIgnored: ignoredTopicDefaults.has(key),
   };
+}
+
+function ignoredDefinitions(
+  settings: typeof ignoredStaticSettings,
+  update: UpdateMode,
+): ConfigDefinition[] {
+  const doc = "Accepted for compatibility with Kafka; it has no effect.";
+  return Object.entries(settings).map(([key, [type, fallback]]) => {
+    return { key, type, fallback, doc, update, isIgnored: true };
+  });
+}
+
+const anyInt = integer("int");
+
+/** The type of an alias's own value: Kafka's settings in minutes and hours are ints. */
+export function aliasTypeOf({ type }: ServerSetting, { factor }: ConfigAlias): ConfigType<unknown> {
+  return factor === undefined ? type : anyInt;
+}
+
+/** Converts an alias's value to the unit of its main key. Zero and -1 are the same in all units. */
+export function inUnitOfKey({ factor }: ConfigAlias, text: string): string {
+  return factor !== undefined && Number(text) > 0 ? String(Number(text) * factor) : text;
 }
 
 function define<T, F extends string | null>(
@@ -358,25 +417,31 @@ function define<T, F extends string | null>(
   return { ...setting, update };
 }
 
-function oneFolder(): ConfigType<string> {
-  const wrong = "is not one folder: several log directories are not supported yet";
+function oneDirectory(): ConfigType<string> {
   return {
     type: "list",
-    allowed: "one folder",
-    check: (text) =>
-      text === "" ? { wrong: "names no folder" } : text.includes(",") ? { wrong } : { value: text },
+    allowed: "one directory",
+    check(text) {
+      const [first, ...others] = new Set(parseList(text));
+      if (first === undefined) return { wrong: "names no directory" };
+      if (others.length === 0) return { value: first };
+      return { wrong: "is not one directory: several log directories are not supported yet" };
+    },
   };
 }
 
-/** Kafka compares cluster ids as text: not all that are in use decode to 16 bytes. */
+/** Kafka treats a cluster id as text. It is stored on one line of meta.properties. */
 function clusterId(): ConfigType<string> {
+  const allowed = `one line of at most ${clusterIdBytesMax} bytes`;
   return {
     type: "string",
-    allowed: "22 base64url characters",
-    check: (text) =>
-      /^[A-Za-z0-9_-]{22}$/.test(text.trim())
-        ? { value: text }
-        : { wrong: "is not 22 base64url characters, as Kafka prints a cluster's id" },
+    allowed,
+    check(text) {
+      const value = trimValue(text);
+      const isOneLine = /^\S(.*\S)?$/.test(value);
+      if (isOneLine && utf8Encode(value).length <= clusterIdBytesMax) return { value };
+      return { wrong: `is not ${allowed}` };
+    },
   };
 }
 

@@ -1,12 +1,14 @@
 import {
+  alwaysFalse,
   anyText,
   boolean,
   boundOrNone,
+  clamped,
   cleanupPolicy,
   type ConfigType,
+  double,
   integer,
   oneOf,
-  ratio,
 } from "./config-types.ts";
 import { recordBatchBytesMax } from "./limits.ts";
 
@@ -26,11 +28,11 @@ export interface TopicConfigDefinition<T = unknown> {
 }
 
 /** Who may have settings of their own; the cluster's are the defaults of all its brokers. */
-export type ConfigResourceType = "topic" | "broker" | "cluster";
+export type ConfigResourceType = "topic" | "broker" | "cluster" | "group";
 
 const hourMs = 3_600_000;
 const forever = "9223372036854775807";
-const notNeeded = "Accepted and kept; it changes nothing here.";
+const notNeeded = "Accepted and stored; it has no effect.";
 
 /** Those that change what Sordini does. `TopicConfig` in topic-configs.ts is made of these. */
 export const effectiveConfigs = {
@@ -38,15 +40,15 @@ export const effectiveConfigs = {
     type: cleanupPolicy(),
     doc:
       "`delete` drops old segments, `compact` keeps the last record of each key, and with both " +
-      "that one is dropped too once it is old.",
+      "that one is dropped too once it is old. An empty list keeps every record.",
   }),
   "retention.ms": define("log.retention.ms", `${168 * hourMs}`, {
     type: integer("long", { min: -1 }),
-    brokerType: boundOrNone({ min: 1 }),
+    brokerType: boundOrNone(integer("long", { min: 1 })),
     doc: "Milliseconds until a segment may be deleted, by its largest timestamp. -1: never.",
   }),
   "retention.bytes": define("log.retention.bytes", "-1", {
-    type: boundOrNone({ min: 0 }),
+    type: boundOrNone(integer("long", { min: 0 })),
     doc: "Bytes of a partition above which its oldest segments are deleted. -1: no limit.",
   }),
   "segment.bytes": define("log.segment.bytes", "1073741824", {
@@ -58,7 +60,7 @@ export const effectiveConfigs = {
     doc: "Milliseconds after which a new segment file begins, so that retention can take hold.",
   }),
   "max.message.bytes": define("message.max.bytes", "1048588", {
-    type: integer("int", { min: 0, max: recordBatchBytesMax }),
+    type: clamped(integer("int", { min: 0 }), { max: recordBatchBytesMax }),
     doc: "Bytes of the largest record batch that is accepted, compressed as it is.",
   }),
   "min.insync.replicas": define("min.insync.replicas", "1", {
@@ -101,7 +103,7 @@ export const effectiveConfigs = {
     doc: "Milliseconds that a producer's timestamp may lie in the future when it comes in.",
   }),
   "min.cleanable.dirty.ratio": define("log.cleaner.min.cleanable.ratio", "0.5", {
-    type: ratio(),
+    type: double({ min: 0, max: 1 }),
     doc: "With compact: share of a partition that was not cleaned yet, above which it is.",
   }),
   "min.compaction.lag.ms": define("log.cleaner.min.compaction.lag.ms", "0", {
@@ -120,11 +122,11 @@ export const effectiveConfigs = {
   }),
   "flush.messages": define("log.flush.interval.messages", forever, {
     type: integer("long", { min: 1 }),
-    doc: "Accepted. With sordini.durability=fsync every acknowledged batch is synced anyway.",
+    doc: "Any limit syncs every acknowledged batch, even with sordini.durability=page-cache.",
   }),
   "flush.ms": define("log.flush.interval.ms", forever, {
     type: integer("long", { min: 0 }),
-    doc: "Accepted. With sordini.durability=fsync every acknowledged batch is synced anyway.",
+    doc: "Any limit syncs every acknowledged batch, even with sordini.durability=page-cache.",
   }),
   "sordini.durability": define("sordini.log.durability", "fsync", {
     type: oneOf<"fsync" | "page-cache">(["fsync", "page-cache"]),
@@ -148,7 +150,7 @@ export const acceptedConfigs: Readonly<Record<string, TopicConfigDefinition>> = 
   ),
   preallocate: accept("log.preallocate", "false", boolean()),
   "message.downconversion.enable": accept("log.message.downconversion.enable", "true", boolean()),
-  "remote.storage.enable": accept("remote.log.storage.enable", "false", oneOf(["false"], ["true"])),
+  "remote.storage.enable": accept("remote.log.storage.enable", "false", alwaysFalse()),
   "remote.log.copy.disable": accept("remote.log.copy.disable", "false", boolean()),
   "remote.log.delete.on.disable": accept("remote.log.delete.on.disable", "false", boolean()),
   "local.retention.ms": accept("log.local.retention.ms", "-2", integer("long", { min: -2 })),

@@ -4,15 +4,14 @@ import { checkConfig } from "../src/index.ts";
 describe("checking a setting", () => {
   test.each([
     ["retention.ms", "-2", "retention.ms=-2 is not an integer >= -1"],
-    ["retention.bytes", "-5", "retention.bytes=-5 is not -1 (no limit) or an integer >= 0"],
+    ["retention.bytes", "1k", "retention.bytes=1k is not -1 (no limit) or an integer >= 0"],
     ["retention.ms", "1.5", "retention.ms=1.5 is not an integer >= -1"],
     ["retention.ms", "", "retention.ms= is not an integer >= -1"],
     ["retention.ms", "9223372036854775808", "is not an integer >= -1, at most 9223372036854775807"],
-    ["max.message.bytes", "67108865", "is not an integer from 0 to 67108864"],
+    ["max.message.bytes", "2147483648", "is not an integer >= 0, at most 2147483647"],
     ["segment.bytes", "3000000000", "segment.bytes=3000000000 is not an integer >= 1048576"],
     ["compression.lz4.level", "18", "compression.lz4.level=18 is not an integer from 1 to 17"],
     ["cleanup.policy", "shred", "cleanup.policy=shred is not delete or compact or both"],
-    ["cleanup.policy", "", "cleanup.policy= is not delete or compact or both"],
     ["remote.storage.enable", "true", "remote.storage.enable=true is not supported yet"],
     ["retension.ms", "1", "did you mean retention.ms?"],
     ["segment.by", "1", "did you mean segment.ms?"],
@@ -26,6 +25,10 @@ describe("checking a setting", () => {
   test.each([
     ["cleanup.policy", "delete"],
     ["cleanup.policy", "compact"],
+    ["cleanup.policy", ""],
+    ["max.message.bytes", "2147483647"],
+    ["remote.storage.enable", "FALSE"],
+    ["retention.bytes", "-5"],
     ["cleanup.policy", "delete, compact"],
     ["compression.type", "producer"],
     ["message.timestamp.type", "CreateTime"],
@@ -44,9 +47,20 @@ describe("checking a setting", () => {
       "log.retention.ms=0 is not -1 (no limit) or an integer >= 1",
     );
     expect(checkConfig("cluster", { key: "log.retention.ms", value: "-1" })).toBeNull();
-    expect(checkConfig("cluster", { key: "log.retention.ms", value: "-5" })?.message).toBe(
-      "log.retention.ms=-5 is not -1 (no limit) or an integer >= 1",
+    expect(checkConfig("cluster", { key: "log.retention.ms", value: "-5" })).toBeNull();
+  });
+
+  test("a broker setting that only tunes Kafka is accepted, and one for safety is refused", () => {
+    const messageOf = (key: string, value: string) =>
+      checkConfig("broker", { key, value })?.message;
+    expect(messageOf("num.io.threads", "16")).toBeUndefined();
+    expect(messageOf("leader.replication.throttled.rate", "1000000")).toBeUndefined();
+    expect(messageOf("num.io.threads", "many")).toContain("is not an integer >= 1");
+    expect(messageOf("queued.max.requests", "5")).toContain(
+      "cannot be changed while a server runs",
     );
+    expect(messageOf("listener.name.a.ssl.keystore.location", "/k")).toContain("TLS and SASL");
+    expect(messageOf("max.connections.per.ip.overrides", "a:0")).toContain("not supported");
   });
 
   test("giants are refused before anything is made of them, a message included (B23)", () => {
@@ -71,8 +85,9 @@ describe("checking a setting", () => {
 test("a ratio is read in one go, however long it is (B23)", () => {
   const check = (value: string) =>
     checkConfig("topic", { key: "min.cleanable.dirty.ratio", value })?.error;
-  for (const value of ["0", "1", ".5", " 0.25 ", "001.0"]) expect(check(value)).toBeUndefined();
-  for (const value of ["", ".", "1.", "0..5", "1e-1"]) expect(check(value)).toBe("INVALID_CONFIG");
+  for (const value of ["0", "1", ".5", " 0.25 ", "001.0", "1.", "1e-1"])
+    expect(check(value)).toBeUndefined();
+  for (const value of ["", ".", "0..5", "1e1"]) expect(check(value)).toBe("INVALID_CONFIG");
   const long = `${"1".repeat(32_000)}x`; // to try each place for its point would take minutes
   for (let i = 0; i < 200; i++) expect(check(long)).toBe("INVALID_CONFIG");
 });

@@ -47,7 +47,7 @@ export const streamResetsPerSecondMax = 50;
 /** Bytes of one call's headers. */
 export const headerBytesMax = 16 << 10;
 /** Bytes of messages that are not whole yet, or have not begun: of one connection ... */
-export const receivedPerConnectionBytesMax = 104 << 20;
+export const receivedPerConnectionBytesMax = 136 << 20;
 /** ... and of all. */
 export const receivedBytesMax = 192 << 20;
 /** Bytes of clients that one turn of the event loop takes in ... */
@@ -58,8 +58,10 @@ export const inboundTurnMsMax = 3;
 export const openedStreamBytes = 4 << 10;
 /** A message is whole this long after its first byte. */
 export const messageMsMax = 60_000;
-/** Bytes of answers that have not left yet: of one connection ... */
-export const unreadPerConnectionBytesMax = 64 << 20;
+/** A connection with this many bytes of unsent responses gets no further response. */
+export const unreadPerConnectionPauseBytes = 16 << 20;
+/** Bytes of unsent responses: of one connection, which may add the largest batch to that ... */
+export const unreadPerConnectionBytesMax = 152 << 20;
 /** ... and of all. */
 export const unreadBytesMax = 256 << 20;
 /** What a connection may have unread even when all others together have too much. */

@@ -90,10 +90,14 @@ export class GrpcServer {
   /** The same by the name that grpc-js gives a call's other end. */
   readonly #byPeer = new Map<string, Connection>();
   readonly #unaryPaths = new Set<string>();
+  /** The methods that other nodes call on a server that is also for clients. */
+  readonly #peerPaths = new Set<string>();
+  /** Connections that were admitted as those of other nodes, and may call only `#peerPaths`. */
+  readonly #peerConnections = new WeakSet<Connection>();
   /** The guard of the stream that is just being handed to grpc-js. */
   #entering: StreamGuard | null = null;
   /** The connection that is just being handed to grpc-js. */
-  #accepted: Accepted | null = null;
+  #accepted: (Accepted & { readonly isPeer: boolean }) | null = null;
   readonly #injector: ConnectionInjector;
 
   constructor(options: GrpcServerOptions = {}) {
@@ -129,6 +133,15 @@ export class GrpcServer {
     this.#server.addService(service as never, served);
   }
 
+  /** Adds a service for other nodes. Its messages never wait behind those of clients. */
+  addForPeers<Service extends Record<string, Method>>(
+    service: Service,
+    handlers: Handlers<Service>,
+  ): void {
+    for (const { path } of Object.values(service)) this.#peerPaths.add(path);
+    this.add(service, handlers);
+  }
+
   /** Lets tools such as grpcurl ask what this server offers. Loads its library only when called. */
   async addReflection(): Promise<void> {
     const [{ ReflectionService }, { loadFileDescriptorSetFromBuffer }] = await Promise.all([
@@ -144,7 +157,16 @@ export class GrpcServer {
    * any more (true) or has one again; it has none at first.
    */
   serve(socket: Duplex, onIdle: (isIdle: boolean) => void = () => undefined): void {
-    this.#accepted = { socket, onIdle };
+    this.#accepted = { socket, onIdle, isPeer: false };
+    this.#injector.injectConnection(socket);
+  }
+
+  /**
+   * Like `serve`, for a connection that counts against the limit for other nodes. On a server that
+   * is also for clients, it is closed when it calls a service that `addForPeers` did not add.
+   */
+  servePeer(socket: Duplex, onIdle: (isIdle: boolean) => void = () => undefined): void {
+    this.#accepted = { socket, onIdle, isPeer: true };
     this.#injector.injectConnection(socket);
   }
 
@@ -176,6 +198,7 @@ export class GrpcServer {
     const accepted = this.#accepted;
     assert(accepted !== null, "every session is of a connection that was just handed over");
     const connection = new Connection(this.#budgets, accepted);
+    if (accepted.isPeer) this.#peerConnections.add(connection);
     const { remoteAddress, remotePort } = session.socket;
     const peer = `${remoteAddress}:${remotePort}`;
     session.setLocalWindowSize(receiveWindowBytes);
@@ -191,13 +214,15 @@ export class GrpcServer {
     const connection = stream.session && this.#connections.get(stream.session as never);
     if (!connection) return stream.close();
     stream.on("error", () => undefined); // it closes as well, which is what matters
+    const path = String(headers[":path"]);
+    const isOfPeer = this.#isForPeers || this.#peerPaths.has(path);
+    if (!isOfPeer && this.#peerConnections.has(connection)) return stream.session?.destroy();
     connection.callBegins();
     stream.once("close", () => connection.callEnds());
-    const path = String(headers[":path"]);
     const { received, unread, inbound } = this.#budgets;
     const now = (_bytes: number, deliver: () => boolean): boolean => deliver();
     const inTurn: typeof now = (bytes, deliver) => inbound.pass(connection, bytes, deliver);
-    const pass = this.#isForPeers ? now : inTurn;
+    const pass = isOfPeer ? now : inTurn;
     const guard = new StreamGuard(stream, connection, {
       messageBytesMax: longMessages.get(path) ?? controlMessageBytesMax,
       ...{ received, unread, pass },
@@ -213,7 +238,7 @@ export class GrpcServer {
       this.#entering = null;
     };
     // A peer's own questions do not wait behind the commands that it forwards for its clients.
-    const isAsked = this.#unaryPaths.has(path) && !commandPaths.has(path) && !this.#isForPeers;
+    const isAsked = this.#unaryPaths.has(path) && !commandPaths.has(path) && !isOfPeer;
     const begin = isAsked ? () => void stream.once("close", connection.beginUnary(enter)) : enter;
     pass(openedStreamBytes, () => {
       if (!guard.isOver) begin();

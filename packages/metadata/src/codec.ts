@@ -149,9 +149,11 @@ const endpoint: Check = {
   holds: (v) => isObject(v) && text.holds(v.listener) && text.holds(v.host) && count.holds(v.port),
 };
 const resource: Check = {
-  expected: "a resource: type topic, broker or cluster, and a name",
+  expected: "a resource: type topic, group, broker or cluster, and a name",
   holds: (v) =>
-    isObject(v) && ["topic", "broker", "cluster"].includes(v.type as string) && text.holds(v.name),
+    isObject(v) &&
+    ["topic", "group", "broker", "cluster"].includes(v.type as string) &&
+    text.holds(v.name),
 };
 
 const brokerFields = { brokerId: count, brokerEpoch: count };

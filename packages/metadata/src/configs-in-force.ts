@@ -1,14 +1,19 @@
 import { assert, type NodeId } from "@sordini/base";
 import {
-  type dynamicSettings,
+  aliasTypeOf,
+  type ConfigDefinition,
   type ConfigType,
+  type ConsumerGroupConfigKey,
+  type dynamicSettings,
   type effectiveConfigs,
+  groupConfigs,
+  inUnitOfKey,
   serverConfigs,
   type ServerSetting,
   type TopicConfigDefinition,
   topicConfigs,
 } from "@sordini/configs";
-import { configsOf, type Image } from "./image.ts";
+import { compareText, configsOf, type Image } from "./image.ts";
 import type { ConfigResource } from "./records.ts";
 
 // Which value of a setting is in force, and who set it. A topic's own value wins over its broker's,
@@ -18,13 +23,13 @@ import type { ConfigResource } from "./records.ts";
 export interface ConfigDefaults {
   /** Consult this broker's dynamic settings too; only for what may differ between replicas. */
   readonly brokerId?: NodeId;
-  /** Settings of server.properties, by broker key. Checked when the server started. */
+  /** Settings of server.properties, by the key or alias that was used; already validated. */
   readonly staticConfigs: ReadonlyMap<string, string>;
 }
 
-export type ConfigSource = "topic" | "broker" | "cluster" | "static" | "default";
+export type ConfigSource = "topic" | "group" | "broker" | "cluster" | "static" | "default";
 
-/** A value that somebody gave, by the name under which he did. */
+/** One value of a setting, with the key under which it was set and its source. */
 export interface ConfigSynonym {
   readonly key: string;
   readonly value: string;
@@ -45,6 +50,8 @@ export interface DescribedConfig {
 }
 
 interface Given extends ConfigSynonym {
+  /** The value in the unit of the main key; `value` is in the unit of `key`. */
+  readonly text: string;
   readonly typed: unknown;
 }
 
@@ -79,6 +86,15 @@ export function serverConfigValue<K extends DynamicKey>(
   return (first?.typed ?? null) as DynamicValue<K>;
 }
 
+/** A group's own value of a setting, in milliseconds; null if the broker's setting applies. */
+export function groupConfigValue(
+  image: Image,
+  { groupId, key }: { readonly groupId: string; readonly key: ConsumerGroupConfigKey },
+): number | null {
+  const value = configsOf(image, { type: "group", name: groupId }).get(key);
+  return value === undefined ? null : Number(value);
+}
+
 function inForce(layers: Iterator<Given>): Given {
   const first = layers.next();
   assert(first.done !== true, "the default of a setting is allowed");
@@ -97,6 +113,20 @@ function* topicLayers(
   yield* serverLayers(image, definition.brokerKey, defaults);
 }
 
+function* groupLayers(
+  image: Image,
+  { groupId, key }: { readonly groupId: string; readonly key: string },
+  defaults: ConfigDefaults,
+): Generator<Given> {
+  const definition = groupConfigs.get(key);
+  assert(definition !== undefined, `no definition of ${key}`);
+  const { type, inherits } = definition;
+  const own = configsOf(image, { type: "group", name: groupId }).get(key);
+  yield* allowed(type, { key, value: own, source: "group" });
+  if ("brokerKey" in inherits) yield* serverLayers(image, inherits.brokerKey, defaults);
+  else yield* allowed(type, { key, value: inherits.defaultValue, source: "default" });
+}
+
 function* serverLayers(
   image: Image,
   key: string,
@@ -104,7 +134,7 @@ function* serverLayers(
 ): Generator<Given> {
   const definition = serverConfigs.get(key);
   assert(definition !== undefined, `no definition of ${key}`);
-  const { type, fallback } = definition;
+  const { type, fallback, aliases = [] } = definition;
   if (brokerId !== undefined) {
     const value = configsOf(image, { type: "broker", name: String(brokerId) }).get(key);
     yield* allowed(type, { key, value, source: "broker" });
@@ -112,6 +142,14 @@ function* serverLayers(
   const value = configsOf(image, { type: "cluster", name: "" }).get(key);
   yield* allowed(type, { key, value, source: "cluster" });
   yield* allowed(type, { key, value: staticConfigs.get(key), source: "static" });
+  for (const alias of aliases) {
+    const given = staticConfigs.get(alias.key);
+    if (given === undefined) continue;
+    const converted = { key: alias.key, value: inUnitOfKey(alias, given) };
+    for (const layer of allowed(type, { ...converted, source: "static" })) {
+      yield { ...layer, value: given };
+    }
+  }
   yield* allowed(type, { key, value: fallback ?? undefined, source: "default" });
 }
 
@@ -125,12 +163,12 @@ function* allowed(
 ): Generator<Given> {
   const checked = value === undefined ? null : check(value);
   if (value === undefined || checked === null || "wrong" in checked) return;
-  yield { ...rest, value, typed: checked.value };
+  yield { ...rest, value, text: value, typed: checked.value };
 }
 
 /**
- * What DescribeConfigs shows, in order of name: of a topic and of a broker everything, of the
- * cluster what is set there. A broker's file is known to nobody else, so it answers for itself.
+ * What DescribeConfigs shows, in order of name: every setting of a topic, a group or a broker, and
+ * the settings that are set for the cluster. Only a broker itself knows its server.properties.
  */
 export function describeConfigs(
   image: Image,
@@ -140,41 +178,67 @@ export function describeConfigs(
   const { type, name } = resource;
   if (type === "topic") {
     return [...topicConfigs].map(([key, definition]) =>
-      described(
-        { key, type: definition.type, doc: definition.doc, isReadOnly: false },
-        topicLayers(image, { topic: name, key }, defaults),
-      ),
+      described({ ...definition, key }, topicLayers(image, { topic: name, key }, defaults)),
+    );
+  }
+  if (type === "group") {
+    return [...groupConfigs].map(([key, definition]) =>
+      described({ ...definition, key }, groupLayers(image, { groupId: name, key }, defaults)),
     );
   }
   const set = configsOf(image, resource);
   return [...serverConfigs.values()]
+    .flatMap((definition) => describeServerConfig(image, definition, defaults))
     .filter(({ key }) => type === "broker" || set.has(key))
-    .map((definition) =>
-      described(
-        { ...definition, isReadOnly: definition.update === "read-only" },
-        serverLayers(image, definition.key, defaults),
-      ),
-    );
+    .sort((a, b) => compareText(a.key, b.key));
+}
+
+/**
+ * As in Kafka, each name of a setting is an entry with only the values that were given under that
+ * name. So log.retention.hours is 168 by default, and log.retention.ms is null.
+ */
+function describeServerConfig(
+  image: Image,
+  definition: ConfigDefinition,
+  defaults: ConfigDefaults,
+): DescribedConfig[] {
+  const { key, aliases = [], update } = definition;
+  const layers = [...serverLayers(image, key, defaults)];
+  const own = layers.filter((layer) => layer.key === key && isSynonym(layer));
+  const ofAliases = aliases.map((alias) => {
+    const type = aliasTypeOf(definition, alias);
+    const doc = `Another name for ${key}${alias.factor === undefined ? "" : ", in its own unit"}.`;
+    const given = defaults.staticConfigs.get(alias.key);
+    return described({ key: alias.key, type, doc, isReadOnly: true }, [
+      ...allowed(type, { key: alias.key, value: given, source: "static" }),
+      ...allowed(type, { key: alias.key, value: alias.defaultValue, source: "default" }),
+    ]);
+  });
+  return [described({ ...definition, isReadOnly: update === "read-only" }, own), ...ofAliases];
+}
+
+/** Kafka does not list a default that belongs to an alias, such as that of log.retention.ms. */
+function isSynonym({ key, source }: Given): boolean {
+  if (source !== "default") return true;
+  const aliases = serverConfigs.get(key)?.aliases ?? [];
+  return aliases.every(({ defaultValue }) => defaultValue === undefined);
 }
 
 function described(
-  {
-    key,
-    type,
-    doc,
-    isReadOnly,
-  }: {
+  definition: {
     readonly key: string;
     readonly type: ConfigType<unknown>;
     readonly doc: string;
-    readonly isReadOnly: boolean;
+    readonly isReadOnly?: boolean;
   },
-  layers: Iterable<Given>,
+  given: Iterable<Given>,
 ): DescribedConfig {
-  const synonyms = Array.from(layers, (given) => {
-    return { key: given.key, value: given.value, source: given.source };
+  const { key, type, doc, isReadOnly = false } = definition;
+  const layers = [...given];
+  const synonyms = layers.filter(isSynonym).map((layer) => {
+    return { key: layer.key, value: layer.value, source: layer.source };
   });
-  const { value = null, source = "default" } = synonyms[0] ?? {};
+  const { text: value = null, source = "default" } = layers[0] ?? {};
   return { key, value, source, type: type.type, documentation: doc, isReadOnly, synonyms };
 }
 
@@ -193,9 +257,5 @@ export function listInForce(
           key,
           type === "broker" ? { ...defaults, brokerId: Number(name) } : defaults,
         );
-  return inForce(layers).value;
-}
-
-export function itemsOf(list: string): readonly string[] {
-  return list.split(",").flatMap((item) => item.trim() || []);
+  return layers.next().value?.text ?? "";
 }

@@ -9,6 +9,7 @@ export {
   describeConfigs,
   type DynamicKey,
   type DynamicValue,
+  groupConfigValue,
   serverConfigValue,
 } from "./configs-in-force.ts";
 export * from "./delta.ts";

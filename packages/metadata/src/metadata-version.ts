@@ -1,5 +1,5 @@
 import type { Image } from "./image.ts";
-import type { RecordKind } from "./records.ts";
+import type { MetadataRecord, RecordKind } from "./records.ts";
 
 // A node stops at a record kind that it does not know: to pass it over would be to lose it. So a
 // cluster that is upgraded node by node must not see a new kind before all its nodes read it. Its
@@ -29,8 +29,15 @@ export const levelOfKind: Readonly<Record<RecordKind, number>> = {
 /** From this level on, voter sets in the Raft log may carry endpoints (docs/adr/0031). */
 export const voterEndpointsLevel = 2;
 
+/** The level of the `configSet` records that older nodes would skip or misread. */
+const newerConfigsLevel = 2;
+
 /** The highest level that this version of Sordini reads. */
-export const newestMetadataVersion = Math.max(voterEndpointsLevel, ...Object.values(levelOfKind));
+export const newestMetadataVersion = Math.max(
+  voterEndpointsLevel,
+  newerConfigsLevel,
+  ...Object.values(levelOfKind),
+);
 
 /** The finalized level; 1 where none was, as in every log that 0.1 wrote. */
 export function metadataVersionOf({ features }: Image): number {
@@ -45,6 +52,22 @@ export function supportedLevelOf(node: { readonly supportedLevel?: number | unde
 /** The record that finalizes `level`. */
 export function metadataVersionRecord(level: number) {
   return { kind: "featureLevel", v: 1, feature, level } as const;
+}
+
+/**
+ * Says why a setting may not be written yet, or returns null. An older node cannot load a snapshot
+ * with a group config, and it would delete records by default under an empty cleanup.policy.
+ */
+export function checkConfigLevel(record: MetadataRecord, image: Image): string | null {
+  if (record.kind !== "configSet") return null;
+  const { resource, key, value } = record;
+  const isNewer = resource.type === "group" || (key.endsWith("cleanup.policy") && value === "");
+  const finalized = metadataVersionOf(image);
+  if (!isNewer || finalized >= newerConfigsLevel) return null;
+  return (
+    `${key}=${value} needs metadata.version ${newerConfigsLevel}, and the cluster has finalized ` +
+    `${finalized}: upgrade every node, then run \`sordini cluster finalize\``
+  );
 }
 
 /** Why a record of that kind may not be written yet, or null. */

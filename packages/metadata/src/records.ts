@@ -119,7 +119,7 @@ export interface TopicRemoved {
 
 export interface ConfigResource {
   readonly type: ConfigResourceType;
-  /** A topic's name, a broker's id in decimal, or "" for the cluster's defaults. */
+  /** A topic's or group's name, a broker's id in decimal, or "" for the cluster's defaults. */
   readonly name: string;
 }
 

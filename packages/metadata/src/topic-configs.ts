@@ -34,6 +34,9 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
     topicConfigValue(image, { topic, key }, defaults);
   const compression = value("compression.type");
   const hasLevel = compression === "gzip" || compression === "zstd";
+  // Syncing every batch satisfies any flush limit.
+  const asksForFlush =
+    Math.min(value("flush.messages"), value("flush.ms")) < Number.MAX_SAFE_INTEGER;
   return {
     cleanupPolicy: value("cleanup.policy"),
     dirtyRatioMin: value("min.cleanable.dirty.ratio"),
@@ -53,6 +56,6 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
     minInsyncReplicas: value("min.insync.replicas"),
     indexIntervalBytes: value("index.interval.bytes"),
     uncleanLeaderElection: value("unclean.leader.election.enable"),
-    durability: value("sordini.durability"),
+    durability: asksForFlush ? "fsync" : value("sordini.durability"),
   };
 }

@@ -198,7 +198,7 @@ test("a record that 0.1 wrote and nobody could read is passed over by its bytes 
   expect(records.map(({ kind }) => kind)).toEqual(["topic"]);
   expect(unreadable).toEqual([
     'metadata record 0 (configSet): resource is { "type": "BROKER", "name": "1" }, ' +
-      "not a resource: type topic, broker or cluster, and a name",
+      "not a resource: type topic, group, broker or cluster, and a name",
   ]);
 });
 

@@ -95,7 +95,7 @@ describe("the settings in force for a topic", () => {
 
   test("what an earlier version took and this one does not allow is passed over", () => {
     const layers = {
-      topic: { "max.message.bytes": "2147483647", "segment.bytes": "1" },
+      topic: { "max.message.bytes": "2147483648", "segment.bytes": "1" },
       cluster: { "message.max.bytes": "5000" },
     };
     check(layers, { maxMessageBytes: 5000 });

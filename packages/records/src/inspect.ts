@@ -18,11 +18,12 @@ import { type ContentCrc, contentCrcOf, type ContentQuestion } from "./content-c
 import { type BatchHeader, batchOverheadBytes, type LocatedBatch } from "./header.ts";
 import { type KeepQuestion, keepRecords, type KeptRecords } from "./keep-records.ts";
 import { needsPacking, type Packing, packRecords } from "./packing.ts";
+import { producedUnpackedBytesDefault } from "./limits.ts";
 import { type KeysQuestion, keysOf, type RecordKeys } from "./record-keys.ts";
 import { iterateRecords } from "./records.ts";
 
 // A broker keeps batches as they are, but it has to look into them twice: before it takes one, and
-// to find a record by its time. Both may mean to unpack 64 MiB, so both are questions as values,
+// to find a record by its time. Both may mean to unpack 128 MiB, so both are questions as values,
 // which can be sent to where the answer holds nobody up (RecordInspector in packages/storage).
 
 /** One batch, apart from the buffer around it. */
@@ -43,6 +44,8 @@ export type RecordsQuestion =
 export interface CheckQuestion {
   readonly kind: "check";
   readonly rules: RecordRules;
+  /** Bytes that the records may take decompressed. Default: `producedUnpackedBytesDefault`. */
+  readonly unpackedBytesMax?: number;
   /** Pack them so, where they are packed in another way. */
   readonly packing?: Packing;
 }
@@ -103,7 +106,10 @@ export function inspectRecords<Q extends RecordsQuestion>(
   question: Q,
   inspection: Inspection,
 ): AnswerTo<Q> {
-  const recordBytes = unpackRecords(batch, inspection);
+  const recordBytes = unpackRecords(batch, {
+    compression: inspection.compression,
+    bytesMax: Math.min(inspection.bytesMax, unpackedBytesMaxOf(question)),
+  });
   if (!(recordBytes instanceof Uint8Array)) return recordBytes;
   if (question.kind !== "check") {
     return lookInto(recordBytes, batch.header, { question, ...inspection }) as AnswerTo<Q>;
@@ -116,6 +122,11 @@ export function inspectRecords<Q extends RecordsQuestion>(
   }
   const block = packRecords(recordBytes, packing, inspection.compression);
   return (isFailure<Uint8Array>(block) ? block : { ...checked, block }) as AnswerTo<Q>;
+}
+
+function unpackedBytesMaxOf(question: RecordsQuestion): number {
+  if (question.kind !== "check") return Number.POSITIVE_INFINITY;
+  return question.unpackedBytesMax ?? producedUnpackedBytesDefault;
 }
 
 function unpackRecords(

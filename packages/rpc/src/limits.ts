@@ -24,4 +24,4 @@ export const isrMembersPerRequestMax = 100_000;
  * take, and what stands around it. In each direction alike, or what a leader has taken could not
  * reach its followers.
  */
-export const messageBytesMax = (64 << 20) + (64 << 10);
+export const messageBytesMax = (128 << 20) + (64 << 10);

@@ -33,6 +33,7 @@ import type { ServerConfig } from "./config/server-config.ts";
 import { clientLimitsOf, type Reception } from "./connections/reception.ts";
 import { NodeFiles } from "./files-node.ts";
 import {
+  type Audience,
   closeListeners,
   type OpenListener,
   openListeners,
@@ -101,7 +102,7 @@ export class BrokerNode {
     const opened = ownListener === null ? brokerListeners : [...brokerListeners, ownListener];
     const listeners = await openListeners(opened, {
       reception,
-      visitorsOf: ({ name }) => (isPeersOnly(config, name) ? "peers" : "clients"),
+      audienceOf: ({ name }) => audienceOf(config, name),
     });
     warnOfOpenListeners(
       listeners.filter(({ name }) => name === config.replicationListener),
@@ -140,10 +141,10 @@ export class BrokerNode {
   }
 }
 
-/** Where brokers have a listener of their own, clients have no business there. */
-function isPeersOnly(config: ServerConfig, name: string): boolean {
-  const { replicationListener, brokerListeners, ownListener } = config;
-  return name === replicationListener && (brokerListeners.length > 1 || ownListener !== null);
+/** Every configured listener serves clients, also the one on which brokers replicate. */
+function audienceOf({ replicationListener, ownListener }: ServerConfig, name: string): Audience {
+  if (name === ownListener?.name) return "peers";
+  return name === replicationListener ? "both" : "clients";
 }
 
 function addServices(
@@ -170,7 +171,7 @@ function addServices(
   }
   // Who comes from outside has no business among the replicas.
   if (name === config.replicationListener) {
-    server.add(replicationService, replicationHandlers(broker, systemTimers));
+    server.addForPeers(replicationService, replicationHandlers(broker, systemTimers));
   }
 }
 

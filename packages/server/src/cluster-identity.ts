@@ -52,7 +52,7 @@ async function agree(surroundings: Surroundings): Promise<Uuid | null> {
   const { nodeId } = config;
   const voters = config.voters.map((voter) => voter.nodeId);
   const needed = voters.length > 1 ? config.controllerListeners : [];
-  const listeners = await openListeners(needed, { reception, visitorsOf: () => "peers" });
+  const listeners = await openListeners(needed, { reception, audienceOf: () => "peers" });
   for (const { server } of listeners) {
     server.add(nodeService, nodeHandlers({ nodeId, clusterId: null, role: "controller" }));
   }

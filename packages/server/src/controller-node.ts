@@ -98,7 +98,7 @@ export class ControllerNode {
     const controller: Controller = createController(options, { opened, transport });
     const listeners = await openListeners(config.controllerListeners, {
       reception,
-      visitorsOf: () => "peers",
+      audienceOf: () => "peers",
     }).catch(async (error: unknown) => {
       await opened.store.close();
       transport.close();

@@ -3,9 +3,8 @@ import type { Listener } from "@sordini/configs";
 import type { Endpoint } from "@sordini/broker";
 import { GrpcServer } from "@sordini/grpc-listener";
 import { opennessOf } from "./config/peer-places.ts";
-import type { Admission } from "./connections/admission.ts";
 import { serveBoth } from "./connections/both-protocols.ts";
-import { FrontDoor, type Serve } from "./connections/front-door.ts";
+import { type ConnectionPool, FrontDoor } from "./connections/front-door.ts";
 import { KafkaOnDemand } from "./connections/kafka-on-demand.ts";
 import type { Reception } from "./connections/reception.ts";
 import { ServerError } from "./server-error.ts";
@@ -18,12 +17,12 @@ export interface OpenListener extends Listener {
   readonly door: FrontDoor;
 }
 
-/** Who is expected at a listener. */
-export type Visitors = "clients" | "peers";
+/** Which connections a listener serves: those of clients, those of other nodes, or both. */
+export type Audience = "clients" | "peers" | "both";
 
 export interface ListenOptions {
   readonly reception: Reception;
-  readonly visitorsOf: (listener: Listener) => Visitors;
+  readonly audienceOf: (listener: Listener) => Audience;
 }
 
 /**
@@ -46,9 +45,9 @@ export async function openListeners(
 
 async function open(listener: Listener, options: ListenOptions): Promise<OpenListener> {
   const { name, host, advertised } = listener;
-  const { reception, visitorsOf } = options;
-  const areClients = visitorsOf(listener) === "clients";
-  const admission: Admission = areClients ? reception.clients : reception.peers;
+  const { reception, audienceOf } = options;
+  const audience = audienceOf(listener);
+  const areClients = audience !== "peers";
   const { budgets, log, idleMsMax } = reception;
   const server = new GrpcServer({
     log,
@@ -56,10 +55,9 @@ async function open(listener: Listener, options: ListenOptions): Promise<OpenLis
     ...(areClients ? { idleMsMax } : { isForPeers: true }),
   });
   const kafka = areClients ? new KafkaOnDemand({ listener: name, ...reception }) : null;
-  const grpcOnly: Serve = (socket, onIdle) => server.serve(socket, onIdle);
-  const serve = kafka === null ? grpcOnly : serveBoth({ grpc: server, kafka }, reception);
+  const pools = poolsOf(audience, { server, kafka }, reception);
   try {
-    const door = await FrontDoor.open({ host, port: listener.port }, admission, serve);
+    const door = await FrontDoor.open({ host, port: listener.port }, pools);
     const { port } = door;
     const told = advertised?.port === 0 ? { ...advertised, port } : advertised;
     log.info("listens", { listener: name, host, port, advertised: told });
@@ -69,6 +67,20 @@ async function open(listener: Listener, options: ListenOptions): Promise<OpenLis
     const place = `${name}://${host}:${listener.port}`;
     throw new ServerError(`cannot listen on ${place}: ${message}: ${cureOf(code, host)}`);
   }
+}
+
+function poolsOf(
+  audience: Audience,
+  { server, kafka }: Pick<OpenListener, "server" | "kafka">,
+  shared: ListenOptions["reception"],
+): ConnectionPool[] {
+  const servePeer: GrpcServer["servePeer"] = (socket, onIdle) => server.servePeer(socket, onIdle);
+  if (audience === "peers") return [{ admission: shared.peers, serve: servePeer }];
+  const clients = { admission: shared.clients, serve: serveBoth({ grpc: server, kafka }, shared) };
+  if (audience === "clients") return [clients];
+  // Followers still get in when clients have reached max.connections.
+  const serveOverflow = serveBoth({ grpc: { serve: servePeer }, kafka: null }, shared);
+  return [clients, { admission: shared.peers, serve: serveOverflow }];
 }
 
 function cureOf(code: string | undefined, host: string): string {

@@ -3,7 +3,7 @@ import type { LogSink } from "@sordini/base";
 import { keepLoaded } from "./compile-cache.ts";
 import { ConfigError } from "./config/load.ts";
 import { PropertiesError } from "./config/properties.ts";
-import { type ConfigSources, readConfig } from "./config/read.ts";
+import { type ConfigSources, readConfigResolvingHosts } from "./config/read.ts";
 import type { ServerConfig } from "./config/server-config.ts";
 import { keepCompiled } from "./keep-compiled.ts";
 import { collectWithinLimit } from "./memory-limit.ts";
@@ -31,7 +31,7 @@ export async function runServer(sources: ConfigSources): Promise<number> {
   const output = openOutput();
   const { stderr } = output;
   try {
-    const { config, notices } = readConfig(sources);
+    const { config, notices } = await readConfigResolvingHosts(sources);
     const level = config.text("sordini.log.level");
     const log = createLog(stderr, { level, nodeId: config.nodeId });
     for (const { level, text } of notices) log[level](text);

@@ -44,6 +44,12 @@ export async function startServer(
   config: ServerConfig,
   { log, stop }: { readonly log: ServerLog; readonly stop: AbortSignal },
 ): Promise<RunningServer | null> {
+  if (config.voters.length === 0) {
+    throw new ServerError(
+      "controller.quorum.bootstrap.servers names another node, so this node does not start a " +
+        "cluster alone: set controller.quorum.voters=id@host:port,... to join that cluster",
+    );
+  }
   const folders = await withoutStack(() => takeFolders(config));
   try {
     const server = await startIn(folders, config, { log, stop });

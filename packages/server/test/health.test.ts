@@ -41,9 +41,9 @@ async function startServer(given: Partial<NodeIdentity> = {}): Promise<number> {
   server.add(nodeService, nodeHandlers(identity));
   const limits = { connectionsMax: 9, connectionsPerAddressMax: 9 };
   const admission = new Admission({ ...limits, whenFull: "", whenAddressIsFull: "" }, log);
-  door = await FrontDoor.open({ host: "127.0.0.1", port: 0 }, admission, (socket) =>
-    server.serve(socket),
-  );
+  door = await FrontDoor.open({ host: "127.0.0.1", port: 0 }, [
+    { admission, serve: (socket) => server.serve(socket) },
+  ]);
   return door.port;
 }
 

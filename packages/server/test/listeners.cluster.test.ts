@@ -1,5 +1,7 @@
+import { connect } from "node:net";
 import { Client } from "@sordini/client";
 import { type Cluster, createCluster, freePorts } from "@sordini/testing";
+import kafkajs from "kafkajs";
 import { afterEach, beforeEach, expect, test } from "vitest";
 
 // Two nodes with a listener for brokers and one for clients outside, which is found under another
@@ -66,3 +68,43 @@ test("records go in through one listener and come out of the other", async () =>
   }
   expect(read.sort()).toEqual(values.sort());
 });
+
+test("the inter-broker listener serves Kafka clients", async () => {
+  const admin = new kafkajs.Kafka({
+    brokers: [`127.0.0.1:${inside[0]}`],
+    logLevel: kafkajs.logLevel.NOTHING,
+  }).admin();
+  await admin.connect();
+  const { brokers } = await admin.describeCluster();
+  await admin.disconnect();
+  expect(new Set(brokers.map(({ port }) => port))).toEqual(new Set(inside));
+});
+
+test("a follower gets in when clients have used up max.connections", async () => {
+  await using client = new Client({ bootstrap: `127.0.0.1:${outside[0]}` });
+  const admin = client.admin();
+  // The producer's open stream keeps its connection from being evicted as idle.
+  await admin.createTopics([{ name: "alone", assignments: [{ partition: 0, replicas: [1] }] }]);
+  await using producer = client.producer({ acks: "all" });
+  await producer.send("alone", { value: "first" });
+  const resource = { type: "broker", name: "1" } as const;
+  await admin.alterConfigs([{ resource, key: "max.connections", value: "1" }]);
+  await expect.poll(() => isRefused(inside[0] as number)).toBe(true);
+
+  const assignments = [{ partition: 0, replicas: [1, 2] }];
+  await admin.createTopics([{ name: "t", assignments, config: { "min.insync.replicas": "2" } }]);
+  await expect(producer.send("t", { value: "replicated" })).resolves.toMatchObject({ offset: 0 });
+});
+
+/** Whether the broker closes a new connection instead of answering its ApiVersions request. */
+async function isRefused(port: number): Promise<boolean> {
+  const socket = connect(port, "127.0.0.1").on("error", () => undefined);
+  socket.write(Buffer.from("0000000a0012000000000001ffff", "hex"));
+  const { promise: closed, resolve } = Promise.withResolvers<boolean>();
+  socket.once("close", () => resolve(true));
+  socket.on("data", (bytes: Buffer) => {
+    const hasOurCorrelationId = bytes.length >= 8 && bytes.readInt32BE(4) === 1;
+    if (hasOurCorrelationId) resolve(false);
+  });
+  return closed.finally(() => socket.destroy());
+}

@@ -2,6 +2,7 @@ import {
   bounded,
   type Failure,
   failure,
+  type Millis,
   type NodeId,
   type Offset,
   quoted,
@@ -19,6 +20,7 @@ import {
   type DynamicKey,
   type DynamicValue,
   emptyImage,
+  groupConfigValue,
   type Image,
   metadataVersionOf,
   partitionOf,
@@ -145,6 +147,16 @@ export class ClusterView implements MetadataView {
   get controllerListenerName(): string {
     const names = this.#configs.staticConfigs.get("controller.listener.names") ?? "CONTROLLER";
     return (names.split(",")[0] as string).trim().toUpperCase();
+  }
+
+  configuredGroups(): readonly string[] {
+    const resources = [...this.image.configs.values()].map(({ resource }) => resource);
+    return resources.flatMap(({ type, name }) => (type === "group" ? [name] : [])).sort();
+  }
+
+  consumerSessionTimeoutMs(groupId: string): Millis {
+    const own = groupConfigValue(this.image, { groupId, key: "consumer.session.timeout.ms" });
+    return own ?? this.setting("group.consumer.session.timeout.ms");
   }
 
   setting<K extends DynamicKey>(key: K): DynamicValue<K> {

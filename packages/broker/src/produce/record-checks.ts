@@ -14,6 +14,7 @@ import {
   stampAppendTime,
   stampMaxTimestamp,
   withBlock,
+  producedUnpackedBytesDefault,
 } from "@sordini/records";
 import type { RecordInspector } from "@sordini/storage";
 import type { CallerId } from "../callers/caller.ts";
@@ -129,8 +130,9 @@ export function checkQuestion(config: TopicConfig, now: Millis): CheckQuestion {
   const isOwnTime = timestampType === "CreateTime";
   return {
     kind: "check",
+    unpackedBytesMax: Math.max(producedUnpackedBytesDefault, config.maxMessageBytes),
     rules: {
-      requiresKey: config.cleanupPolicy !== "delete",
+      requiresKey: config.cleanupPolicy.includes("compact"),
       timestampMin: isOwnTime ? now - timestampBeforeMsMax : anyRecords.timestampMin,
       timestampMax: isOwnTime ? now + timestampAfterMsMax : anyRecords.timestampMax,
     },

@@ -214,8 +214,8 @@ export class ReplicaLogs {
 /** What of a topic's settings concerns its logs. */
 export function logConfigOf(config: TopicConfig): LogConfig {
   const { cleanupPolicy, compactionLagMsMax: maxLagMs } = config;
-  const expires = cleanupPolicy !== "compact";
-  const isCompacted = cleanupPolicy !== "delete";
+  const expires = cleanupPolicy.includes("delete");
+  const isCompacted = cleanupPolicy.includes("compact");
   const compaction = {
     dirtyRatioMin: config.dirtyRatioMin,
     minLagMs: config.compactionLagMsMin,

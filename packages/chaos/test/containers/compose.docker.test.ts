@@ -1,9 +1,11 @@
 import { randomBytes } from "node:crypto";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { Client } from "@sordini/client";
 import { beforeAll, describe, expect, test } from "vitest";
 import { ClusterView } from "../../src/cluster-view.ts";
 import { ComposeProject } from "./compose-project.ts";
-import { buildImage, docker, hasEngineFor, inspect } from "./engine.ts";
+import { buildImage, docker, hasEngineFor, imageName, inspect, root } from "./engine.ts";
 import { underJudgedLoad } from "./judged-load.ts";
 
 // The compose files in real containers, under load and faults: `npm run chaos:docker`.
@@ -21,6 +23,23 @@ describe.skipIf(!(await hasEngineFor("the compose files under faults")))("compos
     await expect(project.shell("broker-1", "touch /tmp/x")).rejects.toThrow("Read-only file");
     const info = await project.shell("broker-1", "sordini -b broker-3:19092 cluster info");
     expect(info).toContain("broker-2");
+  });
+
+  test("kafkajs produces and consumes from another container on the network", async () => {
+    await using project = new ComposeProject();
+    await project.up();
+    const application = new URL("./kafkajs-application.ts", import.meta.url);
+    const mounts = [
+      `${fileURLToPath(application)}:/application/main.mts:ro`,
+      `${join(root, "node_modules/kafkajs")}:/application/node_modules/kafkajs:ro`,
+    ].flatMap((mount) => ["--volume", mount]);
+    const container = ["--rm", "--no-healthcheck", "--network", project.network, ...mounts];
+    const command = ["node", "/application/main.mts", "broker-1:19092"];
+    const output = await docker("run", ...container, imageName, ...command);
+    expect(JSON.parse(output)).toEqual({
+      brokers: ["broker-1:19092", "broker-2:19092", "broker-3:19092"],
+      consumed: ["record 0", "record 1", "record 2"],
+    });
   });
 
   const files = ["docker-compose.yml", "deploy/docker-compose.isolated.yml"];

@@ -9,10 +9,11 @@ export function configSet(context: Context): Command {
   const subtract = new Option("--subtract", "take the values from a list instead");
   return withOwner(
     adminCommand("set", {
-      summary: "Change settings while brokers run: of all of them, of one, or of a topic.",
+      summary: "Change settings without a restart: of all brokers, one broker, a topic or a group.",
       examples: [
         "sordini config set log.retention.ms=86400000",
         "sordini config set --topic flights retention.ms=-1 max.message.bytes=2000000",
+        "sordini config set --group billing consumer.session.timeout.ms=60000",
         "sordini config set --broker 2 auto.create.topics.enable=false",
       ],
     }),

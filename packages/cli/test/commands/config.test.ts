@@ -40,6 +40,12 @@ test("sordini config set is for all brokers, for one, or for a topic", async () 
   expect(list.asked).toMatchObject([[[{ resource: { type: "topic" }, items: "append" }], {}]]);
 });
 
+test("sordini config set --group is for one consumer group", async () => {
+  const { asked, stdout } = await changes("set", "--group", "billing", "a=b");
+  expect(asked).toMatchObject([[[{ resource: { type: "group", name: "billing" } }], {}]]);
+  expect(stdout).toBe("changed a of group billing\n");
+});
+
 test("sordini config delete goes back to the default", async () => {
   const { asked } = await changes("delete", "--topic", "t", "retention.ms");
   const change = { resource: { type: "topic", name: "t" }, key: "retention.ms", value: null };

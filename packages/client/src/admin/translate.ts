@@ -176,5 +176,5 @@ export function resourceOutcome<A extends Answer & { readonly resource: Resource
 
 export function checkResource(resource: ConfigResource): void {
   refuseUnknown(resource, { what: "a resource", known: ["type", "name"], required: ["type"] });
-  checkTypes(resource, { type: ["topic", "broker", "cluster"], name: "string" });
+  checkTypes(resource, { type: ["topic", "group", "broker", "cluster"], name: "string" });
 }

@@ -7,7 +7,7 @@ import {
 } from "@sordini/records";
 import { systemCrc32c } from "../crc.ts";
 import { SordiniError } from "../errors.ts";
-import { batchBytesMax, batchesPerRequestMax } from "../limits.ts";
+import { batchesPerRequestMax, singleRecordBatchBytesMax } from "../limits.ts";
 import type { Guard } from "../runtime/guard.ts";
 import type { Stuck } from "../waits.ts";
 import type { TopicPartition } from "../types/topic.ts";
@@ -314,9 +314,10 @@ export class PartitionQueue {
 
   /** A record that is larger than a batch should be gets a batch of its own. */
   #appendAlone(content: RecordContent, timestampMs: Millis): Batch {
-    const builder = new BatchBuilder({ bytesMax: batchBytesMax });
+    const builder = new BatchBuilder({ bytesMax: singleRecordBatchBytesMax });
     if (!builder.append(content, timestampMs)) {
-      const what = `the record has more than ${batchBytesMax} bytes, which no setting allows`;
+      const most = singleRecordBatchBytesMax;
+      const what = `the record has more than ${most} bytes, which no setting allows`;
       throw new SordiniError("MESSAGE_TOO_LARGE", `${what}: send parts`, this.place);
     }
     const batch = new Batch(this.place, this.#context.clock.monotonicMs());

@@ -8,7 +8,7 @@ import {
   type RecordView,
 } from "@sordini/records";
 import type { SordiniError } from "../errors.ts";
-import { batchBytesMax } from "../limits.ts";
+import { singleRecordBatchBytesMax } from "../limits.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { Batch, type Outcome } from "./batch.ts";
 
@@ -91,12 +91,12 @@ function recordsOf(batch: Batch): readonly RecordView[] {
   const bytes = batch.plain ?? batch.bytes;
   assert(bytes !== null, "only a closed batch is taken apart");
   const header = readBatchHeader(bytes, 0);
-  const unpack = { compression: nodeCompression, bytesMax: batchBytesMax };
+  const unpack = { compression: nodeCompression, bytesMax: singleRecordBatchBytesMax };
   return [...iterateRecords(recordBytesOf(bytes, { position: 0, header }, unpack), header)];
 }
 
 function beginPart({ createdMs }: Batch, place: TopicPartition): Part {
-  const builder = new BatchBuilder({ bytesMax: batchBytesMax });
+  const builder = new BatchBuilder({ bytesMax: singleRecordBatchBytesMax });
   return { batch: new Batch(place, createdMs), builder };
 }
 

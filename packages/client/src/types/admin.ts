@@ -62,8 +62,8 @@ export interface PartitionDescription {
 }
 
 export interface ConfigResource {
-  readonly type: "topic" | "broker" | "cluster";
-  /** Topic name or node id; empty for the cluster's defaults. */
+  readonly type: "topic" | "group" | "broker" | "cluster";
+  /** Topic name, group id or node id; empty for the cluster's defaults. */
   readonly name: string;
 }
 
@@ -85,7 +85,7 @@ export interface ConfigEntry {
   readonly key: string;
   /** Null: it has none, which only settings of brokers may. */
   readonly value: string | null;
-  /** Who gave it: "topic", "broker", "cluster", "static" (server.properties) or "default". */
+  /** Its source: "topic", "group", "broker", "cluster", "static" (the file) or "default". */
   readonly source: string;
   readonly documentation: string;
   /** "boolean", "int", "long", "double", "string" or "list". */

@@ -107,7 +107,7 @@ export interface ConsumerOptions extends GroupOptions {
   readonly maxWaitMs?: number;
   /**
    * Most bytes of one batch when decompressed; above it reading fails, and says so.
-   * Default 64 MiB, twice of what producers of this SDK write.
+   * Default 128 MiB, the most that a broker accepts.
    */
   readonly decompressedBytesMax?: number;
   /** How long a topic is waited for that brokers say is not there. Default 2 s. */

@@ -43,10 +43,10 @@ test("no batch is larger than what is unpacked by default, whatever batchBytes s
 test("a record that no broker takes is refused at once, by name", async () => {
   await using w = await world();
   const producer = w.client.producer();
-  await expect(producer.send("t", { value: new Uint8Array(33 * mib) })).rejects.toMatchObject({
+  await expect(producer.send("t", { value: new Uint8Array(129 * mib) })).rejects.toMatchObject({
     code: "MESSAGE_TOO_LARGE",
     retriable: false,
-    message: "the record has more than 33554432 bytes, which no setting allows: send parts",
+    message: "the record has more than 134217728 bytes, which no setting allows: send parts",
   });
   expect(w.cluster.broker(0).requestCount).toBe(0);
 });

@@ -9,6 +9,7 @@ import { leaveConsumerGroup } from "./leave.ts";
 import { admit, checkMemberEpoch, subscribe } from "./members.ts";
 import { reconcile } from "./reconcile.ts";
 import { renewSession } from "./sessions.ts";
+import { heartbeatIntervalMsOf } from "./timeouts.ts";
 
 /** Clients of the first version leave it to the coordinator to make them an id. */
 export function withMemberId(draft: Draft, command: ConsumerHeartbeat): ConsumerHeartbeat {
@@ -53,7 +54,7 @@ export function planConsumerHeartbeat(
     kind: "consumerHeartbeat",
     memberId,
     memberEpoch: draft.consumerGroup?.parts.get(memberId)?.epoch ?? 0,
-    heartbeatIntervalMs: draft.context.settings.consumerHeartbeatIntervalMs,
+    heartbeatIntervalMs: heartbeatIntervalMsOf(draft),
     assignment: isTold ? topicPartitionsOf(assigned) : null,
   };
 }

@@ -7,6 +7,7 @@ import { beginEpoch } from "./epoch.ts";
 import { awayEpoch, newPart } from "./group.ts";
 import { endSession } from "./sessions.ts";
 import { erase, writePart } from "./write.ts";
+import { heartbeatIntervalMsOf } from "./timeouts.ts";
 
 /** The member goes, or is away for a moment: then nobody gets its part until its session ends. */
 export function leaveConsumerGroup(
@@ -23,7 +24,7 @@ export function leaveConsumerGroup(
     const part = group.parts.get(memberId) ?? newPart;
     writePart(draft, memberId, { ...part, epoch: awayEpoch, revoking: noPartitions });
   } else removeMembers(draft, [memberId]);
-  const { consumerHeartbeatIntervalMs: heartbeatIntervalMs } = draft.context.settings;
+  const heartbeatIntervalMs = heartbeatIntervalMsOf(draft);
   return {
     kind: "consumerHeartbeat",
     memberId,

@@ -2,14 +2,14 @@ import type { Millis } from "@sordini/base";
 import type { PersistentMap } from "@sordini/metadata";
 import type { Draft } from "../draft.ts";
 import { hasTask } from "./reconcile.ts";
+import { sessionTimeoutMsOf } from "./timeouts.ts";
 
 /** The member was heard from. */
 export function renewSession(draft: Draft, memberId: string): void {
-  const { roster, now, context, consumerGroup } = draft;
+  const { roster, now, consumerGroup } = draft;
   const { deadlines, tasks } = roster.sessions;
   const member = consumerGroup?.members.get(memberId);
-  const { sessionTimeoutMs = context.settings.consumerSessionTimeoutMs } =
-    member?.classicMemberMetadata ?? {};
+  const { sessionTimeoutMs = sessionTimeoutMsOf(draft) } = member?.classicMemberMetadata ?? {};
   const deadline = now + sessionTimeoutMs;
   const isDue = consumerGroup !== undefined && hasTask(consumerGroup, memberId);
   const dueBy = tasks.get(memberId) ?? now + (member?.rebalanceTimeoutMs ?? 0);

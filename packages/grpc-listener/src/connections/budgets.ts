@@ -34,7 +34,7 @@ export function createBudgets(): Budgets {
     {
       connectionBytesMax: limits.unreadPerConnectionBytesMax,
       bytesMax: limits.unreadBytesMax,
-      connectionRoomBytes: limits.unreadPerConnectionBytesMax / 4,
+      connectionRoomBytes: limits.unreadPerConnectionPauseBytes,
       roomBytes: limits.unreadBytesMax / 2,
       shareBytes: limits.unreadShareBytes,
       stallMsMax: limits.unreadMsMax,

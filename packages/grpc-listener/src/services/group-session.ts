@@ -79,7 +79,7 @@ export class GroupSession {
     const { memberId } = session;
     const identity = { groupId: hello.groupId, memberId, instanceId: hello.instanceId || null };
     this.#member = { identity, session };
-    const sessionTimeoutMs = metadata.setting("group.consumer.session.timeout.ms");
+    const sessionTimeoutMs = metadata.consumerSessionTimeoutMs(hello.groupId);
     return { welcome: { memberId, sessionTimeoutMs, graceMs: memberGraceMs } };
   }
 

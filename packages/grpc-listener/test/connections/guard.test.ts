@@ -137,15 +137,15 @@ test("what claims to be compressed is refused before it is inflated", async () =
 });
 
 test("half-sent messages of a connection are bounded, and the largest of them ends", async () => {
-  const part = Buffer.alloc(60 << 20);
+  const part = Buffer.alloc(80 << 20);
   const first = call(clientService.produce.path);
   const firstStatus = statusOf(first);
-  first.write(head(64 << 20));
+  first.write(head(100 << 20));
   first.write(part);
-  await until(() => budgets.received.heldBytes > 59 << 20);
+  await until(() => budgets.received.heldBytes > 79 << 20);
   const second = call(clientService.produce.path);
-  second.write(head(64 << 20));
-  second.write(part.subarray(0, receivedPerConnectionBytesMax - (50 << 20)));
+  second.write(head(100 << 20));
+  second.write(part.subarray(0, receivedPerConnectionBytesMax - (70 << 20)));
   expect(await firstStatus).toBe(
     "8 messages wait, whole or in part, on one connection more than " +
       `${receivedPerConnectionBytesMax} bytes`,

@@ -1,6 +1,6 @@
 import { errorCode } from "@sordini/base";
 import { apis } from "@sordini/wire";
-import { brokerResource, topicResource } from "../translate/configs.ts";
+import { brokerResource, groupResource, topicResource } from "../translate/configs.ts";
 import { handler } from "./handler.ts";
 
 /** Topics, brokers, broker loggers, client metrics and groups. */
@@ -17,6 +17,7 @@ export const listConfigResources = handler({
     const namesOf = new Map([
       [topicResource, () => metadata.topics().map(({ name }) => name)],
       [brokerResource, () => metadata.brokers().map(({ nodeId }) => String(nodeId))],
+      [groupResource, () => [...metadata.configuredGroups()]],
     ]);
     if (!resourceTypes.every((type) => kafkaResourceTypes.has(type))) {
       return { errorCode: errorCode("UNSUPPORTED_VERSION"), configResources: [] };

@@ -12,16 +12,18 @@ export interface NumberedResource {
 /** Kafka's numbers. A broker without a name means all of them. */
 export const topicResource = 2;
 export const brokerResource = 4;
+export const groupResource = 32;
 
 /** An unknown type is left for the core to refuse by name. */
 export function toResource({ resourceType, resourceName: name }: NumberedResource): ConfigResource {
   if (resourceType === topicResource) return { type: "topic", name };
+  if (resourceType === groupResource) return { type: "group", name };
   if (resourceType === brokerResource) return { type: name === "" ? "cluster" : "broker", name };
   return { type: `resource of type ${resourceType}` as ConfigResource["type"], name };
 }
 
 const sources: Readonly<Record<DescribedConfig["source"], number>> = {
-  ...{ topic: 1, broker: 2, cluster: 3, static: 4, default: 5 },
+  ...{ topic: 1, broker: 2, cluster: 3, static: 4, default: 5, group: 8 },
 };
 
 const types: Readonly<Record<DescribedConfig["type"], number>> = {

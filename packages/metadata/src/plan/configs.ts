@@ -1,5 +1,11 @@
 import { type Failure, failure, isFailure, quoted } from "@sordini/base";
-import { checkConfig, type ConfigResourceType, configTypeOf } from "@sordini/configs";
+import {
+  checkConfig,
+  type ConfigResourceType,
+  configTypeOf,
+  parseList,
+  storedValue,
+} from "@sordini/configs";
 import type {
   AlterConfigs,
   AlterConfigsReply,
@@ -10,13 +16,14 @@ import type {
   Plan,
   PlanContext,
 } from "../commands.ts";
-import { itemsOf, listInForce } from "../configs-in-force.ts";
+import { listInForce } from "../configs-in-force.ts";
 import { configResourceKey, configsOf, type Image } from "../image.ts";
 import { configChangesPerPlanMax, editedLengthPerPlanMax } from "../limits.ts";
 import type { ConfigResource } from "../records.ts";
 import { isInternalTopic } from "../topic-names.ts";
 import { notRegistered } from "./brokers.ts";
 import { Draft } from "./draft.ts";
+import { checkGroupConfigs, checkGroupName } from "./group-configs.ts";
 
 /** Sets and removes single keys (KIP-339). A resource with one bad key stays as it was. */
 export function planAlterConfigs(
@@ -79,7 +86,15 @@ function pairsOf(
     if (isFailure<ConfigPair>(pair)) return pair;
     pairs.push(pair);
   }
-  return checkPairs(resource.type, pairs) ?? checkKept(resource, pairs) ?? pairs;
+  const invalid = checkPairs(resource.type, pairs);
+  if (invalid !== null) return invalid;
+  const stored = pairs.map(({ key, value }) => {
+    return { key, value: value === null ? null : storedValue(resource.type, { key, value }) };
+  });
+  if (resource.type === "group") {
+    return checkGroupConfigs(image, { resource, pairs: stored }, edits.context) ?? stored;
+  }
+  return checkKept(resource, stored) ?? stored;
 }
 
 /** Whoever names all settings of a topic does not know what brokers need of their own. */
@@ -113,9 +128,9 @@ function editedList(
     const most = `one request edits lists of at most ${editedLengthPerPlanMax} characters in all`;
     return failure("POLICY_VIOLATION", `${most}: spread them over several`);
   }
-  const named = itemsOf(value ?? "");
+  const named = parseList(value ?? "");
   const isNamed = new Set(named);
-  const before = itemsOf(list);
+  const before = parseList(list);
   const after =
     items === "append"
       ? [...new Set([...before, ...named])]
@@ -135,12 +150,13 @@ function resetsBeside(
     .map((key) => ({ key, value: null }));
 }
 
-/** Null for what has settings: a topic, a registered broker, the cluster. */
+/** Null for what has settings: a topic, a registered broker, the cluster, any group. */
 export function checkConfigResource(image: Image, { type, name }: ConfigResource): Failure | null {
   if (type === "topic") {
     if (image.topicIds.has(name)) return null;
     return failure("UNKNOWN_TOPIC_OR_PARTITION", `topic ${quoted(name)} does not exist`);
   }
+  if (type === "group") return checkGroupName(name);
   if (type === "cluster") {
     if (name === "") return null;
     return failure(
@@ -151,7 +167,7 @@ export function checkConfigResource(image: Image, { type, name }: ConfigResource
   // Whoever asks may have written any word there, whatever the types say.
   if (type !== "broker") {
     const what = `${quoted(String(type))} has no configuration`;
-    return failure("INVALID_REQUEST", `${what}: use topic, broker or cluster`);
+    return failure("INVALID_REQUEST", `${what}: use topic, group, broker or cluster`);
   }
   const brokerId = Number(name);
   if (!/^\d+$/.test(name) || String(brokerId) !== name) {

@@ -5,6 +5,7 @@ import type {
   DeleteTopics,
   DeleteTopicsReply,
   Plan,
+  PlanContext,
 } from "../commands.ts";
 import { type Image, type TopicImage, topicById, topicByName } from "../image.ts";
 import { partitionsPerPlanMax, topicsPerPlanMax } from "../limits.ts";
@@ -24,7 +25,12 @@ interface Mention {
 export function planDeleteTopics(
   image: Image,
   { names, topicIds }: DeleteTopics,
+  { staticConfigs }: PlanContext,
 ): Plan<DeleteTopicsReply> | Failure {
+  if (staticConfigs.get("delete.topic.enable") === "false") {
+    const message = "Topic deletion is disabled: the controller has delete.topic.enable=false";
+    return failure("TOPIC_DELETION_DISABLED", message);
+  }
   if (names.length + topicIds.length > topicsPerPlanMax) {
     return failure("POLICY_VIOLATION", `one request deletes at most ${topicsPerPlanMax} topics`);
   }

@@ -7,6 +7,7 @@ import {
   type Steps,
   type TopicId,
 } from "@sordini/base";
+import { storedValue } from "@sordini/configs";
 import type {
   CreatedTopic,
   CreatePartitions,
@@ -167,7 +168,8 @@ function* addTopic(
   draft.add({ kind: "topic", v: 1, topicId, name, internal: isInternalTopic(name) });
   for (const { key, value } of configs) {
     if (value === null) continue;
-    draft.add({ kind: "configSet", v: 1, resource: { type: "topic", name }, key, value });
+    const stored = { key, value: storedValue("topic", { key, value }) };
+    draft.add({ kind: "configSet", v: 1, resource: { type: "topic", name }, ...stored });
   }
   const { image } = draft;
   yield* draft.addPartitions(

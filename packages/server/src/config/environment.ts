@@ -1,7 +1,11 @@
 import type { Property } from "./properties.ts";
 
 /** Variables of Kafka's images that are no server settings. */
-const notSettings = new Set(["KAFKA_HEAP_OPTS", "KAFKA_OPTS"]);
+const notSettings =
+  /^KAFKA_((\w+_)?OPTS|(JMX|LOG4J|TOOLS_LOG4J)_\w+|HOME|VERSION|ENABLE_KRAFT|VOLUME_DIR)$/;
+
+/** Bitnami's list of the first voters, as `id@host:port:directory id` (KIP-853). */
+const initialControllers = "KAFKA_INITIAL_CONTROLLERS";
 
 /** What images of Kafka call the cluster's id: Apache's and Confluent's, and Bitnami's. */
 const clusterIds = new Set(["CLUSTER_ID", "KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID"]);
@@ -27,21 +31,32 @@ export function environmentProperties(
   environment: Readonly<Record<string, string | undefined>>,
 ): Property[] {
   const properties: Property[] = [];
-  for (const source of Object.keys(environment).sort()) {
+  const names = Object.keys(environment).sort();
+  // Bitnami's image prefers its own spelling where a compose file has both.
+  const isBitnamis = (name: string): boolean => name.startsWith("KAFKA_CFG_");
+  for (const source of [
+    ...names.filter((name) => !isBitnamis(name)),
+    ...names.filter(isBitnamis),
+  ]) {
     const text = environment[source];
     const key = settingOf(source);
     if (key === null || text === undefined) continue;
-    const value = source === log4jLevel ? (logLevels[text.toUpperCase()] ?? text) : text;
-    properties.push({ key, value, source });
+    properties.push({ key, value: valueOf(source, text), origin: "environment", source });
   }
   return properties;
 }
 
+function valueOf(variable: string, text: string): string {
+  if (variable === log4jLevel) return logLevels[text.toUpperCase()] ?? text;
+  if (variable === initialControllers) return text.replace(/:[\w-]{22}(?=\s*(,|$))/g, "");
+  return text;
+}
+
 function settingOf(variable: string): string | null {
   if (clusterIds.has(variable)) return "sordini.cluster.id";
-  if (notSettings.has(variable) || variable.startsWith("KAFKA_JMX_")) return null;
+  if (variable === initialControllers) return "controller.quorum.voters";
   if (variable === log4jLevel) return "sordini.log.level";
-  if (variable.startsWith("KAFKA_LOG4J_")) return null;
+  if (notSettings.test(variable)) return null;
   if (variable.startsWith("KAFKA_CFG_")) return toKey(variable.slice("KAFKA_CFG_".length));
   if (variable.startsWith("KAFKA_")) return toKey(variable.slice("KAFKA_".length));
   // SORDINI_BOOTSTRAP is the command line's, not the server's.

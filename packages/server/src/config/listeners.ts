@@ -1,5 +1,6 @@
 import type { Listener, ListenerEndpoint } from "@sordini/configs";
-import { ownListener, peerInterface } from "./peer-places.ts";
+import { isWildcard } from "./machine.ts";
+import { ownListener, ownListenerName, peerInterface } from "./peer-places.ts";
 
 // Kafka's rules for several listeners on one server: each has a name, a place where it listens and
 // a place where others find it, and clients are told the endpoints of the listener through which
@@ -21,6 +22,8 @@ export interface Listeners {
 export interface ListenerSettings {
   readonly isBroker: boolean;
   readonly isController: boolean;
+  /** Advertised in place of an empty host. */
+  readonly hostName: string;
   /** Null where the key is not set, here and below. */
   readonly listeners: readonly ListenerEndpoint[] | null;
   readonly advertised: readonly ListenerEndpoint[] | null;
@@ -51,7 +54,8 @@ const listenersDefault: readonly ListenerEndpoint[] = [
 ];
 
 /** What listens where, and who is told of it. Throws ListenerConflict. */
-export function resolveListeners(settings: ListenerSettings): Listeners {
+export function resolveListeners(configured: ListenerSettings): Listeners {
+  const settings = { ...configured, advertised: advertisedForRoles(configured) };
   const endpoints = endpointsOf(settings);
   checkPorts(endpoints);
   checkProtocols(settings, endpoints);
@@ -59,6 +63,7 @@ export function resolveListeners(settings: ListenerSettings): Listeners {
   checkAdvertised(settings, endpoints);
   const listeners = endpoints.map((endpoint) => ({
     ...endpoint,
+    host: endpoint.host || "0.0.0.0",
     advertised: advertisementOf(settings, endpoint),
   }));
   const isControllers = ({ name }: Listener): boolean => settings.controllerNames.includes(name);
@@ -68,6 +73,18 @@ export function resolveListeners(settings: ListenerSettings): Listeners {
     controllerListeners: listeners.filter(isControllers),
     ...peerListener(settings, brokerListeners),
   };
+}
+
+/**
+ * Brokers and controllers often share one advertised.listeners. As in Kafka, a node ignores the
+ * entries of the role that it does not have.
+ */
+function advertisedForRoles(settings: ListenerSettings): readonly ListenerEndpoint[] | null {
+  const { advertised, controllerNames, isBroker, isController, hostName } = settings;
+  if (advertised === null) return null;
+  return advertised
+    .filter(({ name }) => (controllerNames.includes(name) ? isController : isBroker))
+    .map((endpoint) => ({ ...endpoint, host: endpoint.host || hostName }));
 }
 
 function peerListener(
@@ -118,11 +135,7 @@ function checkPorts(endpoints: readonly ListenerEndpoint[]): void {
 
 function collide(one: ListenerEndpoint, other: ListenerEndpoint): boolean {
   if (one.port === 0 || one.port !== other.port) return false;
-  return one.host === other.host || isEveryInterface(one) || isEveryInterface(other);
-}
-
-function isEveryInterface({ host }: { readonly host: string }): boolean {
-  return host === "0.0.0.0" || host === "::";
+  return one.host === other.host || isWildcard(one.host) || isWildcard(other.host);
 }
 
 function checkProtocols(
@@ -153,6 +166,9 @@ function checkRoles(
   const refuse = (allowed: string): never => {
     throw new ListenerConflict("listeners", allowed);
   };
+  if (endpoints.some(({ name }) => name === ownListenerName)) {
+    refuse(`no listener ${ownListenerName}, which is a reserved name`);
+  }
   if (isController && controllers === undefined) {
     refuse(`a listener named ${controllerNames.join(" or ")} for the controller`);
   }
@@ -178,14 +194,14 @@ function checkAdvertised(
       const text = `only names of listeners (${names.join(", ")}), found ${endpoint.name}`;
       throw new ListenerConflict("advertised.listeners", text);
     }
-    if (isEveryInterface(endpoint)) {
+    if (endpoint.host === "0.0.0.0") {
       const text = `a host that others can reach for ${endpoint.name}, found ${endpoint.host}`;
       throw new ListenerConflict("advertised.listeners", text);
     }
   }
   if (advertised !== null || !isBroker) return;
   const silent = endpoints.find(
-    (endpoint) => isEveryInterface(endpoint) && !controllerNames.includes(endpoint.name),
+    (endpoint) => endpoint.host === "0.0.0.0" && !controllerNames.includes(endpoint.name),
   );
   if (silent === undefined) return;
   const text = `advertised.listeners beside it, with the host under which others find`;
@@ -193,11 +209,11 @@ function checkAdvertised(
 }
 
 function advertisementOf(
-  { advertised }: ListenerSettings,
+  { advertised, hostName }: ListenerSettings,
   endpoint: ListenerEndpoint,
 ): Listener["advertised"] {
   const given = advertised === null ? endpoint : advertised.find(isSame);
-  return given === undefined ? null : { host: given.host, port: given.port };
+  return given === undefined ? null : { host: given.host || hostName, port: given.port };
 
   function isSame({ name }: ListenerEndpoint): boolean {
     return name === endpoint.name;

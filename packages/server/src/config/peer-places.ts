@@ -1,5 +1,5 @@
-import { isIPv6 } from "node:net";
 import type { Listener, ListenerEndpoint } from "@sordini/configs";
+import { isLoopback } from "./machine.ts";
 
 // Where nodes listen for each other when the settings do not say it. Whoever gets through to these
 // listeners is taken for a node that it names (docs/adr/0021), so they are open to other machines
@@ -16,10 +16,6 @@ export interface KnownPlaces {
   readonly voterHosts: readonly string[];
   /** Of this node, where it is one of them. */
   readonly ownVoterHost: string | null;
-}
-
-export function isLoopback(host: string): boolean {
-  return host === "localhost" || host === "::1" || (host.startsWith("127.") && !isIPv6(host));
 }
 
 /** The interface for peers: all of them where any node is found elsewhere, else loopback. */

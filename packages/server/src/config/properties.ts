@@ -1,7 +1,10 @@
-/** One `key=value` of a properties file, with the place where it stands. */
+import { trimValue } from "@sordini/configs";
+
+/** One `key=value`, from a properties file, the environment or the command line. */
 export interface Property {
   readonly key: string;
   readonly value: string;
+  readonly origin: "file" | "environment" | "override";
   /** Where it came from, for messages: "server.properties:12", "KAFKA_LISTENERS", "--override". */
   readonly source: string;
 }
@@ -11,27 +14,25 @@ export class PropertiesError extends Error {
 }
 
 /**
- * Reads the format of Java's property files: `key=value`, `key: value` or `key value`, comments
- * with `#` or `!`, a backslash at the end continues a line, `\uXXXX` and `\n`-like escapes. Throws
- * PropertiesError with file and line where an escape is broken.
+ * Parses the format of `java.util.Properties`: `key=value`, `key: value` or `key value`, comments
+ * with `#` or `!`, a backslash at the end continues a line, `\uXXXX` and `\n`-like escapes. Values
+ * are trimmed, as Kafka trims them. Throws PropertiesError with file and line for a broken escape.
  */
 export function parseProperties(text: string, file: string): Property[] {
   const properties: Property[] = [];
-  const lines = text.split(/\r\n|\n|\r/);
+  const lines = text.split(/\r\n|\n|\r/).map((line) => line.replace(/^[ \t\f]+/, ""));
   for (let index = 0; index < lines.length; index++) {
     const source = `${file}:${index + 1}`;
-    let line = (lines[index] as string).trimStart();
-    if (line === "" || line.startsWith("#") || line.startsWith("!")) continue;
-    while (endsWithOddBackslashes(line) && index + 1 < lines.length) {
+    let line = lines[index] as string;
+    if (line.startsWith("#") || line.startsWith("!")) continue;
+    while (endsWithOddBackslashes(line)) {
       index++;
-      line = line.slice(0, -1) + (lines[index] as string).trimStart();
+      line = line.slice(0, -1) + (lines[index] ?? "");
     }
+    if (line === "") continue;
     const { rawKey, rawValue } = splitLine(line);
-    properties.push({
-      key: unescape(rawKey, source),
-      value: unescape(rawValue, source).trimEnd(),
-      source,
-    });
+    const value = trimValue(unescape(rawValue, source));
+    properties.push({ key: unescape(rawKey, source), value, origin: "file", source });
   }
   return properties;
 }
@@ -42,14 +43,14 @@ function endsWithOddBackslashes(line: string): boolean {
 }
 
 function splitLine(line: string): { rawKey: string; rawValue: string } {
-  const match = /^((?:\\.|[^\\=:\s])*)\s*[=:]?\s*(.*)$/s.exec(line);
+  const match = /^((?:\\.|[^\\=: \t\f])*)[ \t\f]*[=:]?[ \t\f]*(.*)$/s.exec(line);
   return { rawKey: match?.[1] ?? line, rawValue: match?.[2] ?? "" };
 }
 
 const escapes: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r", f: "\f" };
 
 function unescape(text: string, source: string): string {
-  return text.replace(/\\(u[0-9a-fA-F]{4}|u|.|$)/gs, (_, escaped: string) => {
+  return text.replace(/\\(u[0-9a-fA-F]{4}|.)/gs, (_, escaped: string) => {
     if (escaped === "u") throw new PropertiesError(`${source}: \\u needs four hex digits`);
     if (escaped.length === 5) return String.fromCharCode(Number.parseInt(escaped.slice(1), 16));
     return escapes[escaped] ?? escaped;

@@ -1,6 +1,8 @@
+import { isUtf8 } from "node:buffer";
 import { readFileSync } from "node:fs";
 import { environmentProperties } from "./environment.ts";
 import { ConfigError, type LoadedConfig, loadConfig } from "./load.ts";
+import { namesOfThisMachine, thisMachine } from "./machine.ts";
 import { parseProperties, type Property } from "./properties.ts";
 
 /** Where the settings of a server come from; the later wins. */
@@ -12,13 +14,30 @@ export interface ConfigSources {
   readonly overrides: readonly string[];
 }
 
-/** Throws ConfigError or PropertiesError: a sentence for whoever wrote the settings. */
-export function readConfig({ configFile, overrides, environment }: ConfigSources): LoadedConfig {
-  return loadConfig([
+/** Reads the settings without a network lookup. Throws ConfigError or PropertiesError. */
+export function readConfig(sources: ConfigSources): LoadedConfig {
+  return loadConfig(readProperties(sources));
+}
+
+/**
+ * Like `readConfig`, but asks DNS whether the bootstrap servers of a controller are other names
+ * of this machine, which decides whether it may start a cluster alone.
+ */
+export async function readConfigResolvingHosts(sources: ConfigSources): Promise<LoadedConfig> {
+  const properties = readProperties(sources);
+  const loaded = loadConfig(properties);
+  const { isController, bootstrapServers } = loaded.config;
+  if (!isController || bootstrapServers.length === 0) return loaded;
+  const names = await namesOfThisMachine(bootstrapServers.map(({ host }) => host));
+  return loadConfig(properties, thisMachine(names));
+}
+
+function readProperties({ configFile, overrides, environment }: ConfigSources): Property[] {
+  return [
     ...parseProperties(readText(configFile), configFile),
     ...environmentProperties(environment),
     ...overrides.map(parseOverride),
-  ]);
+  ];
 }
 
 function readText(file: string): string {
@@ -30,19 +49,14 @@ function readText(file: string): string {
     const why = code === "EISDIR" ? "it is a folder: name the file in it" : message;
     throw new ConfigError(`cannot read the configuration ${file}: ${why}`);
   }
-  try {
-    // Without its mark, with which some editors begin a file.
-    const text = new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-    if (!text.includes("\0")) return text;
-  } catch {
-    // said below
-  }
-  throw new ConfigError(`${file} is not text in UTF-8: save it as UTF-8`);
+  if (bytes.includes(0)) throw new ConfigError(`${file} is not text in UTF-8: save it as UTF-8`);
+  // Kafka reads ISO 8859-1. The decoder for UTF-8 drops the byte order mark of some editors.
+  return isUtf8(bytes) ? new TextDecoder().decode(bytes) : Buffer.from(bytes).toString("latin1");
 }
 
 function parseOverride(text: string): Property {
   const equals = text.indexOf("=");
   if (equals < 1) throw new ConfigError(`--override ${text}: expected key=value`);
   const key = text.slice(0, equals).trim();
-  return { key, value: text.slice(equals + 1).trim(), source: "--override" };
+  return { key, value: text.slice(equals + 1).trim(), origin: "override", source: "--override" };
 }

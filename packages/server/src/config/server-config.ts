@@ -1,14 +1,13 @@
-import type { Voter } from "@sordini/configs";
+import type { NamedControllers } from "./controllers.ts";
 import type { Listeners } from "./listeners.ts";
 
 /** The settings of one process, checked one by one and together. */
-export interface ServerConfig extends Listeners {
+export interface ServerConfig extends Listeners, NamedControllers {
   readonly isBroker: boolean;
   readonly isController: boolean;
   readonly nodeId: number;
   /** Null: take the folder's own. */
   readonly clusterId: string | null;
-  readonly voters: readonly Voter[];
   readonly logDirectory: string;
   /** Null: inside the log directory. */
   readonly metadataDirectory: string | null;
@@ -16,6 +15,6 @@ export interface ServerConfig extends Listeners {
   number(key: string): number;
   boolean(key: string): boolean;
   text(key: string): string;
-  /** The keys that were given, with their text: the broker's defaults of topic settings. */
+  /** The canonical value of each key that was given, or whose default depends on other keys. */
   readonly settings: ReadonlyMap<string, string>;
 }

@@ -10,8 +10,9 @@ import { refusalLogMs } from "./limits.ts";
 import type { Reception } from "./reception.ts";
 
 export interface ClientServers {
-  readonly grpc: GrpcServer;
-  readonly kafka: KafkaOnDemand;
+  readonly grpc: Pick<GrpcServer, "serve">;
+  /** Null: a Kafka client's connection is reset, so that it tries another broker. */
+  readonly kafka: KafkaOnDemand | null;
 }
 
 /** Clients of both kinds on one port: each is served by whom its first bytes ask for. */
@@ -61,11 +62,11 @@ interface Begun {
 }
 
 async function serveKafka(
-  kafka: KafkaOnDemand,
+  kafka: KafkaOnDemand | null,
   socket: Socket,
   { first, address, onIdle, onTaken }: Begun,
 ): Promise<void> {
-  const server = await kafka.server();
+  const server = kafka === null ? null : await kafka.server();
   const more = socket.read() as Buffer | null; // came while the server was loaded
   if (server === null) {
     // Only after a reset does kafkajs try its next address: after an orderly end, this one again.

@@ -191,7 +191,7 @@ describe("settings that contradict each other name the one to change", () => {
     ],
     [
       "every interface, and no advertisement",
-      { ...broker, KAFKA_LISTENERS: "PLAINTEXT://:9092" },
+      { ...broker, KAFKA_LISTENERS: "PLAINTEXT://0.0.0.0:9092" },
       "allowed: advertised.listeners beside it, with the host under which others find PLAINTEXT",
     ],
     [
@@ -220,8 +220,8 @@ describe("settings that contradict each other name the one to change", () => {
     ],
     [
       "a protocol given twice",
-      { ...broker, KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: "IN:PLAINTEXT,in:PLAINTEXT" },
-      "allowed: each listener name once, found IN twice",
+      { ...broker, KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: "IN:PLAINTEXT,in:SSL" },
+      "allowed: one protocol for each listener, found two for IN",
     ],
     [
       "a listener named for a protocol that is not there",

@@ -101,22 +101,15 @@ describe("a bad value names place, key, value and what is allowed", () => {
     ["sordini.log.durability=maybe", "is not fsync or page-cache"],
     ["sordini.log.durability=fsync,page-cache", "is not fsync or page-cache"],
     ["unclean.leader.election.enable=yes", "is neither true nor false"],
-    ["log.dirs=/a,/b", "is not one folder"],
-    ["log.dirs=", "log.dirs= names no folder"],
+    ["log.dirs=/a,/b", "is not one directory"],
+    ["log.dirs=", "log.dirs= names no directory"],
     ["listeners=GRPC:/127.0.0.1:1", 'allowed: NAME://host:port, found "GRPC:/127.0.0.1:1"'],
     ["controller.quorum.voters=2@127.0.0.1:1", "allowed: node.id 1 among the voters (2)"],
     ["listeners=GRPC://127.0.0.1:1", "allowed: a listener named CONTROLLER for the controller"],
     ["process.roles=zookeeper", "is not a list of broker and controller"],
-    ["zookeeper.connect=localhost:2181", "there is no ZooKeeper here"],
-    ["broker.heartbeat.interval.ms=2000", "allowed: at most half of broker.session.timeout.ms"],
-    [
-      "controller.quorum.election.timeout.ms=50",
-      "allowed: at least twice sordini.controller.heart",
-    ],
     ["listener.security.protocol.map=GRPC:SSL", "TLS and SASL are not supported yet"],
     // What is also a setting of topics is checked as that, and by what Kafka asks of the broker.
     ["log.segment.bytes=524288", "is not an integer >= 1048576"],
-    ["message.max.bytes=67108865", "is not an integer from 0 to 67108864"],
     ["log.cleanup.policy=shred", "is not delete or compact or both"],
     ["log.cleaner.io.max.bytes.per.second=fast", "is not a number >= 1"],
     ["compression.type=bzip2", "is not producer or uncompressed or gzip or snappy or lz4 or zstd"],
@@ -131,15 +124,10 @@ describe("a bad value names place, key, value and what is allowed", () => {
     ["log.retention.minutes=2147483648", "log.retention.minutes=2147483648 is not an integer"],
     ["log.roll.hours=2147483648", "log.roll.hours=2147483648 is not an integer"],
     ["log.roll.hours=-1", "log.roll.hours=-1 is not an integer >= 1"],
-    ["connections.max.idle.ms=0", "is not -1 (no limit) or an integer >= 1000"],
     ["log.retention.bytes=9223372036854775808", "at most 9223372036854775807"],
     ["num.partitions=2147483648", "is not an integer from 1 to 100000"],
     // What contradicts itself.
     ["broker.id=7", "broker.id=7: node.id=1 (server.properties:3) means the same: set one of them"],
-    [
-      "sordini.log.durability=page-cache\nlog.flush.interval.messages=1",
-      "allowed: no such key beside sordini.log.durability=page-cache, only fsync",
-    ],
     // What promises safety and cannot be given.
     ["allow.everyone.if.no.acl.found=false", "ACLs"],
     ["client.users=alice", "TLS and SASL"],
@@ -156,20 +144,9 @@ describe("a bad value names place, key, value and what is allowed", () => {
     ["listener.name.grpc.scram-sha-256.sasl.jaas.config=x", "TLS and SASL are not supported yet"],
     ["sasl.enabled.mechanisms=PLAIN", "TLS and SASL are not supported yet"],
     ["security.inter.broker.protocol=SSL", "PLAINTEXT is what there is"],
-    ["delete.topic.enable=False", "topics cannot be protected from being deleted yet"],
   ];
   test.each(cases)("%s", (line, message) => {
     expect(() => load(minimal + line)).toThrow(message);
-  });
-
-  test("Kafka 4's way to name the controllers", () => {
-    const text = minimal.replace(
-      "controller.quorum.voters=1@",
-      "controller.quorum.bootstrap.servers=",
-    );
-    const message =
-      "controller.quorum.bootstrap.servers is not supported yet: name the controllers";
-    expect(() => load(text)).toThrow(message);
   });
 
   test("a key that must be set", () => {
@@ -182,7 +159,7 @@ test("an empty value of what need not be set is none", () => {
   const { config } = load(minimal, empty);
   expect(config).toMatchObject({ clusterId: null, rack: null });
   expect(config.brokerListeners).toMatchObject([{ advertised: { host: "127.0.0.1" } }]);
-  expect(() => load(minimal, { KAFKA_LOG_DIRS: "" })).toThrow("names no folder");
+  expect(() => load(minimal, { KAFKA_LOG_DIRS: "" })).toThrow("names no directory");
 });
 
 describe("a file that is no UTF-8", () => {
@@ -195,10 +172,14 @@ describe("a file that is no UTF-8", () => {
     return readConfig({ configFile, environment: {}, overrides: [] });
   }
 
-  test("is named", () => {
+  test("is refused if it is UTF-16", () => {
     const utf16 = Buffer.from(`\ufeff${minimal}`, "utf16le");
     expect(() => read(utf16)).toThrow("server.properties is not text in UTF-8");
-    expect(() => read(Buffer.from([0x23, 0xe4, 0x0a]))).toThrow("is not text in UTF-8");
+  });
+
+  test("is read as ISO 8859-1, as Kafka reads it", () => {
+    const { config } = read(Buffer.from(`${minimal}broker.rack=Z\u00fcrich`, "latin1"));
+    expect(config.rack).toBe("Z\u00fcrich");
   });
 
   test("a mark at its beginning is no part of the first key", () => {
@@ -253,9 +234,7 @@ describe("what Kafka takes is taken", () => {
 
   test("keys that promise safety and ask for none", () => {
     const nothing = "authorizer.class.name=\nsecurity.inter.broker.protocol=PLAINTEXT\n";
-    expect(
-      load(`${minimal}${nothing}ssl.client.auth=none\ndelete.topic.enable=true`).notices,
-    ).toEqual(
+    expect(load(`${minimal}${nothing}ssl.client.auth=none\nzookeeper.connect=`).notices).toEqual(
       [6, 7, 8, 9].map((line) => ({
         level: "info",
         text: expect.stringMatching(`^server.properties:${line}: .* is ignored$`),

@@ -1,11 +1,12 @@
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
+import { networkInterfaces } from "node:os";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { expect, onTestFinished, test } from "vitest";
 import { Admission } from "../../src/connections/admission.ts";
 import { readIntoFixedBuffer } from "../../src/connections/fixed-buffer.ts";
-import { FrontDoor } from "../../src/connections/front-door.ts";
+import { FrontDoor, type Serve } from "../../src/connections/front-door.ts";
 
 const silent = (): void => undefined;
 const log = { debug: silent, info: silent, warn: silent, error: silent };
@@ -27,14 +28,15 @@ class House {
 
   async open(): Promise<FrontDoor> {
     const place = { host: "127.0.0.1", port: 0 };
-    const door = await FrontDoor.open(place, this.admission, (socket, _, onTaken) => {
+    const serve: Serve = (socket, _, onTaken) => {
       this.accepted.push(new WeakRef(socket));
       socket.once("readable", () => {
         const transport = takeOver(socket);
         onTaken(transport);
         this.#taken.resolve();
       });
-    });
+    };
+    const door = await FrontDoor.open(place, [{ admission: this.admission, serve }]);
     onTestFinished(() => door.close());
     return door;
   }
@@ -77,4 +79,25 @@ test("the first socket's memory is free again", async () => {
     return house.accepted[0]?.deref() !== undefined;
   };
   await expect.poll(isKept).toBe(false);
+});
+
+const hasIpv6 = Object.values(networkInterfaces()).some((all) =>
+  all?.some(({ address }) => address === "::1"),
+);
+
+test("a connection that the first pool refuses goes to the second, over IPv6 too", async () => {
+  const servedBy: string[] = [];
+  const pool = (name: string, connectionsMax: number) => {
+    const limits = { connectionsPerAddressMax: 9, whenFull: "", whenAddressIsFull: "" };
+    const admission = new Admission({ ...limits, connectionsMax }, log, () => 0);
+    return { admission, serve: () => void servedBy.push(name) };
+  };
+  const pools = [pool("clients", 1), pool("peers", 1)];
+  const listener = await FrontDoor.open({ host: "0.0.0.0", port: 0 }, pools);
+  onTestFinished(() => listener.close());
+  for (const host of ["127.0.0.1", hasIpv6 ? "::1" : "127.0.0.1"]) {
+    const socket = connect(listener.port, host).on("error", silent);
+    onTestFinished(() => void socket.destroy());
+  }
+  await expect.poll(() => servedBy).toEqual(["clients", "peers"]);
 });

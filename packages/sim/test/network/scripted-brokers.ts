@@ -268,6 +268,8 @@ export class ScriptedBrokers {
       configsOf: ({ name }) => unknown(name),
       topicDefaults: () => [],
       setting: (key) => serverConfigValue(emptyImage, key, { staticConfigs: new Map() }),
+      configuredGroups: () => [],
+      consumerSessionTimeoutMs: () => 45_000,
       endpointOf: (nodeId) => ({ host: "broker", port: nodeId }),
     };
   }

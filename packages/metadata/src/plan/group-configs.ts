@@ -1,0 +1,50 @@
+import { type Failure, failure, utf8Encode } from "@sordini/base";
+import {
+  configValueBytesMax,
+  type ConsumerGroupConfigKey,
+  consumerGroupConfigs,
+} from "@sordini/configs";
+import type { ConfigPair } from "../commands.ts";
+import { type ConfigDefaults, groupConfigValue, serverConfigValue } from "../configs-in-force.ts";
+import type { Image } from "../image.ts";
+import type { ConfigResource } from "../records.ts";
+
+/** As in Kafka, a group may be configured before it exists, so any valid name is a resource. */
+export function checkGroupName(name: string): Failure | null {
+  if (name !== "" && utf8Encode(name).length <= configValueBytesMax) return null;
+  return failure("INVALID_REQUEST", `a group name must have 1 to ${configValueBytesMax} bytes`);
+}
+
+/**
+ * Checks the new values of a group, each valid on its own, against the ranges that the broker
+ * settings allow and against each other (KIP-848). Returns INVALID_CONFIG or null.
+ */
+export function checkGroupConfigs(
+  image: Image,
+  change: { readonly resource: ConfigResource; readonly pairs: readonly ConfigPair[] },
+  defaults: ConfigDefaults,
+): Failure | null {
+  const { resource, pairs } = change;
+  for (const [key, { minKey, maxKey }] of Object.entries(consumerGroupConfigs)) {
+    const value = pairs.find((pair) => pair.key === key)?.value ?? null;
+    const min = serverConfigValue(image, minKey, defaults);
+    const max = serverConfigValue(image, maxKey, defaults);
+    if (value === null || (Number(value) >= min && Number(value) <= max)) continue;
+    const range = `from ${min} (${minKey}) to ${max} (${maxKey})`;
+    return failure("INVALID_CONFIG", `${key}=${value} is not in the range ${range}`);
+  }
+  const valueAfter = (key: ConsumerGroupConfigKey): number => {
+    const pair = pairs.find((each) => each.key === key);
+    const own =
+      pair === undefined ? groupConfigValue(image, { groupId: resource.name, key }) : pair.value;
+    return Number(own ?? serverConfigValue(image, consumerGroupConfigs[key].brokerKey, defaults));
+  };
+  const sessionMs = valueAfter("consumer.session.timeout.ms");
+  const heartbeatMs = valueAfter("consumer.heartbeat.interval.ms");
+  if (sessionMs > heartbeatMs) return null;
+  return failure(
+    "INVALID_CONFIG",
+    `consumer.session.timeout.ms (${sessionMs}) must be greater than ` +
+      `consumer.heartbeat.interval.ms (${heartbeatMs})`,
+  );
+}

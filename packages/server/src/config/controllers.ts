@@ -1,0 +1,84 @@
+import {
+  type HostAndPort,
+  type Listener,
+  parseBootstrapServers,
+  parseVoters,
+  type Voter,
+} from "@sordini/configs";
+import type { GivenSettings } from "./given-settings.ts";
+import { isWildcard, type Machine } from "./machine.ts";
+
+const votersKey = "controller.quorum.voters";
+const bootstrapKey = "controller.quorum.bootstrap.servers";
+const controllerPortDefault = 9093;
+
+/** How the settings name the controllers: with their ids, or by address alone (KIP-853). */
+export interface NamedControllers {
+  readonly voters: readonly Voter[];
+  /** Empty if there are voters. */
+  readonly bootstrapServers: readonly HostAndPort[];
+}
+
+/** Reads the voters or, without them, the bootstrap servers. Throws ConfigError. */
+export function readControllers(
+  given: GivenSettings,
+  { nodeId, isController }: { readonly nodeId: number; readonly isController: boolean },
+): NamedControllers {
+  const voters = given.parsed(votersKey, parseVoters) ?? [];
+  const bootstrapServers = given.parsed(bootstrapKey, parseBootstrapServers) ?? [];
+  if (voters.length === 0) {
+    if (bootstrapServers.length > 0) return { voters, bootstrapServers };
+    throw given.invalid(votersKey, `id@host:port for each controller, or ${bootstrapKey} instead`);
+  }
+  if (isController && !voters.some((voter) => voter.nodeId === nodeId)) {
+    const ids = voters.map((voter) => voter.nodeId).join(", ");
+    throw given.invalid(votersKey, `node.id ${nodeId} among the voters (${ids})`);
+  }
+  return { voters, bootstrapServers: [] };
+}
+
+/** The port of a controller whose listener is not configured. */
+export function impliedControllerPort(
+  { voters, bootstrapServers }: NamedControllers,
+  { nodeId, machine }: { readonly nodeId: number; readonly machine: Machine },
+): number {
+  const own =
+    voters.find((voter) => voter.nodeId === nodeId) ??
+    bootstrapServers.find(({ host }) => machine.isOwnHost(host));
+  return own?.port ?? controllerPortDefault;
+}
+
+/**
+ * Makes a controller the only voter if every bootstrap server is that controller itself, as in
+ * Kafka's own server.properties. Kafka needs `format --standalone` for this. If the list names
+ * any other node, a cluster may exist there, and starting a second one would split the data.
+ */
+export function withStandaloneVoter(
+  named: NamedControllers,
+  node: {
+    readonly nodeId: number;
+    readonly controllerListeners: readonly Listener[];
+    readonly machine: Machine;
+  },
+): NamedControllers {
+  const { nodeId, controllerListeners, machine } = node;
+  const [first] = named.bootstrapServers;
+  const isThisNode = (server: HostAndPort): boolean =>
+    controllerListeners.some((listener) => leadsTo(server, listener, machine));
+  if (first === undefined || !named.bootstrapServers.every(isThisNode)) return named;
+  return { voters: [{ nodeId, ...first }], bootstrapServers: [] };
+}
+
+function leadsTo(server: HostAndPort, listener: Listener, machine: Machine): boolean {
+  const { advertised } = listener;
+  if (advertised?.port === server.port && isSameHost(advertised.host, server.host)) return true;
+  if (listener.port !== server.port) return false;
+  if (isWildcard(listener.host)) return machine.isOwnHost(server.host);
+  return isSameHost(listener.host, server.host);
+}
+
+function isSameHost(one: string, other: string): boolean {
+  const normalize = (host: string): string =>
+    host.toLowerCase().replace(/^localhost$/, "127.0.0.1");
+  return normalize(one) === normalize(other);
+}

@@ -1,0 +1,141 @@
+import {
+  aliasTypeOf,
+  canonicalText,
+  type ConfigDefinition,
+  type ConfigType,
+  inUnitOfKey,
+  serverConfigs,
+} from "@sordini/configs";
+import type { Property } from "./properties.ts";
+
+/** A setting is wrong. The message names its source, key and value, and what would be valid. */
+export class ConfigError extends Error {
+  override readonly name = "ConfigError";
+}
+
+/** A setting that was given, under its main key or under an alias. */
+interface Setting {
+  readonly property: Property;
+  /** In canonical form and in the unit of the main key. */
+  readonly text: string;
+}
+
+/** The properties of one server, each validated on its own, with aliases and defaults resolved. */
+export class GivenSettings {
+  /** The canonical value of every known key that was given, by the key under which it was. */
+  readonly canonical = new Map<string, string>();
+  readonly #settings = new Map<string, Setting>();
+
+  /** `properties` holds the last property of each key, in order. Throws ConfigError. */
+  constructor(properties: ReadonlyMap<string, Property>) {
+    for (const definition of serverConfigs.values()) this.#resolve(definition, properties);
+  }
+
+  /** The property that sets a main key; null if the default applies. */
+  propertyOf(key: string): Property | null {
+    return this.#settings.get(key)?.property ?? null;
+  }
+
+  /** Replaces the default of a key that depends on other settings. A given value stays. */
+  setDefault(key: string, text: string): void {
+    if (this.propertyOf(key) === null) this.canonical.set(key, text);
+  }
+
+  /** The value in force; null if there is neither a value nor a default. */
+  optional(key: string): string | null {
+    return this.#settings.get(key)?.text ?? this.canonical.get(key) ?? definitionOf(key).fallback;
+  }
+
+  /** The value in force. Throws ConfigError if there is none. */
+  text(key: string): string {
+    const text = this.optional(key);
+    if (text === null) throw new ConfigError(`${key} is not set: ${definitionOf(key).doc}`);
+    return text;
+  }
+
+  /** The value in force, as the type of the key converts it. */
+  typed(key: string): unknown {
+    const value = this.text(key);
+    return validate(definitionOf(key).type, { key, value, source: "default" }, value);
+  }
+
+  /** The parsed value; null if there is none. What `parse` throws becomes a ConfigError. */
+  parsed<T>(key: string, parse: (text: string) => T): T | null {
+    const text = this.optional(key);
+    try {
+      return text === null ? null : parse(text);
+    } catch (error) {
+      throw this.invalid(key, (error as Error).message);
+    }
+  }
+
+  /** An error about the value of `key`; `allowed` says what would be valid. */
+  invalid(key: string, allowed: string): ConfigError {
+    const property = this.propertyOf(key);
+    if (property === null) return new ConfigError(`${key} is not set; allowed: ${allowed}`);
+    const { source, value } = property;
+    return new ConfigError(`${source}: ${property.key}=${value} is not valid; allowed: ${allowed}`);
+  }
+
+  #resolve(definition: ConfigDefinition, properties: ReadonlyMap<string, Property>): void {
+    const { key, type, aliases = [] } = definition;
+    const synonyms = aliases.filter(({ mustAgree }) => mustAgree).map((alias) => alias.key);
+    let setting = lastOfSynonyms([key, ...synonyms], { type, properties });
+    if (setting !== null) {
+      for (const name of [key, ...synonyms]) this.canonical.set(name, setting.text);
+    }
+    for (const alias of aliases) {
+      const property = properties.get(alias.key);
+      if (property === undefined || alias.mustAgree === true) continue;
+      const own = settingOf(aliasTypeOf(definition, alias), property).text;
+      this.canonical.set(alias.key, own);
+      if (setting !== null) continue;
+      setting = { property, text: inUnitOfKey(alias, own) };
+      validate(type, property, setting.text);
+    }
+    if (setting !== null) this.#settings.set(key, setting);
+  }
+}
+
+/**
+ * Two names of one setting, such as node.id and broker.id, must agree within one origin. Across
+ * origins the later one wins, so that KAFKA_BROKER_ID replaces the node.id of the image's file.
+ */
+function lastOfSynonyms(
+  keys: readonly string[],
+  given: { readonly type: ConfigType<unknown>; readonly properties: ReadonlyMap<string, Property> },
+): Setting | null {
+  let last: Setting | null = null;
+  for (const property of given.properties.values()) {
+    if (!keys.includes(property.key)) continue;
+    const setting = settingOf(given.type, property);
+    if (last?.property.origin === property.origin && last.text !== setting.text) {
+      const other = `${last.property.key}=${last.property.value} (${last.property.source})`;
+      const own = `${property.source}: ${property.key}=${property.value}`;
+      throw new ConfigError(`${own}: ${other} means the same: set one of them`);
+    }
+    last = setting;
+  }
+  return last;
+}
+
+function settingOf(type: ConfigType<unknown>, property: Property): Setting {
+  validate(type, property, property.value);
+  return { property, text: canonicalText(type, property.value) };
+}
+
+function validate(
+  type: ConfigType<unknown>,
+  { key, value, source }: Omit<Property, "origin">,
+  text: string,
+): unknown {
+  const result = type.check(text);
+  if ("value" in result) return result.value;
+  throw new ConfigError(`${source}: ${key}=${value.trim()} ${result.wrong}`);
+}
+
+function definitionOf(key: string): ConfigDefinition {
+  const definition = serverConfigs.get(key);
+  if (definition === undefined) throw new Error(`no such setting: ${key}`);
+  return definition;
+}

@@ -1,0 +1,138 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { environmentProperties } from "../../src/config/environment.ts";
+import { loadConfig } from "../../src/config/load.ts";
+import { namesOfThisMachine } from "../../src/config/machine.ts";
+import { parseProperties } from "../../src/config/properties.ts";
+
+// Settings as they appear in Kafka's own files and in public compose files.
+
+const imageFile = join(import.meta.dirname, "../../../../deploy/server.properties");
+const image = readFileSync(imageFile, "utf8");
+const machine = {
+  hostName: "box",
+  isOwnHost: (host: string) => ["box", "localhost", "127.0.0.1"].includes(host),
+};
+
+function load(environment: Readonly<Record<string, string>>, file = image) {
+  const properties = parseProperties(file, "server.properties");
+  return loadConfig([...properties, ...environmentProperties(environment)], machine);
+}
+
+test("Kafka 4's server.properties starts a single node without a warning", () => {
+  const { config, notices } = load(
+    {},
+    `process.roles=broker,controller
+    node.id=1
+    controller.quorum.bootstrap.servers=localhost:9093
+    listeners=PLAINTEXT://:9092,CONTROLLER://:9093
+    inter.broker.listener.name=PLAINTEXT
+    advertised.listeners=PLAINTEXT://localhost:9092,CONTROLLER://localhost:9093
+    controller.listener.names=CONTROLLER
+    listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SSL:SSL
+    num.network.threads=3
+    socket.request.max.bytes=104857600
+    num.recovery.threads.per.data.dir=1
+    share.coordinator.state.topic.replication.factor=1
+    transaction.state.log.min.isr=1
+    log.retention.hours=168`,
+  );
+  expect(config.voters).toEqual([{ nodeId: 1, host: "localhost", port: 9093 }]);
+  expect(notices.filter(({ level }) => level === "warn")).toEqual([]);
+});
+
+describe("controller.quorum.bootstrap.servers", () => {
+  const votersOf = (servers: string, controller = "CONTROLLER://:9093") =>
+    load({
+      KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS: servers,
+      KAFKA_LISTENERS: `PLAINTEXT://:9092,${controller}`,
+    }).config.voters;
+
+  test.each(["localhost:9093", "box:9093,127.0.0.1:9093"])("%s is this node alone", (servers) => {
+    expect(votersOf(servers)).toMatchObject([{ nodeId: 1, port: 9093 }]);
+  });
+
+  test.each(["other:9093", "localhost:9094", "box:9093,other:9093"])(
+    "%s names another node, so this one is no voter",
+    (servers) => expect(votersOf(servers)).toEqual([]),
+  );
+
+  test("another address of this machine is another node if the listener does not bind it", () => {
+    expect(votersOf("127.0.0.1:9093", "CONTROLLER://127.0.0.2:9093")).toEqual([]);
+  });
+
+  test("a name counts as this machine only if it resolves to it", async () => {
+    expect(await namesOfThisMachine(["localhost", "192.0.2.1"])).toEqual(["localhost"]);
+  });
+
+  test("Bitnami's initial controllers are the voters", () => {
+    const directoryId = "4L6g3nShT-eMCtK--X86sw";
+    const { config } = load({
+      KAFKA_CFG_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS: "a:9093,b:9093",
+      KAFKA_INITIAL_CONTROLLERS: `1@a:9093:${directoryId},2@b:9093:${directoryId}`,
+    });
+    expect(config.voters.map(({ host }) => host)).toEqual(["a", "b"]);
+  });
+});
+
+test.each(["my-dev-cluster-1", "q1Sh2Xk3RmW4yZ5aB6cD7w==", "a b"])("cluster id %s", (id) => {
+  expect(load({ CLUSTER_ID: id }).config.clusterId).toBe(id);
+});
+
+test("a cluster id that does not fit on a line of meta.properties is refused", () => {
+  for (const id of ["a\nb", "x".repeat(256)]) {
+    expect(() => load({ CLUSTER_ID: id })).toThrow("is not one line of at most 255 bytes");
+  }
+});
+
+test("broker.id in the environment replaces the node.id of the image's file", () => {
+  const { config } = load({ KAFKA_BROKER_ID: "2" });
+  expect(config).toMatchObject({ nodeId: 2, voters: [{ nodeId: 2 }] });
+  expect([config.settings.get("node.id"), config.settings.get("broker.id")]).toEqual(["2", "2"]);
+  expect(() => load({ KAFKA_BROKER_ID: "2", KAFKA_NODE_ID: "3" })).toThrow("set one of them");
+});
+
+test.each(["KAFKA_LISTENERS", "KAFKA_ADVERTISED_LISTENERS"])(
+  "%s without a host advertises the machine's name",
+  (variable) => {
+    const { config } = load({ [variable]: "PLAINTEXT://:9092,CONTROLLER://:9093" });
+    expect(config.brokerListeners).toMatchObject([
+      { host: "0.0.0.0", advertised: { host: "box", port: 9092 } },
+    ]);
+  },
+);
+
+test("a node ignores the advertised listeners of the role that it does not have", () => {
+  const shared = { KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://a:9092,CONTROLLER://a:9093" };
+  expect(load({ ...shared, KAFKA_PROCESS_ROLES: "broker" }).config.controllerListeners).toEqual([]);
+  expect(load({ ...shared, KAFKA_PROCESS_ROLES: "controller" }).config.brokerListeners).toEqual([]);
+});
+
+test.each([
+  [{ KAFKA_BROKER_HEARTBEAT_INTERVAL_MS: "2000" }, [2000, 6000]],
+  [{ KAFKA_BROKER_SESSION_TIMEOUT_MS: "9000" }, [1000, 9000]],
+  [{ KAFKA_BROKER_SESSION_TIMEOUT_MS: "1000" }, [500, 1000]],
+])("heartbeat interval and session timeout fit each other with %j", (environment, expected) => {
+  const { config } = load(environment);
+  const keys = ["broker.heartbeat.interval.ms", "broker.session.timeout.ms"];
+  expect(keys.map((key) => config.number(key))).toEqual(expected);
+});
+
+test("a size beyond what is supported acts as the largest one, with a warning", () => {
+  expect(load({ KAFKA_MESSAGE_MAX_BYTES: "104857600" }).notices).toEqual([]);
+  const { notices } = load({ KAFKA_MESSAGE_MAX_BYTES: "2147483647" });
+  expect(notices).toEqual([{ level: "warn", text: expect.stringContaining("acts as 134217728") }]);
+});
+
+test("zookeeper.connect is ignored beside KRaft settings, and refused without them", () => {
+  const zookeeper = { KAFKA_ZOOKEEPER_CONNECT: "zookeeper:2181" };
+  expect(() => load(zookeeper)).toThrow("there is no ZooKeeper here");
+  const { notices } = load({ ...zookeeper, KAFKA_PROCESS_ROLES: "broker,controller" });
+  expect(notices).toMatchObject([{ level: "info" }]);
+});
+
+test("a value that a config provider would have to fill in is refused", () => {
+  const environment = { KAFKA_CONFIG_PROVIDERS: "env", KAFKA_LOG_DIRS: "${env:DATA}" };
+  expect(() => load(environment)).toThrow("config providers are not supported");
+});
