@@ -9,9 +9,9 @@ import type {
   Timers,
   Uuid,
 } from "@sordini/base";
-import type { MatchTopics } from "@sordini/coordinators";
 import type { BrokerEndpoint } from "@sordini/metadata";
 import type { RecordInspector } from "@sordini/storage";
+import type { MatchTopics } from "./groups/pattern-scheduler.ts";
 import type { MetadataView } from "./api.ts";
 import type { Peers } from "./ports.ts";
 import type { OpenLogDirectory } from "./upkeep/replica-logs.ts";

@@ -132,8 +132,8 @@ export class Broker implements BrokerApi {
     this.#client = new ControllerClient({ peers, active: this.#active, clock, timers, rng });
     const isInTouch = () => this.#session?.isInTouch === true;
     this.#sync = new MetadataSync({ client: this.#client, clock, timers, hasSession: isInTouch });
-    const wheel = this.#wheel;
-    const shared = { partitions, view, clock, timers, wheel };
+    const controller = { client: this.#client, sync: this.#sync };
+    const shared = { partitions, view, clock, timers, wheel: this.#wheel };
     const waits = new LeaderWaits({ ...shared, nodeId: brokerId, sync: this.#sync });
     this.#waits = waits;
     this.#producerBudget = new ProducerBudget({ settings: view, clock, log });
@@ -146,9 +146,9 @@ export class Broker implements BrokerApi {
     const { rack, selectsByRack } = config;
     this.#fetch = new FetchPath({ ...shared, waits, rack, selectsByRack });
     this.#offsets = new OffsetLister({ partitions, view, clock, timers });
-    this.#deleter = new RecordDeleter({ partitions, view, wheel });
+    this.#deleter = new RecordDeleter(shared);
     const { clusterId, nodeId, incarnationId, replicationListener } = config;
-    this.#groups = new Groups({ ...options, nodeId, view, client: this.#client, wheel, isInTouch });
+    this.#groups = new Groups({ ...options, ...shared, ...controller, nodeId, isInTouch });
     const brokerEpoch = (): BrokerEpoch => this.brokerEpoch;
     this.#producerIds = new ProducerIds({
       allocate: () => {

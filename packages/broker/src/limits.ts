@@ -211,6 +211,13 @@ export const groupBatchBytesMax = 10 * 1024 * 1024;
 /** Commands of one coordinator, and bytes of their records, that may wait for their commit. */
 export const groupCommandsInFlightMax = 10_000;
 export const groupBytesInFlightMax = 16 * 1024 * 1024;
+/** A coordinator waits this long for its followers' echoes before it asks the controllers too. */
+export const leadershipProbeWaitMs = 20;
+/** It waits this long for the controllers, which is enough for them to elect a new leader. */
+export const leadershipCheckMsMax = 5_000;
+/** Subscription patterns are matched for this long per tick, or against this many topic names. */
+export const patternMsPerTickMax = 5;
+export const patternMatchesPerTickMax = 2_000;
 /** A group whose records did not commit is looked at again after so long. */
 export const groupRetryMs = 100;
 /** A coordinator whose log could not be read begins anew after so long. */

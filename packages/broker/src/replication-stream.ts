@@ -42,6 +42,8 @@ export interface ReplicaPosition extends PartitionRef {
   readonly durableEnd: Offset;
   /** -1: the log is empty. */
   readonly lastEpoch: Epoch;
+  /** The latest `probeId` that the follower received in this attach. Absent or 0: none. */
+  readonly probeId?: number;
 }
 
 /**
@@ -58,6 +60,8 @@ export interface ReplicaPush extends PartitionRef {
   readonly diverging: { readonly epoch: Epoch; readonly end: Offset } | null;
   readonly baseOffset: Offset;
   readonly producers: LogSnapshot | null;
+  /** The follower echoes a new value at once (replicas/leadership-probes.ts). Absent or 0: none. */
+  readonly probeId?: number;
   readonly runs: readonly Uint8Array[];
 }
 

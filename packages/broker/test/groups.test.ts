@@ -127,6 +127,43 @@ test("one that is cut off does not say how far a group had come", async () => {
   expect(await outcome(cluster, client.committed("flights"))).toBe(7);
 });
 
+/** The log ends of all replicas of the group's partition. */
+function logEnds(cluster: TestCluster, { groupId }: GroupClient): readonly unknown[] {
+  const name = `${offsetsTopic}-${partitionOfGroup(groupId, 50)}`;
+  const replicas = [1, 2, 3].flatMap((id) => [...cluster.broker(id).replicas]);
+  return replicas.filter((replica) => replica.name === name).map(({ log }) => log?.logEnd);
+}
+
+test.each([
+  { unreachable: "nothing", nodes: () => [] },
+  { unreachable: "one follower", nodes: (followers: NodeId[]) => followers.slice(1) },
+  { unreachable: "both followers", nodes: (followers: NodeId[]) => followers },
+  { unreachable: "the controllers", nodes: () => [101, 102] },
+])("OffsetFetch responds at once and writes nothing without $unreachable", async ({ nodes }) => {
+  const { cluster, client } = await startWithGroup();
+  expect(await outcome(cluster, client.commit("flights", 7))).toBeNull();
+  const { coordinator } = client;
+  const followers = [1, 2, 3].filter((id) => id !== coordinator);
+  for (const node of nodes(followers)) cluster.network.cut(coordinator, node);
+  for (let i = 0; i < 3; i++) {
+    expect(await outcome(cluster, client.committedAt(coordinator, "flights"), 100)).toBe(7);
+  }
+  expect(logEnds(cluster, client)).toEqual([1, 1, 1]);
+});
+
+test("a deposed coordinator serves no offset although one follower still follows it", async () => {
+  const { cluster, client } = await startWithGroup();
+  expect(await outcome(cluster, client.commit("flights", 7))).toBeNull();
+  const old = client.coordinator;
+  const [next, loyal] = [1, 2, 3].filter((id) => id !== old) as [NodeId, NodeId];
+  for (const other of [next, 101, 102]) cluster.network.cut(old, other);
+  for (const other of [next, 101, 102]) cluster.network.cut(loyal, other);
+  for (const id of [loyal, old]) cluster.controller.fence(id);
+  await cluster.time.advance(100);
+  const fetched = await outcome(cluster, client.committedAt(old, "flights"));
+  expect(fetched).toMatchObject({ error: "COORDINATOR_NOT_AVAILABLE" });
+});
+
 test("a new coordinator answers nothing before it knows all that was committed", async () => {
   const { cluster, client } = await startWithGroup();
   expect(await outcome(cluster, client.commit("flights", 7))).toBeNull();

@@ -1,5 +1,5 @@
 import { crc32c } from "@sordini/base";
-import type { PartitionRef } from "@sordini/metadata";
+import { emptyImage, type PartitionRef } from "@sordini/metadata";
 import {
   attributesAtByte,
   crcAtByte,
@@ -79,12 +79,15 @@ test("a log of groups waits while its high watermark lies in a hole", async () =
   };
   const asked: string[] = [];
   const turns: (() => void)[] = [];
-  const led = { logStart: 0, logEnd: 6, highWatermark: 3, read, observe: vi.fn() };
+  const followers = { probes: {} };
+  const led = { logStart: 0, logEnd: 6, highWatermark: 3, read, observe: vi.fn(), followers };
   const onLoaded = vi.fn();
   const log = new GroupLog({
     led: led as unknown as Led,
-    timers: { soon: (turn) => void turns.push(turn) },
-    ...{ encode: vi.fn(), isInTouch: vi.fn(), onLoaded, onUnreadable: vi.fn(), onEnded: vi.fn() },
+    timers: { soon: (turn) => void turns.push(turn), after: vi.fn() },
+    view: { image: emptyImage },
+    sync: { barrier: vi.fn() },
+    ...{ isInTouch: vi.fn(), onLoaded, onUnreadable: vi.fn(), onEnded: vi.fn() },
   });
   const commit = (highWatermark: number): void => {
     led.highWatermark = highWatermark;

@@ -20,6 +20,9 @@ export const consumerSubscription = data({
   },
 });
 
+/** An extensible schema reads every later version as its last one. */
+export const subscriptionPrefix = data({ ...consumerSubscription, versions: [0, 0] });
+
 export const consumerAssignment = data({
   name: "ConsumerProtocolAssignment",
   versions: [0, 3],
@@ -49,9 +52,13 @@ export interface TopicNamePartitions {
   readonly partitions: readonly number[];
 }
 
-/** In order of name; null: the member speaks in a way of its own. */
+/**
+ * The subscribed topics in order of name, or null if the bytes cannot be parsed. Like Kafka, this
+ * reads only the fields of version 0, with which every version begins: some clients send fewer
+ * fields than their version number claims.
+ */
 export function subscribedTopics(subscription: Uint8Array): readonly string[] | null {
-  return readSubscription(subscription)?.topics.toSorted(compareText) ?? null;
+  return readable(() => subscriptionPrefix.decode(subscription).topics.toSorted(compareText));
 }
 
 function readable<T>(read: () => T): T | null {

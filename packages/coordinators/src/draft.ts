@@ -42,19 +42,21 @@ export interface PlanContext {
   readonly settings: GroupSettings;
   /** Which topics there are. */
   readonly cluster: ClusterImage;
-  readonly matchTopics: MatchTopics;
+  readonly patterns: TopicPatterns;
   /** The sum of `memberBytesOf` over all groups that this broker coordinates. */
   readonly memberBytes: number;
 }
 
-/**
- * Those of `names` that `pattern` matches as a whole, or why it is no pattern. The syntax is that
- * of RE2, and so is the time that it takes: in proportion to the names, whatever the pattern.
- */
-export type MatchTopics = (
-  pattern: string,
-  names: readonly string[],
-) => readonly string[] | Failure;
+/** Subscription patterns, in RE2 syntax. Matching can take long, so it happens outside of plans. */
+export interface TopicPatterns {
+  /** Returns INVALID_REGULAR_EXPRESSION, or null if the pattern is valid. */
+  check(pattern: string): Failure | null;
+  /**
+   * The names of the topics that the pattern matches, internal ones included, or null if they are
+   * not known yet. The result may lag behind the metadata. The group is woken when it changes.
+   */
+  topicsOf(groupId: string, pattern: string): readonly string[] | null;
+}
 
 /**
  * A plan for one group in the making. Each record is replayed as it is added, so that later

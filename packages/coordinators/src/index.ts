@@ -12,7 +12,7 @@ export { checkNames } from "./consumer/checks.ts";
 export * from "./consumer/group.ts";
 export { hasNews } from "./consumer/reconcile.ts";
 export * from "./consumer/subscribed.ts";
-export type { MatchTopics, Plan, PlanContext, Woken } from "./draft.ts";
+export type { Plan, PlanContext, TopicPatterns, Woken } from "./draft.ts";
 export * from "./image.ts";
 export * from "./limits.ts";
 export * from "./log/records.ts";

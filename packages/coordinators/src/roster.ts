@@ -23,7 +23,12 @@ export interface Roster {
   readonly round: JoinRound | SyncRound | null;
   /** Members to whom the coordinator assigns: its log says all else about them. */
   readonly sessions: Sessions;
-  /** Invariant: not after any of the times in here. */
+  /**
+   * The group is not checked for expiry before this time, and exists until then even without
+   * members and offsets. 0: no check is scheduled.
+   */
+  readonly expiryCheckAt: Millis;
+  /** Invariant: not after any of the deadlines in here. */
   readonly wakeAt: Millis;
 }
 
@@ -75,14 +80,11 @@ export interface Sessions {
   readonly deadlines: PersistentMap<string, Millis>;
   /** By member that has to do something for the others: they wait for it no longer than this. */
   readonly tasks: PersistentMap<string, Millis>;
-  /** Since when nobody is here, as far as this coordinator knows; by the wall clock. */
-  readonly emptySince: Millis;
 }
 
-export const noSessions: Sessions = {
+const noSessions: Sessions = {
   deadlines: PersistentMap.empty(),
   tasks: PersistentMap.empty(),
-  emptySince: 0,
 };
 
 export const emptyRoster: Roster = {
@@ -94,6 +96,7 @@ export const emptyRoster: Roster = {
   promised: PersistentMap.empty(),
   round: null,
   sessions: noSessions,
+  expiryCheckAt: 0,
   wakeAt: Number.POSITIVE_INFINITY,
 };
 

@@ -1,7 +1,7 @@
 import { PersistentMap } from "@sordini/metadata";
 import type { ConsumerGroup } from "./consumer/group.ts";
 import { emptyImage, type Image } from "./image.ts";
-import type { Roster } from "./roster.ts";
+import { emptyRoster, type Roster } from "./roster.ts";
 
 /**
  * All that a coordinator decides upon. A plan changes both halves at once, but only the records are
@@ -48,8 +48,12 @@ export function stateOf({ image, rosters }: Known, groupId: string): GroupState 
   const consumerGroup = image.consumerGroups.get(groupId);
   if (consumerGroup !== undefined) return stateOfConsumerGroup(consumerGroup);
   const group = image.groups.get(groupId);
-  if (rosters.get(groupId)?.round?.kind === "join") return "PreparingRebalance";
-  if (group === undefined) return image.offsets.has(groupId) ? "Empty" : "Dead";
+  const { round, promised, expiryCheckAt } = rosters.get(groupId) ?? emptyRoster;
+  if (round?.kind === "join") return "PreparingRebalance";
+  if (group === undefined) {
+    const exists = image.offsets.has(groupId) || promised.size > 0 || expiryCheckAt > 0;
+    return exists ? "Empty" : "Dead";
+  }
   if (group.members.size === 0) return "Empty";
   return group.settledAt === -1 ? "CompletingRebalance" : "Stable";
 }

@@ -56,6 +56,7 @@ function say(world: World, command: ScriptCommand, said: Said): string {
     lines.push(`${name}: ${reply.error}: ${reply.message}`);
   else if (isReply(reply, "consumerHeartbeat")) {
     member.epoch = reply.memberEpoch;
+    Object.assign(world.client(name), { memberId: name, generation: reply.memberEpoch });
     member.assigned = reply.assignment ?? member.assigned;
     const part = reply.assignment && renderParts(reply.assignment, world.coordinator.cluster);
     lines.push(`${name}: epoch ${reply.memberEpoch}${part === null ? "" : `, has ${part}`}`);

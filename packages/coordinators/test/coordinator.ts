@@ -50,10 +50,11 @@ export class Coordinator {
 
   get context(): PlanContext {
     const { now, settings, cluster } = this;
+    const patterns = patternsOf(cluster);
     const wallMs = now + 86_400_000;
     const groupIds = this.state.rosters.keys();
     const memberBytes = groupIds.reduce((sum, id) => sum + memberBytesOf(this.state, id), 0);
-    return { now, wallMs, rng: this.#rng, settings, cluster, matchTopics, memberBytes };
+    return { now, wallMs, rng: this.#rng, settings, cluster, patterns, memberBytes };
   }
 
   /** With `commits` false the records of the plan are lost, and everybody is told so. */
@@ -113,11 +114,15 @@ export class Coordinator {
   }
 }
 
-/** As RE2 does, for the patterns of tests. */
-export const matchTopics: PlanContext["matchTopics"] = (pattern, names) => {
-  if (pattern.includes("(?=")) return failure("INVALID_REGULAR_EXPRESSION", "no look-ahead");
-  return names.filter((name) => new RegExp(`^(?:${pattern})$`, "u").test(name));
-};
+/** Resolves the patterns of tests at once, with JavaScript's own engine. */
+export function patternsOf(cluster: PlanContext["cluster"]): PlanContext["patterns"] {
+  return {
+    check: (pattern) =>
+      pattern.includes("(?=") ? failure("INVALID_REGULAR_EXPRESSION", "no look-ahead") : null,
+    topicsOf: (_, pattern) =>
+      cluster.topicIds.keys().filter((name) => new RegExp(`^(?:${pattern})$`, "u").test(name)),
+  };
+}
 
 export function isReply<K extends string>(
   reply: GroupReply | null,

@@ -10,7 +10,7 @@ import {
 } from "../src/index.ts";
 import { emptyRoster, type Roster, withMember } from "../src/roster.ts";
 import { smallCluster } from "./cluster.ts";
-import { matchTopics } from "./coordinator.ts";
+import { patternsOf } from "./coordinator.ts";
 
 // What a command costs must follow what it changes. The number of objects that the new state does
 // not share with the old one tells on any machine, however busy.
@@ -21,7 +21,7 @@ const context = {
   rng: new Prng(1),
   settings: defaultSettings,
   cluster: smallCluster,
-  matchTopics,
+  patterns: patternsOf(smallCluster),
   memberBytes: 0,
 };
 

@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { consumerSubscription } from "../src/consumer-protocol.ts";
+import { subscriptionPrefix } from "../src/consumer-protocol.ts";
 import { encodeRecord, type Plan } from "../src/index.ts";
 import { withoutTopic } from "./cluster.ts";
 import { newWorld, play } from "./story.ts";
@@ -133,7 +133,7 @@ test("a wide deletion of offsets reads the subscriptions once, not for each part
   const topics = Array.from({ length: 5_000 }, (_, i) => `topic${i}`);
   play(world, `join g anna old topics=${topics.join()}`);
   const offsets = Array.from({ length: 2_000 }, (_, partition) => ({ topic: "trains", partition }));
-  const decode = vi.spyOn(consumerSubscription, "decode");
+  const decode = vi.spyOn(subscriptionPrefix, "decode");
   world.coordinator.submit({ kind: "deleteOffsets", groupId: "g", offsets });
   expect(decode.mock.calls.length).toBe(1);
   decode.mockRestore();

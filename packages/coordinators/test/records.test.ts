@@ -66,6 +66,14 @@ const topicPartitions = fc.array(
   { maxLength: 2 },
 );
 
+const ownedPartitions = topicPartitions.chain((topics) =>
+  fc
+    .boolean()
+    .map((hasEpochs) =>
+      topics.map((topic) => ({ ...topic, assignmentEpochs: hasEpochs ? topic.partitions : null })),
+    ),
+);
+
 const consumerGroup: fc.Arbitrary<CoordinatorRecord> = fc.oneof(
   fc.record({
     kind: fc.constant("consumerGroupMetadata" as const),
@@ -109,8 +117,8 @@ const consumerGroup: fc.Arbitrary<CoordinatorRecord> = fc.oneof(
         memberEpoch: epoch,
         previousMemberEpoch: epoch,
         state: fc.constantFrom(0, 1, 2),
-        assignedPartitions: topicPartitions,
-        partitionsPendingRevocation: topicPartitions,
+        assignedPartitions: ownedPartitions,
+        partitionsPendingRevocation: ownedPartitions,
       }),
     ),
   }),
@@ -243,13 +251,16 @@ known.push(
         memberEpoch: 5,
         previousMemberEpoch: 4,
         state: 1,
-        assignedPartitions: [{ topicId: "_____________________w", partitions: [1, 2] }],
+        assignedPartitions: [
+          { topicId: "_____________________w", partitions: [1, 2], assignmentEpochs: [3, 5] },
+        ],
         partitionsPendingRevocation: [],
       },
     },
     [
       `0008 ${g} 0001 6d`,
-      `0000 00000005 00000004 01 02 ${topicId} 03 00000001 00000002 ${tag} 01 ${tag}`,
+      `0000 00000005 00000004 01 02 ${topicId} 03 00000001 00000002 ` +
+        `01 00 09 03 00000003 00000005 01 ${tag}`,
     ],
   ],
 );

@@ -1,5 +1,5 @@
 import { isFailure } from "@sordini/base";
-import type { BrokerApi, Caller, TopicState } from "@sordini/broker";
+import { type BrokerApi, type Caller, offsetsTopic, type TopicState } from "@sordini/broker";
 import { checkTopicName } from "@sordini/metadata";
 import { topicCreationMsMax, topicCreationsMax } from "./limits.ts";
 
@@ -9,10 +9,10 @@ import { topicCreationMsMax, topicCreationsMax } from "./limits.ts";
  * Whoever names the same topic meanwhile waits for the same.
  */
 export class TopicCreator {
-  readonly #broker: Pick<BrokerApi, "submit" | "metadata">;
+  readonly #broker: Pick<BrokerApi, "submit" | "metadata" | "groups">;
   readonly #underWay = new Map<string, Promise<void>>();
 
-  constructor(broker: Pick<BrokerApi, "submit" | "metadata">) {
+  constructor(broker: Pick<BrokerApi, "submit" | "metadata" | "groups">) {
     this.#broker = broker;
   }
 
@@ -39,9 +39,15 @@ export class TopicCreator {
   }
 
   async #create(name: string, caller: Caller): Promise<void> {
+    const call = { caller, timeoutMs: topicCreationMsMax };
+    if (name === offsetsTopic) {
+      // Looking up any group's coordinator creates the topic with its `offsets.topic.*` settings.
+      await this.#broker.groups.coordinatorOf("", call);
+      return;
+    }
     const topic = { name, partitions: -1, replicationFactor: -1, assignments: [], configs: [] };
     const command = { kind: "createTopics", topics: [topic], validateOnly: false } as const;
     // The caller reads the outcome from the metadata, which shows it when this resolves.
-    await this.#broker.submit(command, { caller, timeoutMs: topicCreationMsMax });
+    await this.#broker.submit(command, call);
   }
 }

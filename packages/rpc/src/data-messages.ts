@@ -60,6 +60,7 @@ export interface ReplicaPushMessage {
   readonly diverging: { readonly epoch: number; readonly endOffset: number } | null;
   readonly baseOffset: number;
   readonly producers: LogSnapshotMessage | null;
+  readonly probeId: number;
   readonly runs: readonly Uint8Array[];
 }
 
@@ -152,6 +153,7 @@ export function decodeReplicateResponse(bytes: Uint8Array): ReplicateResponseMes
       diverging: push.diverging,
       baseOffset: push.baseOffset,
       producers: push.producers,
+      probeId: push.probeId,
       runs: runsOf(push.batches),
     })),
   };

@@ -49,6 +49,7 @@ test("a gathered push keeps its small fields", () => {
     logStartOffset: 1,
     diverging: { epoch: 4, endOffset: 17 },
     baseOffset: 2 ** 33,
+    probeId: 2 ** 34,
     producers: { endOffset: 2 ** 33, epoch: 8, content: Buffer.of(1, 2) },
     runs,
   };

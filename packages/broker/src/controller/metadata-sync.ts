@@ -55,7 +55,7 @@ export class MetadataSync {
    * `metadataSyncMsMax`. Resolves at once unless `canCatchUp`.
    */
   async catchUp(): Promise<void> {
-    if (this.canCatchUp) await this.#barrier(metadataSyncMsMax);
+    if (this.canCatchUp) await this.barrier(metadataSyncMsMax);
   }
 
   /**
@@ -75,15 +75,18 @@ export class MetadataSync {
       await this.catchUp();
       return reply;
     }
-    if (await this.#barrier(Math.max(0, deadlineMs - clock.monotonicMs()))) return reply;
+    if (await this.barrier(Math.max(0, deadlineMs - clock.monotonicMs()))) return reply;
     return failure(
       "REQUEST_TIMED_OUT",
       `this broker did not replay the result of ${command.kind} in time; describe the topic`,
     );
   }
 
-  /** Resolves to false if the broker has not caught up within `timeoutMs`. */
-  #barrier(timeoutMs: Millis): Promise<boolean> {
+  /**
+   * Resolves to true once the broker has replayed everything that was committed before this call,
+   * and to false if that takes longer than `timeoutMs`.
+   */
+  barrier(timeoutMs: Millis): Promise<boolean> {
     return new Promise((resolve) => {
       const timer = this.#options.timers.after(timeoutMs, () => waiter.end(false));
       const waiter: Waiter = {

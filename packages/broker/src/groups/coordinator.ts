@@ -36,15 +36,20 @@ import { GroupLog, type GroupLogOptions } from "./group-log.ts";
 import type { MemberMemory } from "./member-memory.ts";
 import { MemberSessions } from "./member-sessions.ts";
 import type { OpenCall } from "./open-call.ts";
+import { ResolvedPatterns, type ResolvedPatternsOptions } from "./resolved-patterns.ts";
 
-export interface CoordinatorHost extends Pick<GroupLogOptions, "encode" | "isInTouch"> {
+export interface CoordinatorHost
+  extends Pick<GroupLogOptions, "view" | "sync" | "isInTouch">,
+    Pick<ResolvedPatternsOptions, "matchTopics" | "scheduler"> {
+  /** Encodes the records as a batch that can be appended. */
+  readonly encode: (records: readonly CoordinatorRecord[]) => Uint8Array;
   readonly clock: Clock;
   readonly timers: Timers;
   readonly wheel: DeadlineWheel;
   readonly log: LogSink;
   readonly memory: MemberMemory;
   /** What there is besides the groups at this moment. */
-  readonly context: () => PlanContext;
+  readonly context: (patterns: PlanContext["patterns"]) => PlanContext;
   readonly onLoaded: () => void;
   /** It has lost track of its log: another one may begin anew in its place. */
   readonly onLost: () => void;
@@ -70,6 +75,7 @@ export class Coordinator {
   readonly #log: GroupLog;
   readonly #alarms: Alarms;
   readonly #sessions: MemberSessions;
+  readonly #patterns: ResolvedPatterns;
   /** Null while the log is loaded. */
   #pipeline: Groups | null = null;
   /** Those of the last plan, whatever became of its records. */
@@ -84,7 +90,7 @@ export class Coordinator {
   #trouble: Failure | null = null;
 
   constructor(led: Led, host: CoordinatorHost) {
-    const { clock, timers, wheel, log, encode, isInTouch } = host;
+    const { clock, timers, wheel, log, view, sync, isInTouch } = host;
     this.#led = led;
     this.#host = host;
     this.#alarms = new Alarms({ clock, wheel, wake: (groupId) => this.#wake(groupId) });
@@ -93,8 +99,16 @@ export class Coordinator {
       image: () => this.#planned,
       carryOut: (command) => this.#carryOut(command),
     });
+    this.#patterns = new ResolvedPatterns({
+      ...host,
+      onResolved: (groupId) => this.#wake(groupId),
+    });
     this.#log = new GroupLog({
-      ...{ led, timers, encode, isInTouch },
+      led,
+      timers,
+      view,
+      sync,
+      isInTouch,
       onLoaded: () => {
         this.#begin();
         host.onLoaded();
@@ -130,6 +144,7 @@ export class Coordinator {
     this.#trouble = why;
     this.#pipeline?.stop();
     this.#alarms.clear();
+    this.#patterns.clear();
     for (const groupId of this.#memberBytes.keys()) this.#count(groupId, 0);
     this.#sessions.stop(why);
     const open = [...this.#open.values()];
@@ -158,14 +173,15 @@ export class Coordinator {
    */
   async state({ isNewest }: { readonly isNewest: boolean }): Promise<CoordinatorState | Failure> {
     if (this.#whyNot !== null) return this.#whyNot;
-    const refused = await (isNewest ? this.#log.prove() : this.#log.confirm());
-    if (refused !== null) return this.#whyNot ?? notAvailable(this.#led);
+    const refused = await (isNewest ? this.#log.confirmLeadership() : this.#log.confirm());
+    if (refused !== null) return this.#whyNot ?? unconfirmed(this.#led);
     return this.#whyNot ?? { image: this.#log.committed(), rosters: this.#rosters };
   }
 
   /** Topics of these names came, went, or have other partitions. */
   onTopics(names: ReadonlySet<string>): void {
     if (this.#pipeline === null) return;
+    this.#patterns.onTopics(names);
     for (const groupId of groupsSubscribedTo(this.#planned, names)) this.#wake(groupId);
   }
 
@@ -192,7 +208,7 @@ export class Coordinator {
   #begin(): void {
     const { timers, encode, context } = this.#host;
     const log = this.#log;
-    const { image, rosters } = takeOver(log.committed(), context());
+    const { image, rosters } = takeOver(log.committed(), context(this.#patterns));
     this.#rosters = rosters;
     this.#planned = image;
     this.#pipeline = new Pipeline({
@@ -215,7 +231,14 @@ export class Coordinator {
 
   #plan(image: Image, question: Question): Decision<Image, CoordinatorRecord, null> {
     const { command } = question;
-    const plan = planGroup({ image, rosters: this.#rosters }, command, this.#host.context());
+    const context = this.#host.context(this.#patterns);
+    const plan = planGroup({ image, rosters: this.#rosters }, command, context);
+    const group = plan.state.image.consumerGroups.get(command.groupId);
+    // A refused heartbeat may have started to resolve a pattern too.
+    const mayHaveUnusedPatterns =
+      group?.members !== image.consumerGroups.get(command.groupId)?.members ||
+      (plan.reply !== null && isFailure(plan.reply));
+    if (mayHaveUnusedPatterns) this.#patterns.retain(command.groupId, group);
     question.plan = plan;
     this.#rosters = plan.state.rosters;
     if (plan.state.image.consumerGroups !== this.#planned.consumerGroups) {
@@ -280,7 +303,7 @@ export class Coordinator {
 
   /** Also of topics that went while nobody coordinated these groups. */
   async #forgetGoneTopics(): Promise<void> {
-    const images = { image: this.#planned, cluster: this.#host.context().cluster };
+    const images = { image: this.#planned, cluster: this.#host.view.image };
     for (const gone of offsetsOfGoneTopics(images)) {
       const reply = await this.#complete({ kind: "forgetTopic", ...gone });
       // What could not be forgotten now is found again by the next coordinator.
@@ -299,6 +322,11 @@ function loading({ name }: Led): Failure {
 
 function tooMuch({ name }: Led): Failure {
   const message = `too much is asked of the groups in ${name} at once: ask again soon`;
+  return failure("COORDINATOR_NOT_AVAILABLE", message);
+}
+
+function unconfirmed({ name }: Led): Failure {
+  const message = `this broker could not confirm that it still leads ${name}; retry`;
   return failure("COORDINATOR_NOT_AVAILABLE", message);
 }
 

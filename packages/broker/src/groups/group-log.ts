@@ -12,12 +12,11 @@ import type { ReadResult } from "@sordini/storage";
 import { groupLogBytesPerTurn } from "../limits.ts";
 import type { Led } from "../replicas/led.ts";
 import type { ReplicaObserver } from "../replicas/readable.ts";
+import { LeadershipCheck, type LeadershipCheckOptions } from "./leadership-check.ts";
 
-export interface GroupLogOptions {
+export interface GroupLogOptions extends LeadershipCheckOptions {
   readonly led: Led;
-  readonly timers: Pick<Timers, "soon">;
-  /** As a batch that can be appended. */
-  readonly encode: (records: readonly CoordinatorRecord[]) => Uint8Array;
+  readonly timers: Timers;
   /**
    * False: this broker has lost the controllers, and another one may lead without its knowing.
    */
@@ -54,13 +53,12 @@ export class GroupLog implements ReplicatedLog<Image>, ReplicaObserver {
   /** A read is under way, or has to wait for its turn. */
   #isBusy = false;
   #isOver = false;
-  #proof: Promise<Refused | null> | null = null;
-  /** The same for whoever asks while one is under way. */
-  #nextProof: Promise<Refused | null> | null = null;
+  readonly #leadership: LeadershipCheck;
 
   constructor(options: GroupLogOptions) {
     this.#options = options;
     this.#led = options.led;
+    this.#leadership = new LeadershipCheck(options.led, options);
     this.#position = this.#led.logStart;
     this.#inheritedEnd = this.#led.logEnd;
   }
@@ -74,6 +72,7 @@ export class GroupLog implements ReplicatedLog<Image>, ReplicaObserver {
   stop(): void {
     this.#isOver = true;
     this.#led.unobserve(this);
+    this.#leadership.stop();
     this.#fail();
   }
 
@@ -89,38 +88,18 @@ export class GroupLog implements ReplicatedLog<Image>, ReplicaObserver {
   }
 
   /**
-   * What changes nothing is answered without a word to the others, as long as the controllers are
-   * there to say who leads: a heartbeat that a deposed coordinator takes harms nobody.
+   * A command that changes nothing needs no round trip while the controller session is up, since a
+   * heartbeat that a deposed coordinator accepts does no harm.
    */
   async confirm(): Promise<Refused | null> {
     if (this.#isOver) return notLeading;
-    return this.#options.isInTouch() ? null : this.prove();
+    return this.#options.isInTouch() ? null : this.confirmLeadership();
   }
 
-  /**
-   * Null once it is certain that nobody had committed anything by the time of the question that is
-   * not in the image: another append has committed, which takes all who could lead instead. Whoever
-   * asks at the same time shares it.
-   */
-  prove(): Promise<Refused | null> {
-    if (this.#proof === null) return this.#beginProof();
-    this.#nextProof ??= this.#proof.then(() => this.#beginProof());
-    return this.#nextProof;
-  }
-
-  #beginProof(): Promise<Refused | null> {
-    this.#nextProof = null;
-    const proof = new Promise<Refused | null>((resolve) => {
-      if (this.#led.isAlone && !this.#isOver) return resolve(null);
-      this.append(this.#options.encode([nothing]), ({ outcome }) => {
-        resolve(outcome === "committed" ? null : notLeading);
-      });
-    });
-    this.#proof = proof;
-    void proof.then(() => {
-      if (this.#proof === proof) this.#proof = null;
-    });
-    return proof;
+  /** Resolves to null once the image holds every commit that was acknowledged before this call. */
+  async confirmLeadership(): Promise<Refused | null> {
+    const isLeader = !this.#isOver && (await this.#leadership.confirm());
+    return isLeader && !this.#isOver ? null : notLeading;
   }
 
   onBegun(): void {
@@ -214,13 +193,6 @@ function* recordsOf(run: Uint8Array): Generator<CoordinatorRecord> {
     }
   }
 }
-
-/** Takes back what nobody has ever said. */
-const nothing: CoordinatorRecord = {
-  kind: "offsetCommit",
-  key: { group: "", topic: "", partition: -1 },
-  value: null,
-};
 
 const notLeading: Refused = { outcome: "refused", reason: "notLeading", leaderId: null };
 const busy: Refused = { outcome: "refused", reason: "busy", leaderId: null };

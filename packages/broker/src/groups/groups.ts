@@ -26,7 +26,6 @@ import {
   type GroupReply,
   type ListedGroup,
   listGroups,
-  type MatchTopics,
   stateOf,
 } from "@sordini/coordinators";
 import { compareText, type TopicDelta } from "@sordini/metadata";
@@ -34,6 +33,7 @@ import type { Call } from "../callers/caller.ts";
 import type { DeadlineWheel } from "../callers/deadlines.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
+import type { MetadataSync } from "../controller/metadata-sync.ts";
 import {
   groupCallMsMax,
   groupLoadWaitMsMax,
@@ -57,6 +57,7 @@ import { MemberMemory } from "./member-memory.ts";
 import { sessionMemberPrefix } from "./member-sessions.ts";
 import { OffsetsTopic, offsetsTopic, type OffsetsTopicOptions } from "./offsets-topic.ts";
 import { OpenCall } from "./open-call.ts";
+import { type MatchTopics, PatternScheduler } from "./pattern-scheduler.ts";
 import { RecordBatches } from "./record-batches.ts";
 import { SettingsInForce } from "./settings.ts";
 
@@ -70,6 +71,7 @@ export interface GroupsOptions extends OffsetsTopicOptions {
   readonly crc32c: Crc32c;
   readonly log: LogSink;
   readonly matchTopics: MatchTopics;
+  readonly sync: MetadataSync;
   /** See `GroupLogOptions`. */
   readonly isInTouch: () => boolean;
 }
@@ -86,7 +88,7 @@ export class Groups implements GroupsApi {
   #lastCall = 0;
 
   constructor(options: GroupsOptions) {
-    const { view, clock, rng, crc32c, matchTopics } = options;
+    const { view, clock, rng, crc32c } = options;
     this.#options = options;
     this.#topic = new OffsetsTopic(options);
     this.#loading = new Conditions(options.wheel);
@@ -96,14 +98,15 @@ export class Groups implements GroupsApi {
     this.#host = {
       ...options,
       memory,
+      scheduler: new PatternScheduler(options),
       encode: (records) => batches.encode(records),
-      context: () => ({
+      context: (patterns) => ({
         now: clock.monotonicMs(),
         wallMs: clock.wallMs(),
         rng,
         settings: settings.current,
         cluster: view.image,
-        matchTopics,
+        patterns,
         memberBytes: memory.bytes,
       }),
     };
@@ -167,10 +170,24 @@ export class Groups implements GroupsApi {
   }
 
   async #carryOut(command: GroupCommand, call: OpenCall): Promise<void> {
+    const compiling = this.#compilePattern(command, call);
+    if (compiling !== null) await compiling;
     const coordinator = this.#find(command.groupId) ?? (await this.#findSoon(command.groupId));
     if (call.isOver) return;
     if (isFailure<Coordinator>(coordinator)) return call.answer(coordinator);
     await coordinator.submit(command, call);
+  }
+
+  /**
+   * A plan validates the pattern of a heartbeat by compiling it. Doing that first, within the
+   * scheduler's budget, keeps a burst of large patterns from stalling the event loop.
+   */
+  #compilePattern(command: GroupCommand, call: OpenCall): Promise<void> | null {
+    const pattern = command.kind === "consumerHeartbeat" ? command.subscribedTopicRegex : null;
+    if (pattern === null || pattern === "") return null;
+    return this.#host.scheduler.runStep(() => {
+      if (!call.isOver) this.#options.matchTopics(pattern, []);
+    });
   }
 
   async openSession(asked: MemberName, events: MemberEvents): Promise<MemberSession | Failure> {

@@ -77,6 +77,8 @@ export class Followed implements Role, Readable {
   /** Where the leader's log started when it last said so. */
   #leaderStart: Offset = 0;
   #startReported: Offset = 0;
+  /** The latest leadership probe of the current attach. */
+  #probeId = 0;
   #isRaisingStart = false;
   #isOver = false;
   readonly #observers = new Set<ReplicaObserver>();
@@ -147,6 +149,7 @@ export class Followed implements Role, Readable {
     if (!isReady || follower.phase === "truncating") return null;
     const position = beginAttach(follower, { log: this.#log, brokerEpoch });
     this.#partition.attachedEpoch = follower.leaderEpoch;
+    this.#probeId = 0;
     return this.#report(position, position.attachId);
   }
 
@@ -180,7 +183,7 @@ export class Followed implements Role, Readable {
     const { leaderEpoch, logEnd, durableEnd, lastEpoch } = position;
     const { logStart } = this.#log;
     const ends = { logStart, logEnd, durableEnd, lastEpoch };
-    return { topicId, partition, leaderEpoch, attachId, ...ends };
+    return { topicId, partition, leaderEpoch, attachId, ...ends, probeId: this.#probeId };
   }
 
   // What its leader pushes.
@@ -217,6 +220,7 @@ export class Followed implements Role, Readable {
   /** Appends what was pushed. A failure: it cannot be right, so attach again after a pause. */
   take(push: ReplicaPush): PushOutcome {
     if (!this.#log.online || !this.isReplicating) return "done";
+    this.#echoProbe(push);
     const { runs, leaderEpoch, attachId, baseOffset, highWatermark, logStart } = push;
     const base = baseWithin(push, this.#log);
     const ends = endsOfRuns(runs, { baseOffset: base, leaderEpoch }, this.#host.crc32c);
@@ -240,6 +244,12 @@ export class Followed implements Role, Readable {
     if (verdict === "offsetsOnly") return "done";
     this.#undurable.push({ end: nextOffset, bytes: pushSizeBytes(push) });
     return "kept";
+  }
+
+  #echoProbe({ probeId = 0 }: ReplicaPush): void {
+    if (probeId <= this.#probeId) return;
+    this.#probeId = probeId;
+    this.#host.report(this);
   }
 
   #letGo(why: Failure): Failure {

@@ -25,6 +25,7 @@ import {
 import type { LogSnapshot, PartitionLog, ReadResult } from "@sordini/storage";
 import type { ReplicaPush } from "../replication-stream.ts";
 import { attachPush } from "./attach-answers.ts";
+import { LeadershipProbes } from "./leadership-probes.ts";
 
 /** The leader's end of a replication stream, which brings what is new here to one follower. */
 export interface PushSender {
@@ -61,6 +62,7 @@ export interface Leadership {
 
 /** The followers of one partition that this broker leads, each fed by the sender of its stream. */
 export class Followers {
+  readonly probes = new LeadershipProbes();
   readonly #led: Leadership;
   readonly #log: PartitionLog;
   readonly #clock: Clock;
@@ -135,7 +137,9 @@ export class Followers {
   next(sender: PushSender, feed: Feed, bytesMax: number): ReplicaPush | DiskRead | null {
     const { state } = this.#led;
     const follower = progressOf(state, sender.followerId);
-    if (follower === undefined || !needsPush(state, follower)) return null;
+    if (follower === undefined) return null;
+    const needsProbe = follower.attached && this.probes.isUnsent(follower.nodeId);
+    if (!needsProbe && !needsPush(state, follower)) return null;
     const overtaken = overtakenByLogStart(state, follower);
     if (overtaken !== null) {
       this.#senders.delete(sender);
@@ -180,6 +184,7 @@ export class Followers {
       diverging: null,
       baseOffset,
       producers: null,
+      probeId: this.probes.send(follower.nodeId),
       runs,
     };
   }
@@ -192,6 +197,12 @@ export class Followers {
       if (this.hasMoreFor(sender)) sender.hasRecords(this);
       else sender.hasOffsets(this);
     }
+  }
+
+  /** Sends a leadership probe to every attached follower in this tick, and returns its id. */
+  probe(): number {
+    for (const sender of this.#senders) sender.hasRecords(this);
+    return this.probes.start();
   }
 
   /** The epoch is over: all attach anew, here or elsewhere. */

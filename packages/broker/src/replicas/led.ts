@@ -279,11 +279,6 @@ export class Led implements Role, Leadership, Readable {
     return this.#state.highWatermark;
   }
 
-  /** No other replica can be elected, as far as nothing acknowledged is given up. */
-  get isAlone(): boolean {
-    return !this.#state.followers.some(({ inMaximalIsr }) => inMaximalIsr);
-  }
-
   /** The high watermark, where it may be told: a new leader's may be older than the last one's. */
   get toldHighWatermark(): Offset | undefined {
     return clientHighWatermark(this.#state);

@@ -205,6 +205,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
     if (feed === undefined) return; // its detach is under way
     const refusal = followers.acknowledge(this, this.#positionOf(reported, feed.attachId));
     if (refusal !== null) this.drop(followers, refusal);
+    else followers.probes.receive(this.followerId, reported.probeId ?? 0);
   }
 
   #positionOf(reported: ReplicaPosition, attachId: number): FollowerPosition {

@@ -5,6 +5,7 @@ import { forgetGroup } from "../forget-group.ts";
 import { forget } from "../offsets/forget-offsets.ts";
 import { offsetsOf } from "../offsets/offsets.ts";
 import { noSuchGroup, notEmpty } from "../refusals.ts";
+import { emptyRoster } from "../roster.ts";
 import { stateOf } from "../state.ts";
 
 /** Forgets a group without members, and how far it has come. */
@@ -15,7 +16,8 @@ export function planDeleteGroup(draft: Draft): Remaining | Failure {
   const remaining = forget(draft, offsetsOf(image, groupId));
   if (remaining === 0) {
     forgetGroup(draft);
-    draft.wakeWithin(0); // its roster goes then, and not when its offsets would have expired
+    // Pending member ids and the expiry check go too, or the group would still be listed.
+    draft.enroll(emptyRoster);
   }
   return { kind: "remaining", remaining };
 }

@@ -3,6 +3,7 @@ import { PersistentMap } from "@sordini/metadata";
 import type { CallId } from "../commands.ts";
 import type { Draft } from "../draft.ts";
 import { forgetConsumerGroup } from "../forget-group.ts";
+import { scheduleExpiryCheck } from "../expiry-check.ts";
 import { rebalancing, unknownMember } from "../refusals.ts";
 import {
   type JoinRound,
@@ -102,7 +103,7 @@ function completeJoin(draft: Draft, { waiting: joined }: JoinRound): void {
 function writeEmptyGeneration(draft: Draft): void {
   const { group } = draft;
   draft.enroll(withRound(draft.roster, null));
-  draft.wakeWithin(draft.context.settings.offsetsRetentionMs);
+  scheduleExpiryCheck(draft);
   if (group === undefined || group.members.size === 0) return;
   writeGeneration(draft, {
     protocolType: group.protocolType,

@@ -1,4 +1,4 @@
-import { type Failure, failure, isFailure, quoted } from "@sordini/base";
+import { type Failure, failure, quoted } from "@sordini/base";
 import { assignors } from "../assignors/assignors.ts";
 import type { ConsumerHeartbeat } from "../commands.ts";
 import type { Draft } from "../draft.ts";
@@ -41,16 +41,10 @@ function wrong(message: string): Failure {
 }
 
 function checkPattern(
-  { matchTopics }: Draft["context"],
+  { patterns }: Draft["context"],
   { subscribedTopicRegex: pattern }: ConsumerHeartbeat,
 ): Failure | null {
-  if (pattern === null || pattern === "") return null;
-  if (pattern.length > nameLengthMax) {
-    const message = `a pattern of ${pattern.length} characters: there may be ${nameLengthMax}`;
-    return failure("INVALID_REGULAR_EXPRESSION", message);
-  }
-  const matched = matchTopics(pattern, []);
-  return isFailure(matched) ? matched : null;
+  return pattern === null || pattern === "" ? null : patterns.check(pattern);
 }
 
 function checkJoin(command: ConsumerHeartbeat): Failure | null {

@@ -1,4 +1,4 @@
-import { isFailure, type TopicId } from "@sordini/base";
+import type { TopicId } from "@sordini/base";
 import { type Image as ClusterImage, compareText, topicByName } from "@sordini/metadata";
 import { type Assignment, isSame, noPartitions } from "../assignment.ts";
 import type { AssignorMember, AssignorTopic } from "../assignors/assignor.ts";
@@ -28,7 +28,7 @@ export function beginEpoch(draft: Draft): void {
       writeTarget(draft, memberId, target);
     }
   }
-  const value = { assignmentEpoch: epoch };
+  const value = { assignmentEpoch: epoch, assignmentTimestamp: draft.context.wallMs };
   draft.add({ kind: "consumerGroupTargetAssignmentMetadata", key, value });
 }
 
@@ -41,33 +41,22 @@ export function hasOtherTopics(draft: Draft, group: ConsumerGroup): boolean {
 /** By member, in order of id: the names of topics that exist, also by its pattern. */
 type Subscriptions = ReadonlyMap<string, readonly string[]>;
 
-function subscriptionsOf({ context }: Draft, { members }: ConsumerGroup): Subscriptions {
-  const { cluster, matchTopics } = context;
-  const matched = new Map<string, readonly string[]>();
-  const matching = (pattern: string): readonly string[] => {
-    const known = matched.get(pattern);
-    if (known !== undefined) return known;
-    const names = matchTopics(pattern, publicTopics(cluster));
-    // It was one when the member came: a later version of the engine may see it otherwise.
-    const topics = isFailure(names) ? [] : names;
-    matched.set(pattern, topics);
-    return topics;
+function subscriptionsOf({ context, groupId }: Draft, group: ConsumerGroup): Subscriptions {
+  const { cluster, patterns } = context;
+  const matchedTopics = (memberId: string, pattern: string): readonly string[] => {
+    const resolved = patterns.topicsOf(groupId, pattern);
+    if (resolved !== null) return resolved;
+    // The member keeps its topics meanwhile, so that a coordinator failover revokes nothing.
+    const topicIds = [...(group.targets.get(memberId)?.keys() ?? [])];
+    return topicIds.flatMap((topicId) => cluster.topics.get(topicId)?.name ?? []);
   };
-  const inOrder = members.values().toSorted((a, b) => compareText(a.memberId, b.memberId));
+  const inOrder = group.members.values().toSorted((a, b) => compareText(a.memberId, b.memberId));
   return new Map(
-    inOrder.map(({ memberId, subscribedTopicNames, subscribedTopicRegex: pattern }) => {
-      const named = subscribedTopicNames.filter((name) => topicByName(cluster, name) !== undefined);
-      const names = pattern === null ? named : [...named, ...matching(pattern)];
-      return [memberId, names];
+    inOrder.map(({ memberId, subscribedTopicNames: named, subscribedTopicRegex: pattern }) => {
+      const names = pattern === null ? named : [...named, ...matchedTopics(memberId, pattern)];
+      return [memberId, names.filter((name) => cluster.topicIds.has(name))];
     }),
   );
-}
-
-function publicTopics({ topics }: ClusterImage): readonly string[] {
-  return topics
-    .values()
-    .filter(({ internal }) => !internal)
-    .map(({ name }) => name);
 }
 
 function topicsOf(cluster: ClusterImage, subscriptions: Subscriptions): ConsumerGroup["topics"] {

@@ -13,6 +13,8 @@ export interface ConsumerGroup {
   readonly epoch: number;
   /** For which epoch the targets are. */
   readonly assignmentEpoch: number;
+  /** When the targets were computed, by the wall clock. 0: the record does not say. */
+  readonly assignedAt: Millis;
   /** The topics that members subscribe to, as they were when the epoch began; by name. */
   readonly topics: ReadonlyMap<string, SubscribedTopic>;
   readonly members: PersistentMap<string, ConsumerMember>;
@@ -62,6 +64,8 @@ export interface MemberPart {
   readonly assigned: Assignment;
   /** What it was told to let go of, and has not said to have. */
   readonly revoking: Assignment;
+  /** For each partition in `assigned` and `revoking`: the epoch in which the member got it. */
+  readonly assignmentEpochs: ReadonlyMap<PartitionKey, number>;
 }
 
 export type PartState =
@@ -75,6 +79,7 @@ export type PartState =
 export const emptyConsumerGroup: ConsumerGroup = {
   epoch: 0,
   assignmentEpoch: 0,
+  assignedAt: 0,
   topics: new Map(),
   members: PersistentMap.empty(),
   targets: PersistentMap.empty(),
@@ -90,6 +95,7 @@ export const newPart: MemberPart = {
   state: "stable",
   assigned: noPartitions,
   revoking: noPartitions,
+  assignmentEpochs: new Map(),
 };
 
 export const awayEpoch = -2;

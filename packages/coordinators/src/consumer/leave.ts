@@ -2,6 +2,7 @@ import type { Failure } from "@sordini/base";
 import { noPartitions } from "../assignment.ts";
 import type { ConsumerHeartbeat, ConsumerHeartbeatReply } from "../commands.ts";
 import type { Draft } from "../draft.ts";
+import { scheduleExpiryCheck } from "../expiry-check.ts";
 import { fencedInstance, unknownMember } from "../refusals.ts";
 import { beginEpoch } from "./epoch.ts";
 import { awayEpoch, newPart } from "./group.ts";
@@ -42,5 +43,5 @@ export function removeMembers(draft: Draft, memberIds: readonly string[]): void 
     endSession(draft, memberId);
   }
   beginEpoch(draft);
-  draft.wakeWithin(draft.context.settings.offsetsRetentionMs);
+  if (!draft.hasMembers) scheduleExpiryCheck(draft);
 }

@@ -5,6 +5,7 @@ import {
   filtered,
   isSame,
   joined,
+  keysOf,
   noPartitions,
   without,
 } from "../assignment.ts";
@@ -48,12 +49,15 @@ function nextPart(group: ConsumerGroup, { memberId, part, owned }: Step): Member
   }
   const missing = without(target, kept);
   const free = freeFor(group, memberId, missing);
+  // A partition that was revoked and comes back counts as newly assigned (KIP-1251).
+  const keptKeys = new Set(keysOf(kept));
   return {
     epoch: group.epoch,
     previousEpoch: part.previousEpoch,
     state: isSame(free, missing) ? "stable" : "unreleased",
     assigned: joined(kept, free),
     revoking: noPartitions,
+    assignmentEpochs: new Map([...part.assignmentEpochs].filter(([key]) => keptKeys.has(key))),
   };
 }
 

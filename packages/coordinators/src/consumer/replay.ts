@@ -1,5 +1,5 @@
-import { assert, type PartitionKey, unreachable } from "@sordini/base";
-import { assignmentOf, keysOf, topicPartitionsOf } from "../assignment.ts";
+import { assert, type PartitionKey, partitionKey, unreachable } from "@sordini/base";
+import { type Assignment, assignmentOf, keysOf, topicPartitionsOf } from "../assignment.ts";
 import { footprintOf } from "../footprint.ts";
 import type { RecordOf } from "../log/records.ts";
 import {
@@ -32,8 +32,10 @@ export function replayConsumerGroup(
       return { ...group, topics: topicsOf(record) };
     case "consumerGroupMemberMetadata":
       return withMember(group, record);
-    case "consumerGroupTargetAssignmentMetadata":
-      return { ...group, assignmentEpoch: record.value?.assignmentEpoch ?? 0 };
+    case "consumerGroupTargetAssignmentMetadata": {
+      const { assignmentEpoch = 0, assignmentTimestamp = 0 } = record.value ?? {};
+      return { ...group, assignmentEpoch, assignedAt: assignmentTimestamp };
+    }
     case "consumerGroupTargetAssignmentMember": {
       const { key, value } = record;
       const { targets } = group;
@@ -101,6 +103,7 @@ function withPart(
     state,
     assigned: assignmentOf(value.assignedPartitions),
     revoking: assignmentOf(value.partitionsPendingRevocation),
+    assignmentEpochs: assignmentEpochsOf(value),
   };
   const taken = heldIn(part).map((key) => [key, memberId] as const);
   return { ...group, owners: owners.setAll(taken), parts: group.parts.set(memberId, part) };
@@ -111,15 +114,36 @@ function heldIn({ assigned, revoking }: MemberPart): readonly PartitionKey[] {
   return [...keysOf(assigned), ...keysOf(revoking)];
 }
 
-/** How a part is written down. */
-export function partValue(
-  part: MemberPart,
-): NonNullable<RecordOf<"consumerGroupCurrentMemberAssignment">["value"]> {
+type PartValue = NonNullable<RecordOf<"consumerGroupCurrentMemberAssignment">["value"]>;
+
+/** A record from before KIP-1251 has no epochs, so only the member's own epoch is safe to use. */
+function assignmentEpochsOf(value: PartValue): MemberPart["assignmentEpochs"] {
+  const fallback = Math.max(0, value.memberEpoch);
+  const topics = [...value.assignedPartitions, ...value.partitionsPendingRevocation];
+  const epochs = new Map<PartitionKey, number>();
+  for (const { topicId, partitions, assignmentEpochs } of topics) {
+    for (const [i, partition] of partitions.entries()) {
+      epochs.set(partitionKey(topicId, partition), assignmentEpochs?.[i] ?? fallback);
+    }
+  }
+  return epochs;
+}
+
+/** The record value for `part`. A partition without an assignment epoch gets the member's epoch. */
+export function partValue(part: MemberPart): PartValue {
+  const withEpochs = (assignment: Assignment) =>
+    topicPartitionsOf(assignment).map(({ topicId, partitions }) => {
+      const assignmentEpochs = partitions.map((partition) => {
+        const known = part.assignmentEpochs.get(partitionKey(topicId, partition));
+        return known ?? Math.max(0, part.epoch);
+      });
+      return { topicId, partitions, assignmentEpochs };
+    });
   return {
     memberEpoch: part.epoch,
     previousMemberEpoch: part.previousEpoch,
     state: stateNumbers[part.state],
-    assignedPartitions: topicPartitionsOf(part.assigned),
-    partitionsPendingRevocation: topicPartitionsOf(part.revoking),
+    assignedPartitions: withEpochs(part.assigned),
+    partitionsPendingRevocation: withEpochs(part.revoking),
   };
 }

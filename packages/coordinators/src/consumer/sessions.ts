@@ -25,11 +25,7 @@ export function renewSession(draft: Draft, memberId: string): void {
 export function endSession(draft: Draft, memberId: string): void {
   const { roster } = draft;
   const { deadlines, tasks } = roster.sessions;
-  const sessions = {
-    deadlines: deadlines.delete(memberId),
-    tasks: tasks.delete(memberId),
-    emptySince: draft.context.wallMs,
-  };
+  const sessions = { deadlines: deadlines.delete(memberId), tasks: tasks.delete(memberId) };
   draft.enroll({ ...roster, sessions });
 }
 

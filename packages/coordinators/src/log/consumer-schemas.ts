@@ -1,4 +1,4 @@
-import { array, bytes, data, int8, int32, string, struct, uuid } from "@sordini/wire/data";
+import { array, bytes, data, int8, int32, int64, string, struct, uuid } from "@sordini/wire/data";
 
 // The records of groups whose coordinator assigns (KIP-848), as in Kafka's public definitions. Keys
 // name a group, and most a member of it.
@@ -15,6 +15,11 @@ function keyOfMember(name: string, kind: number) {
 
 const format = { versions: [0, 0], flexibleSince: 0 } as const;
 const topicPartitions = { topicId: uuid(), partitions: array(int32) };
+const ownedPartitions = {
+  ...topicPartitions,
+  // KIP-1251: one epoch for each partition. Versions that do not know the tag skip it.
+  assignmentEpochs: array(int32, { nullable: true, tag: 0, default: null }),
+};
 
 export const consumerGroupMetadataKey = keyOfGroup("ConsumerGroupMetadataKey", 3);
 export const consumerGroupMetadataValue = data({
@@ -67,7 +72,7 @@ export const consumerGroupTargetAssignmentMetadataKey = keyOfGroup(
 export const consumerGroupTargetAssignmentMetadataValue = data({
   ...format,
   name: "ConsumerGroupTargetAssignmentMetadataValue",
-  fields: { assignmentEpoch: int32() },
+  fields: { assignmentEpoch: int32(), assignmentTimestamp: int64({ tag: 0, default: 0 }) },
 });
 
 export const consumerGroupTargetAssignmentMemberKey = keyOfMember(
@@ -91,7 +96,7 @@ export const consumerGroupCurrentMemberAssignmentValue = data({
     memberEpoch: int32(),
     previousMemberEpoch: int32(),
     state: int8(),
-    assignedPartitions: array(topicPartitions),
-    partitionsPendingRevocation: array(topicPartitions),
+    assignedPartitions: array(ownedPartitions),
+    partitionsPendingRevocation: array(ownedPartitions),
   },
 });

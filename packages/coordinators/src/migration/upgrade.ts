@@ -2,7 +2,7 @@ import { type Failure, failure, quoted } from "@sordini/base";
 import { type Assignment, filtered, keysOf, noPartitions } from "../assignment.ts";
 import type { ConsumerHeartbeat, ConsumerHeartbeatReply } from "../commands.ts";
 import { checkHeartbeat } from "../consumer/checks.ts";
-import type { ConsumerMember } from "../consumer/group.ts";
+import { type ConsumerMember, newPart } from "../consumer/group.ts";
 import { planConsumerHeartbeat } from "../consumer/heartbeat.ts";
 import { renewSession } from "../consumer/sessions.ts";
 import { writeMember, writePart, writeTarget } from "../consumer/write.ts";
@@ -97,7 +97,14 @@ function convert(draft: Draft, members: readonly Converted[]): void {
     const state = revoking.size > 0 ? "unrevoked" : "stable";
     writeMember(draft, memberId, member);
     if (assigned !== noPartitions) writeTarget(draft, memberId, assigned);
-    writePart(draft, memberId, { epoch, previousEpoch: epoch, state, assigned, revoking });
+    writePart(draft, memberId, {
+      ...newPart,
+      epoch,
+      previousEpoch: epoch,
+      state,
+      assigned,
+      revoking,
+    });
     renewSession(draft, memberId);
   }
 }

@@ -2,16 +2,15 @@ import { type Failure, failure, quoted } from "@sordini/base";
 import { topicByName } from "@sordini/metadata";
 import { checkGeneration, checkMember, renewSession } from "../classic/membership.ts";
 import type { CommitOffsets, CommitOffsetsReply, NewOffset } from "../commands.ts";
-import { checkReader } from "../consumer/check-reader.ts";
+import { checkConsumerCommit } from "../consumer/check-reader.ts";
 import type { Draft } from "../draft.ts";
 import { nameLengthMax } from "../limits.ts";
 import { rebalancing } from "../refusals.ts";
 import { offsetsPerRequestMax } from "./offsets.ts";
 
 /**
- * Writes down how far the group has come. Only a member of the present generation may, or anybody
- * while the group has no members: whoever has lost its partitions must not move those who have them
- * now (I40, I41).
+ * Commits offsets. In a group with members only a current member may commit, so that a consumer
+ * that has lost its partitions cannot move their new owner (I40, I41).
  */
 export function planCommitOffsets(
   draft: Draft,
@@ -25,10 +24,12 @@ export function planCommitOffsets(
     const { topic, partition } = offset;
     return { topic, partition, failure: commitOffset(draft, offset, command.retentionMs) };
   });
-  const { offsetsRetentionMs } = draft.context.settings;
+  const { offsetsRetentionMs, offsetsRetentionCheckIntervalMs } = draft.context.settings;
   const retentionMs = command.retentionMs < 0 ? offsetsRetentionMs : command.retentionMs;
+  // Waking a group with members costs time for each of them, so it must not follow every commit.
+  const delayMsMin = draft.hasMembers ? offsetsRetentionCheckIntervalMs : 0;
   const isWritten = offsets.some((each) => each.failure === null);
-  if (isWritten && !draft.hasMembers) draft.wakeWithin(retentionMs);
+  if (isWritten) draft.wakeWithin(Math.max(retentionMs, delayMsMin));
   return { kind: "commitOffsets", offsets };
 }
 
@@ -53,7 +54,7 @@ function checkCommitter(draft: Draft, command: CommitOffsets): Failure | null {
   const { groupId, group, consumerGroup, roster } = draft;
   const { memberId, instanceId, generation } = command;
   if (generation < 0 && !draft.hasMembers) return null;
-  if (consumerGroup !== undefined) return checkReader(draft.image, groupId, command);
+  if (consumerGroup !== undefined) return checkConsumerCommit(draft, command);
   if (group === undefined && !draft.hasMembers) {
     const message = `there is no group ${quoted(groupId)} of which to be a member`;
     return failure("GROUP_ID_NOT_FOUND", message);

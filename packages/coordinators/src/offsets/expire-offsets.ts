@@ -4,30 +4,50 @@ import { forgetGroup } from "../forget-group.ts";
 import type { CommittedOffset } from "../image.ts";
 import { forget } from "./forget-offsets.ts";
 import { offsetsOf } from "./offsets.ts";
+import { subscribedTopicsOf } from "./subscribed-topics.ts";
+
+const never = Number.POSITIVE_INFINITY;
 
 /**
- * Forgets what a group without members has said, once nobody has come back to it for long enough,
- * and then the group. While it has members nothing expires, whatever they read (I41, B58): Kafka
- * lets go of the offsets of topics that they have unsubscribed from. Returns when to look again.
+ * Deletes the group's expired offsets, and then the group itself if it has neither members nor
+ * offsets (KIP-211, KIP-496). Offsets of a topic that a member subscribes to never expire, and
+ * nothing expires during a classic rebalance (I41, B58). A group is checked at most once per
+ * `offsets.retention.check.interval.ms`.
+ *
+ * Returns when to check again, by the monotonic clock.
  */
 export function expireOffsets(draft: Draft): Millis {
-  const { group, consumerGroup, roster, image, groupId, context, now } = draft;
-  const { settings, wallMs } = context;
-  if (draft.hasMembers || roster.round !== null) return Number.POSITIVE_INFINITY;
-  const isGroup = group !== undefined || consumerGroup !== undefined;
-  const emptySince = group?.settledAt ?? (isGroup ? roster.sessions.emptySince : 0);
-  const expiryOf = ({ expiresAt, committedAt }: CommittedOffset) =>
-    expiresAt ?? Math.max(committedAt, emptySince) + settings.offsetsRetentionMs;
-  const offsets = offsetsOf(image, groupId);
-  const expired = offsets.filter(({ committed }) => expiryOf(committed) <= wallMs);
+  const { roster, image, groupId, now } = draft;
+  const { settings, wallMs } = draft.context;
+  if (roster.round !== null) return never;
+  if (now < roster.expiryCheckAt) return roster.expiryCheckAt;
+  const subscribed = subscribedTopicsOf(draft);
+  if (subscribed === "unknown") return never;
+  const unsubscribed = offsetsOf(image, groupId, (topic) => !subscribed.has(topic));
+  const expiryOf = (offset: CommittedOffset) =>
+    offset.expiresAt ?? retentionStartOf(draft, offset) + settings.offsetsRetentionMs;
+  const expired = unsubscribed.filter(({ committed }) => expiryOf(committed) <= wallMs);
   if (forget(draft, expired) > 0) return now;
-  const expiries = offsets.map(({ committed }) => expiryOf(committed));
-  if (isGroup) expiries.push(emptySince + settings.offsetsRetentionMs);
-  const next = expiries.filter((expiry) => expiry > wallMs).reduce(earlier, Infinity);
-  if (next === Infinity) forgetGroup(draft);
-  return now + Math.max(next - wallMs, settings.offsetsRetentionCheckIntervalMs);
+  if (!draft.hasMembers && !draft.image.offsets.has(groupId)) {
+    forgetGroup(draft);
+    draft.enroll({ ...roster, expiryCheckAt: 0 });
+    return never;
+  }
+  const expiryCheckAt = now + settings.offsetsRetentionCheckIntervalMs;
+  draft.enroll({ ...roster, expiryCheckAt });
+  if (draft.hasMembers) return expiryCheckAt;
+  // An idle group sleeps until its next offset expires.
+  const expiries = unsubscribed.map(({ committed }) => expiryOf(committed));
+  const next = expiries.filter((expiry) => expiry > wallMs).reduce((a, b) => Math.min(a, b), never);
+  return Math.max(now + next - wallMs, expiryCheckAt);
 }
 
-function earlier(a: Millis, b: Millis): Millis {
-  return Math.min(a, b);
+/** The wall-clock time from which `offsets.retention.minutes` counts for an offset. */
+function retentionStartOf(draft: Draft, { committedAt }: CommittedOffset): Millis {
+  const { group, consumerGroup } = draft;
+  if (draft.hasMembers) return committedAt;
+  // Kafka counts from the commit alone here, so a KIP-848 group that reads a quiet topic can lose
+  // its position during a short restart. The last assignment is the one that emptied the group.
+  if (consumerGroup !== undefined) return Math.max(committedAt, consumerGroup.assignedAt);
+  return group === undefined || group.settledAt === -1 ? committedAt : group.settledAt;
 }

@@ -1,16 +1,17 @@
 import { type Failure, failure, quoted } from "@sordini/base";
 import type { DeleteOffsets, DeleteOffsetsReply, ForgetTopic, Remaining } from "../commands.ts";
-import { subscribedTopics } from "../consumer-protocol.ts";
 import type { Draft } from "../draft.ts";
 import { groupIdLengthPerPlanMax, offsetsPerPlanMax } from "../limits.ts";
 import { noSuchGroup, notEmpty } from "../refusals.ts";
 import { stateOf } from "../state.ts";
+import { scheduleExpiryCheck } from "../expiry-check.ts";
 import {
   type KnownOffset,
   offsetsOf,
   offsetsPerRequestMax,
   type PartitionName,
 } from "./offsets.ts";
+import { subscribedTopicsOf } from "./subscribed-topics.ts";
 
 /** Takes back as many as one plan has room for, and says how many are left. */
 export function forget(draft: Draft, offsets: readonly KnownOffset[]): number {
@@ -23,7 +24,7 @@ export function forget(draft: Draft, offsets: readonly KnownOffset[]): number {
   return Math.max(0, offsets.length - countMax);
 }
 
-/** Somebody wants the group to begin anew in some partitions. Not while it reads them. */
+/** Deletes committed offsets, except those of topics that a member subscribes to (KIP-496). */
 export function planDeleteOffsets(
   draft: Draft,
   command: DeleteOffsets,
@@ -36,7 +37,8 @@ export function planDeleteOffsets(
     draft.image.offsets.get(groupId)?.get(topic)?.get(partition);
   const present = new Set(command.offsets.flatMap((each) => committedAt(each) ?? []));
   if (present.size > countMax) return tooMany(groupId, countMax);
-  const isSubscribed = subscribedIn(draft);
+  const subscribed = subscribedTopicsOf(draft);
+  const isSubscribed = (topic: string) => subscribed === "unknown" || subscribed.has(topic);
   const offsets = command.offsets.map(({ topic, partition }) => {
     if (isSubscribed(topic)) return { topic, partition, failure: isRead(groupId, topic) };
     // As it is by now: a partition that is named again gets no second tombstone.
@@ -44,18 +46,8 @@ export function planDeleteOffsets(
     if (committed !== undefined) forget(draft, [{ topic, partition, committed }]);
     return { topic, partition, failure: null };
   });
+  if (present.size > 0) keepEmptyGroup(draft);
   return { kind: "deleteOffsets", offsets };
-}
-
-/** A member whose subscription nobody can read may have subscribed to anything. */
-function subscribedIn({ roster, consumerGroup }: Draft): (topic: string) => boolean {
-  const topics = new Set(consumerGroup?.topics.keys());
-  for (const { metadata } of roster.members.values().flatMap(({ protocols }) => protocols)) {
-    const named = subscribedTopics(metadata);
-    if (named === null) return () => true;
-    for (const topic of named) topics.add(topic);
-  }
-  return (topic) => topics.has(topic);
 }
 
 function tooMany(groupId: string, countMax: number): Failure {
@@ -73,5 +65,12 @@ export function planForgetTopic(draft: Draft, { topic, topicId }: ForgetTopic): 
   const gone = offsetsOf(draft.image, draft.groupId).filter(
     ({ topic: name, committed }) => name === topic && (committed.topicId ?? topicId) === topicId,
   );
-  return { kind: "remaining", remaining: forget(draft, gone) };
+  const remaining = forget(draft, gone);
+  if (gone.length > 0) keepEmptyGroup(draft);
+  return { kind: "remaining", remaining };
+}
+
+/** A group that has just lost its last offset exists until its next expiry check. */
+function keepEmptyGroup(draft: Draft): void {
+  if (!draft.image.offsets.has(draft.groupId)) scheduleExpiryCheck(draft);
 }

@@ -48,9 +48,14 @@ export function offsetsPerRequestMax(groupId: string): number {
   return Math.floor(groupIdLengthPerRequestMax / groupId.length);
 }
 
-/** All that the group has committed, in order of topic and partition. */
-export function offsetsOf({ offsets }: Image, groupId: string): readonly KnownOffset[] {
-  const topics = [...(offsets.get(groupId) ?? [])].sort(([a], [b]) => compareText(a, b));
+/** The group's committed offsets in the topics that `isWanted` accepts, by topic and partition. */
+export function offsetsOf(
+  { offsets }: Image,
+  groupId: string,
+  isWanted: (topic: string) => boolean = () => true,
+): readonly KnownOffset[] {
+  const topics = [...(offsets.get(groupId) ?? [])].filter(([topic]) => isWanted(topic));
+  topics.sort(([a], [b]) => compareText(a, b));
   return topics.flatMap(([topic, partitions]) => {
     const inOrder = [...partitions].sort(([a], [b]) => a - b);
     return inOrder.map(([partition, committed]) => ({ topic, partition, committed }));

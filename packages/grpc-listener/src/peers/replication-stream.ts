@@ -40,6 +40,7 @@ export function openReplication(
           logStartOffset: logStart,
           logEndOffset: logEnd,
           durableEndOffset: durableEnd,
+          probeId: rest.probeId ?? 0,
         })),
         detach: [...detach],
         creditBytes,
@@ -68,6 +69,7 @@ function toPush(push: ReplicaPushMessage): ReplicaPush {
       end: quantity(diverging.endOffset, "the end of an epoch"),
     },
     baseOffset: offsetOrNone(baseOffset, "a base offset"),
+    probeId: quantity(push.probeId, "a probe id"),
     producers: producers && {
       end: quantity(producers.endOffset, "the end of a snapshot"),
       epoch: offsetOrNone(producers.epoch, "the epoch of a snapshot"),

@@ -97,7 +97,17 @@ function toPosition(position: ReplicateRequest["positions"][number]): ReplicaPos
   const logEnd = quantity(position.logEndOffset, "a log end");
   const durableEnd = quantity(position.durableEndOffset, "a durable end");
   offsetOrNone(lastEpoch, "the epoch of a last record");
-  return { topicId, partition, leaderEpoch, attachId, logStart, logEnd, durableEnd, lastEpoch };
+  return {
+    topicId,
+    partition,
+    leaderEpoch,
+    attachId,
+    logStart,
+    logEnd,
+    durableEnd,
+    lastEpoch,
+    probeId: quantity(position.probeId, "a probe id"),
+  };
 }
 
 function toMessage(push: ReplicaPush): ReplicaPushMessage {
@@ -114,6 +124,7 @@ function toMessage(push: ReplicaPush): ReplicaPushMessage {
     diverging: diverging === null ? null : { epoch: diverging.epoch, endOffset: diverging.end },
     baseOffset: push.baseOffset,
     producers: producers && { ...producers, endOffset: producers.end },
+    probeId: push.probeId ?? 0,
     runs: push.runs,
   };
 }

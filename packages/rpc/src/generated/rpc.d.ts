@@ -8277,6 +8277,9 @@ export namespace sordini {
                 /** ReplicaPosition logStartOffset. */
                 logStartOffset: number;
 
+                /** ReplicaPosition probeId. */
+                probeId: number;
+
                 /**
                  * Creates a new ReplicaPosition instance using the specified properties.
                  * @param [properties] Properties to set
@@ -8332,6 +8335,9 @@ export namespace sordini {
 
                     /** ReplicaPosition logStartOffset */
                     logStartOffset?: (number|null);
+
+                    /** ReplicaPosition probeId */
+                    probeId?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -8526,6 +8532,9 @@ export namespace sordini {
                 /** ReplicaPush producers. */
                 producers?: (sordini.peer.v1.LogSnapshot.$Properties|null);
 
+                /** ReplicaPush probeId. */
+                probeId: number;
+
                 /** ReplicaPush batches. */
                 batches: Uint8Array;
 
@@ -8590,6 +8599,9 @@ export namespace sordini {
 
                     /** ReplicaPush producers */
                     producers?: (sordini.peer.v1.LogSnapshot.$Properties|null);
+
+                    /** ReplicaPush probeId */
+                    probeId?: (number|null);
 
                     /** ReplicaPush batches */
                     batches?: (Uint8Array|null);

@@ -11925,6 +11925,7 @@ export const sordini = $root.sordini = (() => {
                 ReplicaPosition.prototype.durableEndOffset = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 ReplicaPosition.prototype.lastEpoch = 0;
                 ReplicaPosition.prototype.logStartOffset = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                ReplicaPosition.prototype.probeId = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
 
                 ReplicaPosition.create = function(properties) {
                     return new ReplicaPosition(properties);
@@ -11953,6 +11954,8 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(56).int32(message.lastEpoch);
                     if (message.logStartOffset != null && $Object.hasOwnProperty.call(message, "logStartOffset") && (typeof message.logStartOffset === "object" ? message.logStartOffset.low || message.logStartOffset.high : message.logStartOffset !== 0))
                         writer.uint32(64).int64(message.logStartOffset);
+                    if (message.probeId != null && $Object.hasOwnProperty.call(message, "probeId") && (typeof message.probeId === "object" ? message.probeId.low || message.probeId.high : message.probeId !== 0))
+                        writer.uint32(112).int64(message.probeId);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -12056,6 +12059,15 @@ export const sordini = $root.sordini = (() => {
                                     message.logStartOffset = value;
                                 else
                                     delete message.logStartOffset;
+                                continue;
+                            }
+                        case 14: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.probeId = value;
+                                else
+                                    delete message.probeId;
                                 continue;
                             }
                         }
@@ -12282,6 +12294,7 @@ export const sordini = $root.sordini = (() => {
                 ReplicaPush.prototype.diverging = null;
                 ReplicaPush.prototype.baseOffset = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 ReplicaPush.prototype.producers = null;
+                ReplicaPush.prototype.probeId = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 ReplicaPush.prototype.batches = $util.newBuffer([]);
 
                 ReplicaPush.create = function(properties) {
@@ -12315,6 +12328,8 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(72).int64(message.baseOffset);
                     if (message.producers != null && $Object.hasOwnProperty.call(message, "producers"))
                         $root.sordini.peer.v1.LogSnapshot.encode(message.producers, writer.uint32(82).fork(), _depth + 1).ldelim();
+                    if (message.probeId != null && $Object.hasOwnProperty.call(message, "probeId") && (typeof message.probeId === "object" ? message.probeId.low || message.probeId.high : message.probeId !== 0))
+                        writer.uint32(112).int64(message.probeId);
                     if (message.batches != null && $Object.hasOwnProperty.call(message, "batches") && message.batches.length)
                         writer.uint32(122).bytes(message.batches);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
@@ -12432,6 +12447,15 @@ export const sordini = $root.sordini = (() => {
                                 if (wireType !== 2)
                                     break;
                                 message.producers = $root.sordini.peer.v1.LogSnapshot.decode(reader, reader.size(), $undefined, _depth + 1, message.producers);
+                                continue;
+                            }
+                        case 14: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.probeId = value;
+                                else
+                                    delete message.probeId;
                                 continue;
                             }
                         case 15: {

@@ -1,58 +1,60 @@
 import { createRequire } from "node:module";
-import { failure, quoted } from "@sordini/base";
+import { type Failure, failure, isFailure, quoted } from "@sordini/base";
 import type { BrokerOptions } from "@sordini/broker";
 import type * as Re2 from "re2js";
-
-/** Characters of a pattern. */
-const patternLengthMax = 1_000;
-/** Steps of one when compiled: each character of a name may take them all. */
-const patternSizeMax = 250;
-/** All counts in braces together: they are written out before the size is known. */
-const repeatsMax = 100;
-/** Patterns that are kept compiled: each rebalance of their groups matches anew. */
-const patternsKeptMax = 1_000;
+import { expandedLengthOf } from "./pattern-length.ts";
 
 /**
- * Characters beyond ASCII, as they are, by number or by class. No topic has one in its name, and to
- * compile a thousand bytes of them took seconds.
+ * The one limit on a pattern's size (docs/migrate/from-kafka.md). It bounds the time to compile
+ * the pattern and to match one name, which are the steps that the broker cannot interrupt.
  */
-const beyondAscii = /\P{ASCII}|\\x\{|\\[pP]/u;
+export const patternLengthMax = 4_000;
+/** A compiled pattern can take megabytes, so only a few are cached. */
+const compiledPatternsMax = 16;
+
+/**
+ * Non-ASCII characters, given literally, by code point or by class. No topic name contains one, and
+ * case-folding a thousand bytes of such ranges takes seconds.
+ */
+const nonAscii = /\P{ASCII}|\\x\{|\\[pP]/u;
 
 const require = createRequire(import.meta.url);
 const compiled = new Map<string, Re2.RE2JS>();
 
-/** Topics that fit a pattern of RE2's syntax, in a time that no pattern can make long. */
+/** Returns the names that an RE2 pattern matches as a whole, or INVALID_REGULAR_EXPRESSION. */
 export const matchTopics: BrokerOptions["matchTopics"] = (pattern, names) => {
-  if (pattern.length > patternLengthMax) {
-    const message = `a pattern of ${pattern.length} characters: ${patternLengthMax} may be`;
-    return failure("INVALID_REGULAR_EXPRESSION", message);
-  }
-  try {
-    const fits = compiled.get(pattern) ?? compile(pattern);
-    return names.filter((name) => fits.matches(name));
-  } catch (error) {
-    const why = (error as Error).message;
-    return failure("INVALID_REGULAR_EXPRESSION", `${quoted(pattern)} is no pattern: ${why}`);
-  }
+  const regex = compiled.get(pattern) ?? checkPattern(pattern) ?? compile(pattern);
+  if (isFailure<Re2.RE2JS>(regex)) return regex;
+  // A matcher avoids the library's DFA, whose states take far more time and memory to build.
+  return names.filter((name) => regex.matcher(name).matches());
 };
 
-function compile(pattern: string): Re2.RE2JS {
-  const [oldest] = compiled.keys();
-  if (compiled.size >= patternsKeptMax && oldest !== undefined) compiled.delete(oldest);
-  if (beyondAscii.test(pattern.replaceAll("\\\\", ""))) {
-    throw new Error("names of topics are ASCII: give characters as in [a-z], without \\p and \\x{");
+function checkPattern(pattern: string): Failure | null {
+  const length = pattern.length > patternLengthMax ? pattern.length : expandedLengthOf(pattern);
+  if (length > patternLengthMax) {
+    const reason = `its length with repetitions is ${length}, and the limit is ${patternLengthMax}`;
+    return invalid(pattern, reason);
   }
-  const counts = pattern.matchAll(/\{(?:\d*,)?(\d+)/g);
-  const repeats = [...counts].reduce((sum, [, count]) => sum + Number(count), 0);
-  if (repeats > repeatsMax) {
-    throw new Error(`it repeats ${repeats} times, and ${repeatsMax} may be`);
+  if (!nonAscii.test(pattern.replaceAll("\\\\", ""))) return null;
+  return invalid(pattern, "topic names are ASCII; use classes such as [a-z] without \\p and \\x{");
+}
+
+function compile(pattern: string): Re2.RE2JS | Failure {
+  const { RE2JS, RE2JSException } = require("re2js") as typeof Re2; // most servers never need it
+  try {
+    const regex = RE2JS.compile(pattern);
+    const [oldest] = compiled.keys();
+    if (compiled.size >= compiledPatternsMax && oldest !== undefined) compiled.delete(oldest);
+    compiled.set(pattern, regex);
+    return regex;
+  } catch (error) {
+    // Deeply nested groups can exhaust the stack of the recursive compiler.
+    if (!(error instanceof RE2JSException || error instanceof RangeError)) throw error;
+    return invalid(pattern, error.message.slice(0, 200));
   }
-  const { RE2JS } = require("re2js") as typeof Re2; // on first use: most servers never need it
-  const fits = RE2JS.compile(pattern);
-  const size = fits.programSize();
-  if (size > patternSizeMax) {
-    throw new Error(`it takes ${size} steps a character, and ${patternSizeMax} may be`);
-  }
-  compiled.set(pattern, fits);
-  return fits;
+}
+
+function invalid(pattern: string, reason: string): Failure {
+  const message = `subscription pattern ${quoted(pattern)} is invalid: ${reason}`;
+  return failure("INVALID_REGULAR_EXPRESSION", message);
 }

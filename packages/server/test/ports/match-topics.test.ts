@@ -1,6 +1,9 @@
 import { isFailure } from "@sordini/base";
+import * as fc from "fast-check";
+import { RE2JS } from "re2js";
 import { expect, test } from "vitest";
-import { matchTopics } from "../../src/ports/match-topics.ts";
+import { matchTopics, patternLengthMax } from "../../src/ports/match-topics.ts";
+import { expandedLengthOf } from "../../src/ports/pattern-length.ts";
 
 const names = ["flights", "flights.late", "trains"];
 
@@ -18,9 +21,10 @@ test.each([
 test.each([
   "(",
   "a(?=b)",
-  "a".repeat(1_001),
+  "a".repeat(patternLengthMax + 1),
   "a".repeat(10_000_000),
-  "(.?){99}",
+  "(abc){801}",
+  "(abcdefgh)(?i){1000}",
   "(?i)[B-\u{1e942}]",
   "(?i)[B-\\x{1e942}]",
   "\\pL",
@@ -30,6 +34,29 @@ test.each([
   const answer = matchTopics(pattern, names);
   expect(isFailure(answer) && answer.error).toBe("INVALID_REGULAR_EXPRESSION");
   expect(isFailure(answer) && answer.message.length).toBeLessThan(2_000);
+});
+
+test.each([
+  Array.from({ length: 100 }, (_, i) => `(^company\\.production\\.service${i}\\..*)`).join("|"),
+  "^logs\\.\\w{1,128}",
+  "^[a-zA-Z0-9._-]{1,249}\\.\\w{1,64}(\\.v\\d{1,3}){0,8}$x",
+  "a".repeat(patternLengthMax),
+  "(abc){800}",
+])("%.30s is accepted", (pattern) => {
+  expect(matchTopics(pattern, names)).toEqual([]);
+});
+
+test("the expanded length bounds the size of the compiled pattern", () => {
+  const syntax = String.raw`( ( ) ) (?: (?i) abc [ ] [^ - \d \] \( [:alpha:] \Q \E | * ? !`;
+  const tokens = `${syntax} {30} {2,40} {20,} {0}`;
+  const patterns = fc.array(fc.constantFrom(...tokens.split(" ")), { maxLength: 12, size: "max" });
+  const law = fc.property(patterns, (parts) => {
+    const pattern = `(${parts.join("")}){9}`;
+    if (isFailure(matchTopics(pattern, []))) return;
+    const sizeMax = 3 * expandedLengthOf(pattern) + 4;
+    expect(RE2JS.compile(pattern).programSize()).toBeLessThanOrEqual(sizeMax);
+  });
+  fc.assert(law, { numRuns: 1_000 });
 });
 
 test("no pattern takes long", () => {

@@ -32,17 +32,22 @@ import followerServesUncommitted from "./planted/follower-serves-uncommitted.ts"
 import forgedEpochBelieved from "./planted/forged-epoch-believed.ts";
 import forgedLeaderBelieved from "./planted/forged-leader-believed.ts";
 import fullDiskGoesOn from "./planted/full-disk-goes-on.ts";
+import groupAppendsUnderMinIsr from "./planted/group-appends-under-min-isr.ts";
 import groupCommitAnsweredTooEarly from "./planted/group-commit-answered-too-early.ts";
+import groupDeletedOffsetStays from "./planted/group-deleted-offset-stays.ts";
+import groupDeletionKeepsOffsets from "./planted/group-deletion-keeps-offsets.ts";
 import groupDeposedCoordinatorAnswers from "./planted/group-deposed-coordinator-answers.ts";
 import groupGenerationUsedTwice from "./planted/group-generation-used-twice.ts";
 import groupHandsOverBeforeRevocation from "./planted/group-hands-over-before-revocation.ts";
 import groupLiveOffsetsExpire from "./planted/group-live-offsets-expire.ts";
 import groupLoadEndsTooEarly from "./planted/group-load-ends-too-early.ts";
+import groupNonMemberCommits from "./planted/group-non-member-commits.ts";
 import groupRebalanceWaitsForNobody from "./planted/group-rebalance-waits-for-nobody.ts";
 import groupSessionNotRenewed from "./planted/group-session-not-renewed.ts";
 import groupStaleEpochAccepted from "./planted/group-stale-epoch-accepted.ts";
 import groupStaleGenerationAccepted from "./planted/group-stale-generation-accepted.ts";
 import groupStaticMemberNotFenced from "./planted/group-static-member-not-fenced.ts";
+import groupSubscribedOffsetDeleted from "./planted/group-subscribed-offset-deleted.ts";
 import groupTakeoverEndsSessions from "./planted/group-takeover-ends-sessions.ts";
 import groupWaitsForEver from "./planted/group-waits-for-ever.ts";
 import halvedBatchOvertaken from "./planted/halved-batch-overtaken.ts";
@@ -254,12 +259,17 @@ export const mutants: readonly Mutant[] = [
   memberIgnoresCommittedOffset,
   compressionTypeIgnored,
   consumerGivesOutStaleBatches,
+  groupAppendsUnderMinIsr,
+  groupDeletedOffsetStays,
+  groupDeletionKeepsOffsets,
+  groupNonMemberCommits,
   groupStaleGenerationAccepted,
   groupStaleEpochAccepted,
   groupHandsOverBeforeRevocation,
   groupCommitAnsweredTooEarly,
   groupLoadEndsTooEarly,
   groupDeposedCoordinatorAnswers,
+  groupSubscribedOffsetDeleted,
   groupTakeoverEndsSessions,
   groupSessionNotRenewed,
   groupGenerationUsedTwice,

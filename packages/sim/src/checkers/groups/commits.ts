@@ -1,72 +1,90 @@
 import type { Millis } from "@sordini/base";
 import { InvariantViolation } from "../cluster-view.ts";
 
-/** A commit of an offset, from when it was sent until it can have no effect any more. */
-interface Commit {
-  readonly offset: number;
+/** A commit or a deletion of an offset, from when it was sent until it can have no more effect. */
+interface Write {
+  /** Null for a deletion. */
+  readonly offset: number | null;
   readonly sentMs: Millis;
-  /** Infinity: it may be carried out yet. */
+  /** Infinity: the outcome is unknown, so it may still take effect. */
   endedMs: Millis;
   isAcknowledged: boolean;
   isRefused: boolean;
 }
 
-/** What somebody was told; null: nothing was ever committed. */
+/** An OffsetFetch response. A null offset means that the group has none. */
 interface Fetch {
   readonly offset: number | null;
   readonly askedMs: Millis;
   readonly answeredMs: Millis;
 }
 
+const initialState: Write = {
+  offset: null,
+  sentMs: Number.NEGATIVE_INFINITY,
+  endedMs: Number.NEGATIVE_INFINITY,
+  isAcknowledged: false,
+  isRefused: false,
+};
+
 /**
- * OffsetsNeverRegress (I41): how far a group has come in one partition. Each commit has an offset
- * of its own, so that an answer tells which one was the last. It is judged at the end, when it is
- * known what may have been lost with a disk.
+ * OffsetsNeverRegress (I41) for one group and partition. Every commit has a unique offset, so a
+ * response identifies the write that it reflects. The history is checked at the end of a run, when
+ * it is known which partitions were lost with a disk.
  */
 export class Commits {
-  readonly #commits = new Map<number, Commit>();
+  /** By id. The id of a commit is its offset. */
+  readonly #writes: Write[] = [initialState];
   readonly #fetches: Fetch[] = [];
-  #lastOffset = 0;
 
-  /** Another offset than any before. */
+  /** Records that a commit is being sent, and returns the offset to commit. */
   begin(nowMs: Millis): number {
-    const offset = ++this.#lastOffset;
-    const times = { sentMs: nowMs, endedMs: Number.POSITIVE_INFINITY };
-    this.#commits.set(offset, { offset, ...times, isAcknowledged: false, isRefused: false });
-    return offset;
+    return this.#add(this.#writes.length, nowMs);
   }
 
-  acknowledged(offset: number, nowMs: Millis): void {
-    Object.assign(this.#commits.get(offset) as Commit, { endedMs: nowMs, isAcknowledged: true });
+  /** Records that a deletion of the offset, or of its group, is being sent, and returns its id. */
+  beginDeletion(nowMs: Millis): number {
+    return this.#add(null, nowMs);
   }
 
-  /** The error says that it was not carried out, nor ever will be. */
-  refused(offset: number, nowMs: Millis): void {
-    Object.assign(this.#commits.get(offset) as Commit, { endedMs: nowMs, isRefused: true });
+  acknowledged(id: number, nowMs: Millis): void {
+    Object.assign(this.#writes[id] as Write, { endedMs: nowMs, isAcknowledged: true });
+  }
+
+  /** The error says that the write did not take effect, and never will. */
+  refused(id: number, nowMs: Millis): void {
+    Object.assign(this.#writes[id] as Write, { endedMs: nowMs, isRefused: true });
   }
 
   fetched(offset: number | null, times: Omit<Fetch, "offset">): void {
     this.#fetches.push({ offset, ...times });
   }
 
-  /** Throws at the first answer that cannot be. */
+  /** Throws at the first response that no order of the writes explains. */
   judge(name: string): void {
-    const acknowledged = [...this.#commits.values()].filter((commit) => commit.isAcknowledged);
+    const acknowledged = this.#writes.filter((write) => write.isAcknowledged);
     for (const { offset, askedMs, answeredMs } of this.#fetches) {
-      const found = offset === null ? null : this.#commits.get(offset);
-      const told = `${name}: ${offset ?? "nothing"} was told at ${answeredMs}`;
-      if (found === undefined || (found !== null && found.sentMs > answeredMs)) {
-        throw new InvariantViolation("I41", `${told}, which nobody had committed`);
-      }
-      if (found?.isRefused === true) {
-        throw new InvariantViolation("I41", `${told}, whose commit was refused`);
-      }
-      // What nobody knows the end of may have come after anything else.
-      const endedMs = found?.endedMs ?? Number.NEGATIVE_INFINITY;
+      const fail = (reason: string): never => {
+        const text = `${name}: OffsetFetch returned ${offset ?? "no offset"} at ${answeredMs}`;
+        throw new InvariantViolation("I41", `${text}, ${reason}`);
+      };
+      const sent = this.#writes.filter(
+        (each) => each.offset === offset && each.sentMs <= answeredMs,
+      );
+      if (sent.length === 0) fail("which was never committed");
+      const sources = sent.filter(({ isRefused }) => !isRefused);
+      if (sources.length === 0) fail("whose commit was refused");
+      // A write with an unknown outcome may have taken effect after any other.
+      const endedMs = Math.max(...sources.map((source) => source.endedMs));
       const later = acknowledged.find((each) => each.sentMs > endedMs && each.endedMs < askedMs);
       if (later === undefined) continue;
-      const text = `${told}, and ${later.offset} was acknowledged at ${later.endedMs}`;
-      throw new InvariantViolation("I41", text);
+      fail(`but ${later.offset ?? "a deletion"} was acknowledged at ${later.endedMs}`);
     }
+  }
+
+  #add(offset: number | null, sentMs: Millis): number {
+    const endedMs = Number.POSITIVE_INFINITY;
+    this.#writes.push({ offset, sentMs, endedMs, isAcknowledged: false, isRefused: false });
+    return this.#writes.length - 1;
   }
 }

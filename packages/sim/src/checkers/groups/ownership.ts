@@ -52,6 +52,17 @@ export class Ownership {
     throw new InvariantViolation("I39", text);
   }
 
+  /**
+   * The latest generation below the owner's in which another member had the partition, or 0. A
+   * commit of the owner with that generation must be refused (I40, KIP-1251).
+   */
+  lastGenerationOfOthers(partition: string, { name, generation }: Owner): number {
+    for (let earlier = generation - 1; earlier > 0; earlier--) {
+      if ((this.#generations.get(`${partition} in ${earlier}`) ?? name) !== name) return earlier;
+    }
+    return 0;
+  }
+
   /** Its owner was heard from. */
   renewed(partition: string, owner: Owner): void {
     if (this.#owners.get(partition)?.name === owner.name) this.#owners.set(partition, owner);

@@ -17,6 +17,7 @@ import {
 } from "../cluster-view.ts";
 import { CleanedEnds } from "./cleaned-ends.ts";
 import { CommittedPrefix } from "./committed-prefix.ts";
+import { CoordinatorAppends } from "./coordinator-appends.ts";
 import { EpochHistories } from "./epoch-histories.ts";
 import { FailedLogs } from "./failed-logs.ts";
 import { HighWatermarks } from "./high-watermarks.ts";
@@ -52,6 +53,7 @@ export class ReplicationChecker implements StateChecker {
     new EpochHistories(),
     new FailedLogs(),
     new ReplicationQuorum(),
+    new CoordinatorAppends(),
     new HighWatermarks(),
     new CommittedPrefix(),
     new Truncations(),

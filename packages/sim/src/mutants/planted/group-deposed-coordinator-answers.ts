@@ -2,13 +2,13 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "group-deposed-coordinator-answers",
-  what: "A coordinator that was replaced, and does not know it, tells how far a group had come.",
+  what: "A deposed coordinator serves offsets without confirming its leadership.",
   breaks: ["I41", "B59"],
   edits: [
     {
-      file: "packages/broker/src/groups/group-log.ts",
-      fragment: "if (this.#led.isAlone && !this.#isOver) return resolve(null);",
-      replacement: "if (!this.#isOver) return resolve(null);",
+      file: "packages/broker/src/groups/leadership-check.ts",
+      fragment: "followers.probes.confirmedId(state)",
+      replacement: "this.#latestProbeId",
     },
   ],
 } satisfies Mutant;

@@ -6,9 +6,9 @@ export default {
   breaks: ["I41", "B58"],
   edits: [
     {
-      file: "packages/coordinators/src/offsets/expire-offsets.ts",
-      fragment: "draft.hasMembers || roster.round",
-      replacement: "roster.round",
+      file: "packages/coordinators/src/offsets/subscribed-topics.ts",
+      fragment: '!== "consumer") return "unknown";',
+      replacement: '!== "consumer") return new Set();',
     },
   ],
 } satisfies Mutant;

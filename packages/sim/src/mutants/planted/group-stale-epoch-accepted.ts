@@ -2,13 +2,13 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "group-stale-epoch-accepted",
-  what: "A consumer group takes commits of members that have yet to follow it.",
+  what: "A commit is accepted with an epoch in which another member owned the partition.",
   breaks: ["I40"],
   edits: [
     {
       file: "packages/coordinators/src/consumer/check-reader.ts",
-      fragment: "if (part.epoch === generation) return null;",
-      replacement: "if (part.epoch >= generation) return null;",
+      fragment: " && assignmentEpoch <= generation;",
+      replacement: ";",
     },
   ],
 } satisfies Mutant;

@@ -7,6 +7,7 @@ import {
   partitionOfGroup,
   type ReplyOf,
 } from "@sordini/broker";
+import type { CommitOffsetsReply, DeleteOffsetsReply } from "@sordini/coordinators";
 import { type PartitionState, topicByName } from "@sordini/metadata";
 import type { Commits } from "../../checkers/groups/commits.ts";
 import { callerNamed, callMs, type ClusterClient, type PartitionName } from "../cluster-client.ts";
@@ -31,7 +32,13 @@ const refusals = new Set([
   "REBALANCE_IN_PROGRESS",
   "STALE_MEMBER_EPOCH",
   "FENCED_INSTANCE_ID",
+  "GROUP_ID_NOT_FOUND",
+  "GROUP_SUBSCRIBED_TO_TOPIC",
+  "NON_EMPTY_GROUP",
 ]);
+
+/** How an administrator, or a consumer that assigns its own partitions, identifies itself. */
+export const nonMember = { memberId: "", generation: -1 };
 
 type Committer = PartitionName & { readonly memberId: string; readonly generation: number };
 
@@ -39,6 +46,8 @@ type Committer = PartitionName & { readonly memberId: string; readonly generatio
 export class GroupClient {
   readonly groupId: string;
   readonly client: ClusterClient;
+  /** True once a command has ended without a definite response. It may still take effect. */
+  hasUnknownOutcome = false;
   #coordinator: NodeId | null = null;
 
   constructor(groupId: string, client: ClusterClient) {
@@ -66,10 +75,13 @@ export class GroupClient {
     this.#coordinator = broker;
   }
 
-  submit<C extends AskedCommand>(command: C): Promise<Answered<ReplyOf<C>>> {
+  async submit<C extends AskedCommand>(command: C): Promise<Answered<ReplyOf<C>>> {
     const timeoutMs = isJoining(command) ? joinMs : askMs;
     const call = { caller: this.#caller, timeoutMs };
-    return this.#ask(command.kind, (groups) => groups.submit(command, call).reply, timeoutMs);
+    const submit = (groups: GroupsApi) => groups.submit(command, call).reply;
+    const reply = await this.#ask<ReplyOf<C>>(command.kind, submit, timeoutMs);
+    if (reply === null || isMoved(reply)) this.hasUnknownOutcome = true;
+    return reply;
   }
 
   /** Commits another offset than ever before, for the checker to note. True: it is acknowledged. */
@@ -80,13 +92,63 @@ export class GroupClient {
       ...{ groupId: this.groupId, ...who, instanceId: null, retentionMs: -1 },
       offsets: [{ topic, partition, offset, leaderEpoch: -1, metadata: "" }],
     });
-    if (reply === null) return false;
-    const failed = isFailure<typeof reply>(reply) ? reply : (reply.offsets[0]?.failure ?? null);
-    if (failed === null) {
-      commits.acknowledged(offset, this.nowMs);
-      this.client.cluster.counts.add("offsets committed");
-    } else if (refusals.has(failed.error)) commits.refused(offset, this.nowMs);
-    return failed === null;
+    const outcome = firstResultOf(reply);
+    this.#record(outcome, commits, offset);
+    if (outcome === "done") this.client.cluster.counts.add("offsets committed");
+    return outcome === "done";
+  }
+
+  /** Deletes one offset and records that in `commits`. Returns true if it was acknowledged. */
+  async deleteOffset(partition: PartitionName, commits: Commits): Promise<boolean> {
+    const id = commits.beginDeletion(this.nowMs);
+    const { groupId } = this;
+    const reply = await this.submit({ kind: "deleteOffsets", groupId, offsets: [partition] });
+    const outcome = firstResultOf(reply);
+    this.#record(outcome, commits, id);
+    if (outcome === "done") this.client.cluster.counts.add("offsets deleted");
+    return outcome === "done";
+  }
+
+  /** Deletes the group and records that for each of its offsets. True if it was acknowledged. */
+  async deleteGroup(offsets: readonly Commits[]): Promise<boolean> {
+    const deletions = offsets.map((commits) => ({
+      commits,
+      id: commits.beginDeletion(this.nowMs),
+    }));
+    const reply = await this.submit({ kind: "deleteGroup", groupId: this.groupId });
+    const outcome = reply === null || isFailure(reply) ? reply : "done";
+    for (const { commits, id } of deletions) this.#record(outcome, commits, id);
+    if (outcome === "done") this.client.cluster.counts.add("groups deleted");
+    return outcome === "done";
+  }
+
+  #record(outcome: Answered<"done">, commits: Commits, id: number): void {
+    if (outcome === "done") commits.acknowledged(id, this.nowMs);
+    else if (outcome !== null && refusals.has(outcome.error)) commits.refused(id, this.nowMs);
+  }
+
+  /** The ids of the group's members, of either protocol. Null: there was no usable response. */
+  async describe(): Promise<readonly string[] | "Dead" | null> {
+    const call = { caller: this.#caller, timeoutMs: askMs };
+    const group = await this.#ask("describe group", async (groups) => {
+      const [[classic], [consumer]] = await Promise.all([
+        groups.describe([this.groupId], call),
+        groups.describeConsumerGroups([this.groupId], call),
+      ]);
+      const isClassic = isFailure(consumer as object) && (consumer as Failure).error === notFound;
+      return (isClassic ? classic : consumer) as NonNullable<typeof classic | typeof consumer>;
+    });
+    if (group === null || "error" in group) return null;
+    return group.state === "Dead" ? "Dead" : group.members.map(({ memberId }) => memberId);
+  }
+
+  /** Whether the coordinator lists the group. Null: there was no usable response. */
+  async isListed(): Promise<boolean | null> {
+    const call = { caller: this.#caller, timeoutMs: askMs };
+    const partitions = [this.partition?.partition ?? 0];
+    const listed = await this.#ask("list groups", (groups) => groups.list(call, partitions));
+    if (listed === null || "error" in listed) return null;
+    return listed.some(({ groupId }) => groupId === this.groupId);
   }
 
   /** Asks how far the group has come, for the checker to judge. */
@@ -141,6 +203,13 @@ export class GroupClient {
     this.#coordinator = isFound ? result.reply : null;
     return this.#coordinator;
   }
+}
+
+const notFound = "GROUP_ID_NOT_FOUND";
+
+function firstResultOf(reply: Answered<CommitOffsetsReply | DeleteOffsetsReply>): Answered<"done"> {
+  if (reply === null || isFailure(reply)) return reply;
+  return reply.offsets[0]?.failure ?? "done";
 }
 
 function isJoining(command: AskedCommand): boolean {

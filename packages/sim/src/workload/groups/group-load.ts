@@ -7,6 +7,7 @@ import { ClusterClient } from "../cluster-client.ts";
 import { lastingTopic } from "../topics.ts";
 import { ClassicMember } from "./classic-member.ts";
 import { ConsumerMember } from "./consumer-member.ts";
+import { GroupAdmin } from "./group-admin.ts";
 import { LoneConsumer } from "./lone-consumer.ts";
 import type { GroupMember, GroupRecord } from "./member.ts";
 import { type PartitionTruth, SdkGroup } from "./sdk-group.ts";
@@ -30,14 +31,17 @@ class GroupLoad {
 
   constructor(cluster: SimCluster, groupId: string, chance: Chance) {
     this.#cluster = cluster;
+    const mixture = chance.pick(mixtures);
     this.#group = {
       groupId,
       topic: lastingTopic,
       ownership: new Ownership(groupId),
       commitsOf: (partition) => this.#commitsOf(partition),
+      isClassic: mixture.every((Member) => Member === ClassicMember),
+      hasOffset: false,
       isCalm: false,
     };
-    this.#members = chance.pick(mixtures).map((Member, i) => {
+    this.#members = mixture.map((Member, i) => {
       const client = new ClusterClient(cluster);
       return new Member({ name: `${groupId}/${i}`, group: this.#group, client });
     });
@@ -92,7 +96,7 @@ class GroupLoad {
 export class GroupLoads {
   readonly #groups: readonly (GroupLoad | SdkGroup)[];
   /** Each has a group to itself. */
-  readonly #singles: readonly (StaticWorker | LoneConsumer)[];
+  readonly #singles: readonly (StaticWorker | LoneConsumer | GroupAdmin)[];
   readonly #isLost: (state: PartitionState) => boolean;
 
   constructor(cluster: SimCluster, truth: PartitionTruth) {
@@ -103,7 +107,7 @@ export class GroupLoads {
       return new GroupLoad(cluster, groupId, new Chance(cluster.world.stream(groupId)));
     });
     // Beside two groups there is enough to do.
-    const singles = cluster.shape.groups === 1 ? [StaticWorker, LoneConsumer] : [];
+    const singles = cluster.shape.groups === 1 ? [StaticWorker, LoneConsumer, GroupAdmin] : [];
     this.#singles = singles.map((Single) => new Single(new ClusterClient(cluster)));
   }
 

@@ -3,11 +3,10 @@ import { Commits } from "../../checkers/groups/commits.ts";
 import type { ClusterClient } from "../cluster-client.ts";
 import { LoadLoop } from "../load-loop.ts";
 import { lastingTopic } from "../topics.ts";
-import { GroupClient } from "./group-client.ts";
+import { GroupClient, nonMember } from "./group-client.ts";
 
 const groupId = "lone";
 const place = { topic: lastingTopic, partition: 0 };
-const noMember = { memberId: "", generation: -1 };
 
 /**
  * Assigns itself a partition, and only keeps its offset in a group. Under faults members spend
@@ -42,7 +41,7 @@ export class LoneConsumer extends LoadLoop {
     if (leader === -1) return;
     if (leader !== this.#coordinators.at(-1)) this.#coordinators.push(leader);
     this.#group.turnTo(leader);
-    if (chance.isHit(0.7)) await this.#group.commit({ ...place, ...noMember }, this.#commits);
+    if (chance.isHit(0.7)) await this.#group.commit({ ...place, ...nonMember }, this.#commits);
     this.#group.turnTo(chance.pick(this.#coordinators.slice(-2)));
     await this.#group.look(place, this.#commits);
   }

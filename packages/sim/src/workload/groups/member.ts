@@ -5,7 +5,7 @@ import type { Commits } from "../../checkers/groups/commits.ts";
 import type { Owner, Ownership } from "../../checkers/groups/ownership.ts";
 import type { ClusterClient } from "../cluster-client.ts";
 import { LoadLoop } from "../load-loop.ts";
-import { type Answered, GroupClient } from "./group-client.ts";
+import { type Answered, GroupClient, nonMember } from "./group-client.ts";
 
 /** What members of one group share, so that somebody can judge them. */
 export interface GroupRecord {
@@ -13,6 +13,10 @@ export interface GroupRecord {
   readonly topic: string;
   readonly ownership: Ownership;
   readonly commitsOf: (partition: number) => Commits;
+  /** True if no member uses KIP-848, so that every commit of an earlier generation is refused. */
+  readonly isClassic: boolean;
+  /** The group has a committed offset, so it does not expire and its generations never restart. */
+  hasOffset: boolean;
   /** Everybody who wants to can stay. */
   isCalm: boolean;
 }
@@ -63,6 +67,7 @@ export abstract class GroupMember extends LoadLoop {
   protected override async next(): Promise<void> {
     const { process, chance } = this.client.client;
     await process.sleep(chance.within(5, 150));
+    if (!this.group.hasOffset) return this.#commitFirstOffset();
     if (this.generation <= 0) return this.join();
     if (!this.group.isCalm && chance.isHit(0.02)) return this.leave();
     // As a process that was killed, and is another one by now.
@@ -140,14 +145,24 @@ export abstract class GroupMember extends LoadLoop {
     if (this.owned.length === 0) return this.beat();
     const partition = chance.pick(this.owned);
     const commits = this.group.commitsOf(partition);
-    // One that it has left behind is over for good (I40).
-    const isStale = this.generation > 1 && chance.isHit(0.1);
-    const generation = isStale ? this.generation - 1 : this.generation;
-    const committer = { topic: this.group.topic, partition, memberId: this.memberId, generation };
-    const isAcknowledged = await this.client.commit(committer, commits);
-    if (!isAcknowledged || !isStale) return;
+    const { isClassic, ownership, topic } = this.group;
+    const fenced = isClassic
+      ? this.generation - 1
+      : ownership.lastGenerationOfOthers(this.#nameOf(partition), this.#owner);
+    const earlier = chance.pick([fenced, fenced, this.generation - 1]);
+    const generation = earlier > 0 && chance.isHit(0.2) ? earlier : this.generation;
+    const committer = { topic, partition, memberId: this.memberId, generation };
+    const isEarlier = generation < this.generation;
+    if (!(await this.client.commit(committer, commits)) || !isEarlier) return;
+    cluster.counts.add("offsets committed with an earlier member epoch");
+    if (generation > fenced) return;
     const text = `${this.name} has committed in generation ${generation}, and was in a later one`;
     cluster.world.fail(new InvariantViolation("I40", text));
+  }
+
+  async #commitFirstOffset(): Promise<void> {
+    const committer = { topic: this.group.topic, partition: 0, ...nonMember };
+    if (await this.client.commit(committer, this.group.commitsOf(0))) this.group.hasOffset = true;
   }
 
   /** Whoever takes a partition over begins where this leads. */

@@ -1,0 +1,122 @@
+import { type Failure, isFailure } from "@sordini/base";
+import type { ConsumerGroup, TopicPatterns } from "@sordini/coordinators";
+import type { ClusterView } from "../controller/cluster-view.ts";
+import type { MatchJob, MatchTopics, PatternScheduler } from "./pattern-scheduler.ts";
+
+export interface ResolvedPatternsOptions {
+  readonly view: Pick<ClusterView, "image">;
+  readonly matchTopics: MatchTopics;
+  readonly scheduler: PatternScheduler;
+  /** Called when a pattern of the group may match other topics than before. */
+  readonly onResolved: (groupId: string) => void;
+}
+
+/**
+ * The topics that the subscription patterns of one coordinator's groups match. A pattern is
+ * matched against all topics once, and after that only against topics that change.
+ */
+export class ResolvedPatterns implements TopicPatterns {
+  readonly #options: ResolvedPatternsOptions;
+  /** By group id and pattern. */
+  readonly #groups = new Map<string, Map<string, Resolution>>();
+
+  constructor(options: ResolvedPatternsOptions) {
+    this.#options = options;
+  }
+
+  check(pattern: string): Failure | null {
+    const matched = this.#options.matchTopics(pattern, []);
+    return isFailure(matched) ? matched : null;
+  }
+
+  topicsOf(groupId: string, pattern: string): readonly string[] | null {
+    const ofGroup = this.#groups.get(groupId) ?? new Map<string, Resolution>();
+    this.#groups.set(groupId, ofGroup);
+    let resolution = ofGroup.get(pattern);
+    if (resolution === undefined) {
+      resolution = new Resolution({ groupId, pattern }, this.#options);
+      ofGroup.set(pattern, resolution);
+      resolution.match(this.#options.view.image.topicIds.keys());
+    }
+    return resolution.topics;
+  }
+
+  /** Topics with these names were created or deleted, or have grown. */
+  onTopics(names: ReadonlySet<string>): void {
+    const changed = [...names];
+    for (const ofGroup of this.#groups.values()) {
+      for (const resolution of ofGroup.values()) resolution.match(changed);
+    }
+  }
+
+  /** Drops the group's patterns that none of its members uses any more. */
+  retain(groupId: string, group: ConsumerGroup | undefined): void {
+    const ofGroup = this.#groups.get(groupId);
+    if (ofGroup === undefined) return;
+    const used = new Set(group?.members.values().map((member) => member.subscribedTopicRegex));
+    for (const [pattern, resolution] of ofGroup) {
+      if (used.has(pattern)) continue;
+      resolution.cancel();
+      ofGroup.delete(pattern);
+    }
+    if (ofGroup.size === 0) this.#groups.delete(groupId);
+  }
+
+  clear(): void {
+    for (const groupId of [...this.#groups.keys()]) this.retain(groupId, undefined);
+  }
+}
+
+interface Subscription {
+  readonly groupId: string;
+  readonly pattern: string;
+}
+
+class Resolution implements MatchJob {
+  /** The result of the last pass that finished. Null until the first one has. */
+  topics: readonly string[] | null = null;
+  readonly #subscription: Subscription;
+  readonly #options: ResolvedPatternsOptions;
+  readonly #matched = new Set<string>();
+  #unmatched: string[] = [];
+  #isScheduled = false;
+
+  constructor(subscription: Subscription, options: ResolvedPatternsOptions) {
+    this.#subscription = subscription;
+    this.#options = options;
+  }
+
+  get isDone(): boolean {
+    return this.#unmatched.length === 0;
+  }
+
+  match(names: readonly string[]): void {
+    this.#unmatched = this.#unmatched.concat(names);
+    if (this.#isScheduled) return;
+    this.#options.scheduler.run(this);
+    if (this.isDone) this.topics = [...this.#matched];
+    else this.#isScheduled = true;
+  }
+
+  step(): void {
+    const { view, matchTopics } = this.#options;
+    const name = this.#unmatched.pop() as string;
+    const matched = matchTopics(this.#subscription.pattern, [name]);
+    // A stored pattern is invalid only if a version with other limits accepted it.
+    if (isFailure(matched)) this.#unmatched = [];
+    else if (matched.length > 0 && view.image.topicIds.has(name)) this.#matched.add(name);
+    else this.#matched.delete(name);
+  }
+
+  onDoneLater(): void {
+    if (!this.#isScheduled) return;
+    this.#isScheduled = false;
+    this.topics = [...this.#matched];
+    this.#options.onResolved(this.#subscription.groupId);
+  }
+
+  cancel(): void {
+    this.#unmatched = [];
+    this.#isScheduled = false;
+  }
+}

@@ -1,0 +1,20 @@
+import { offsetsTopic } from "@sordini/broker";
+import { InvariantViolation } from "../cluster-view.ts";
+import type { ReplicaFacts, ReplicaLook, ReplicaRule } from "./replica-sight.ts";
+
+/**
+ * A coordinator writes with `acks=all`, so it appends nothing while the ISR is smaller than
+ * `min.insync.replicas` (B36). Such a record cannot commit, and would take effect long after its
+ * client was told that the coordinator is not available.
+ */
+export class CoordinatorAppends implements ReplicaRule {
+  look({ ghost, nodeId, replica, now, before }: ReplicaLook): void {
+    if (replica.role !== "leader" || before?.role !== "leader") return;
+    if (now.logEnd <= before.logEnd || now.leaderEpoch !== before.leaderEpoch) return;
+    const isUnderMinIsr = ({ isr, minInSyncReplicas }: ReplicaFacts) =>
+      isr.length < Math.min(minInSyncReplicas, replica.replicas.length);
+    if (!ghost.name.startsWith(offsetsTopic) || ![before, now].every(isUnderMinIsr)) return;
+    const text = `${ghost.name}: coordinator ${nodeId} appends with ${now.isr.length} in sync`;
+    throw new InvariantViolation("B36", `${text}; min.insync.replicas is ${now.minInSyncReplicas}`);
+  }
+}

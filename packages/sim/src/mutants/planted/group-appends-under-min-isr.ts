@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "group-appends-under-min-isr",
+  what: "A coordinator appends while the ISR is smaller than min.insync.replicas.",
+  breaks: ["B36"],
+  edits: [
+    {
+      file: "packages/broker/src/groups/group-log.ts",
+      fragment: "whyNoAppend(-1)",
+      replacement: "whyNoAppend(1)",
+    },
+  ],
+} satisfies Mutant;

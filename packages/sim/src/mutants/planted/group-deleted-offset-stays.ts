@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "group-deleted-offset-stays",
+  what: "OffsetDelete is acknowledged, but no tombstone is written.",
+  breaks: ["I41"],
+  edits: [
+    {
+      file: "packages/coordinators/src/offsets/forget-offsets.ts",
+      fragment: "forget(draft, [{ topic, partition, committed }]);",
+      replacement: "forget(draft, []);",
+    },
+  ],
+} satisfies Mutant;

@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "group-deletion-keeps-offsets",
+  what: "DeleteGroups removes the group, but not its offsets.",
+  breaks: ["I41"],
+  edits: [
+    {
+      file: "packages/coordinators/src/admin/delete-group.ts",
+      fragment: "forget(draft, offsetsOf(image, groupId))",
+      replacement: "forget(draft, [])",
+    },
+  ],
+} satisfies Mutant;

@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "group-non-member-commits",
+  what: "A non-member commits an offset to a group that has members.",
+  breaks: ["I40"],
+  edits: [
+    {
+      file: "packages/coordinators/src/offsets/commit-offsets.ts",
+      fragment: "if (generation < 0 && !draft.hasMembers) return null;",
+      replacement: "if (generation < 0) return null;",
+    },
+  ],
+} satisfies Mutant;

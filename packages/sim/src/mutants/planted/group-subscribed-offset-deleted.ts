@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "group-subscribed-offset-deleted",
+  what: "OffsetDelete removes an offset of a topic that a member subscribes to.",
+  breaks: ["I40"],
+  edits: [
+    {
+      file: "packages/coordinators/src/offsets/forget-offsets.ts",
+      fragment: " || subscribed.has(topic);",
+      replacement: ";",
+    },
+  ],
+} satisfies Mutant;
