@@ -66,6 +66,7 @@ async function measure(valueBytes: number, directory: string): Promise<object> {
     log.clean({
       highWatermark: log.durableEnd,
       producers: { has: () => true, needsBatch: () => false },
+      tombstoneRemovalEnd: log.durableEnd,
       mapBytesMax: 128 * mebibyte,
       secret: [1, 2, 3, 4],
       pace: () => Promise.resolve(true),

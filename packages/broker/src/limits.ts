@@ -234,3 +234,6 @@ export const memberTakeOverGraceMs = 2_000;
 export const offsetsTopicCreationMsMax = 5_000;
 /** ... and then for the leader of a group's partition. */
 export const coordinatorWaitMsMax = 1_000;
+
+/** After a restart, a compacted log that needs no cleaning is checked for tombstones this soon. */
+export const tombstoneScanDelayMsMax = 3_600_000;

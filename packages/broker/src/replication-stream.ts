@@ -8,6 +8,7 @@ import type {
   Offset,
 } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
+import type { CleaningProgress, TombstoneBounds } from "@sordini/replication";
 import type { LogSnapshot } from "@sordini/storage";
 import { pushOverheadBytes } from "./limits.ts";
 
@@ -44,10 +45,11 @@ export interface ReplicaPosition extends PartitionRef {
   readonly lastEpoch: Epoch;
   /** The latest `probeId` that the follower received in this attach. Absent or 0: none. */
   readonly probeId?: number;
+  readonly cleaning: CleaningProgress;
 }
 
 /**
- * The answer to an attach, a run of batches, or news of the two offsets alone (no runs).
+ * The answer to an attach, a run of batches, or new offsets alone (no runs).
  * OFFSET_OUT_OF_RANGE: nothing of the follower's log is of use, start empty at `logStart`; then
  * `producers` says who wrote what the leader's log does not have any more, if anybody did.
  */
@@ -57,6 +59,7 @@ export interface ReplicaPush extends PartitionRef {
   readonly error: ErrorName;
   readonly highWatermark: Offset;
   readonly logStart: Offset;
+  readonly tombstoneBounds: TombstoneBounds;
   readonly diverging: { readonly epoch: Epoch; readonly end: Offset } | null;
   readonly baseOffset: Offset;
   readonly producers: LogSnapshot | null;

@@ -25,6 +25,7 @@ const push = (topicId: string): fc.Arbitrary<ReplicaPush> =>
       ...{ partition: fc.constantFrom(0, 0, 0, 1), leaderEpoch: epoch, attachId: fc.nat(9) },
       ...{ error: fc.constantFrom(0, 0, 0, 1, 6, 56, 74, 75).map(errorName) },
       ...{ highWatermark: offset, logStart: offset, baseOffset: offset },
+      tombstoneBounds: fc.record({ removalEnd: fc.nat(12), cleaningTarget: fc.nat(12) }),
       diverging: fc.option(fc.record({ epoch, end: offset.map((end) => Math.max(end, 0)) }), {
         freq: 4,
       }),

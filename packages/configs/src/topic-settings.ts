@@ -117,8 +117,8 @@ export const effectiveConfigs = {
   "delete.retention.ms": define("log.cleaner.delete.retention.ms", `${24 * hourMs}`, {
     type: integer("long", { min: 0 }),
     doc:
-      "With compact: milliseconds that a null value stays after a cleaner met it, so that who " +
-      "reads from the start learns that its key is gone.",
+      "With compact: the minimum time in milliseconds that a tombstone stays after every replica " +
+      "has compacted past it. A consumer that read the old value has this long to reach it.",
   }),
   "flush.messages": define("log.flush.interval.messages", forever, {
     type: integer("long", { min: 1 }),

@@ -5,9 +5,11 @@ import { advanceHighWatermark } from "./high-watermark.ts";
 import { awaitIfClose, leaderOutput, mayJoin, proposeIsr } from "./isr.ts";
 import { forgetPosition, markCaughtUp, measureLag } from "./follower-progress.ts";
 import { fenceEpoch } from "./serving.ts";
+import { noCleaningProgress, noTombstoneBounds } from "./tombstone-bounds.ts";
 import type {
   AttachAnswer,
   AttachResult,
+  CleaningProgress,
   FollowerProgress,
   Leader,
   LeaderOutput,
@@ -24,6 +26,8 @@ export interface FollowerPosition {
   readonly position: Position;
   /** Nothing below is left in the follower's log, durably. */
   readonly logStart: Offset;
+  /** Absent if the follower has cleaned nothing. */
+  readonly cleaning?: CleaningProgress;
   /** Monotonic clock. */
   readonly now: Millis;
 }
@@ -57,6 +61,7 @@ export function attachFollower(
   follower.cursor = position.logEnd;
   follower.highWatermarkSent = -1;
   follower.logStartSent = -1;
+  follower.tombstoneBoundsSent = noTombstoneBounds;
   follower.markOffset = leader.logEnd;
   follower.markAtMs = now;
   return { answer: answerTo(position, result), output: takePosition(leader, follower, event) };
@@ -90,9 +95,10 @@ export function followerPosition(leader: Leader, event: FollowerPosition): Leade
 function takePosition(
   leader: Leader,
   follower: FollowerProgress,
-  { position, logStart, now }: FollowerPosition,
+  { position, logStart, cleaning = noCleaningProgress, now }: FollowerPosition,
 ): LeaderOutput {
   follower.logStart = logStart;
+  follower.cleaning = cleaning;
   follower.logEnd = position.logEnd;
   follower.durableEnd = position.durableEnd;
   measureLag(follower, { offset: leader.logEnd, now });
@@ -115,6 +121,10 @@ function knownFollower(leader: Leader, event: FollowerPosition): FollowerProgres
   if (position.brokerEpoch < known) {
     const message = `broker epoch ${position.brokerEpoch} of node ${nodeId}; it is ${known} now`;
     return failure("STALE_BROKER_EPOCH", message);
+  }
+  if (event.cleaning !== undefined && event.cleaning.cleanedEnd > position.logEnd) {
+    const message = `cleaned end ${event.cleaning.cleanedEnd} beyond log end ${position.logEnd}`;
+    return failure("INVALID_REQUEST", message);
   }
   if (position.durableEnd > position.logEnd) {
     const message = `durable end ${position.durableEnd} beyond log end ${position.logEnd}`;
@@ -160,13 +170,14 @@ export function followerDetached(
   follower.isAwaited = false;
 }
 
-/** True when there are records or news of the two offsets to push. */
+/** True when there are records or new offsets to push. */
 export function needsPush(leader: Leader, follower: FollowerProgress): boolean {
   return (
     follower.attached &&
     (follower.cursor < leader.logEnd ||
       follower.highWatermarkSent < leader.highWatermark ||
-      follower.logStartSent < leader.logStart)
+      follower.logStartSent < leader.logStart ||
+      follower.tombstoneBoundsSent !== leader.tombstoneBounds)
   );
 }
 
@@ -202,9 +213,18 @@ export function makePush(leader: Leader, follower: FollowerProgress, run: ReadRu
   const isCurrent = follower.attached && follower.attachId === attachId;
   if (!isCurrent || follower.cursor !== baseOffset) return null;
   assert(nextOffset >= baseOffset && nextOffset <= leader.logEnd, "I24: a run lies in the log");
-  const { leaderEpoch, highWatermark, logStart } = leader;
+  const { leaderEpoch, highWatermark, logStart, tombstoneBounds } = leader;
   follower.cursor = nextOffset;
   follower.highWatermarkSent = highWatermark;
   follower.logStartSent = logStart;
-  return { leaderEpoch, attachId, baseOffset, nextOffset, highWatermark, logStart };
+  follower.tombstoneBoundsSent = tombstoneBounds;
+  return {
+    leaderEpoch,
+    attachId,
+    baseOffset,
+    nextOffset,
+    highWatermark,
+    logStart,
+    tombstoneBounds,
+  };
 }

@@ -1,4 +1,5 @@
 import type { Millis, NodeId, Offset } from "@sordini/base";
+import { noCleaningProgress, noTombstoneBounds } from "./tombstone-bounds.ts";
 import type { BrokerFacts, FollowerProgress } from "./types.ts";
 
 // The leader's record of one follower.
@@ -19,6 +20,8 @@ export function newProgress(of: {
     cursor: 0,
     highWatermarkSent: -1,
     logStartSent: -1,
+    tombstoneBoundsSent: noTombstoneBounds,
+    cleaning: noCleaningProgress,
     logStart: 0,
     logEnd: -1,
     durableEnd: -1,
@@ -37,6 +40,7 @@ export function forgetPosition(follower: FollowerProgress): void {
   follower.attached = false;
   follower.logEnd = -1;
   follower.durableEnd = -1;
+  follower.cleaning = noCleaningProgress;
   follower.isAwaited = false;
 }
 

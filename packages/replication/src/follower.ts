@@ -1,5 +1,6 @@
 import { assert, type BrokerEpoch, type Epoch, type NodeId, type Offset } from "@sordini/base";
 import { truncationPoint } from "./divergence.ts";
+import { noTombstoneBounds } from "./tombstone-bounds.ts";
 import type {
   AttachAnswer,
   Follower,
@@ -38,6 +39,7 @@ export function newFollower(
     durableEnd: log.durableEnd,
     lastEpoch: epochOfLastRecord(log),
     highWatermark,
+    tombstoneBounds: noTombstoneBounds,
   };
 }
 
@@ -135,6 +137,7 @@ export function pushArrived(follower: Follower, push: Push): PushVerdict {
     return "reattach";
   }
   follower.logEnd = push.nextOffset;
+  follower.tombstoneBounds = push.tombstoneBounds;
   const highWatermark = Math.min(push.highWatermark, follower.logEnd);
   if (highWatermark > follower.highWatermark) follower.highWatermark = highWatermark;
   assert(follower.highWatermark <= follower.logEnd, "I20: the high watermark lies within the log");

@@ -8,4 +8,5 @@ export type { ProducerEntry, RememberedBatch } from "./producer-entry.ts";
 export * from "./producer-state.ts";
 export * from "./replica.ts";
 export * from "./serving.ts";
+export * from "./tombstone-bounds.ts";
 export * from "./types.ts";

@@ -2,6 +2,7 @@ import { assert, type Millis, type Offset } from "@sordini/base";
 import { advanceHighWatermark } from "./high-watermark.ts";
 import { leaderOutput, markMembers, sorted } from "./isr.ts";
 import { markCaughtUp, newProgress } from "./follower-progress.ts";
+import { noTombstoneBounds } from "./tombstone-bounds.ts";
 import type {
   Leader,
   LeaderOutput,
@@ -45,6 +46,7 @@ export function newLeader(
     logEnd: log.logEnd,
     durableEnd: log.durableEnd,
     highWatermark,
+    tombstoneBounds: noTombstoneBounds,
   };
   markMembers(leader);
   return leader;

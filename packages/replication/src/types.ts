@@ -96,6 +96,23 @@ export interface Leader {
   durableEnd: Offset;
   /** Every record below it is durable on the maximal ISR. Invariant I15: monotone. */
   highWatermark: Offset;
+  tombstoneBounds: TombstoneBounds;
+}
+
+/** How far one replica of a compacted partition has cleaned. */
+export interface CleaningProgress {
+  /** Below it the replica has durably removed every record that a tombstone there deletes. */
+  readonly cleanedEnd: Offset;
+  /** The end of its last batch with a tombstone that waits for other replicas; 0 if none does. */
+  readonly heldTombstoneEnd: Offset;
+}
+
+/** What the leader tells all replicas about tombstones. Both rise within a leader epoch. */
+export interface TombstoneBounds {
+  /** Every assigned replica has cleaned below it, so tombstones below it may expire. */
+  readonly removalEnd: Offset;
+  /** Some replica holds tombstones up to it, so every replica should clean that far. */
+  readonly cleaningTarget: Offset;
 }
 
 /** What the leader knows of one follower, all of it learned in this leader epoch (I17, B28). */
@@ -116,6 +133,9 @@ export interface FollowerProgress {
   /** The high watermark and log start that the last push told it. */
   highWatermarkSent: Offset;
   logStartSent: Offset;
+  tombstoneBoundsSent: TombstoneBounds;
+  /** Its latest report. This outlives a lost stream, but not the next attach. */
+  cleaning: CleaningProgress;
   /** Where its log starts, durably; 0 until it said so in this epoch. */
   logStart: Offset;
   logEnd: Offset;
@@ -151,6 +171,8 @@ export interface Follower {
   lastEpoch: Epoch;
   /** min(the leader's, our log end); taken only while replicating (I20, B31). */
   highWatermark: Offset;
+  /** As the leader last sent them in this epoch. */
+  tombstoneBounds: TombstoneBounds;
 }
 
 /**
@@ -199,6 +221,7 @@ export interface Push {
   readonly nextOffset: Offset;
   readonly highWatermark: Offset;
   readonly logStart: Offset;
+  readonly tombstoneBounds: TombstoneBounds;
 }
 
 // Messages between leader and active controller.

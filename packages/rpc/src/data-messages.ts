@@ -61,6 +61,8 @@ export interface ReplicaPushMessage {
   readonly baseOffset: number;
   readonly producers: LogSnapshotMessage | null;
   readonly probeId: number;
+  readonly tombstoneRemovalEndOffset: number;
+  readonly cleaningTargetOffset: number;
   readonly runs: readonly Uint8Array[];
 }
 
@@ -154,6 +156,8 @@ export function decodeReplicateResponse(bytes: Uint8Array): ReplicateResponseMes
       baseOffset: push.baseOffset,
       producers: push.producers,
       probeId: push.probeId,
+      tombstoneRemovalEndOffset: push.tombstoneRemovalEndOffset,
+      cleaningTargetOffset: push.cleaningTargetOffset,
       runs: runsOf(push.batches),
     })),
   };

@@ -47,6 +47,8 @@ test("a gathered push keeps its small fields", () => {
     errorCode: 0,
     highWatermark: 2 ** 40,
     logStartOffset: 1,
+    tombstoneRemovalEndOffset: 3,
+    cleaningTargetOffset: 4,
     diverging: { epoch: 4, endOffset: 17 },
     baseOffset: 2 ** 33,
     probeId: 2 ** 34,

@@ -41,7 +41,7 @@ export interface CompactionConfig {
   readonly minLagMs: Millis;
   /** And is cleaned after so long, however little there is to gain. */
   readonly maxLagMs: Millis;
-  /** A tombstone stays so long after a cleaner met it first. */
+  /** A tombstone stays so long after every replica has cleaned past it. */
   readonly deleteRetentionMs: Millis;
 }
 
@@ -166,8 +166,15 @@ export interface PartitionLog {
   reconfigure(config: LogConfig): void;
   /** Below it a cleaner has left only the last record of each key. */
   readonly cleanedEnd: Offset;
-  /** What a cleaner would find to do below `highWatermark`; null: nothing, or it must not. */
-  dirtyPart(highWatermark: Offset): DirtyPart | null;
+  /** The tombstones that the latest pass kept; null if no pass has ended since the log opened. */
+  readonly tombstones: TombstoneSummary | null;
+  /** Rolls the active segment if it has records below `offset`, so that they can be cleaned. */
+  sealBelow(offset: Offset): void;
+  /**
+   * What a pass would clean below `highWatermark`. Null if the log cannot be cleaned now, or if
+   * nothing is dirty and the pass is not forced.
+   */
+  dirtyPart(highWatermark: Offset, options?: Pick<CleaningOptions, "isForced">): DirtyPart | null;
   /**
    * Drops records that have a later one of the same key below `highWatermark`, while everything
    * else goes on. Offsets stay, and have holes. One pass runs at a time; a truncation or closing
@@ -201,9 +208,21 @@ export interface DirtyPart {
   readonly isOverdue: boolean;
 }
 
+/** The tombstones in the cleaned part of a log. */
+export interface TombstoneSummary {
+  /** The end offsets of the first and last batch whose tombstones were beyond the removal end. */
+  readonly held: { readonly firstEnd: Offset; readonly lastEnd: Offset } | null;
+  /** The earliest delete horizon of the other tombstones, on the wall clock. */
+  readonly expiresAtMs: Millis | null;
+}
+
 export interface CleaningOptions {
   readonly highWatermark: Offset;
   readonly producers: RetainedProducers;
+  /** Every replica has cleaned below this offset. Only tombstones below it can expire. */
+  readonly tombstoneRemovalEnd: Offset;
+  /** If true, the pass runs even if nothing is dirty, to expire tombstones. */
+  readonly isForced?: boolean;
   /** For the places of keys. */
   readonly mapBytesMax: number;
   /** Random, and another one for each pass. */
@@ -227,6 +246,7 @@ export interface CleaningReport {
   readonly writtenBytes: number;
   readonly keyCount: number;
   readonly mapBytes: number;
+  readonly tombstones: TombstoneSummary;
 }
 
 /** What its owner made of all records of a log below `end`. */

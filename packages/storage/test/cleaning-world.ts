@@ -34,6 +34,7 @@ export function cleaningUpTo(
   return {
     highWatermark,
     producers: { has: () => true, needsBatch: () => false },
+    tombstoneRemovalEnd: highWatermark,
     mapBytesMax: 1 << 20,
     secret: [1, 2, 3, 4],
     pace: () => Promise.resolve(true),

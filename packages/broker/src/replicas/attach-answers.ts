@@ -1,6 +1,6 @@
 import type { ErrorName } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
-import type { AttachAnswer, AttachResult } from "@sordini/replication";
+import { type AttachAnswer, type AttachResult, noTombstoneBounds } from "@sordini/replication";
 import type { ReplicaPush } from "../replication-stream.ts";
 
 // The answer to an attach travels in the form of a push: the first push without an error says
@@ -17,7 +17,12 @@ export function attachPush(
   { topicId, partition, leaderEpoch, attachId }: AskedAttach,
   result: Exclude<AttachResult, { readonly kind: "attached" }>,
 ): ReplicaPush {
-  const offsets = { highWatermark: -1, logStart: -1, baseOffset: -1 };
+  const offsets = {
+    highWatermark: -1,
+    logStart: -1,
+    baseOffset: -1,
+    tombstoneBounds: noTombstoneBounds,
+  };
   const nothing = { diverging: null, ...offsets, producers: null, runs: [] };
   const none = { topicId, partition, leaderEpoch, attachId, ...nothing };
   switch (result.kind) {

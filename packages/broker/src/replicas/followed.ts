@@ -20,6 +20,7 @@ import {
   type FollowerAction,
   followerDurable,
   lastStableOffset,
+  noCleaningProgress,
   type Position,
   positionOf,
   pushArrived,
@@ -79,6 +80,7 @@ export class Followed implements Role, Readable {
   #startReported: Offset = 0;
   /** The latest leadership probe of the current attach. */
   #probeId = 0;
+  #cleaningReported = noCleaningProgress;
   #isRaisingStart = false;
   #isOver = false;
   readonly #observers = new Set<ReplicaObserver>();
@@ -158,6 +160,15 @@ export class Followed implements Role, Readable {
     return this.isReplicating ? this.#report(positionOf(this.#state), 0) : null;
   }
 
+  /** Sends the leader a new position if the log has been cleaned further since the last one. */
+  reportCleaning(): void {
+    const { cleanedEnd, heldTombstoneEnd } = this.#partition.cleaningProgress;
+    const reported = this.#cleaningReported;
+    if (cleanedEnd === reported.cleanedEnd && heldTombstoneEnd === reported.heldTombstoneEnd)
+      return;
+    if (this.isReplicating) this.#host.report(this);
+  }
+
   /** Credit for so many bytes of pushes that are in memory no more. */
   takeCredit(): number {
     const bytes = this.#creditBytes;
@@ -183,7 +194,9 @@ export class Followed implements Role, Readable {
     const { leaderEpoch, logEnd, durableEnd, lastEpoch } = position;
     const { logStart } = this.#log;
     const ends = { logStart, logEnd, durableEnd, lastEpoch };
-    return { topicId, partition, leaderEpoch, attachId, ...ends, probeId: this.#probeId };
+    const cleaning = this.#partition.cleaningProgress;
+    this.#cleaningReported = cleaning;
+    return { topicId, partition, leaderEpoch, attachId, ...ends, cleaning, probeId: this.#probeId };
   }
 
   // What its leader pushes.
@@ -222,6 +235,7 @@ export class Followed implements Role, Readable {
     if (!this.#log.online || !this.isReplicating) return "done";
     this.#echoProbe(push);
     const { runs, leaderEpoch, attachId, baseOffset, highWatermark, logStart } = push;
+    const { tombstoneBounds } = push;
     const base = baseWithin(push, this.#log);
     const ends = endsOfRuns(runs, { baseOffset: base, leaderEpoch }, this.#host.crc32c);
     if ("error" in ends) {
@@ -233,7 +247,15 @@ export class Followed implements Role, Readable {
       return "done";
     }
     const nextOffset = ends.at(-1) ?? baseOffset;
-    const news = { leaderEpoch, attachId, baseOffset, nextOffset, highWatermark, logStart };
+    const news = {
+      leaderEpoch,
+      attachId,
+      baseOffset,
+      nextOffset,
+      highWatermark,
+      logStart,
+      tombstoneBounds,
+    };
     const toldBefore = this.highWatermark;
     const verdict = pushArrived(this.#state, news);
     if (verdict === "reattach") return "reattach";

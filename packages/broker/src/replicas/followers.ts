@@ -8,9 +8,11 @@ import {
 } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import {
+  advanceTombstoneBounds,
   attachFollower,
   type Attachment,
   type AttachResult,
+  type CleaningProgress,
   followerDetached,
   type FollowerPosition,
   followerPosition,
@@ -172,7 +174,7 @@ export class Followers {
     const push = makePush(this.#led.state, follower, { attachId, baseOffset, nextOffset });
     if (push === null) return null;
     const { topicId, partition } = this.ref;
-    const { leaderEpoch, highWatermark, logStart } = push;
+    const { leaderEpoch, highWatermark, logStart, tombstoneBounds } = push;
     return {
       topicId,
       partition,
@@ -181,6 +183,7 @@ export class Followers {
       error: "NONE",
       highWatermark,
       logStart,
+      tombstoneBounds,
       diverging: null,
       baseOffset,
       producers: null,
@@ -203,6 +206,11 @@ export class Followers {
   probe(): number {
     for (const sender of this.#senders) sender.hasRecords(this);
     return this.probes.start();
+  }
+
+  /** Recomputes the tombstone bounds with the leader's `own` progress, and sends new ones. */
+  advanceTombstoneBounds(own: CleaningProgress): void {
+    if (advanceTombstoneBounds(this.#led.state, own)) this.onNews();
   }
 
   /** The epoch is over: all attach anew, here or elsewhere. */

@@ -1,6 +1,12 @@
 import { assert, type Failure, type Offset } from "@sordini/base";
 import { isInternalTopic, type PartitionRef, type TopicConfig } from "@sordini/metadata";
-import { newReplica, type Replica, takeOffline } from "@sordini/replication";
+import {
+  type CleaningProgress,
+  newReplica,
+  noCleaningProgress,
+  type Replica,
+  takeOffline,
+} from "@sordini/replication";
 import { LogClosedError, type PartitionLog, storageErrorOr } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
 import { logRetryMsMax } from "../limits.ts";
@@ -84,6 +90,15 @@ export class Partition implements ReplicaView {
 
   get replica(): Replica {
     return this.role.state;
+  }
+
+  /** How far the log is compacted. Records below the log start are gone too, so they count. */
+  get cleaningProgress(): CleaningProgress {
+    const { log } = this;
+    if (log === null || log.config.compaction === null) return noCleaningProgress;
+    const cleanedEnd = Math.max(log.cleanedEnd, log.logStart);
+    const heldTombstoneEnd = Math.min(log.tombstones?.held?.lastEnd ?? 0, cleanedEnd);
+    return { cleanedEnd, heldTombstoneEnd };
   }
 
   /** The replica's log was opened or created. */

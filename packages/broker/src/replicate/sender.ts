@@ -209,10 +209,10 @@ export class ReplicationSender implements SenderEvents, PushSender {
   }
 
   #positionOf(reported: ReplicaPosition, attachId: number): FollowerPosition {
-    const { leaderEpoch, logStart, logEnd, durableEnd, lastEpoch } = reported;
+    const { leaderEpoch, logStart, logEnd, durableEnd, lastEpoch, cleaning } = reported;
     const { followerId: nodeId, brokerEpoch } = this;
     const position = { leaderEpoch, brokerEpoch, attachId, logEnd, durableEnd, lastEpoch };
-    return { nodeId, position, logStart, now: this.#options.clock.monotonicMs() };
+    return { nodeId, position, logStart, cleaning, now: this.#options.clock.monotonicMs() };
   }
 
   #refuse(feed: SenderFeed, why: Failure): void {

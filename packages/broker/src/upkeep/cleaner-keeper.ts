@@ -1,4 +1,4 @@
-import type { Clock, LogSink, Millis, Rng, Timer, Timers } from "@sordini/base";
+import type { Clock, LogSink, Millis, Offset, Rng, Timer, Timers } from "@sordini/base";
 import {
   type CleaningReport,
   type DirtyPart,
@@ -12,6 +12,7 @@ import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import { retainedProducersOf } from "./retained-producers.ts";
 import { Pace } from "./pace.ts";
+import { TombstoneScheduler } from "./tombstone-scheduler.ts";
 
 export interface CleanerKeeperOptions {
   readonly partitions: PartitionTable;
@@ -34,6 +35,7 @@ interface Candidate {
 export class CleanerKeeper {
   readonly #options: CleanerKeeperOptions;
   readonly #pace: Pace;
+  readonly #tombstones: TombstoneScheduler;
   /** Null during a round. */
   #rest: { readonly ms: Millis; readonly timer: Timer } | null = null;
   #stopped = false;
@@ -42,6 +44,7 @@ export class CleanerKeeper {
     this.#options = options;
     const bytesPerSecond = () => options.view.setting("log.cleaner.io.max.bytes.per.second");
     this.#pace = new Pace({ ...options, bytesPerSecond });
+    this.#tombstones = new TombstoneScheduler({ ...options, backoffMs: () => this.#restMs });
   }
 
   start(): void {
@@ -89,7 +92,8 @@ export class CleanerKeeper {
     for (const [index, partition] of [...partitions].entries()) {
       const isTurnOver = index % partitionLooksPerTurnMax === partitionLooksPerTurnMax - 1;
       if (isTurnOver) await new Promise<void>((resolve) => timers.soon(resolve));
-      const part = except.has(partition) ? null : partWorthCleaning(partition);
+      const forTombstones = this.#tombstones.poll(partition);
+      const part = except.has(partition) ? null : (partWorthCleaning(partition) ?? forTombstones);
       if (part === null) continue;
       if (best === null || urgencyOf(part) > urgencyOf(best.part)) best = { partition, part };
     }
@@ -109,11 +113,14 @@ export class CleanerKeeper {
       const report = await log.clean({
         highWatermark: Math.min(partition.replica.highWatermark, retained.end),
         producers: retained,
+        tombstoneRemovalEnd: tombstoneRemovalEndOf(partition),
+        isForced: part.dirtyBytes === 0,
         mapBytesMax: view.setting("log.cleaner.dedupe.buffer.size"),
         secret: [rng.uint32(), rng.uint32(), rng.uint32(), rng.uint32()],
         pace: (bytes) => this.#pace.take(bytes),
       });
       if (report === null) return false;
+      this.#tombstones.onCleaned(log);
       this.#tell(partition, report, clock.monotonicMs() - startedMs);
       return report.end > part.from;
     } catch (error) {
@@ -138,6 +145,10 @@ function partWorthCleaning({ log, isBusy, replica }: Partition): DirtyPart | nul
   const part = log.dirtyPart(replica.highWatermark);
   if (part === null) return null;
   return part.isOverdue || dirtyRatioOf(part) > compaction.dirtyRatioMin ? part : null;
+}
+
+function tombstoneRemovalEndOf({ replica }: Partition): Offset {
+  return replica.role === "offline" ? 0 : replica.tombstoneBounds.removalEnd;
 }
 
 /** What is overdue comes before all that is not. */

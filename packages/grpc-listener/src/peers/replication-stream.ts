@@ -35,12 +35,14 @@ export function openReplication(
   return {
     send: ({ positions, detach, creditBytes }) => {
       const request: ReplicateRequest = {
-        positions: positions.map(({ logStart, logEnd, durableEnd, ...rest }) => ({
+        positions: positions.map(({ logStart, logEnd, durableEnd, cleaning, ...rest }) => ({
           ...rest,
           logStartOffset: logStart,
           logEndOffset: logEnd,
           durableEndOffset: durableEnd,
           probeId: rest.probeId ?? 0,
+          cleanedEndOffset: cleaning.cleanedEnd,
+          heldTombstoneEndOffset: cleaning.heldTombstoneEnd,
         })),
         detach: [...detach],
         creditBytes,
@@ -64,6 +66,10 @@ function toPush(push: ReplicaPushMessage): ReplicaPush {
     error,
     highWatermark: offsetOrNone(highWatermark, "a high watermark"),
     logStart: offsetOrNone(logStartOffset, "a log start"),
+    tombstoneBounds: {
+      removalEnd: quantity(push.tombstoneRemovalEndOffset, "a tombstone removal end"),
+      cleaningTarget: quantity(push.cleaningTargetOffset, "a cleaning target"),
+    },
     diverging: diverging && {
       epoch: offsetOrNone(diverging.epoch, "an epoch"),
       end: quantity(diverging.endOffset, "the end of an epoch"),

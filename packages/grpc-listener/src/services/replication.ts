@@ -97,6 +97,10 @@ function toPosition(position: ReplicateRequest["positions"][number]): ReplicaPos
   const logEnd = quantity(position.logEndOffset, "a log end");
   const durableEnd = quantity(position.durableEndOffset, "a durable end");
   offsetOrNone(lastEpoch, "the epoch of a last record");
+  const cleaning = {
+    cleanedEnd: quantity(position.cleanedEndOffset, "a cleaned end"),
+    heldTombstoneEnd: quantity(position.heldTombstoneEndOffset, "the end of held tombstones"),
+  };
   return {
     topicId,
     partition,
@@ -107,6 +111,7 @@ function toPosition(position: ReplicateRequest["positions"][number]): ReplicaPos
     durableEnd,
     lastEpoch,
     probeId: quantity(position.probeId, "a probe id"),
+    cleaning,
   };
 }
 
@@ -121,6 +126,8 @@ function toMessage(push: ReplicaPush): ReplicaPushMessage {
     errorCode: errorCode(error),
     highWatermark: push.highWatermark,
     logStartOffset: logStart,
+    tombstoneRemovalEndOffset: push.tombstoneBounds.removalEnd,
+    cleaningTargetOffset: push.tombstoneBounds.cleaningTarget,
     diverging: diverging === null ? null : { epoch: diverging.epoch, endOffset: diverging.end },
     baseOffset: push.baseOffset,
     producers: producers && { ...producers, endOffset: producers.end },

@@ -8277,6 +8277,12 @@ export namespace sordini {
                 /** ReplicaPosition logStartOffset. */
                 logStartOffset: number;
 
+                /** ReplicaPosition cleanedEndOffset. */
+                cleanedEndOffset: number;
+
+                /** ReplicaPosition heldTombstoneEndOffset. */
+                heldTombstoneEndOffset: number;
+
                 /** ReplicaPosition probeId. */
                 probeId: number;
 
@@ -8335,6 +8341,12 @@ export namespace sordini {
 
                     /** ReplicaPosition logStartOffset */
                     logStartOffset?: (number|null);
+
+                    /** ReplicaPosition cleanedEndOffset */
+                    cleanedEndOffset?: (number|null);
+
+                    /** ReplicaPosition heldTombstoneEndOffset */
+                    heldTombstoneEndOffset?: (number|null);
 
                     /** ReplicaPosition probeId */
                     probeId?: (number|null);
@@ -8532,6 +8544,12 @@ export namespace sordini {
                 /** ReplicaPush producers. */
                 producers?: (sordini.peer.v1.LogSnapshot.$Properties|null);
 
+                /** ReplicaPush tombstoneRemovalEndOffset. */
+                tombstoneRemovalEndOffset: number;
+
+                /** ReplicaPush cleaningTargetOffset. */
+                cleaningTargetOffset: number;
+
                 /** ReplicaPush probeId. */
                 probeId: number;
 
@@ -8599,6 +8617,12 @@ export namespace sordini {
 
                     /** ReplicaPush producers */
                     producers?: (sordini.peer.v1.LogSnapshot.$Properties|null);
+
+                    /** ReplicaPush tombstoneRemovalEndOffset */
+                    tombstoneRemovalEndOffset?: (number|null);
+
+                    /** ReplicaPush cleaningTargetOffset */
+                    cleaningTargetOffset?: (number|null);
 
                     /** ReplicaPush probeId */
                     probeId?: (number|null);

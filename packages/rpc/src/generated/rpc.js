@@ -11925,6 +11925,8 @@ export const sordini = $root.sordini = (() => {
                 ReplicaPosition.prototype.durableEndOffset = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 ReplicaPosition.prototype.lastEpoch = 0;
                 ReplicaPosition.prototype.logStartOffset = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                ReplicaPosition.prototype.cleanedEndOffset = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                ReplicaPosition.prototype.heldTombstoneEndOffset = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 ReplicaPosition.prototype.probeId = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
 
                 ReplicaPosition.create = function(properties) {
@@ -11954,6 +11956,10 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(56).int32(message.lastEpoch);
                     if (message.logStartOffset != null && $Object.hasOwnProperty.call(message, "logStartOffset") && (typeof message.logStartOffset === "object" ? message.logStartOffset.low || message.logStartOffset.high : message.logStartOffset !== 0))
                         writer.uint32(64).int64(message.logStartOffset);
+                    if (message.cleanedEndOffset != null && $Object.hasOwnProperty.call(message, "cleanedEndOffset") && (typeof message.cleanedEndOffset === "object" ? message.cleanedEndOffset.low || message.cleanedEndOffset.high : message.cleanedEndOffset !== 0))
+                        writer.uint32(72).int64(message.cleanedEndOffset);
+                    if (message.heldTombstoneEndOffset != null && $Object.hasOwnProperty.call(message, "heldTombstoneEndOffset") && (typeof message.heldTombstoneEndOffset === "object" ? message.heldTombstoneEndOffset.low || message.heldTombstoneEndOffset.high : message.heldTombstoneEndOffset !== 0))
+                        writer.uint32(80).int64(message.heldTombstoneEndOffset);
                     if (message.probeId != null && $Object.hasOwnProperty.call(message, "probeId") && (typeof message.probeId === "object" ? message.probeId.low || message.probeId.high : message.probeId !== 0))
                         writer.uint32(112).int64(message.probeId);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
@@ -12059,6 +12065,24 @@ export const sordini = $root.sordini = (() => {
                                     message.logStartOffset = value;
                                 else
                                     delete message.logStartOffset;
+                                continue;
+                            }
+                        case 9: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.cleanedEndOffset = value;
+                                else
+                                    delete message.cleanedEndOffset;
+                                continue;
+                            }
+                        case 10: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.heldTombstoneEndOffset = value;
+                                else
+                                    delete message.heldTombstoneEndOffset;
                                 continue;
                             }
                         case 14: {
@@ -12294,6 +12318,8 @@ export const sordini = $root.sordini = (() => {
                 ReplicaPush.prototype.diverging = null;
                 ReplicaPush.prototype.baseOffset = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 ReplicaPush.prototype.producers = null;
+                ReplicaPush.prototype.tombstoneRemovalEndOffset = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                ReplicaPush.prototype.cleaningTargetOffset = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 ReplicaPush.prototype.probeId = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 ReplicaPush.prototype.batches = $util.newBuffer([]);
 
@@ -12328,6 +12354,10 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(72).int64(message.baseOffset);
                     if (message.producers != null && $Object.hasOwnProperty.call(message, "producers"))
                         $root.sordini.peer.v1.LogSnapshot.encode(message.producers, writer.uint32(82).fork(), _depth + 1).ldelim();
+                    if (message.tombstoneRemovalEndOffset != null && $Object.hasOwnProperty.call(message, "tombstoneRemovalEndOffset") && (typeof message.tombstoneRemovalEndOffset === "object" ? message.tombstoneRemovalEndOffset.low || message.tombstoneRemovalEndOffset.high : message.tombstoneRemovalEndOffset !== 0))
+                        writer.uint32(88).int64(message.tombstoneRemovalEndOffset);
+                    if (message.cleaningTargetOffset != null && $Object.hasOwnProperty.call(message, "cleaningTargetOffset") && (typeof message.cleaningTargetOffset === "object" ? message.cleaningTargetOffset.low || message.cleaningTargetOffset.high : message.cleaningTargetOffset !== 0))
+                        writer.uint32(96).int64(message.cleaningTargetOffset);
                     if (message.probeId != null && $Object.hasOwnProperty.call(message, "probeId") && (typeof message.probeId === "object" ? message.probeId.low || message.probeId.high : message.probeId !== 0))
                         writer.uint32(112).int64(message.probeId);
                     if (message.batches != null && $Object.hasOwnProperty.call(message, "batches") && message.batches.length)
@@ -12447,6 +12477,24 @@ export const sordini = $root.sordini = (() => {
                                 if (wireType !== 2)
                                     break;
                                 message.producers = $root.sordini.peer.v1.LogSnapshot.decode(reader, reader.size(), $undefined, _depth + 1, message.producers);
+                                continue;
+                            }
+                        case 11: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.tombstoneRemovalEndOffset = value;
+                                else
+                                    delete message.tombstoneRemovalEndOffset;
+                                continue;
+                            }
+                        case 12: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.cleaningTargetOffset = value;
+                                else
+                                    delete message.cleaningTargetOffset;
                                 continue;
                             }
                         case 14: {

@@ -2,7 +2,7 @@ import { isSameEndpoint, type NodeId, type Offset } from "@sordini/base";
 import type { Broker, ReplicaView } from "@sordini/broker";
 import type { Controller } from "@sordini/controller";
 import { nodeCompression } from "@sordini/compression";
-import { type Image, type PartitionRef, type PartitionState, topicsOf } from "@sordini/metadata";
+import { type Image, type PartitionState, topicsOf } from "@sordini/metadata";
 import { isSame } from "@sordini/raft";
 import { iterateBatches, iterateRecords, recordBytesOf, unpackedBytesMax } from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
@@ -54,13 +54,9 @@ export function whyNotAtRest(cluster: ClusterView, exceptions: Exceptions = none
 /**
  * I20 in bytes: whatever runs and is in sync holds the same batches below the high watermark, from
  * the same epochs; but for a log that is being cut at present. Call at rest; throws
- * `InvariantViolation`, and what a log's `read` rejects with. Below `staleEndOf` a partition its
- * replicas may differ.
+ * `InvariantViolation`, and what a log's `read` rejects with.
  */
-export async function checkLogsAgree(
-  cluster: ClusterView,
-  staleEndOf: (ref: PartitionRef) => Offset = () => 0,
-): Promise<void> {
+export async function checkLogsAgree(cluster: ClusterView): Promise<void> {
   const replicas = new Map<string, ReplicaView[]>();
   for (const { broker } of cluster.nodes()) {
     for (const partition of broker?.replicas ?? []) {
@@ -70,7 +66,7 @@ export async function checkLogsAgree(
       else others.push(partition);
     }
   }
-  for (const partitions of replicas.values()) await compareReplicas(partitions, staleEndOf);
+  for (const partitions of replicas.values()) await compareReplicas(partitions);
 }
 
 function whyControllersDiffer(
@@ -160,10 +156,7 @@ function nameOf(ref: { readonly topicId: string; readonly partition: number }): 
   return `${ref.topicId} ${ref.partition}`;
 }
 
-async function compareReplicas(
-  partitions: readonly ReplicaView[],
-  staleEndOf: (ref: PartitionRef) => Offset,
-): Promise<void> {
+async function compareReplicas(partitions: readonly ReplicaView[]): Promise<void> {
   const open = partitions.flatMap((partition) => {
     const { log, replica, isBusy } = partition;
     return log?.online === true && replica.role !== "offline" && !isBusy
@@ -173,7 +166,7 @@ async function compareReplicas(
   const [first, ...others] = open;
   const name = partitions[0]?.name ?? "";
   if (first === undefined) return;
-  const from = Math.max(staleEndOf(first.partition.ref), ...open.map(({ log }) => log.logStart));
+  const from = Math.max(...open.map(({ log }) => log.logStart));
   const to = Math.min(...open.map(({ replica }) => replica.highWatermark));
   // Retention goes on, and where nobody leads a log may be cut: then what was read says nothing.
   const hasMoved = () => open.some((it) => it.partition.isBusy || it.log.logStart > from);
@@ -182,7 +175,7 @@ async function compareReplicas(
   const expected = await digest(first.log, { from, to });
   for (const { log } of others) {
     const found = await digest(log, { from, to });
-    if (hasMoved()) return compareReplicas(partitions, staleEndOf);
+    if (hasMoved()) return compareReplicas(partitions);
     // Of offsets that nobody has a record at any more replicas may have learnt different epochs.
     const offset = isCompacted ? null : firstDifference(first.log.epochs, log.epochs, { from, to });
     if (offset !== null) {

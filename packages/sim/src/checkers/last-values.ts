@@ -30,8 +30,6 @@ export function whyKeyIsLost(
 export interface Deletions {
   /** Keys of which a tombstone got no answer: it may stand anywhere, or nowhere. */
   readonly inDoubt: ReadonlySet<string>;
-  /** Below it a replica may have missed a tombstone, as in Kafka (ADR 25). */
-  readonly staleEnd: Offset;
 }
 
 /**
@@ -41,13 +39,13 @@ export interface Deletions {
 export function whyKeyIsWrong(
   records: Iterable<KeyedRecord>,
   acknowledged: Iterable<KeyedRecord>,
-  { inDoubt, staleEnd }: Deletions,
+  { inDoubt }: Deletions,
 ): string | null {
   const shown = lastOf(records);
   for (const [key, { value, offset }] of lastOf(acknowledged)) {
     const found = shown.get(key);
     const what = `${key}=${value ?? "nothing"} was acknowledged at ${offset}`;
-    if (found !== undefined && found.offset < offset && found.offset >= staleEnd) {
+    if (found !== undefined && found.offset < offset) {
       return `${what}, and ${found.value ?? "nothing"} of ${found.offset} is back`;
     }
     const isMissing = (found?.offset ?? -1) < offset;

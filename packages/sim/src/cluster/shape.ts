@@ -148,7 +148,7 @@ export function drawShape(chance: Chance): Shape {
     cleanerBackoffMs: chance.pick([0, 0, 20, 300]),
     straggles: chance.isHit(0.15),
     erratic: chance.isHit(0.2),
-    tombstoneMs: chance.pick([dayMs, dayMs, dayMs, 0, 300]),
+    tombstoneMs: chance.pick([dayMs, dayMs, 100, 0, 300]),
     producerEntriesMax: chance.pick([0, 0, 0, 1, 3]),
   };
   return {

@@ -4,6 +4,7 @@ import { encodeMessage } from "@sordini/controller";
 import { type PartitionState, partitionsOf, topicsOf } from "@sordini/metadata";
 import type { Message, Peer } from "@sordini/raft";
 import { iterateBatches } from "@sordini/records";
+import { noCleaningProgress } from "@sordini/replication";
 import type { Chance } from "../chance.ts";
 import { NodePeers } from "../network/node-peers.ts";
 import type { Fault } from "./fault.ts";
@@ -63,7 +64,7 @@ function acknowledgeAll(
     onClosed: () => undefined,
   });
   const positions = partitions.map(({ topicId, partition, leaderEpoch }): ReplicaPosition => {
-    const place = { topicId, partition, leaderEpoch };
+    const place = { topicId, partition, leaderEpoch, cleaning: noCleaningProgress };
     return { ...place, attachId: 1, logStart: 0, logEnd: 0, durableEnd: 0, lastEpoch: -1 };
   });
   stream.send({ positions, detach: [], creditBytes: 1 << 20 });
@@ -76,7 +77,7 @@ function claimOf({ runs, baseOffset, ...push }: ReplicaPush): ReplicaPosition {
   for (const run of runs) for (const { header } of iterateBatches(run)) end = header.nextOffset;
   const { topicId, partition, leaderEpoch } = push;
   const place = { topicId, partition, leaderEpoch };
-  const ends = { logStart: 0, logEnd: end, durableEnd: end };
+  const ends = { logStart: 0, logEnd: end, durableEnd: end, cleaning: noCleaningProgress };
   return { ...place, attachId: 0, ...ends, lastEpoch: leaderEpoch };
 }
 

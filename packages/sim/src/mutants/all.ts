@@ -132,7 +132,9 @@ import segmentFileNotSynced from "./planted/segment-file-not-synced.ts";
 import snapshotPlaceInAnotherSegment from "./planted/snapshot-place-in-another-segment.ts";
 import staleLeaderAcknowledges from "./planted/stale-leader-acknowledges.ts";
 import tombstoneDroppedAtOnce from "./planted/tombstone-dropped-at-once.ts";
+import tombstoneIgnoresAbsentReplica from "./planted/tombstone-ignores-absent-replica.ts";
 import tombstoneLeavesItsValue from "./planted/tombstone-leaves-its-value.ts";
+import tombstoneRetentionStartsAtAppend from "./planted/tombstone-retention-starts-at-append.ts";
 import truncatesToHighWatermark from "./planted/truncates-to-high-watermark.ts";
 import truncationNotClosed from "./planted/truncation-not-closed.ts";
 import uncleanLeaderElected from "./planted/unclean-leader-elected.ts";
@@ -233,7 +235,9 @@ export const mutants: readonly Mutant[] = [
   cleanerSwapsWithoutTheJournal,
   cleanedSegmentNotSynced,
   tombstoneDroppedAtOnce,
+  tombstoneIgnoresAbsentReplica,
   tombstoneLeavesItsValue,
+  tombstoneRetentionStartsAtAppend,
   cleanerReadsWhatItRemoved,
   recoveryWritesToReplacedSegments,
   recoveryCutsBelowSynced,

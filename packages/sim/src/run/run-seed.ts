@@ -1,4 +1,4 @@
-import { assert, type Millis, type NodeId, type Offset } from "@sordini/base";
+import { assert, type Millis, type NodeId } from "@sordini/base";
 import {
   partitionOf,
   type PartitionRef,
@@ -16,7 +16,7 @@ import { checkLogsAgree, whyNotAtRest } from "../checkers/convergence.ts";
 import { checkProducerState } from "../checkers/producer-state.ts";
 import { TurnChecker } from "../checkers/turn-checker.ts";
 import { judge } from "../checkers/log-history.ts";
-import { dropsTombstones, isCrowded, rackOf } from "../cluster/shape.ts";
+import { isCrowded, rackOf } from "../cluster/shape.ts";
 import { SimCluster } from "../cluster/sim-cluster.ts";
 import { faults } from "../faults/index.ts";
 import { Nemesis } from "../faults/nemesis.ts";
@@ -294,14 +294,8 @@ class Run {
   async #judgeKeys(keyed: KeyedLoad): Promise<void> {
     const state = topicByName(this.#cluster.image, keyedTopic)?.partitions.get(0);
     if (state === undefined || this.#excuses.isUnavailable(state)) return;
-    await this.#ends(keyed.judge(this.#staleEndOf(state)), () => `${keyedTopic} cannot be read`);
+    await this.#ends(keyed.judge(), () => `${keyedTopic} cannot be read`);
   }
-
-  /** Of all topics only the keyed one may lose its tombstones within a run. */
-  readonly #staleEndOf = (ref: PartitionRef): Offset => {
-    const isKeyed = this.#cluster.image.topics.get(ref.topicId)?.name === keyedTopic;
-    return isKeyed && dropsTombstones(this.#scenario.shape) ? this.#replication.staleEndOf(ref) : 0;
-  };
 
   /** Nobody may have read what rotted: now it is found, and mended. */
   async #findRot(): Promise<void> {
@@ -316,7 +310,7 @@ class Run {
     const left = why();
     if (left !== null) throw new InvariantViolation(left.invariant, left.text);
     let outcome: "agree" | "rot" | null = null;
-    const compared = checkLogsAgree(this.#cluster, this.#staleEndOf);
+    const compared = checkLogsAgree(this.#cluster);
     void Promise.all([compared, checkProducerState(this.#cluster)]).then(
       () => (outcome = "agree"),
       (error: unknown) => {

@@ -1,9 +1,10 @@
-import { crc32c, isFailure, type Offset } from "@sordini/base";
+import { crc32c, isFailure, type Millis, type Offset } from "@sordini/base";
 import type { FetchedPartition, PartitionFailure, ProduceSuccess } from "@sordini/broker";
 import { nodeCompression } from "@sordini/compression";
 import { topicByName } from "@sordini/metadata";
 import {
   BatchBuilder,
+  deleteHorizonOf,
   iterateBatches,
   iterateRecords,
   recordBytesOf,
@@ -11,6 +12,7 @@ import {
 } from "@sordini/records";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { type KeyedRecord, whyKeyIsLost, whyKeyIsWrong } from "../checkers/last-values.ts";
+import { type Sighting, TombstoneRetentionChecker } from "../checkers/tombstone-retention.ts";
 import { dropsTombstones } from "../cluster/shape.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { callerNamed, ClusterClient, type Location } from "./cluster-client.ts";
@@ -35,6 +37,7 @@ export class KeyedLoad {
   readonly #acknowledged = new Map<Offset, KeyedRecord>();
   /** Keys of which a tombstone got no answer. */
   readonly #inDoubt = new Set<string>();
+  readonly #retention: TombstoneRetentionChecker;
   #count = 0;
   #isStopped = false;
   /** Of calls that have no answer yet. */
@@ -43,6 +46,7 @@ export class KeyedLoad {
   constructor({ cluster, thinkMs }: { readonly cluster: SimCluster; readonly thinkMs: number }) {
     this.#cluster = cluster;
     this.#thinkMs = thinkMs;
+    this.#retention = new TombstoneRetentionChecker(cluster.shape.tombstoneMs);
     this.#writer = new ClusterClient(cluster);
     this.#reader = new ClusterClient(cluster);
   }
@@ -57,16 +61,13 @@ export class KeyedLoad {
     this.#isStopped = true;
   }
 
-  /**
-   * Reads everything once more, and throws when a key has not what was acknowledged last. Below
-   * `staleEnd` a replica may have missed a tombstone.
-   */
-  async judge(staleEnd: Offset): Promise<void> {
+  /** Reads everything once more, and throws if a key does not have its last acknowledged value. */
+  async judge(): Promise<void> {
     const acknowledged = this.#acknowledged.values();
     const drops = dropsTombstones(this.#cluster.shape);
     const records = await (drops ? this.#readUntilSteady() : this.#readSurely());
     const why = drops
-      ? whyKeyIsWrong(records, acknowledged, { inDoubt: this.#inDoubt, staleEnd })
+      ? whyKeyIsWrong(records, acknowledged, { inDoubt: this.#inDoubt })
       : whyKeyIsLost(records, acknowledged);
     if (why !== null) throw new InvariantViolation("I44", `${keyedTopic}: ${why}`);
     this.#cluster.counts.add("keyed records acknowledged", this.#acknowledged.size);
@@ -103,6 +104,8 @@ export class KeyedLoad {
       "cleanup.policy": "compact",
       "min.cleanable.dirty.ratio": "0.01",
       "delete.retention.ms": `${this.#cluster.shape.tombstoneMs}`,
+      // Short segments let a tombstone be cleaned and expire while a replica is away.
+      ...(dropsTombstones(this.#cluster.shape) ? { "segment.ms": "50" } : {}),
     }).map(([key, value]) => ({ key, value }));
     const { replicationFactor } = this.#cluster.shape;
     const topic = { name: keyedTopic, partitions: 1, replicationFactor, assignments: [], configs };
@@ -167,18 +170,31 @@ export class KeyedLoad {
 
   /** From the first record to the last; null: nobody could say. What was acknowledged is so. */
   async #readThrough(): Promise<readonly KeyedRecord[] | null> {
+    const { process } = this.#reader;
+    const startedMs = process.wallMs();
     const records: KeyedRecord[] = [];
     for (let offset = 0; ; ) {
+      const fetchedAtMs = process.wallMs();
       const fetched = await this.#fetch(offset);
       if (fetched === null) return null;
       for (const run of fetched.runs) {
-        for (const record of recordsOf(run)) {
+        for (const record of recordsOf(run, fetchedAtMs)) {
           if (record.offset >= offset) records.push(this.#checked(record));
+          this.#failRetention(this.#retention.checkSighting(record));
         }
       }
       offset = fetched.nextOffset;
-      if (offset >= fetched.highWatermark) return records;
+      if (offset < fetched.highWatermark) continue;
+      const read = { records, end: offset, tookMs: process.wallMs() - startedMs };
+      this.#failRetention(this.#retention.checkRead(read, this.#acknowledged.values()));
+      return records;
     }
+  }
+
+  /** Retention is measured on the brokers' wall clocks, so a wrong clock may shorten it. */
+  #failRetention(violation: string | null): void {
+    if (violation === null || this.#cluster.world.hasClockFaults) return;
+    throw new InvariantViolation("I44", `${keyedTopic}: ${violation}`);
   }
 
   #checked(record: KeyedRecord): KeyedRecord {
@@ -222,12 +238,14 @@ export class KeyedLoad {
   }
 }
 
-function recordsOf(run: Uint8Array): KeyedRecord[] {
+function recordsOf(run: Uint8Array, fetchedAtMs: Millis): Sighting[] {
   return [...iterateBatches(run)].flatMap((batch) =>
     [...iterateRecords(recordBytesOf(run, batch, unpack), batch.header)].map((record) => ({
       offset: record.offset,
       key: textOf(record.key) ?? "",
       value: textOf(record.value),
+      fetchedAtMs,
+      deleteHorizonMs: deleteHorizonOf(batch.header),
     })),
   );
 }

@@ -149,5 +149,6 @@ export class SimProcess implements Clock, Timers {
     this.#ownMs = this.monotonicMs();
     this.#trueMs = this.#world.nowMs;
     this.#clock = fault;
+    if (fault.rate !== 1 || fault.wallOffsetMs !== 0) this.#world.hasClockFaults = true;
   }
 }

@@ -35,6 +35,8 @@ const tickMs = 1 / 1_024;
 export class World {
   readonly seed: number;
   readonly hash = new RollingHash();
+  /** A clock has been wrong at some time in this run, so timestamps cannot be compared. */
+  hasClockFaults = false;
   readonly #options: WorldOptions;
   readonly #queue = new EventQueue<WorldEvent>();
   readonly #turns = new Turns();

@@ -4,7 +4,7 @@ import { type KeyedRecord, whyKeyIsLost, whyKeyIsWrong } from "../../src/checker
 const first: KeyedRecord = { offset: 3, key: "a", value: "1" };
 const second: KeyedRecord = { offset: 5, key: "a", value: "2" };
 const tombstone: KeyedRecord = { offset: 8, key: "a", value: null };
-const certain = { inDoubt: new Set<string>(), staleEnd: 0 };
+const certain = { inDoubt: new Set<string>() };
 
 describe("I44 where tombstones stay", () => {
   it("lets only that go which has a later record", () => {
@@ -24,13 +24,9 @@ describe("I44 where tombstones go", () => {
     expect(whyKeyIsWrong([], [second], { ...certain, inDoubt: new Set(["a"]) })).toBeNull();
   });
 
-  it("sees a value come back, unless a replica may have missed its tombstone", () => {
-    const why = (staleEnd: number) => whyKeyIsWrong([first], [tombstone], { ...certain, staleEnd });
-    expect(why(3)).toBe("a=nothing was acknowledged at 8, and 1 of 3 is back");
-    expect(why(4)).toBeNull();
-  });
-
-  it("excuses no lost value by a missed tombstone", () => {
-    expect(whyKeyIsWrong([first], [second], { ...certain, staleEnd: 9 })).toContain("is gone");
+  it("reports a deleted value that is back", () => {
+    expect(whyKeyIsWrong([first], [tombstone], certain)).toBe(
+      "a=nothing was acknowledged at 8, and 1 of 3 is back",
+    );
   });
 });

@@ -27,7 +27,7 @@ import type {
 import { type CleanedSegment, groupedSegments } from "./dirty-part.ts";
 import { KeyMap } from "./key-map.ts";
 import { SegmentWriter } from "./segment-writer.ts";
-import { type CleaningRules, survivorsOf } from "./survivors.ts";
+import { type CleaningRules, mergeTombstones, noTombstones, survivorsOf } from "./survivors.ts";
 
 /** A segment as a pass sees it. */
 export type PassedSegment = CleanedSegment & Pick<SegmentState, "generation">;
@@ -74,6 +74,7 @@ export class CleaningPass<Segment extends PassedSegment> {
   #interrupt: (() => void) | undefined;
   #readBytes = 0;
   #writtenBytes = 0;
+  #tombstones = noTombstones;
 
   constructor(ports: StoragePorts, log: CleanedLog<Segment>, options: CleaningOptions) {
     this.#ports = ports;
@@ -89,13 +90,13 @@ export class CleaningPass<Segment extends PassedSegment> {
 
   /** Resolves to null if the pass was stopped. Rejects with FileError or LogDamagedError. */
   async run(part: DirtyPart): Promise<CleaningReport | null> {
-    const { mapBytesMax: bytesMax } = this.#options;
+    const { mapBytesMax: bytesMax, tombstoneRemovalEnd } = this.#options;
     // Now: once the keys are read, the topic may be compacted no more.
     const deleteRetentionMs = this.#log.config.compaction?.deleteRetentionMs ?? 0;
     const latest = new KeyMap({ base: part.from, keysMax: part.to - part.from, bytesMax });
     const end = await this.#fill(latest, part);
     const nowMs = this.#ports.clock.wallMs();
-    const rules = { latest, end, nowMs, deleteRetentionMs };
+    const rules = { latest, end, tombstoneRemovalEnd, nowMs, deleteRetentionMs };
     const { segmentBytesMax } = this.#log.config;
     const limits = { end, bytesMax: segmentBytesMax, offsetsMax: segmentOffsetsLimit };
     const groups = this.#isStopped ? [] : groupedSegments(this.#log.segments, limits);
@@ -107,7 +108,14 @@ export class CleaningPass<Segment extends PassedSegment> {
     }
     if (this.#isStopped) return null;
     const [readBytes, writtenBytes] = [this.#readBytes, this.#writtenBytes];
-    return { end, readBytes, writtenBytes, keyCount: latest.size, mapBytes: latest.sizeBytes };
+    return {
+      end,
+      readBytes,
+      writtenBytes,
+      keyCount: latest.size,
+      mapBytes: latest.sizeBytes,
+      tombstones: this.#tombstones,
+    };
   }
 
   /** Up to where the map knows all keys. */
@@ -212,7 +220,8 @@ export class CleaningPass<Segment extends PassedSegment> {
     if (header.recordCount === 0) return isKnown ? whole : null;
     const keys = await this.#keysOf(found);
     if (keys === null) return whole;
-    const { isKept, count, deleteHorizonMs } = survivorsOf(header, keys, rules);
+    const { isKept, count, deleteHorizonMs, tombstones } = survivorsOf(header, keys, rules);
+    this.#tombstones = mergeTombstones(this.#tombstones, tombstones);
     if (count === keys.count && deleteHorizonMs === null) return whole;
     if (count === 0) return isKnown ? emptied(bytes, batch, crc32c) : null;
     const question = { kind: "keep", isKept, deleteHorizonMs } as const;

@@ -23,6 +23,8 @@ export function dirtyPartOf(
     readonly end: Offset;
     readonly nowMs: Millis;
     readonly config: CompactionConfig;
+    /** If true, the result is an empty part instead of null. */
+    readonly isForced?: boolean;
   },
 ): DirtyPart | null {
   const { config, cleanedEnd, end, nowMs } = limits;
@@ -46,12 +48,13 @@ export function dirtyPartOf(
     isOverdue ||= nowMs - segment.createdMs > config.maxLagMs;
   }
   const from = Math.max(cleanedEnd, segments[0]?.baseOffset ?? 0);
-  return dirtyBytes === 0 ? null : { from, to, dirtyBytes, cleanBytes, isOverdue };
+  if (dirtyBytes > 0) return { from, to, dirtyBytes, cleanBytes, isOverdue };
+  return limits.isForced === true ? { from, to: from, dirtyBytes, cleanBytes, isOverdue } : null;
 }
 
 /** The share of the dirty part: how much of what a cleaner reads was not cleaned before. */
 export function dirtyRatioOf({ dirtyBytes, cleanBytes }: DirtyPart): number {
-  return dirtyBytes / (dirtyBytes + cleanBytes);
+  return dirtyBytes === 0 ? 0 : dirtyBytes / (dirtyBytes + cleanBytes);
 }
 
 /**

@@ -1,16 +1,19 @@
 import type { Millis, Offset } from "@sordini/base";
 import { type BatchHeader, deleteHorizonOf, type RecordKeys, recordKinds } from "@sordini/records";
+import type { TombstoneSummary } from "../types.ts";
 import type { KeyMap } from "./key-map.ts";
 
-/** What decides over records. */
+/** What decides which records a pass keeps. */
 export interface CleaningRules {
-  /** The last records of the keys below `end`. */
+  /** The latest offset of each key in the dirty part. */
   readonly latest: Pick<KeyMap, "latest">;
-  /** What stands here or above is not known, and stays. */
+  /** The pass has not read the keys at or above this offset, so those records stay. */
   readonly end: Offset;
+  /** Every replica has cleaned below this offset. Tombstones at or above it stay. */
+  readonly tombstoneRemovalEnd: Offset;
   /** Wall clock. */
   readonly nowMs: Millis;
-  /** How long a tombstone stays at least, so that who reads from the start meets it. */
+  /** The time that a consumer has to get from a record to the tombstone that deletes it. */
   readonly deleteRetentionMs: Millis;
 }
 
@@ -18,15 +21,21 @@ export interface Survivors {
   /** 1 for each record that stays. */
   readonly isKept: Uint8Array;
   readonly count: number;
-  /** When tombstones may go that were met for the first time; null: there are none. */
+  /** The delete horizon to write into the batch; null if the batch needs no new one. */
   readonly deleteHorizonMs: Millis | null;
+  /** The tombstones among the records that stay. */
+  readonly tombstones: TombstoneSummary;
 }
 
+export const noTombstones: TombstoneSummary = { held: null, expiresAtMs: null };
+
 /**
- * Which records of a batch a compacted log keeps: the last one of each key, and a tombstone for a
- * while. Its time begins when a cleaner meets it first, which its batch tells from then on
- * (KIP-534): by its own time it could go before anybody had read it. A record without a key is of
- * no use where the last value of each key is kept, and goes, as in Kafka.
+ * Selects the records of a batch that a compacted log keeps: the latest one of each key, and a
+ * tombstone until its delete horizon (KIP-534). Records without a key are dropped, as in Kafka.
+ *
+ * A tombstone's retention starts when a pass first finds it below the removal end. Until then some
+ * replica may still serve the value that it deletes, and a consumer that reads that value must get
+ * the full retention time to reach the tombstone.
  */
 export function survivorsOf(
   header: BatchHeader,
@@ -34,7 +43,9 @@ export function survivorsOf(
   rules: CleaningRules,
 ): Survivors {
   const horizonMs = deleteHorizonOf(header);
-  const isExpired = horizonMs !== null && rules.nowMs >= horizonMs;
+  const isCleaned = header.nextOffset <= rules.end;
+  const isReleased = isCleaned && header.nextOffset <= rules.tombstoneRemovalEnd;
+  const isExpired = isReleased && horizonMs !== null && rules.nowMs >= horizonMs;
   const isKept = new Uint8Array(keys.count);
   let count = 0;
   let hasTombstone = false;
@@ -49,14 +60,33 @@ export function survivorsOf(
     count += 1;
     hasTombstone ||= kind === recordKinds.tombstone;
   }
-  // What a tombstone beyond the end stands for is still there, and its time has not begun.
-  const isNew = hasTombstone && horizonMs === null && header.nextOffset <= rules.end;
-  return { isKept, count, deleteHorizonMs: isNew ? horizonFor(keys, rules) : null };
+  if (!hasTombstone || !isCleaned) {
+    return { isKept, count, deleteHorizonMs: null, tombstones: noTombstones };
+  }
+  if (!isReleased) {
+    const held = { firstEnd: header.nextOffset, lastEnd: header.nextOffset };
+    return { isKept, count, deleteHorizonMs: null, tombstones: { held, expiresAtMs: null } };
+  }
+  const deleteHorizonMs = horizonMs === null ? horizonFor(keys, rules) : null;
+  const tombstones = { held: null, expiresAtMs: horizonMs ?? deleteHorizonMs };
+  return { isKept, count, deleteHorizonMs, tombstones };
+}
+
+/** Adds the tombstones of the `next` batch to those of the batches `before` it. */
+export function mergeTombstones(
+  before: TombstoneSummary,
+  next: TombstoneSummary,
+): TombstoneSummary {
+  if (next === noTombstones) return before;
+  let held = before.held ?? next.held;
+  if (held !== null && next.held !== null) held = { ...held, lastEnd: next.held.lastEnd };
+  const horizons = [before.expiresAtMs, next.expiresAtMs].filter((each) => each !== null);
+  return { held, expiresAtMs: horizons.length === 0 ? null : Math.min(...horizons) };
 }
 
 /**
- * Null: a batch cannot say it, since it has the times of its records as differences to its horizon,
- * and these would be beyond 2^53. Its tombstones stay, which is what Long.MAX_VALUE asks for.
+ * Returns null if the batch cannot express the horizon: it stores timestamps as differences to the
+ * horizon, and these would exceed 2^53. Its tombstones then stay, as Long.MAX_VALUE intends.
  */
 function horizonFor({ minTimestamp }: RecordKeys, rules: CleaningRules): Millis | null {
   const horizonMs = rules.nowMs + rules.deleteRetentionMs;

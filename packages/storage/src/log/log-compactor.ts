@@ -10,6 +10,7 @@ import type {
   LogConfig,
   ReadRequest,
   ReadResult,
+  TombstoneSummary,
 } from "../types.ts";
 import type { LogContents, SharedByWriters } from "./log-contents.ts";
 import type { LogLifecycle } from "./log-lifecycle.ts";
@@ -22,6 +23,8 @@ export class LogCompactor implements CleanedLog<Segment> {
   readonly #lifecycle: LogLifecycle;
   readonly #contents: LogContents;
   #running: { readonly pass: CleaningPass<Segment>; readonly done: Promise<unknown> } | null = null;
+  /** See `PartitionLog.tombstones`. */
+  tombstones: TombstoneSummary | null = null;
 
   constructor(
     shared: SharedByWriters & StoragePorts,
@@ -33,7 +36,7 @@ export class LogCompactor implements CleanedLog<Segment> {
   }
 
   /** See `PartitionLog.dirtyPart`. */
-  dirtyPart(highWatermark: Offset): DirtyPart | null {
+  dirtyPart(highWatermark: Offset, { isForced }: { readonly isForced: boolean }): DirtyPart | null {
     const { config, cleanedEnd, durableEnd } = this.#contents;
     if (config.compaction === null) return null;
     return dirtyPartOf(this.segments, {
@@ -41,7 +44,14 @@ export class LogCompactor implements CleanedLog<Segment> {
       end: Math.min(highWatermark, durableEnd),
       nowMs: this.#shared.clock.wallMs(),
       config: config.compaction,
+      isForced,
     });
+  }
+
+  /** See `PartitionLog.sealBelow`. */
+  sealBelow(offset: Offset): void {
+    const { segments } = this.#contents;
+    if (segments.active.baseOffset < offset && segments.active.sizeBytes > 0) segments.roll();
   }
 
   /** Cleans `part`. Resolves to null if the pass was stopped or another one is running. */
@@ -68,6 +78,7 @@ export class LogCompactor implements CleanedLog<Segment> {
     const report = await pass.run(part);
     if (report === null) return null;
     this.#contents.cleanedEnd = report.end;
+    this.tombstones = report.tombstones;
     this.#shared.noteDirty(this.#contents);
     return report;
   }

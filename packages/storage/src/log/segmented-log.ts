@@ -20,6 +20,7 @@ import type {
   ReadRequest,
   ReadResult,
   TimedOffset,
+  TombstoneSummary,
 } from "../types.ts";
 import { LogCompactor } from "./log-compactor.ts";
 import { LogContents, type LogContentsOptions } from "./log-contents.ts";
@@ -177,13 +178,21 @@ export class SegmentedLog implements PartitionLog {
     return this.#retention.sealExpired(highWatermark);
   }
 
-  dirtyPart(highWatermark: Offset): DirtyPart | null {
+  get tombstones(): TombstoneSummary | null {
+    return this.#compactor.tombstones;
+  }
+
+  sealBelow(offset: Offset): void {
+    if (this.online && !this.#truncator.isTruncating) this.#compactor.sealBelow(offset);
+  }
+
+  dirtyPart(highWatermark: Offset, { isForced = false } = {}): DirtyPart | null {
     if (!this.online || this.#truncator.isTruncating) return null;
-    return this.#compactor.dirtyPart(highWatermark);
+    return this.#compactor.dirtyPart(highWatermark, { isForced });
   }
 
   async clean(options: CleaningOptions): Promise<CleaningReport | null> {
-    const part = this.dirtyPart(options.highWatermark);
+    const part = this.dirtyPart(options.highWatermark, options);
     return part === null ? null : this.#compactor.clean(part, options);
   }
 

@@ -26,10 +26,6 @@ export class PartitionGhost {
   deletionAsked: Offset = 0;
   /** They were told that nobody has what lies below any more. */
   deletedTo: Offset = 0;
-  /** Below it a cleaner of any replica may have been at work. */
-  cleanableEnd: Offset = 0;
-  /** Below it a replica may have missed a tombstone, since it had to copy what was cleanable. */
-  staleEnd: Offset = 0;
   #highWatermark: Offset = 0;
   #epochs = EpochHistory.empty;
 

@@ -69,11 +69,6 @@ export class ReplicationChecker implements StateChecker {
     return this.#ghosts.get(partitionKey(topicId, partition))?.logStart ?? 0;
   }
 
-  /** Below it a replica may hold a value whose tombstone was gone before it came to copy it. */
-  staleEndOf({ topicId, partition }: PartitionRef): Offset {
-    return this.#ghosts.get(partitionKey(topicId, partition))?.staleEnd ?? 0;
-  }
-
   /** Before a broker hears of it. */
   deletionAsked(ref: PartitionRef, beforeOffset: Offset): void {
     const ghost = this.#ghosts.get(partitionKey(ref.topicId, ref.partition));

@@ -7,7 +7,7 @@ export default {
   edits: [
     {
       file: "packages/storage/src/cleaning/survivors.ts",
-      fragment: "horizonMs !== null && rules.nowMs >= horizonMs",
+      fragment: "isReleased && horizonMs !== null && rules.nowMs >= horizonMs",
       replacement: "true",
     },
   ],

@@ -1,0 +1,121 @@
+import type { Clock, LogSink, Millis, Offset } from "@sordini/base";
+import { laggingCleaners } from "@sordini/replication";
+import type { DirtyPart, PartitionLog, TombstoneSummary } from "@sordini/storage";
+import { tombstoneScanDelayMsMax } from "../limits.ts";
+import { followedOf } from "../replicas/followed.ts";
+import { type Led, ledOf } from "../replicas/led.ts";
+import type { Partition } from "../replicas/partition.ts";
+
+export interface TombstoneSchedulerOptions {
+  readonly clock: Clock;
+  readonly log: LogSink;
+  /** The pause between two rounds of the cleaner. */
+  readonly backoffMs: () => Millis;
+}
+
+interface LogState {
+  /** When the latest pass ended, or when the log was first seen. Monotonic clock. */
+  passedAtMs: Millis;
+  /** The replicas that hold removal back, since when, and whether that has been logged. */
+  lag: { readonly key: string; readonly sinceMs: Millis; isLogged: boolean } | null;
+}
+
+/**
+ * The cleaner's part in coordinated tombstone removal (docs/adr/0029). It shares each replica's
+ * progress, and asks for the passes that tombstones need but the dirty ratio would never trigger.
+ * A log gets at most one such pass per `delete.retention.ms`, because each one reads all of it.
+ */
+export class TombstoneScheduler {
+  readonly #options: TombstoneSchedulerOptions;
+  readonly #logs = new WeakMap<PartitionLog, LogState>();
+
+  constructor(options: TombstoneSchedulerOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Called for each partition in each round of the cleaner. Shares its progress, and returns
+   * the part of the log to clean for the sake of its tombstones, or null. The part may be empty.
+   */
+  poll(partition: Partition): DirtyPart | null {
+    const { log, replica } = partition;
+    const compaction = log?.config.compaction ?? null;
+    if (log === null || compaction === null || partition.isBusy) return null;
+    if (replica.role === "offline") return null;
+    const state = this.#stateOf(log);
+    const retentionMs = compaction.deleteRetentionMs;
+    followedOf(partition)?.reportCleaning();
+    const leader = ledOf(partition);
+    if (leader !== null) {
+      leader.followers.advanceTombstoneBounds(partition.cleaningProgress);
+      this.#logLag(leader, { partition, state, retentionMs });
+    }
+
+    const { tombstones } = log;
+    const pauseMs =
+      tombstones === null ? Math.min(retentionMs, tombstoneScanDelayMsMax) : retentionMs;
+    if (this.#options.clock.monotonicMs() - state.passedAtMs < pauseMs) return null;
+    const { highWatermark, tombstoneBounds } = replica;
+    const { removalEnd, cleaningTarget } = tombstoneBounds;
+    if (highWatermark < log.cleanedEnd) return null; // It has restarted and is not up to date yet.
+    const isBehind = partition.cleaningProgress.cleanedEnd < cleaningTarget;
+    if (isBehind && cleaningTarget <= highWatermark) {
+      // Replicas roll at different offsets, so the target may lie in this one's active segment.
+      log.sealBelow(cleaningTarget);
+      const part = log.dirtyPart(highWatermark);
+      if (part !== null) return part;
+    }
+    const hasWork = tombstones === null ? log.cleanedEnd > 0 : this.#isDue(tombstones, removalEnd);
+    return hasWork ? log.dirtyPart(highWatermark, { isForced: true }) : null;
+  }
+
+  /** Called after each completed pass, whatever triggered it. */
+  onCleaned(log: PartitionLog): void {
+    this.#stateOf(log).passedAtMs = this.#options.clock.monotonicMs();
+  }
+
+  /** Whether a pass would start the retention of a tombstone, or remove one. */
+  #isDue({ held, expiresAtMs }: TombstoneSummary, removalEnd: Offset): boolean {
+    if (held !== null && held.firstEnd <= removalEnd) return true;
+    return removalEnd > 0 && expiresAtMs !== null && expiresAtMs <= this.#options.clock.wallMs();
+  }
+
+  #stateOf(log: PartitionLog): LogState {
+    let state = this.#logs.get(log);
+    if (state === undefined) {
+      state = { passedAtMs: this.#options.clock.monotonicMs(), lag: null };
+      this.#logs.set(log, state);
+    }
+    return state;
+  }
+
+  /** A connected replica is named only after it has had the time to clean by itself. */
+  #logLag(
+    leader: Led,
+    of: { readonly partition: Partition; readonly state: LogState; readonly retentionMs: Millis },
+  ): void {
+    const { partition, state, retentionMs } = of;
+    const { clock, log, backoffMs } = this.#options;
+    const lagging = laggingCleaners(leader.state, partition.cleaningProgress);
+    const disconnected = lagging.filter(({ isConnected }) => !isConnected);
+    const named = disconnected.length > 0 ? disconnected : lagging;
+    const { removalEnd, cleaningTarget } = leader.state.tombstoneBounds;
+    if (named.length === 0) {
+      state.lag = null;
+      return;
+    }
+    const key = JSON.stringify(named);
+    const nowMs = clock.monotonicMs();
+    if (state.lag?.key !== key) state.lag = { key, sinceMs: nowMs, isLogged: false };
+    const graceMs = disconnected.length > 0 ? backoffMs() : 2 * retentionMs + 4 * backoffMs();
+    if (state.lag.isLogged || nowMs - state.lag.sinceMs < graceMs) return;
+    state.lag.isLogged = true;
+    log.warn("Tombstones are kept until every replica has compacted past them", {
+      partition: partition.name,
+      waitingFor: named.map(({ nodeId }) => nodeId),
+      isConnected: disconnected.length === 0,
+      removalEnd,
+      cleaningTarget,
+    });
+  }
+}

@@ -1,0 +1,157 @@
+import { crc32c, type NodeId } from "@sordini/base";
+import { BatchBuilder, iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
+import type { PartitionLog } from "@sordini/storage";
+import { expect, test } from "vitest";
+import { TestCluster } from "./cluster.ts";
+
+const backoffMs = 100;
+const retentionMs = 500;
+/** Long enough for every replica to clean, for the retention to pass, and for the removal. */
+const removalMs = 4 * retentionMs + 10 * backoffMs;
+const warning = "Tombstones are kept until every replica has compacted past them";
+
+/** A compacted partition on all `replicas`. By default a pause of 5 ms starts a new segment. */
+async function start(replicas: readonly NodeId[], more: Readonly<Record<string, string>> = {}) {
+  const cluster = await TestCluster.start(replicas);
+  const resource = { type: "cluster", name: "" } as const;
+  const changes = [{ resource, key: "log.cleaner.backoff.ms", value: `${backoffMs}` }];
+  cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  const configs = {
+    "cleanup.policy": "compact",
+    "segment.ms": "1",
+    "min.cleanable.dirty.ratio": "0.01",
+    "delete.retention.ms": `${retentionMs}`,
+    ...more,
+  };
+  const ref = await cluster.topic("flights", { replicas, configs });
+  const logOf = (id: NodeId) => [...cluster.broker(id).replicas][0]?.log as PartitionLog;
+
+  const write = async (key: string, value: string | null): Promise<void> => {
+    const builder = new BatchBuilder({ bytesMax: 1 << 20 });
+    builder.append({ key, value }, 1000);
+    const leader = cluster.at(cluster.state(ref).leader);
+    const { answers } = leader.sendBatches(ref, builder.build({ crc32c }));
+    await cluster.time.until(() => answers.length > 0);
+    expect(answers[0]).not.toHaveProperty("error");
+    await cluster.time.advance(5);
+  };
+
+  /** Every `key=value` in a replica's log. */
+  const contents = async (id: NodeId): Promise<string[]> => {
+    const log = logOf(id);
+    const found: string[] = [];
+    const text = (bytes: Uint8Array | null) => bytes && new TextDecoder().decode(bytes);
+    for (let offset = log.logStart; offset < log.logEnd; ) {
+      const read = await log.read({ offset, bytesMax: 1 << 20, end: log.logEnd });
+      for (const run of read.runs) {
+        for (const batch of iterateBatches(run)) {
+          for (const { key, value } of iterateRecords(recordBytesOf(run, batch), batch.header)) {
+            found.push(`${text(key)}=${text(value)}`);
+          }
+        }
+      }
+      offset = read.nextOffset;
+    }
+    return found;
+  };
+
+  const rejoin = async (id: NodeId): Promise<void> => {
+    await cluster.startBroker(id);
+    await cluster.time.until(() => cluster.state(ref).isr.includes(id));
+  };
+  return { cluster, ref, logOf, write, contents, rejoin };
+}
+
+/** Broker 3 has `gone=old` and is down. The others have the tombstone in a sealed segment. */
+async function startWithAbsentReplica() {
+  const started = await start([1, 2, 3]);
+  await started.write("gone", "old");
+  started.cluster.killAndFence(3);
+  await started.write("gone", null);
+  await started.write("other", "1");
+  await started.cluster.time.advance(removalMs);
+  return started;
+}
+
+test("a tombstone stays while a replica is absent, and the leader says which one", async () => {
+  const { cluster, contents, rejoin } = await startWithAbsentReplica();
+  for (const id of [1, 2]) expect(await contents(id)).toEqual(["gone=null", "other=1"]);
+  const warnings = cluster.facts.facts.filter(({ fact }) => fact === warning);
+  expect(warnings).toMatchObject([{ fields: { partition: "flights-0", waitingFor: [3] } }]);
+
+  await rejoin(3);
+  await cluster.time.advance(removalMs);
+  for (const id of [1, 2, 3]) expect(await contents(id)).toEqual(["other=1"]);
+});
+
+test("a new leader, and a restarted one, also wait for the absent replica", async () => {
+  const { cluster, ref, contents, rejoin } = await startWithAbsentReplica();
+  for (const id of [1, 2]) {
+    await cluster.shutdown(id);
+    await rejoin(id);
+    expect(cluster.state(ref).leader).not.toBe(id);
+    await cluster.time.advance(removalMs);
+    expect(await contents(id)).toEqual(["gone=null", "other=1"]);
+  }
+  await rejoin(3);
+  await cluster.time.advance(removalMs);
+  for (const id of [1, 2, 3]) expect(await contents(id)).toEqual(["other=1"]);
+});
+
+test("the retention starts when the last replica has removed the value", async () => {
+  const { cluster, logOf, contents, rejoin } = await startWithAbsentReplica();
+  await rejoin(3);
+  await cluster.time.until(() => logOf(3).cleanedEnd >= 2);
+  await cluster.time.advance(retentionMs - 1);
+  for (const id of [1, 2, 3]) expect(await contents(id)).toEqual(["gone=null", "other=1"]);
+});
+
+test("a replica that has the tombstone in its active segment rolls it", async () => {
+  const { cluster, write, contents, rejoin } = await start([1, 2], { "segment.ms": "60000" });
+  cluster.killAndFence(2);
+  await write("gone", "old");
+  await write("gone", null);
+  await cluster.time.standStill(61_000);
+  await cluster.time.advance(2_000);
+  await write("other", "1");
+  await rejoin(2); // It copies everything into one segment, and the partition is idle from now on.
+  await cluster.time.advance(removalMs);
+  for (const id of [1, 2]) expect(await contents(id)).toEqual(["other=1"]);
+
+  // The new active segment is empty, so no file exists for it. Recovery must cope with that.
+  cluster.losePower(2);
+  cluster.controller.fence(2);
+  await rejoin(2);
+  await write("other", "2");
+  await cluster.shutdown(2);
+  await rejoin(2);
+  expect((await contents(2)).at(-1)).toBe("other=2");
+});
+
+test("a replica that is rebuilt from empty has to clean again", async () => {
+  const { cluster, write, contents, rejoin, logOf } = await startWithAbsentReplica();
+  expect(logOf(2).cleanedEnd).toBe(2);
+  cluster.killAndFence(2);
+  cluster.disks.delete(2);
+  await rejoin(2);
+  cluster.killAndFence(2); // It has attached with an empty log and has not cleaned since.
+  await rejoin(3);
+  await write("other", "2");
+  await cluster.time.advance(removalMs);
+  expect(await contents(1)).toContain("gone=null");
+});
+
+test("an idle log drops its tombstones after a restart, then is left alone", async () => {
+  const { cluster, logOf, write, contents, rejoin } = await start([1]);
+  await write("gone", null);
+  await write("other", "1");
+  await cluster.time.until(() => logOf(1).cleanedEnd > 0);
+  await cluster.shutdown(1);
+  await rejoin(1);
+  await cluster.time.advance(removalMs);
+  expect(await contents(1)).toEqual(["other=1"]);
+  const passes = () => cluster.facts.facts.filter(({ fact }) => fact === "cleaned a log").length;
+  const before = passes();
+  await cluster.time.advance(removalMs);
+  expect(passes()).toBe(before);
+});

@@ -1,0 +1,52 @@
+import type { NodeId, Offset } from "@sordini/base";
+import type { CleaningProgress, FollowerProgress, Leader, TombstoneBounds } from "./types.ts";
+
+// Coordinated tombstone removal (docs/adr/0029). A tombstone may go only when no replica has an
+// older record of its key any more, which is certain once every replica has cleaned past it.
+//
+// The bounds belong to one leader epoch. An unclean election can reuse offsets, so a new leader
+// starts at 0 and counts only the reports of followers whose logs are prefixes of its own.
+
+export const noTombstoneBounds: TombstoneBounds = { removalEnd: 0, cleaningTarget: 0 };
+
+export const noCleaningProgress: CleaningProgress = { cleanedEnd: 0, heldTombstoneEnd: 0 };
+
+/**
+ * Recomputes the bounds from the leader's `own` progress and the latest reports of all assigned
+ * followers, whether or not they are in the ISR or alive. Returns true if a bound rose.
+ *
+ * The removal end does not fall when a follower is rebuilt from empty: the records that tombstones
+ * below it deleted no longer exist anywhere, so the follower cannot copy them.
+ */
+export function advanceTombstoneBounds(leader: Leader, own: CleaningProgress): boolean {
+  const all = [own, ...leader.followers.map(({ cleaning }) => cleaning)];
+  const cleanedByAll = Math.min(...all.map(({ cleanedEnd }) => cleanedEnd));
+  const heldByAny = Math.max(...all.map(({ heldTombstoneEnd }) => heldTombstoneEnd));
+  const before = leader.tombstoneBounds;
+  const removalEnd = Math.max(before.removalEnd, cleanedByAll);
+  const cleaningTarget = Math.max(before.cleaningTarget, Math.min(heldByAny, leader.highWatermark));
+  if (removalEnd === before.removalEnd && cleaningTarget === before.cleaningTarget) return false;
+  leader.tombstoneBounds = { removalEnd, cleaningTarget };
+  return true;
+}
+
+/** A replica that has not cleaned as far as the tombstones that another one holds. */
+export interface LaggingCleaner {
+  readonly nodeId: NodeId;
+  /** The latest report in this leader epoch; 0 if there was none. */
+  readonly cleanedEnd: Offset;
+  readonly isConnected: boolean;
+}
+
+/** The replicas that hold tombstone removal back, the leader included. */
+export function laggingCleaners(leader: Leader, own: CleaningProgress): LaggingCleaner[] {
+  const { removalEnd, cleaningTarget } = leader.tombstoneBounds;
+  if (cleaningTarget <= removalEnd) return [];
+  const self = { nodeId: leader.nodeId, cleanedEnd: own.cleanedEnd, isConnected: true };
+  const all = [self, ...leader.followers.map(cleanerOf)];
+  return all.filter(({ cleanedEnd }) => cleanedEnd < cleaningTarget);
+}
+
+function cleanerOf({ nodeId, cleaning, attached }: FollowerProgress): LaggingCleaner {
+  return { nodeId, cleanedEnd: cleaning.cleanedEnd, isConnected: attached };
+}

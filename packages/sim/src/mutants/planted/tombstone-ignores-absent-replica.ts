@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "tombstone-ignores-absent-replica",
+  what: "Tombstones go once the ISR has cleaned them, so an absent replica keeps the value.",
+  breaks: ["I44", "I20"],
+  edits: [
+    {
+      file: "packages/replication/src/tombstone-bounds.ts",
+      fragment: "leader.followers.map(({ cleaning })",
+      replacement: "leader.followers.filter((it) => it.inIsr).map(({ cleaning })",
+    },
+  ],
+} satisfies Mutant;

@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "tombstone-retention-starts-at-append",
+  what: "A tombstone's retention starts at its timestamp, while its value can still be read.",
+  breaks: ["I44"],
+  edits: [
+    {
+      file: "packages/storage/src/cleaning/survivors.ts",
+      fragment: "rules.nowMs + rules.deleteRetentionMs",
+      replacement: "minTimestamp + rules.deleteRetentionMs",
+    },
+  ],
+} satisfies Mutant;
