@@ -62,7 +62,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
     purity: "edge",
     imports: [
       ...[...cores, "coordinators", "compression", "controller", "broker", "rpc"],
-      ...["grpc-listener", "client"],
+      ...["grpc-listener", "kafka-listener", "wire", "client"],
     ],
   },
   chaos: {

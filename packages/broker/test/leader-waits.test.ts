@@ -94,6 +94,21 @@ test("a leader that has not replayed a new topic or partition catches up first",
   expect(cluster.broker(2).awaitLeaders([{ name: "new", partitions: [0] }], call)).toBeNull();
 });
 
+test("a batch that could be appended at once stays behind its caller's waiting one", async () => {
+  const cluster = await TestCluster.start([1]);
+  const ref = await cluster.topic("t");
+  cluster.controller.pauseMetadata(1);
+  cluster.controller.fence(1);
+  await cluster.time.until(() => cluster.state(ref).leader === 1);
+  const client = cluster.at(1);
+  client.send(ref, ["first"], { leaderEpoch: cluster.state(ref).leaderEpoch });
+  client.send(ref, ["second"]);
+  client.send(ref, ["of another caller"], { caller: "other" });
+  cluster.controller.resumeMetadata();
+  await cluster.time.advance(20);
+  expect(await client.read(ref)).toEqual(["of another caller", "first", "second"]);
+});
+
 test("a partition that does not exist is refused after one round trip", async () => {
   const cluster = await TestCluster.start([1]);
   const ref = await cluster.topic("t");

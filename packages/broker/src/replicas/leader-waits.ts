@@ -148,7 +148,7 @@ export class LeaderWaits {
     const isFenced = asked.leaderEpoch !== -1 && asked.leaderEpoch < state.leaderEpoch;
     if (state.leader !== nodeId || isFenced) return null;
     if (partition === undefined) return "log";
-    if (partition.trouble !== null) return null;
+    if (partition.trouble !== null || partition.log?.online === false) return null;
     return partition.log === null || partition.replica.leaderEpoch < state.leaderEpoch
       ? "log"
       : null;

@@ -83,7 +83,7 @@ export interface DiskHarm {
   readonly isLasting: boolean;
 }
 
-/** An invariant is broken. `invariant` is its number, I1 to I47 or L1 to L10. */
+/** An invariant is broken. `invariant` is its number, I1 to I50 or L1 to L10. */
 export class InvariantViolation extends Error {
   override readonly name = "InvariantViolation";
   readonly invariant: string;

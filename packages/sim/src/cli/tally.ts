@@ -4,7 +4,7 @@ import type { SeedResult } from "../run/run-seed.ts";
 /** A seed that broke an invariant. */
 export interface Violation {
   readonly seed: number;
-  /** I1 to I47, L1 to L10, the name of a checker, "crash", "hang" or "determinism". */
+  /** I1 to I50, L1 to L10, the name of a checker, "crash", "hang" or "determinism". */
   readonly invariant: string;
   readonly text: string;
 }

@@ -69,6 +69,8 @@ export interface Shape {
   readonly erratic: boolean;
   /** The bound of the producer state at the start, which then rises in steps; 0: the default. */
   readonly producerEntriesMax: number;
+  /** How many times a client of the Kafka listener pipelines a few requests. */
+  readonly kafkaRounds: number;
 }
 
 /** Of a node, or of the reader with that number. */
@@ -150,6 +152,7 @@ export function drawShape(chance: Chance): Shape {
     erratic: chance.isHit(0.2),
     tombstoneMs: chance.pick([dayMs, dayMs, 100, 0, 300]),
     producerEntriesMax: chance.pick([0, 0, 0, 1, 3]),
+    kafkaRounds: chance.pick([0, 0, 5, 10]),
   };
   return {
     ...drawn,
@@ -182,6 +185,7 @@ export function crowded(shape: Shape): Shape {
     idempotent: 0,
     deleters: 0,
     straggles: false,
+    kafkaRounds: 0,
   };
   const cleaning = { cleanerBackoffMs: 0 };
   const logs = { storage: {}, segmentBytes: 1 << 20, segmentMs: dayMs, retention: keepsAll };

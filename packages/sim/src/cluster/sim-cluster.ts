@@ -82,6 +82,7 @@ export class SimCluster implements ClusterView, Doors {
   /** Of the newest leader that was seen; `commit` as it was then, null since it has grown. */
   #reign: { readonly term: Term; readonly commit: Index | null } = { term: 0, commit: null };
   readonly #reignListeners: ReignListener[] = [];
+  readonly #imageListeners: (() => void)[] = [];
   /** A node whose process ended by itself: the nemesis may start it again. */
   onNodeDied: (node: SimNode) => void = () => undefined;
 
@@ -175,6 +176,11 @@ export class SimCluster implements ClusterView, Doors {
   /** Calls back after each event in which the newest leader got so far. */
   onReign(listener: ReignListener): void {
     this.#reignListeners.push(listener);
+  }
+
+  /** Calls back after each event in which more metadata was committed. */
+  onImage(listener: () => void): void {
+    this.#imageListeners.push(listener);
   }
 
   /** A process that is only a client. */
@@ -287,6 +293,7 @@ export class SimCluster implements ClusterView, Doors {
     this.#imageAt = controller.raft.applied;
     countChanges(this.image, controller.image, this.counts);
     this.image = controller.image;
+    for (const listener of this.#imageListeners) listener();
     const { log, commit } = controller.raft.core;
     this.#committedVoters =
       log.voters.entries.findLast(({ index }) => index <= commit) ?? this.#committedVoters;

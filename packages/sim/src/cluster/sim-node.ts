@@ -27,6 +27,7 @@ import {
 import { Chance } from "../chance.ts";
 import type { NodeView } from "../checkers/cluster-view.ts";
 import type { Doors } from "../network/doors.ts";
+import type { KafkaEndpoint } from "../network/kafka-socket.ts";
 import type { Farewell, Network } from "../network/network.ts";
 import { NodePeers } from "../network/node-peers.ts";
 import { RaftLinks } from "../network/raft-links.ts";
@@ -34,6 +35,7 @@ import { SimProcess } from "../world/sim-process.ts";
 import type { World } from "../world/world.ts";
 import { isCrowded, rackOf, type Shape, staticConfigsOf } from "./shape.ts";
 import { SimInspector } from "./sim-inspector.ts";
+import { openKafkaListener } from "./sim-kafka-listener.ts";
 import { SimDisk } from "./sim-disk.ts";
 import { TouchedLogs } from "./touched-logs.ts";
 
@@ -80,6 +82,9 @@ export class SimNode implements NodeView {
   logDirectory: LogDirectory | null = null;
   /** In a crowd only: what a broker does in one turn. */
   readonly touchedLogs: TouchedLogs | null;
+  /** When the broker's present session with a controller began; Infinity while it has none. */
+  sessionSinceMs = Number.POSITIVE_INFINITY;
+  #kafka: KafkaEndpoint | undefined;
   readonly #host: NodeHost;
 
   constructor(host: NodeHost, nodeId: NodeId, roles: NodeRoles & { readonly chance: Chance }) {
@@ -126,6 +131,17 @@ export class SimNode implements NodeView {
     });
   }
 
+  /** The broker's Kafka listener. As in a real server, it is created for its first client. */
+  kafkaEndpoint(): KafkaEndpoint | undefined {
+    const { process, broker } = this;
+    if (process === null || broker === null) return undefined;
+    if (this.#kafka?.process !== process) {
+      const options = { listener: listenerName, process, broker, log: this.#host.log(this) };
+      this.#kafka = { process, server: openKafkaListener(options) };
+    }
+    return this.#kafka;
+  }
+
   /** SIGKILL. */
   kill(): void {
     this.#end("reset");
@@ -165,6 +181,7 @@ export class SimNode implements NodeView {
     this.process = null;
     this.controller = null;
     this.broker = null;
+    this.sessionSinceMs = Number.POSITIVE_INFINITY;
     this.logDirectory = null;
     process.kill();
     this.#host.network.ended(process, farewell);
@@ -260,6 +277,9 @@ export class SimNode implements NodeView {
         network,
         doors,
         onMetadata: (entries) => onMetadata(this, entries),
+        onSession: (isOpen) => {
+          this.sessionSinceMs = isOpen ? this.#host.world.nowMs : Number.POSITIVE_INFINITY;
+        },
         pushesInFlightMax: shape.pushesInFlightMax,
       }),
       rng: this.#rng("broker"),

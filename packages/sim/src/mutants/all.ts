@@ -1,5 +1,6 @@
 import type { Mutant } from "./mutant.ts";
 import acksAllAnsweredWhenWritten from "./planted/acks-all-answered-when-written.ts";
+import acksOneAnsweredBeforeVisible from "./planted/acks-one-answered-before-visible.ts";
 import appendTimeIsTheProducers from "./planted/append-time-is-the-producers.ts";
 import checkpointOfUnsyncedSegments from "./planted/checkpoint-of-unsynced-segments.ts";
 import checkpointRenameNotSynced from "./planted/checkpoint-rename-not-synced.ts";
@@ -65,9 +66,12 @@ import journalIgnoresSalt from "./planted/journal-ignores-salt.ts";
 import journalReleasedEarly from "./planted/journal-released-early.ts";
 import journalSyncRetried from "./planted/journal-sync-retried.ts";
 import journalSyncSkipped from "./planted/journal-sync-skipped.ts";
+import kafkaRequestsRunConcurrently from "./planted/kafka-requests-run-concurrently.ts";
 import latestOffsetGoesBack from "./planted/latest-offset-goes-back.ts";
 import latestOffsetUncommitted from "./planted/latest-offset-uncommitted.ts";
 import leaderCountsUnsynced from "./planted/leader-counts-unsynced.ts";
+import leaderRefusesWhileItsLogOpens from "./planted/leader-refuses-while-its-log-opens.ts";
+import leaderTrustsStaleMetadata from "./planted/leader-trusts-stale-metadata.ts";
 import logStartForgotten from "./planted/log-start-forgotten.ts";
 import logStartToldBeforeDurable from "./planted/log-start-told-before-durable.ts";
 import memberCommitsPastUnfinished from "./planted/member-commits-past-unfinished.ts";
@@ -80,6 +84,7 @@ import packedBatchBeyondTheLimit from "./planted/packed-batch-beyond-the-limit.t
 import preferredLeaderOutOfSync from "./planted/preferred-leader-out-of-sync.ts";
 import produceBelievesTheHeader from "./planted/produce-believes-the-header.ts";
 import produceOvertakesACheck from "./planted/produce-overtakes-a-check.ts";
+import produceOvertakesAnAdminRequest from "./planted/produce-overtakes-an-admin-request.ts";
 import produceWaitsAcrossLeaderships from "./planted/produce-waits-across-leaderships.ts";
 import producerEpochNotFenced from "./planted/producer-epoch-not-fenced.ts";
 import producerGapNotNoticed from "./planted/producer-gap-not-noticed.ts";
@@ -135,6 +140,7 @@ import tombstoneDroppedAtOnce from "./planted/tombstone-dropped-at-once.ts";
 import tombstoneIgnoresAbsentReplica from "./planted/tombstone-ignores-absent-replica.ts";
 import tombstoneLeavesItsValue from "./planted/tombstone-leaves-its-value.ts";
 import tombstoneRetentionStartsAtAppend from "./planted/tombstone-retention-starts-at-append.ts";
+import topicChangeAnsweredBeforeReplay from "./planted/topic-change-answered-before-replay.ts";
 import truncatesToHighWatermark from "./planted/truncates-to-high-watermark.ts";
 import truncationNotClosed from "./planted/truncation-not-closed.ts";
 import uncleanLeaderElected from "./planted/unclean-leader-elected.ts";
@@ -255,6 +261,12 @@ export const mutants: readonly Mutant[] = [
   sdkNumbersAnewAfterALoss,
   sdkNumbersRetriesAnew,
   consumerKeepsOldOffset,
+  leaderRefusesWhileItsLogOpens,
+  leaderTrustsStaleMetadata,
+  kafkaRequestsRunConcurrently,
+  produceOvertakesAnAdminRequest,
+  acksOneAnsweredBeforeVisible,
+  topicChangeAnsweredBeforeReplay,
   refusedBatchesOvertaken,
   halvedBatchOvertaken,
   memberCommitsPastUnfinished,

@@ -13,7 +13,7 @@ export interface SeedSlice {
 /** How a seed showed that something is wrong. */
 export interface Finding {
   readonly seed: number;
-  /** I1 to I47, L1 to L10, a checker; "crash" when another error ended the run, "hang": nothing. */
+  /** I1 to I50, L1 to L10, a checker; "crash" when another error ended the run, "hang": nothing. */
   readonly caughtBy: string;
   readonly text: string;
 }

@@ -40,6 +40,8 @@ export interface NodePeersOptions {
   readonly doors: Doors;
   /** Entries of the metadata log arrive from a controller. */
   readonly onMetadata: (entries: readonly CommittedEntry[]) => void;
+  /** A controller has accepted the broker's session, or the broker has closed it. */
+  readonly onSession?: (isOpen: boolean) => void;
   /** Pushes on their way on one stream beyond which it says that it is full. */
   readonly pushesInFlightMax: number;
 }
@@ -91,6 +93,7 @@ export class NodePeers implements Peers {
     events: SessionEvents,
   ): ControllerSessionStream {
     let handle: SessionHandle | undefined;
+    let isClosed = false;
     const connection: Connection = this.#connect(controller.nodeId, "controller", {
       host: controller.host,
       what: "session",
@@ -108,7 +111,11 @@ export class NodePeers implements Peers {
         down(() => events.onRejected(redirect));
         connection.close("server");
       },
-      accepted: (accepted) => void down(() => events.onAccepted(accepted)),
+      accepted: (accepted) =>
+        void down(() => {
+          if (!isClosed) this.#options.onSession?.(true);
+          events.onAccepted(accepted);
+        }),
       heartbeatReply: (reply) => void down(() => events.onHeartbeatReply(reply)),
       snapshot: (part) => down(() => events.onSnapshot(part)),
       entries: (entries, highWatermark) =>
@@ -122,7 +129,11 @@ export class NodePeers implements Peers {
     });
     return {
       heartbeat: (heartbeat) => connection.deliver("server", () => handle?.heartbeat(heartbeat)),
-      close: () => connection.close("client"),
+      close: () => {
+        isClosed = true;
+        this.#options.onSession?.(false);
+        connection.close("client");
+      },
     };
   }
 

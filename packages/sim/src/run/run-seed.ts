@@ -24,6 +24,7 @@ import { readThrough } from "../faults/rot.ts";
 import { ClusterClient, type PartitionName } from "../workload/cluster-client.ts";
 import { GroupLoads } from "../workload/groups/group-load.ts";
 import { IdempotentProducer } from "../workload/idempotent-producer.ts";
+import { KafkaLoad } from "../workload/kafka/kafka-load.ts";
 import { KeyedLoad, keyedTopic } from "../workload/keyed-load.ts";
 import { LoadProducer } from "../workload/load-producer.ts";
 import { LoadReader } from "../workload/load-reader.ts";
@@ -108,6 +109,7 @@ class Run {
   readonly #recurring: RecurringLoad | null;
   readonly #deleters: RecordDeletions[];
   readonly #stragglers: Stragglers[];
+  readonly #kafka: KafkaLoad[];
   readonly #groups: GroupLoads;
   /** On a compacted topic, if there is one. */
   readonly #keyed: KeyedLoad[];
@@ -175,6 +177,7 @@ class Run {
     this.#keyed = hasKeyed ? [new KeyedLoad({ cluster: this.#cluster, thinkMs })] : [];
     const mayRot = this.#mayRot;
     this.#stragglers = shape.straggles ? [new Stragglers(this.#cluster, { mayRot })] : [];
+    this.#kafka = shape.kafkaRounds > 0 ? [new KafkaLoad(this.#cluster, this.#recorder)] : [];
   }
 
   #newTurnChecker(): TurnChecker {
@@ -193,6 +196,7 @@ class Run {
       ...clients,
       ...this.#keyed,
       ...this.#stragglers,
+      ...this.#kafka,
     ];
   }
 

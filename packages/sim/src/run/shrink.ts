@@ -112,6 +112,7 @@ type Simplify = (scenario: Scenario) => readonly Scenario[];
 const simplifications: readonly Simplify[] = [
   shorter,
   fewer("sdks", 0),
+  fewer("kafkaRounds", 0),
   fewer("idempotent", 0),
   fewer("producers", 0),
   fewer("readers", 0),
@@ -132,6 +133,7 @@ function shorter(scenario: Scenario): Scenario[] {
 
 type Count =
   | "sdks"
+  | "kafkaRounds"
   | "idempotent"
   | "producers"
   | "readers"

@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "leader-refuses-while-its-log-opens",
+  what: "A leader refuses requests instead of waiting until its log is open.",
+  breaks: ["I48"],
+  edits: [
+    {
+      file: "packages/broker/src/replicas/leader-waits.ts",
+      fragment: "state.leader !== nodeId || isFenced",
+      replacement: "true",
+    },
+  ],
+} satisfies Mutant;
