@@ -51,6 +51,10 @@ export interface BrokerApi {
   produce(request: ProduceRequest, done: ProduceDone): void;
   /** False: grant the producer no further credit until `onceAccepting` calls back. */
   canAccept(caller: Caller): boolean;
+  /**
+   * Never calls back from within the core. Memory is released in the middle of appends, and a
+   * request that a listener started there would overtake the batches being appended (I49).
+   */
   onceAccepting(caller: Caller, callback: () => void): void;
   /** One round of a reader that does not come back. */
   fetch(request: FetchRequest): FetchHandle;

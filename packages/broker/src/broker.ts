@@ -313,7 +313,7 @@ export class Broker implements BrokerApi {
   }
 
   onceAccepting({ address }: Caller, callback: () => void): void {
-    this.#budget.onceRoom(address, callback);
+    this.#budget.onceRoom(address, () => this.#options.timers.soon(callback));
   }
 
   awaitLeaders(topics: readonly RequestedTopic[], call: Call): Promise<void> | null {

@@ -209,6 +209,16 @@ describe("while a large batch is looked into elsewhere", () => {
     ]);
   });
 
+  test("a request that waited for memory does not overtake the batch that frees it", async () => {
+    const { cluster, flights, client } = await slowBroker();
+    const first = client.sendBatches(flights, of("x".repeat(600_000)));
+    expect(cluster.broker(1).canAccept(callerAt("test"))).toBe(false);
+    cluster.broker(1).onceAccepting(callerAt("test"), () => client.sendBatches(flights, of("b")));
+    cluster.inspector.answer();
+    await cluster.time.until(() => first.answers.length > 0);
+    expect(first.answers).toMatchObject([{ baseOffset: 0 }]);
+  });
+
   test("what others send to the same partition does not wait", async () => {
     const { cluster, flights, client } = await slowBroker();
     const first = client.sendBatches(flights, of(large));

@@ -124,7 +124,6 @@ export class ProducePath {
     this.#waits.wait(asked, { caller, timeoutMs }, () => {
       const leftMs = Math.max(0, deadlineMs - this.#clock.monotonicMs());
       const why = this.#append(asked, index, { ...request, timeoutMs: leftMs });
-      // Releasing may start the caller's next request, which must not overtake this one.
       this.#budget.release(caller, heldBytes);
       if (why !== null) done(index, why);
     });

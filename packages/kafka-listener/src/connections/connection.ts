@@ -63,7 +63,7 @@ export interface ConnectionOptions {
   readonly requestBytesMax: number;
   readonly serve: Serve;
   readonly isProduce: (frame: Uint8Array) => boolean;
-  /** Calls back once the core takes more of this client; at once where it does. */
+  /** Calls back once the core takes more of this client. */
   readonly onceAccepting: (callback: () => void) => void;
   readonly canAccept: () => boolean;
   /** Hears when it has no request any more (true) or has one again; it has none at first. */
