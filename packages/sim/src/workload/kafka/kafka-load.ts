@@ -18,7 +18,7 @@ const socketTimeoutMs = 4_000;
  * runs `shape.kafkaRounds` rounds, which bounds its cost.
  *
  * It owns one topic at a time. When the outcome of a request for that topic is unknown, it may
- * still take effect later, so the client leaves the topic to the final readers and takes a new name.
+ * still take effect later, so the client leaves it to the final readers and takes a new name.
  */
 export class KafkaLoad extends LoadLoop {
   readonly #cluster: SimCluster;
@@ -143,7 +143,7 @@ export class KafkaLoad extends LoadLoop {
   }
 
   /**
-   * Queues the deletion of the client's topic, the creation of `topic`, and sometimes a Metadata request.
+   * Queues DeleteTopics for the present topic, CreateTopics for `topic`, and sometimes Metadata.
    * Resolves to the id of the new topic, or to null if either outcome is not certain.
    */
   async #replace(
