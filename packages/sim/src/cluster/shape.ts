@@ -5,7 +5,7 @@ import { defaultRaftOptions, type RaftOptions } from "@sordini/raft";
 import type { Durability, LogConfig, StorageLimits } from "@sordini/storage";
 import type { Chance } from "../chance.ts";
 import type { NetworkConfig } from "../network/network.ts";
-import type { SyncMs } from "./sim-disk.ts";
+import { instantIo, type IoMs, type SyncMs } from "./sim-disk.ts";
 
 /** Of members of consumer groups. */
 export const sessionMs: Millis = 1_500;
@@ -35,6 +35,7 @@ export interface Shape {
   readonly raftLoss: number;
   readonly pushesInFlightMax: number;
   readonly syncMs: SyncMs;
+  readonly ioMs: IoMs;
   readonly producers: number;
   readonly readers: number;
   /** Services that use the SDK, which repeats what got no answer. */
@@ -153,6 +154,7 @@ export function drawShape(chance: Chance): Shape {
     tombstoneMs: chance.pick([dayMs, dayMs, 100, 0, 300]),
     producerEntriesMax: chance.pick([0, 0, 0, 1, 3]),
     kafkaRounds: chance.pick([0, 0, 5, 10]),
+    ioMs: drawIo(chance),
   };
   return {
     ...drawn,
@@ -202,6 +204,7 @@ export function crowded(shape: Shape): Shape {
     raft: defaultRaftOptions,
     raftLoss: 0,
     syncMs: { min: 0.1, max: 0.5, spike: 20, spikeProbability: 0.01 },
+    ioMs: instantIo,
     network: {
       latencyMs: { min: 0.05, max: 0.3 },
       ...{ spikeMs: 5, spikeProbability: 0.002, abortMs: { min: 200, max: 500 } },
@@ -215,8 +218,8 @@ export function crowded(shape: Shape): Shape {
  * A vote takes two messages and two syncs: with timeouts shorter than that nobody is ever elected,
  * and Raft does not promise it (section 5.6; seed 10450).
  */
-function timeToElect({ raft, network, syncMs }: Shape): RaftOptions["electionTimeoutMs"] {
-  const voteMs = 2 * (network.latencyMs.max + syncMs.max);
+function timeToElect({ raft, network, syncMs, ioMs }: Shape): RaftOptions["electionTimeoutMs"] {
+  const voteMs = 2 * (network.latencyMs.max + syncMs.max + ioMs.max);
   const min = Math.max(raft.electionTimeoutMs.min, voteMs);
   return { min, max: 2 * min };
 }
@@ -309,6 +312,15 @@ function drawSync(chance: Chance): SyncMs {
     ]),
     spike: chance.pick([20, 100, 400]),
     spikeProbability: chance.pick([0, 0.01, 0.1]),
+  };
+}
+
+function drawIo(chance: Chance): IoMs {
+  return {
+    probability: chance.pick([0, 0.1, 0.5, 1]),
+    max: chance.pick([0.1, 0.1, 1, 5]),
+    spike: chance.pick([20, 100, 400]),
+    spikeProbability: chance.pick([0, 0.002, 0.02]),
   };
 }
 

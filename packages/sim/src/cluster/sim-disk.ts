@@ -11,6 +11,7 @@ import {
   MemoryKeyValueStorePlace,
 } from "@sordini/storage/testing";
 import type { Chance } from "../chance.ts";
+import { LogDirectoryUsers } from "../checkers/log-directory-users.ts";
 import type { SimProcess } from "../world/sim-process.ts";
 
 /** What the next fitting operation shall meet. */
@@ -33,6 +34,35 @@ export interface SyncMs {
   readonly spikeProbability: number;
 }
 
+/** How long opens, reads, writes, truncations and listings take. */
+export interface IoMs {
+  /** The share of them that takes time at all. The others end within the current event. */
+  readonly probability: number;
+  readonly max: Millis;
+  /** How long one of those takes now and then, while all others overtake it. */
+  readonly spike: Millis;
+  readonly spikeProbability: number;
+}
+
+/** A disk on which only syncs, renames and removals take time. */
+export const instantIo: IoMs = { probability: 0, max: 0, spike: 0, spikeProbability: 0 };
+
+/** One operation that is to take very long. */
+export interface Hold {
+  readonly matches: (operation: FileOperation) => boolean;
+  readonly forMs: Millis;
+  /** Is called when the operation begins. */
+  readonly onHeld: (operation: FileOperation) => void;
+}
+
+const io: ReadonlySet<FileOperation["kind"]> = new Set([
+  "open",
+  "read",
+  "write",
+  "truncate",
+  "list",
+]);
+
 const slow: ReadonlySet<FileOperation["kind"]> = new Set([
   "sync",
   "syncDirectory",
@@ -49,6 +79,9 @@ export class SimDisk {
   place: MemoryKeyValueStorePlace;
   readonly #chance: Chance;
   #syncMs: SyncMs;
+  #ioMs: IoMs;
+  #hold: Hold | null = null;
+  #users = new LogDirectoryUsers();
   #process: SimProcess | null = null;
   #errors: DiskError[] = [];
   #ambush: { readonly synced: RegExp; readonly error: DiskError } | null = null;
@@ -59,15 +92,17 @@ export class SimDisk {
   /** Errors that this process met so far: it may end, and nobody may blame it. */
   errorsMet = 0;
 
-  constructor(chance: Chance, syncMs: SyncMs) {
+  constructor(chance: Chance, syncMs: SyncMs, ioMs: IoMs = instantIo) {
     this.#chance = chance;
     this.#syncMs = syncMs;
+    this.#ioMs = ioMs;
     this.place = this.#newPlace();
   }
 
   /** A process starts to use the disk. */
   attach(process: SimProcess): void {
     this.#process = process;
+    this.#users = new LogDirectoryUsers();
     this.errorsMet = 0;
     this.#stalledUntilMs = 0;
     this.isFull = this.#isFull;
@@ -106,6 +141,11 @@ export class SimDisk {
     this.#ambush = { synced, error };
   }
 
+  /** Delays the next operation that matches, also one of a later process. */
+  holdNext(hold: Hold): void {
+    this.#hold = hold;
+  }
+
   set isFull(full: boolean) {
     this.#isFull = full;
     this.files.free = full ? 0 : Number.MAX_SAFE_INTEGER;
@@ -134,19 +174,38 @@ export class SimDisk {
     this.#openRefusal = null;
     this.#stalledUntilMs = 0;
     this.#syncMs = { ...this.#syncMs, spikeProbability: 0 };
+    this.#ioMs = { ...this.#ioMs, spikeProbability: 0 };
+    this.#hold = null;
   }
 
-  #gate({ kind, path }: FileOperation): void | Promise<void> {
+  #gate(operation: FileOperation): void | Promise<void> {
+    const { kind, path } = operation;
     const process = this.#process;
     if (process === null) return;
+    this.#users.check(operation);
     this.#checkErrors(kind, path);
-    if (!slow.has(kind) && !this.#isStalled(process)) return;
-    return process.sleep(this.#delayMs(process)).then(() => {
+    const latencyMs = this.#latencyMs(operation, process);
+    if (latencyMs === null) return;
+    return this.#users.track(operation, process.sleep(latencyMs)).then(() => {
       this.#checkErrors(kind, path);
       if (kind !== "sync" || this.#ambush?.synced.test(path) !== true) return;
       this.failNext(this.#ambush.error);
       this.#ambush = null;
     });
+  }
+
+  /** Returns how long the operation takes, or null if it ends at once. */
+  #latencyMs(operation: FileOperation, process: SimProcess): Millis | null {
+    const hold = this.#hold;
+    if (hold?.matches(operation) === true) {
+      this.#hold = null;
+      hold.onHeld(operation);
+      return hold.forMs;
+    }
+    if (slow.has(operation.kind) || this.#isStalled(process)) return this.#delayMs(process);
+    const { probability, max, spike, spikeProbability } = this.#ioMs;
+    if (!io.has(operation.kind) || !this.#chance.isHit(probability)) return null;
+    return this.#chance.isHit(spikeProbability) ? spike : this.#chance.within(0, max);
   }
 
   #checkErrors(kind: FileOperation["kind"], path: string): void {

@@ -91,7 +91,7 @@ export class SimNode implements NodeView {
     this.#host = host;
     this.nodeId = nodeId;
     this.roles = roles;
-    this.disk = new SimDisk(roles.chance, host.shape.syncMs);
+    this.disk = new SimDisk(roles.chance, host.shape.syncMs, host.shape.ioMs);
     const isInTurn = () => host.world.isInTurn;
     this.touchedLogs = isCrowded(host.shape) ? new TouchedLogs(isInTurn) : null;
   }

@@ -1,9 +1,16 @@
-import { shuffled } from "@sordini/base";
+import { type Millis, shuffled } from "@sordini/base";
 import { defaultLimits, type PartitionLog, storageErrorOr } from "@sordini/storage";
-import { readCheckpoint, type ScannedGroup, scanJournal } from "@sordini/storage/testing";
+import {
+  type FileOperation,
+  readCheckpoint,
+  type ScannedGroup,
+  scanJournal,
+} from "@sordini/storage/testing";
 import type { Chance } from "../chance.ts";
 import { logDirectory, type SimNode } from "../cluster/sim-node.ts";
 import type { Fault } from "./fault.ts";
+import type { Nemesis } from "./nemesis.ts";
+import { type BitFlip, drawBitFlip, logPathOf } from "./segment-bits.ts";
 
 /**
  * F15: machines lose power, and when they come back a bit is wrong in a group of the journal that
@@ -43,30 +50,75 @@ export const silentRot: Fault = {
     const nodes = cluster.nodes().filter((node) => budget.allowsLogs(node));
     if (nodes.length === 0) return null;
     const node = chance.pick(nodes);
-    const isWritten = (path: string) => node.disk.files.bytesOf(path).length > 0;
-    const paths = node.disk.files.paths().filter((path) => isSegment(path) && isWritten(path));
-    if (paths.length === 0) return null;
+    const flip = drawBitFlip(node, chance);
+    if (flip === null) return null;
     const downMs = nemesis.pickDownMs(chance);
     cluster.kill(node);
-    const path = chance.pick(paths);
-    const { files } = node.disk;
-    const bytes = files.bytesOf(path);
-    const at = chance.between(0, bytes.length - 1);
-    const wrong = (bytes[at] as number) ^ (1 << chance.between(0, 7));
-    bytes[at] = wrong;
-    files.plant(path, bytes);
-    budget.spendByte(node, { path, at, wrong });
     nemesis.startLater(node, downMs);
-    nemesis.later(downMs + chance.pick([50, 300, 1_500]), `n${node.nodeId} is read through`, () => {
-      void readThrough(node);
-    });
-    return `n${node.nodeId}, ${path}, byte ${at}`;
+    return corrupt(nemesis, node, { flip, readAfterMs: downMs + chance.pick([50, 300, 1_500]) });
   },
 };
 
-/** Of a log that is in its place: not of one that was moved aside. */
-function isSegment(path: string): boolean {
-  return /^\/logs\/[\w-]{22}-\d+\/\d{20}\.log$/.test(path);
+/** F15: a bit of a segment flips while the broker runs, and may be reading or cleaning it. */
+export const liveRot: Fault = {
+  name: "live rot",
+  weight: 3,
+  inject(nemesis, chance) {
+    const nodes = nemesis.cluster.nodes().filter((node) => nemesis.budget.allowsLogs(node));
+    if (nodes.length === 0) return null;
+    const node = chance.pick(nodes);
+    const flip = drawBitFlip(node, chance);
+    if (flip === null) return null;
+    return corrupt(nemesis, node, { flip, readAfterMs: chance.pick([0, 50, 300, 1_500]) });
+  },
+};
+
+/**
+ * F10, F15: one file operation of a log's job takes very long, and meanwhile the log turns out to
+ * be corrupt. The broker then wants to replace a log whose job is still running (docs/adr/0028).
+ */
+export const slowJobAndRot: Fault = {
+  name: "slow job and rot",
+  weight: 3,
+  inject(nemesis, chance) {
+    const nodes = nemesis.cluster.nodes().filter(({ roles }) => roles.broker);
+    if (nodes.length === 0) return null;
+    const node = chance.pick(nodes);
+    const forMs = chance.pick([300, 1_500, 3_000]);
+    const corruptLogOf = ({ path }: FileOperation): void => {
+      if (!node.isRunning || !nemesis.budget.allowsLogs(node)) return;
+      const flip = drawBitFlip(node, chance, logPathOf(path));
+      if (flip === null) return;
+      nemesis.cluster.world.note(`ROT ${corrupt(nemesis, node, { flip, readAfterMs: 0 })}`);
+    };
+    const onHeld = (held: FileOperation) => nemesis.later(0, "rot", () => corruptLogOf(held));
+    node.disk.holdNext({ matches: isOfJob, forMs, onHeld });
+    // Other jobs are rare in most clusters, so a read is often started to be the one that is held.
+    if (chance.isHit(0.5)) node.process?.run(() => void readThrough(node));
+    return `n${node.nodeId} for ${forMs} ms`;
+  },
+};
+
+/** Leaves out what the group commit does to a segment, because that would stall every log. */
+function isOfJob({ kind, path }: FileOperation): boolean {
+  if (logPathOf(path) === undefined) return false;
+  const isAppendedTo = /\/\d{20}\.log$/.test(path);
+  return !isAppendedTo || kind === "read" || kind === "remove" || kind === "truncate";
+}
+
+/** Flips the bit, has the node's logs read later, and describes the fault. */
+function corrupt(
+  nemesis: Nemesis,
+  node: SimNode,
+  { flip, readAfterMs }: { readonly flip: BitFlip; readonly readAfterMs: Millis },
+): string {
+  const { path, position, value } = flip;
+  node.disk.files.corrupt(path, flip);
+  nemesis.budget.spendByte(node, { path, at: position, wrong: value });
+  nemesis.later(readAfterMs, `n${node.nodeId} is read through`, () => {
+    node.process?.run(() => void readThrough(node));
+  });
+  return `n${node.nodeId}, ${path}, byte ${position}`;
 }
 
 /** Reads all that the node's logs hold, as far as it is sound. */
@@ -80,9 +132,9 @@ async function readLog(log: PartitionLog): Promise<void> {
   let offset = log.logStart;
   while (log.online && offset < log.logEnd) {
     const { nextOffset } = await log.read({ offset, bytesMax: 1 << 20, end: log.logEnd });
-    if (nextOffset > offset) offset = nextOffset;
-    else if (offset < log.logStart) offset = log.logStart;
-    else return; // it was cut meanwhile
+    const next = Math.max(nextOffset, log.logStart);
+    if (next <= offset) return; // The log was truncated meanwhile.
+    offset = next;
   }
 }
 

@@ -72,6 +72,7 @@ import latestOffsetUncommitted from "./planted/latest-offset-uncommitted.ts";
 import leaderCountsUnsynced from "./planted/leader-counts-unsynced.ts";
 import leaderRefusesWhileItsLogOpens from "./planted/leader-refuses-while-its-log-opens.ts";
 import leaderTrustsStaleMetadata from "./planted/leader-trusts-stale-metadata.ts";
+import logClosesBeforeItsJobsEnd from "./planted/log-closes-before-its-jobs-end.ts";
 import logStartForgotten from "./planted/log-start-forgotten.ts";
 import logStartToldBeforeDurable from "./planted/log-start-told-before-durable.ts";
 import memberCommitsPastUnfinished from "./planted/member-commits-past-unfinished.ts";
@@ -251,6 +252,7 @@ export const mutants: readonly Mutant[] = [
   restsNotSynced,
   epochHistoryNotSynced,
   truncationNotClosed,
+  logClosesBeforeItsJobsEnd,
   logStartForgotten,
   logStartToldBeforeDurable,
   deletionAboveHighWatermark,

@@ -2,7 +2,7 @@ import { assert } from "@sordini/base";
 import { FileError, KeyValueStoreError, readWhole, withFile } from "@sordini/storage";
 import { describe, expect, test } from "vitest";
 import { Chance } from "../../src/chance.ts";
-import { SimDisk } from "../../src/cluster/sim-disk.ts";
+import { instantIo, SimDisk } from "../../src/cluster/sim-disk.ts";
 import { SimProcess } from "../../src/world/sim-process.ts";
 import { World } from "../../src/world/world.ts";
 
@@ -15,9 +15,9 @@ class Machine {
   readonly disk: SimDisk;
   process: SimProcess;
 
-  constructor(seed: number) {
+  constructor(seed: number, ioMs = instantIo) {
     this.world = new World({ seed });
-    this.disk = new SimDisk(new Chance(seed), sync);
+    this.disk = new SimDisk(new Chance(seed), sync, ioMs);
     this.process = this.start();
   }
 
@@ -84,6 +84,26 @@ class Machine {
     return keys;
   }
 }
+
+describe("latency", () => {
+  test("delays opens, writes and reads", async () => {
+    const machine = new Machine(1, { probability: 1, max: 0, spike: 10, spikeProbability: 1 });
+    expect(await machine.outcome(machine.writing(7))).toMatchObject({ afterMs: 20 });
+    const reading = readWhole(machine.disk.files, path);
+    expect(await machine.outcome(reading)).toEqual({ value: Uint8Array.of(7), afterMs: 20 });
+  });
+
+  test("reveals a log directory that is removed during an operation on it", async () => {
+    const machine = new Machine(1);
+    const { files } = machine.disk;
+    const directory = `/logs/${"A".repeat(22)}-0`;
+    machine.disk.holdNext({ matches: () => true, forMs: 100, onHeld: () => undefined });
+    const listing = files.list(directory);
+    await expect(files.remove(directory)).rejects.toThrow("NoJobOutlivesItsLog");
+    expect(await machine.outcome(listing)).toMatchObject({ afterMs: 100 });
+    await machine.mustDo(files.remove(directory));
+  });
+});
 
 describe("a disk error", () => {
   test("meets the next operation of its kind, once, and is counted", async () => {

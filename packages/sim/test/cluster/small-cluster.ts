@@ -2,6 +2,7 @@ import { topicByName } from "@sordini/metadata";
 import { Chance } from "../../src/chance.ts";
 import { drawShape, type Shape } from "../../src/cluster/shape.ts";
 import { SimCluster } from "../../src/cluster/sim-cluster.ts";
+import { instantIo } from "../../src/cluster/sim-disk.ts";
 import { lastingTopic, Topics } from "../../src/workload/topics.ts";
 import { World } from "../../src/world/world.ts";
 
@@ -10,6 +11,7 @@ const calm: Partial<Shape> = {
   ...{ controllers: 3, spareControllers: 0, brokers: 3, combined: false },
   ...{ replicationFactor: 3, minInsync: 1, partitions: 1, durability: "fsync", raftLoss: 0 },
   syncMs: { min: 0.1, max: 0.5, spike: 0, spikeProbability: 0 },
+  ioMs: instantIo,
 };
 
 /** A cluster of the production code that no checker watches, for tests of what looks at one. */

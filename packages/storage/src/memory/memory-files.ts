@@ -75,6 +75,11 @@ export class MemoryFiles implements Files {
     parent.sync();
   }
 
+  /** Changes one byte of a file in place, so that those who have it open see the change too. */
+  corrupt(path: string, byte: { readonly position: number; readonly value: number }): void {
+    this.#inode(path).corrupt(byte.position, byte.value);
+  }
+
   /** Removes a file, durably. */
   unlink(path: string): void {
     const { parent, name } = this.#parentOf(path);

@@ -43,6 +43,12 @@ export class MemoryInode {
     return this.#bytes.slice(position, Math.min(position + length, this.#sizeBytes));
   }
 
+  /** Changes a byte without a write, as a failing device or memory module does. */
+  corrupt(position: number, value: number): void {
+    assert(position < this.#sizeBytes, `byte ${position} of a file of ${this.#sizeBytes}`);
+    this.#bytes[position] = value;
+  }
+
   truncate(sizeBytes: number): void {
     this.#remember(sizeBytes, this.#sizeBytes);
     this.#grow(sizeBytes);
