@@ -31,7 +31,6 @@ export interface RaftState {
  */
 export function createRaft(start: RaftStart): RaftState {
   const { recovered, options } = start;
-  assert(start.bootstrapVoters.length > 0, "the configuration names at least one voter");
   assert(options.heartbeatMs < options.electionTimeoutMs.min, "heartbeats outpace elections");
   assert(options.electionTimeoutMs.min < options.electionTimeoutMs.max, "elections need jitter");
   const log = createRaftLog(start);

@@ -460,6 +460,7 @@ export interface RaftStart {
   /**
    * The configured controllers. They are the voter set until the log holds one, and must be the
    * same on every node of a new cluster. Give directory ids where they are known, null where not.
+   * A node that is not among them never starts a cluster. Empty if only the log names the voters.
    */
   readonly bootstrapVoters: readonly Voter[];
   readonly recovered: Recovered;

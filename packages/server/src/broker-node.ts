@@ -200,7 +200,7 @@ function createBroker(
         advertised === null ? [] : [{ listener: name, ...advertised }],
       ),
       replicationListener,
-      controllers: config.voters,
+      controllers: controllersOf(config),
       staticConfigs: config.settings,
       replicaLagMsMax: config.number("replica.lag.time.max.ms"),
       produceInFlightBytesMax: config.number("sordini.produce.in.flight.bytes"),
@@ -225,6 +225,12 @@ function createBroker(
     },
     onFencing,
   });
+}
+
+/** Discovered controllers never include this node's own, which may be the only one that runs. */
+function controllersOf({ voters, ownController }: ServerConfig): ServerConfig["voters"] {
+  if (ownController === null || voters.includes(ownController)) return voters;
+  return [...voters, ownController];
 }
 
 function openDirectory(

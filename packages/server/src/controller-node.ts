@@ -138,13 +138,9 @@ export class ControllerNode {
   }
 }
 
-/**
- * Where other nodes reach this controller: its own entry in `controller.quorum.voters`. There is
- * none for a single node whose port the kernel chooses.
- */
-function advertisedEndpoint({ voters, nodeId }: ServerConfig): Endpoint | undefined {
-  const own = voters.find((voter) => voter.nodeId === nodeId);
-  return own !== undefined && isValidEndpoint(own) ? { host: own.host, port: own.port } : undefined;
+/** There is no endpoint for a single node whose port the kernel chooses. */
+function advertisedEndpoint({ ownController: own }: ServerConfig): Endpoint | undefined {
+  return own !== null && isValidEndpoint(own) ? { host: own.host, port: own.port } : undefined;
 }
 
 /** What a newer version wrote is nothing for this one: ServerError says so. */

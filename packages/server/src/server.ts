@@ -13,6 +13,7 @@ import { findClusterId } from "./cluster-identity.ts";
 import type { ServerConfig } from "./config/server-config.ts";
 import { openReception } from "./connections/reception.ts";
 import { ControllerNode } from "./controller-node.ts";
+import { discoverControllers } from "./discover-controllers.ts";
 import { NodeFiles } from "./files-node.ts";
 import { lockNodeFolders, type NodeFolders } from "./node-folders.ts";
 import type { ServerLog } from "./ports/log.ts";
@@ -44,15 +45,13 @@ export async function startServer(
   config: ServerConfig,
   { log, stop }: { readonly log: ServerLog; readonly stop: AbortSignal },
 ): Promise<RunningServer | null> {
-  if (config.voters.length === 0) {
-    throw new ServerError(
-      "controller.quorum.bootstrap.servers names another node, so this node does not start a " +
-        "cluster alone: set controller.quorum.voters=id@host:port,... to join that cluster",
-    );
-  }
   const folders = await withoutStack(() => takeFolders(config));
   try {
-    const server = await startIn(folders, config, { log, stop });
+    const voters =
+      config.voters.length > 0
+        ? config.voters
+        : await withoutStack(() => discoverControllers(config, { log, stop }));
+    const server = voters && (await startIn(folders, { ...config, voters }, { log, stop }));
     if (server === null) await folders.release();
     return server;
   } catch (error) {

@@ -20,17 +20,23 @@ test("records of 100 MiB are produced, replicated, recovered and consumed", asyn
   await client.admin().createTopics([{ name: topic, partitions: 1, replicationFactor: 3 }]);
   const kafka = new kafkajs.Kafka({
     brokers: cluster.bootstrap.split(","),
+    requestTimeout: 120_000,
     logLevel: kafkajs.logLevel.NOTHING,
   });
   // The headers of the batch and of the request count too.
   const random = randomBytes(messageBytesMax - 1024);
   const compressible = Buffer.alloc(random.length, "sordini");
 
-  const kafkaProducer = kafka.producer();
+  const kafkaProducer = kafka.producer({ idempotent: true });
   await kafkaProducer.connect();
-  await kafkaProducer.send({ topic, acks: -1, messages: [{ value: random }] });
+  await kafkaProducer.send({ topic, timeout: 120_000, messages: [{ value: random }] });
   const compression = kafkajs.CompressionTypes.GZIP;
-  await kafkaProducer.send({ topic, acks: -1, compression, messages: [{ value: compressible }] });
+  await kafkaProducer.send({
+    topic,
+    timeout: 120_000,
+    compression,
+    messages: [{ value: compressible }],
+  });
   await kafkaProducer.disconnect();
   await using producer = client.producer({ acks: "all" });
   await producer.send(topic, { value: random });

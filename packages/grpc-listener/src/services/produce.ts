@@ -90,11 +90,12 @@ export class ProduceSession {
     if (!this.#open) return;
     const { requestId, acks, timeoutMs, partitions } = message;
     const bytes = partitions.reduce((sum, { runs }) => sum + (runs[0]?.length ?? 0), 0);
-    this.#unansweredBytes += bytes;
-    if (this.#unansweredBytes > 2 * produceWindowBytesMax) {
+    // A single large batch may exceed the window, so only the earlier requests count.
+    if (this.#unansweredBytes >= 2 * produceWindowBytesMax) {
       this.#refuse(`more than ${2 * produceWindowBytesMax} bytes of batches without an answer`);
       return;
     }
+    this.#unansweredBytes += bytes;
     this.#context.owed.ledger.hold(this.#owed, partitions.length * produceResultBytes);
     if (!this.#open) return; // that was too much
     let waiting = partitions.length;

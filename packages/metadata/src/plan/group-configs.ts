@@ -33,6 +33,9 @@ export function checkGroupConfigs(
     const range = `from ${min} (${minKey}) to ${max} (${maxKey})`;
     return failure("INVALID_CONFIG", `${key}=${value} is not in the range ${range}`);
   }
+  // A reset is always allowed, whatever the broker settings are that then apply.
+  const setsTimeout = pairs.some(({ key, value }) => value !== null && key in consumerGroupConfigs);
+  if (!setsTimeout) return null;
   const valueAfter = (key: ConsumerGroupConfigKey): number => {
     const pair = pairs.find((each) => each.key === key);
     const own =

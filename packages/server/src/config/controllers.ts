@@ -48,6 +48,29 @@ export function impliedControllerPort(
   return own?.port ?? controllerPortDefault;
 }
 
+interface ControllerNodeFacts {
+  readonly nodeId: number;
+  /** Empty on a node that is no controller. */
+  readonly controllerListeners: readonly Listener[];
+  readonly machine: Machine;
+}
+
+/**
+ * The address of this controller: its entry among the voters, or else, as in Kafka, its first
+ * controller listener as advertised. Returns null on a node that is no controller.
+ */
+export function ownController(
+  { voters }: NamedControllers,
+  { nodeId, controllerListeners, machine }: ControllerNodeFacts,
+): Voter | null {
+  const [listener] = controllerListeners;
+  if (listener === undefined) return null;
+  const voter = voters.find((each) => each.nodeId === nodeId);
+  if (voter !== undefined) return voter;
+  const { host, port } = listener.advertised ?? listener;
+  return { nodeId, host: isWildcard(host) ? machine.hostName : host, port };
+}
+
 /**
  * Makes a controller the only voter if every bootstrap server is that controller itself, as in
  * Kafka's own server.properties. Kafka needs `format --standalone` for this. If the list names
@@ -55,11 +78,7 @@ export function impliedControllerPort(
  */
 export function withStandaloneVoter(
   named: NamedControllers,
-  node: {
-    readonly nodeId: number;
-    readonly controllerListeners: readonly Listener[];
-    readonly machine: Machine;
-  },
+  node: ControllerNodeFacts,
 ): NamedControllers {
   const { nodeId, controllerListeners, machine } = node;
   const [first] = named.bootstrapServers;

@@ -8,6 +8,7 @@ import {
 import {
   impliedControllerPort,
   type NamedControllers,
+  ownController,
   readControllers,
   withStandaloneVoter,
 } from "./controllers.ts";
@@ -125,6 +126,7 @@ function toServerConfig(given: GivenSettings, machine: Machine): ServerConfig {
     nodeId,
     clusterId: given.optional("sordini.cluster.id"),
     ...controllers,
+    ownController: ownController(controllers, { ...identity, ...listeners }),
     ...listeners,
     logDirectory: given.typed("log.dirs") as string,
     metadataDirectory: given.optional("metadata.log.dir"),

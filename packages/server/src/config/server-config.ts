@@ -1,3 +1,4 @@
+import type { Voter } from "@sordini/configs";
 import type { NamedControllers } from "./controllers.ts";
 import type { Listeners } from "./listeners.ts";
 
@@ -8,6 +9,8 @@ export interface ServerConfig extends Listeners, NamedControllers {
   readonly nodeId: number;
   /** Null: take the folder's own. */
   readonly clusterId: string | null;
+  /** Where other nodes reach this controller; null on a node that is no controller. */
+  readonly ownController: Voter | null;
   readonly logDirectory: string;
   /** Null: inside the log directory. */
   readonly metadataDirectory: string | null;

@@ -254,6 +254,8 @@ function groupConfigsOf({ replicationFactor }: Shape): readonly (readonly [strin
     ["group.initial.rebalance.delay.ms", "50"],
     ["group.min.session.timeout.ms", "100"],
     ["group.consumer.session.timeout.ms", `${sessionMs}`],
+    ["group.consumer.min.session.timeout.ms", `${sessionMs}`],
+    ["group.consumer.min.heartbeat.interval.ms", "100"],
     ["offsets.retention.check.interval.ms", "500"],
   ];
 }

@@ -4,6 +4,7 @@ import type { Chance } from "../chance.ts";
 import type { TopicAnswer, TopicCall } from "../checkers/metadata/topic-model.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { ClusterClient, type PartitionName } from "./cluster-client.ts";
+import { groupConfigCommand } from "./group-configs.ts";
 import { wildCommand } from "./wild-commands.ts";
 import { answerOf, TopicHistory, withoutEffect } from "./topic-history.ts";
 
@@ -57,6 +58,7 @@ export class Topics {
       "describe",
       "elect",
       "configure",
+      "configure-group",
       "wild",
     ] as const);
     switch (act) {
@@ -74,6 +76,9 @@ export class Topics {
         break;
       case "configure":
         void this.#configure(name, chance.between(1, 9) * 100_000);
+        break;
+      case "configure-group":
+        void this.#submit(groupConfigCommand(chance));
         break;
       case "wild":
         void this.#submit(wildCommand(chance));

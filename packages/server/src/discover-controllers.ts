@@ -1,0 +1,62 @@
+import { setTimeout } from "node:timers/promises";
+import { LastingTrouble, type LogSink } from "@sordini/base";
+import type { HostAndPort, Voter } from "@sordini/configs";
+import { identify } from "@sordini/grpc-listener";
+import { toCallError } from "@sordini/rpc";
+import type { ServerConfig } from "./config/server-config.ts";
+import { systemClock } from "./ports/time.ts";
+import { storedCluster } from "./stored-cluster.ts";
+
+const responseMsMax = 1_000;
+const retryPauseMs = 100;
+
+/**
+ * Finds the node ids of the controllers in `controller.quorum.bootstrap.servers` (KIP-853).
+ *
+ * The result never contains this node, so an empty controller joins as an observer and cannot take
+ * part in starting a second cluster. A controller that has data does not wait, because its log
+ * names the voters and they may all be restarting; its result can be empty. Every other node waits
+ * for one controller of a running cluster. Resolves to null if `stop` ends that wait.
+ */
+export async function discoverControllers(
+  config: ServerConfig,
+  { log, stop }: { readonly log: LogSink; readonly stop: AbortSignal },
+): Promise<readonly Voter[] | null> {
+  const knowsVoters = config.isController && (await storedCluster(config)) !== null;
+  const waiting = new LastingTrouble({ log, clock: systemClock, over: "Found a controller" });
+  while (!stop.aborted) {
+    const results = await Promise.all(
+      config.bootstrapServers.map((server) => identifyController(server, config.nodeId)),
+    );
+    const found = results.filter((result) => typeof result !== "string");
+    if (found.length > 0 || knowsVoters) {
+      const byId = new Map(found.map((controller) => [controller.nodeId, controller]));
+      return [...byId.values()].sort((a, b) => a.nodeId - b.nodeId);
+    }
+    waiting.look({
+      fact: "Waiting for a controller in controller.quorum.bootstrap.servers",
+      fields: {
+        reasons: results,
+        advice:
+          "To start a new cluster, set controller.quorum.voters on its first controllers, or " +
+          "start one controller whose controller.quorum.bootstrap.servers names only itself",
+      },
+    });
+    await setTimeout(retryPauseMs);
+  }
+  return null;
+}
+
+/** The other controller that listens at `server`, or the reason why there is none. */
+async function identifyController(server: HostAndPort, ownId: number): Promise<Voter | string> {
+  const address = `${server.host}:${server.port}`;
+  try {
+    const { nodeId, clusterId, role } = await identify(server, responseMsMax);
+    if (role !== "controller") return `${address} is a broker listener`;
+    if (nodeId === ownId) return `${address} has the same node.id as this node`;
+    if (clusterId === null) return `${address} does not belong to a cluster yet`;
+    return { nodeId, ...server };
+  } catch (error) {
+    return `${address}: ${toCallError(error as Error).message}`;
+  }
+}
