@@ -39,6 +39,8 @@ export const producerReplaysAtOnceMax = 16;
 export const producerSnapshotShareMax = 0.1;
 /** The idle times in a producer snapshot are brought up to date this often. */
 export const producerSnapshotAgeMsMax = 3_600_000;
+/** The largest producer snapshot that a leader sends: at least 890,000 producers of a partition. */
+export const pushedSnapshotBytesMax = 120 * 1024 * 1024;
 /** How many producers expire in one event-loop tick. */
 export const producersExpiredPerTickMax = 10_000;
 /**

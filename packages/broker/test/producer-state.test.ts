@@ -2,7 +2,8 @@ import { crc32c } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import { BatchBuilder, stampBatch } from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
+import { pushedSnapshotBytesMax } from "../src/limits.ts";
 import { type Replay, replayProducers } from "../src/replicas/producer-replay.ts";
 import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
@@ -229,4 +230,23 @@ test("a replay that retention overtakes starts again (B47)", async () => {
     onLogTooShort: () => undefined,
   });
   expect(replays.map(({ table }) => [table.has(7), table.has(8)])).toEqual([[false, true]]);
+});
+
+test("a producer snapshot that is too large for a message is refused, not sent", async () => {
+  const cluster = await TestCluster.start([1, 2]);
+  const a = await cluster.topic("a", { replicas: [1, 2] });
+  cluster.killAndFence(2);
+  await send(cluster, a, { id: 1 });
+  const everything = { ...a, leaderEpoch: -1, beforeOffset: 1 };
+  void cluster.broker(1).deleteRecords([everything], callFrom("test"));
+  await cluster.time.advance(100);
+  const log = [...cluster.broker(1).replicas][0]?.log as PartitionLog;
+  const content = new Uint8Array(pushedSnapshotBytesMax + 1);
+  const spy = vi.spyOn(log, "loadSnapshot").mockResolvedValue({ end: 1, epoch: 0, content });
+  await cluster.startBroker(2);
+  await cluster.time.until(() => spy.mock.calls.length > 1);
+  expect(cluster.state(a).isr).toEqual([1]);
+  spy.mockRestore();
+  await cluster.time.until(() => cluster.state(a).isr.length === 2);
+  expect(producersOn(cluster, 2)).toEqual([1]);
 });

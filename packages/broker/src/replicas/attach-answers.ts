@@ -35,6 +35,17 @@ export function attachPush(
   }
 }
 
+/** The follower attaches again later, and succeeds once enough producers have expired. */
+export const snapshotTooLarge = {
+  kind: "refused",
+  failure: {
+    error: "MESSAGE_TOO_LARGE",
+    message:
+      "the leader's producer snapshot of this partition is too large to send; lower " +
+      "producer.id.expiration.ms until the replica has caught up",
+  },
+} as const;
+
 /** Follower: what a push says about the attach that it names. */
 export function attachAnswerOf(push: ReplicaPush): AttachAnswer {
   const { leaderEpoch, attachId, error, diverging, logStart } = push;
@@ -56,6 +67,7 @@ function resultOf({
 }
 
 const refusals: Partial<Record<ErrorName, string>> = {
+  MESSAGE_TOO_LARGE: snapshotTooLarge.failure.message,
   NOT_LEADER_OR_FOLLOWER: "the broker does not lead the partition (yet)",
   FENCED_LEADER_EPOCH: "the leader is of a later epoch",
   UNKNOWN_LEADER_EPOCH: "the leader does not know this epoch yet",

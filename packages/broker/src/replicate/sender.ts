@@ -6,6 +6,7 @@ import { storageErrorOr } from "@sordini/storage";
 import {
   earlyAttachesMax,
   followerReadsMax,
+  pushedSnapshotBytesMax,
   pushMessageBytesMax,
   pushMessagesPerTurnMax,
   pushPartitionBytesMax,
@@ -21,7 +22,7 @@ import {
   type SenderEvents,
   type SenderStream,
 } from "../replication-stream.ts";
-import { type AskedAttach, attachPush } from "../replicas/attach-answers.ts";
+import { type AskedAttach, attachPush, snapshotTooLarge } from "../replicas/attach-answers.ts";
 import type { DiskRead, Feed, Followers, PushSender } from "../replicas/followers.ts";
 
 export interface ReplicationSenderOptions {
@@ -191,7 +192,11 @@ export class ReplicationSender implements SenderEvents, PushSender {
       this.#flushSoon();
     };
     followers.producersBelow().then(
-      (producers) => tell({ ...answer, producers }),
+      (producers) => {
+        // A message above the transport's limit would break the stream for all of its partitions.
+        const isTooLarge = (producers?.content.length ?? 0) > pushedSnapshotBytesMax;
+        tell(isTooLarge ? attachPush(answer, snapshotTooLarge) : { ...answer, producers });
+      },
       (error: unknown) => {
         const { message } = storageErrorOr(error);
         const why = { error: "KAFKA_STORAGE_ERROR", message } as const;

@@ -11,7 +11,8 @@ const readBytes = 1_048_576;
  * I28: the producer state of each replica, in memory and in its newest snapshot, matches its log.
  * A batch in the state must be in the log, or a retry would be acknowledged for records that are
  * missing. The last batch of each producer in the log must be in the state, or a retry would be
- * stored twice; no run is long enough for a producer to expire.
+ * stored twice; no run is long enough for a producer to expire. A snapshot must cover what was
+ * deleted.
  *
  * Call it at rest. Throws `InvariantViolation`, and what `read` and `loadSnapshot` reject with.
  */
@@ -24,15 +25,22 @@ export async function checkProducerState(cluster: ClusterView): Promise<void> {
 async function checkReplica(replica: ReplicaView, nodeId: number): Promise<void> {
   const { log, producers } = replica;
   if (log?.online !== true || replica.isBusy) return;
+  const { logStart } = log;
+  const live = producers?.table?.snapshot() ?? null;
   const stored = await log.loadSnapshot();
-  const states = [producers?.table?.snapshot() ?? null, stored && decodeProducers(stored, 0)];
-  for (const state of states) {
+  const fail = (mismatch: string): never => {
+    const message = `the producer state of ${replica.name} on ${nodeId} ${mismatch}`;
+    throw new InvariantViolation("I28", message);
+  };
+  const hasDeleted = [...(live?.entries() ?? [])].some(({ end }) => end <= logStart);
+  if (hasDeleted && stored === null && log.logStart === logStart) {
+    fail("has producers whose batches were deleted, and no snapshot holds them");
+  }
+  for (const state of [live, stored && decodeProducers(stored, 0)]) {
     const batches = state && (await batchesOf(log, state.end));
     if (state === null || batches === null || replica.isBusy) continue;
     const mismatch = findInvented(state, batches, log.logStart) ?? findDropped(state, batches);
-    if (mismatch === null) continue;
-    const message = `the producer state of ${replica.name} on ${nodeId} ${mismatch}`;
-    throw new InvariantViolation("I28", message);
+    if (mismatch !== null) fail(mismatch);
   }
 }
 

@@ -15,6 +15,10 @@ function tableWith(baseSequence: number): ProducerTable {
   return table;
 }
 
+function contentOf(table: ProducerTable): Uint8Array {
+  return joinBytes([...encodeProducers(table.snapshot(), 0)]);
+}
+
 /** One replica whose log holds such a batch with sequence 3. */
 function clusterOf(table: ProducerTable) {
   const run = batchOf([1, 2], { producer: { id: 7, epoch: 0, baseSequence: 3 } });
@@ -38,6 +42,7 @@ test("I28: a batch that is not in the log fails, unless it was deleted", async (
   const { cluster, log } = clusterOf(tableWith(1));
   await expect(checkProducerState(cluster)).rejects.toMatchObject(violation);
   log.logStart = 2;
+  log.loadSnapshot = () => ({ end: 2, epoch: 0, content: contentOf(tableWith(1)) });
   await expect(checkProducerState(cluster)).resolves.toBeUndefined();
 });
 
@@ -46,9 +51,14 @@ test("I28: a state that lacks a producer of the log fails", async () => {
   await expect(checkProducerState(cluster)).rejects.toMatchObject(violation);
 });
 
+test("I28: a producer that is only in memory fails", async () => {
+  const { cluster, log } = clusterOf(tableWith(3));
+  log.logStart = 2;
+  await expect(checkProducerState(cluster)).rejects.toMatchObject(violation);
+});
+
 test("I28: the stored snapshot is checked too", async () => {
   const { cluster, log } = clusterOf(tableWith(3));
-  const content = joinBytes([...encodeProducers(tableWith(1).snapshot(), 0)]);
-  log.loadSnapshot = () => ({ end: 2, epoch: 0, content });
+  log.loadSnapshot = () => ({ end: 2, epoch: 0, content: contentOf(tableWith(1)) });
   await expect(checkProducerState(cluster)).rejects.toMatchObject(violation);
 });
