@@ -9,6 +9,8 @@ import { LoadLoop } from "./load-loop.ts";
 
 /** Of the batches of one producer id to one partition: then another id begins. */
 const batchesMax = 40;
+/** The same where the producer state has a small bound, which short-lived producers must reach. */
+const shortLivedBatchesMax = 4;
 /** A pause before a batch is sent again. */
 const retryMs = [1, 20, 200];
 /** How long a leader may wait before it answers. */
@@ -87,7 +89,9 @@ export class IdempotentProducer extends LoadLoop {
     // A producer that nobody knows may begin anywhere: here sometimes short of the last sequence.
     let baseSequence = chance.pick([0, 0, sequenceEnd - 5]);
     const stored: StoredBatch[] = [];
-    for (let left = chance.between(1, batchesMax); left > 0 && !this.isStopped; left--) {
+    const lifetime =
+      client.cluster.shape.producerEntriesMax > 0 ? shortLivedBatchesMax : batchesMax;
+    for (let left = chance.between(1, lifetime); left > 0 && !this.isStopped; left--) {
       const count = chance.between(1, recordsPerBatchMax);
       if (stored.length > 0 && chance.isHit(nextEpochProbability)) {
         late = stored.at(-1) ?? null;
