@@ -47,6 +47,7 @@ export class ConsumerMember extends GroupMember {
     }
     this.#isUnsure = false;
     this.generation = reply.memberEpoch;
+    if (memberEpoch === 0) this.joinEpoch = reply.memberEpoch;
     if (reply.assignment === null) return;
     const assigned = reply.assignment.flatMap(({ partitions }) => partitions);
     // The rebalance timeout runs from the first answer that revoked, also if it was lost (KIP-848).

@@ -106,9 +106,15 @@ export class GroupLoads {
       const groupId = `group-${i}`;
       return new GroupLoad(cluster, groupId, new Chance(cluster.world.stream(groupId)));
     });
+    const newClient = () => new ClusterClient(cluster);
     // Beside two groups there is enough to do.
-    const singles = cluster.shape.groups === 1 ? [StaticWorker, LoneConsumer, GroupAdmin] : [];
-    this.#singles = singles.map((Single) => new Single(new ClusterClient(cluster)));
+    const others = cluster.shape.groups === 1 ? [StaticWorker, GroupAdmin] : [];
+    // These ids hash to different partitions, so whichever coordinator is deposed has one of them.
+    const loneIds = cluster.shape.groups > 0 ? ["lone-0", "lone-1"] : [];
+    this.#singles = [
+      ...others.map((Single) => new Single(newClient())),
+      ...loneIds.map((groupId) => new LoneConsumer(groupId, newClient())),
+    ];
   }
 
   start(): void {

@@ -5,7 +5,6 @@ import { LoadLoop } from "../load-loop.ts";
 import { lastingTopic } from "../topics.ts";
 import { GroupClient, nonMember } from "./group-client.ts";
 
-const groupId = "lone";
 const place = { topic: lastingTopic, partition: 0 };
 
 /**
@@ -19,7 +18,7 @@ export class LoneConsumer extends LoadLoop {
   /** Who was seen to coordinate the group, the latest last. */
   readonly #coordinators: NodeId[] = [];
 
-  constructor(client: ClusterClient) {
+  constructor(groupId: string, client: ClusterClient) {
     super();
     this.#group = new GroupClient(groupId, client);
   }
@@ -31,7 +30,7 @@ export class LoneConsumer extends LoadLoop {
 
   /** Throws at the first answer about its offset that cannot be. */
   judge(): void {
-    this.#commits.judge(`${groupId} in ${place.topic}-${place.partition}`);
+    this.#commits.judge(`${this.#group.groupId} in ${place.topic}-${place.partition}`);
   }
 
   protected override async next(): Promise<void> {

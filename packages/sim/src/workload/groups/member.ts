@@ -45,6 +45,8 @@ export abstract class GroupMember extends LoadLoop {
   /** Of the classic protocol the generation, else the member epoch. Below 1: it is no member. */
   protected generation = 0;
   protected owned: readonly number[] = [];
+  /** The epoch of its last KIP-848 join. Nothing that it owns was assigned before that. */
+  protected joinEpoch = 0;
   #heardMs: Millis = 0;
 
   constructor({ name, group, client }: MemberOptions) {
@@ -146,11 +148,10 @@ export abstract class GroupMember extends LoadLoop {
     const partition = chance.pick(this.owned);
     const commits = this.group.commitsOf(partition);
     const { isClassic, ownership, topic } = this.group;
-    const fenced = isClassic
-      ? this.generation - 1
-      : ownership.lastGenerationOfOthers(this.#nameOf(partition), this.#owner);
+    const ofOthers = ownership.lastGenerationOfOthers(this.#nameOf(partition), this.#owner);
+    const fenced = isClassic ? this.generation - 1 : Math.max(ofOthers, this.joinEpoch - 1);
     const earlier = chance.pick([fenced, fenced, this.generation - 1]);
-    const generation = earlier > 0 && chance.isHit(0.2) ? earlier : this.generation;
+    const generation = chance.isHit(0.2) ? earlier : this.generation;
     const committer = { topic, partition, memberId: this.memberId, generation };
     const isEarlier = generation < this.generation;
     if (!(await this.client.commit(committer, commits)) || !isEarlier) return;
