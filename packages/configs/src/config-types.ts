@@ -204,6 +204,34 @@ export function listOf(allowed: readonly string[]): ConfigType<readonly string[]
   };
 }
 
+/** The replicas that a replication throttle applies to (KIP-73). */
+export function throttledReplicas(): ConfigType<string> {
+  const allowed = "`*` or a list of PARTITION:BROKER";
+  return {
+    type: "list",
+    allowed,
+    check(text) {
+      const items = parseList(text);
+      const isValid = items.join(",") === "*" || items.every((item) => /^(\d+:\d+)?$/.test(item));
+      return isValid ? { value: text } : { wrong: `is not ${allowed}` };
+    },
+  };
+}
+
+/** A gzip level from 1 to 9, or -1 for zlib's default. */
+export function gzipLevel(): ConfigType<number> {
+  const range = integer("int", { min: -1, max: 9 });
+  const allowed = "-1 or an integer from 1 to 9";
+  return {
+    type: "int",
+    allowed,
+    check(text) {
+      const checked = range.check(text);
+      return "value" in checked && checked.value !== 0 ? checked : { wrong: `is not ${allowed}` };
+    },
+  };
+}
+
 /** Text that is not checked here. */
 export function anyText(type: "string" | "list"): ConfigType<string> {
   return { type, allowed: "any text", check: (text) => ({ value: text }) };

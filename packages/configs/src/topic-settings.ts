@@ -1,14 +1,15 @@
 import {
   alwaysFalse,
-  anyText,
   boolean,
   boundOrNone,
   clamped,
   cleanupPolicy,
   type ConfigType,
   double,
+  gzipLevel,
   integer,
   oneOf,
+  throttledReplicas,
 } from "./config-types.ts";
 import { recordBatchBytesMax } from "./limits.ts";
 
@@ -83,7 +84,7 @@ export const effectiveConfigs = {
       "anew by the partition's leader where they came in another way, which costs it time.",
   }),
   "compression.gzip.level": define("compression.gzip.level", "-1", {
-    type: integer("int", { min: -1, max: 9 }),
+    type: gzipLevel(),
     doc: "With compression.type=gzip: how hard to try, from 1 to 9. -1: as zlib does by default.",
   }),
   "compression.zstd.level": define("compression.zstd.level", "3", {
@@ -158,12 +159,12 @@ export const acceptedConfigs: Readonly<Record<string, TopicConfigDefinition>> = 
   "leader.replication.throttled.replicas": accept(
     "leader.replication.throttled.replicas",
     "",
-    anyText("list"),
+    throttledReplicas(),
   ),
   "follower.replication.throttled.replicas": accept(
     "follower.replication.throttled.replicas",
     "",
-    anyText("list"),
+    throttledReplicas(),
   ),
 };
 

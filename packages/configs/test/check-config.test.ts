@@ -65,7 +65,7 @@ describe("checking a setting", () => {
 
   test("giants are refused before anything is made of them, a message included (B23)", () => {
     const key = "leader.replication.throttled.replicas";
-    expect(checkConfig("topic", { key, value: "x".repeat(32_767) })).toBeNull();
+    expect(checkConfig("topic", { key, value: `0:${"1".repeat(32_765)}` })).toBeNull();
     expect(checkConfig("topic", { key, value: "€".repeat(11_000) })?.message).toContain(
       "is given 33000 bytes",
     );

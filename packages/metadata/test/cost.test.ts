@@ -190,19 +190,22 @@ describe("a long list that all topics inherit (B23)", () => {
   }
 
   test("is not written once for each of them: no string would hold that", () => {
-    const { records, errors } = edited(names, { inherited: "\x01".repeat(32_000), added: "a" });
+    const { records, errors } = edited(names, {
+      inherited: `0:${"1".repeat(32_000)}`,
+      added: "1:1",
+    });
     expect(encodeRecords(records).length).toBeLessThan(8 << 20);
     expect(errors).toEqual(["POLICY_VIOLATION"]);
   });
 
   test("is not read again for each of thousands of edits", () => {
     const same = names.map(() => "t0");
-    const { errors } = edited(same, { inherited: ",".repeat(32_000), added: "a" });
+    const { errors } = edited(same, { inherited: ",".repeat(32_000), added: "1:1" });
     expect(errors).toEqual(["POLICY_VIOLATION"]);
   });
 
   test("is not compared item by item with another one", () => {
-    const values = { inherited: "a,".repeat(16_000), added: "b,".repeat(500_000) };
+    const values = { inherited: "0:1,".repeat(8_000), added: "b,".repeat(500_000) };
     expect(edited(["t0"], values).errors).toEqual(["INVALID_CONFIG"]);
   });
 

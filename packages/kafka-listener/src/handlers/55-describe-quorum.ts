@@ -1,9 +1,11 @@
 import { failure, isFailure, shownDirectory } from "@sordini/base";
 import type { QuorumDescription } from "@sordini/metadata";
-import { apis, zeroUuid } from "@sordini/wire";
+import { apis, type RequestOf, zeroUuid } from "@sordini/wire";
 import { requestMsDefault } from "../limits.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { handler } from "./handler.ts";
+
+type Topics = RequestOf<typeof apis.describeQuorum>["topics"];
 
 /**
  * DescribeQuorum v0-2: the controllers, as the only partition of the metadata's own topic.
@@ -15,22 +17,16 @@ export const describeQuorum = handler({
   api: apis.describeQuorum,
   versions: [0, 2],
   async handle({ topics }, { broker, caller }) {
+    if (!namesOnlyTheQuorum(topics)) return { errorCode: 0, topics: refuseAll(topics) };
     const quorum = await broker.describeQuorum({ caller, timeoutMs: requestMsDefault });
     if (isFailure<QuorumDescription>(quorum))
       return { ...outcomeOf(quorum), topics: [], nodes: [] };
     const described = describe(quorum, Date.now());
     const name = broker.metadata.controllerListenerName;
-    const ofTopic = (topicName: string, partitionIndex: number) =>
-      topicName === metadataTopic && partitionIndex === 0
-        ? { partitionIndex, ...described }
-        : { partitionIndex, ...nothing, ...outcomeOf(noQuorum) };
     return {
       errorCode: 0,
       errorMessage: null,
-      topics: topics.map(({ topicName, partitions }) => ({
-        topicName,
-        partitions: partitions.map(({ partitionIndex }) => ofTopic(topicName, partitionIndex)),
-      })),
+      topics: [{ topicName: metadataTopic, partitions: [{ partitionIndex: 0, ...described }] }],
       nodes: quorum.voters.map(({ nodeId, endpoint }) => ({
         nodeId,
         listeners: endpoint === null ? [] : [{ name, ...endpoint }],
@@ -40,14 +36,31 @@ export const describeQuorum = handler({
 });
 
 const metadataTopic = "__cluster_metadata";
-const noQuorum = failure("UNKNOWN_TOPIC_OR_PARTITION", `the quorum is ${metadataTopic}-0`);
-const nothing = {
-  leaderId: -1,
-  leaderEpoch: -1,
-  highWatermark: -1,
-  currentVoters: [],
-  observers: [],
-};
+const noQuorum = failure(
+  "UNKNOWN_TOPIC_OR_PARTITION",
+  `Ask for ${metadataTopic}-0 and nothing else`,
+);
+
+function namesOnlyTheQuorum(topics: Topics): boolean {
+  const [topic] = topics;
+  if (topics.length !== 1 || topic?.topicName !== metadataTopic) return false;
+  return topic.partitions.length === 1 && topic.partitions[0]?.partitionIndex === 0;
+}
+
+function refuseAll(topics: Topics) {
+  const refused = {
+    ...outcomeOf(noQuorum),
+    leaderId: 0,
+    leaderEpoch: 0,
+    highWatermark: 0,
+    currentVoters: [],
+    observers: [],
+  };
+  return topics.map(({ topicName, partitions }) => ({
+    topicName,
+    partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, ...refused })),
+  }));
+}
 
 function describe(quorum: QuorumDescription, now: number) {
   const { leaderId, leaderEpoch, highWatermark, voters, observers } = quorum;

@@ -1,5 +1,6 @@
 import { isFailure } from "@sordini/base";
 import type { ActiveProducer } from "@sordini/broker";
+import { checkTopicName } from "@sordini/metadata";
 import { apis } from "@sordini/wire";
 import { topicIdOf } from "../translate/failures.ts";
 import { outcomeOf } from "../translate/outcome.ts";
@@ -28,7 +29,7 @@ export const describeProducers = handler({
 });
 
 async function describe(name: string, partition: number, { broker, caller }: Context) {
-  const topicId = topicIdOf(broker, { name, topicId: "" });
+  const topicId = checkTopicName(name) ?? topicIdOf(broker, { name, topicId: "" });
   const found =
     typeof topicId === "string"
       ? await broker.producersOf({ topicId, partition }, caller)

@@ -1,5 +1,5 @@
-import { shownDirectory } from "@sordini/base";
-import { apis } from "@sordini/wire";
+import { failure, shownDirectory } from "@sordini/base";
+import { apis, zeroUuid } from "@sordini/wire";
 import { requestMsDefault } from "../limits.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { otherCluster } from "../translate/places.ts";
@@ -15,6 +15,9 @@ export const removeRaftVoter = handler({
   async handle({ clusterId, voterId: nodeId, voterDirectoryId }, { broker, caller }) {
     const refused = otherCluster(broker, clusterId);
     if (refused !== null) return outcomeOf(refused);
+    if (nodeId < 0 || voterDirectoryId === zeroUuid) {
+      return outcomeOf(failure("INVALID_REQUEST", "Give the voter's node id and directory id"));
+    }
     const peer = { nodeId, directoryId: shownDirectory(voterDirectoryId) };
     const call = { caller, timeoutMs: requestMsDefault };
     return outcomeOf(await broker.changeQuorum({ kind: "removeVoter", peer }, call));

@@ -27,10 +27,12 @@ export class Failures {
   }
 
   /** The fields by which a partition's result says what went wrong. */
-  fields({ error, currentLeader = nobody }: PartitionFailure): {
+  fields({ error, currentLeader: knownLeader = nobody }: PartitionFailure): {
     readonly errorCode: number;
     readonly currentLeader: LeaderHint;
   } {
+    // With this error the client's metadata is newer than this broker's.
+    const currentLeader = error === "UNKNOWN_LEADER_EPOCH" ? nobody : knownLeader;
     if (currentLeader !== nobody) this.#leaders.add(currentLeader.leaderId);
     return { errorCode: errorCode(this.#options.instead?.[error] ?? error), currentLeader };
   }

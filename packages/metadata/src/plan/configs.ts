@@ -46,7 +46,10 @@ export function planAlterConfigs(
     const pairs = pairsOf(image, { resource, changes: changesOf.get(id) ?? [] }, edits);
     if (isFailure<readonly ConfigPair[]>(pairs)) return { ...pairs, resource };
     const isReplaced = replacedIds.has(id) && !isOfInternalTopic(resource);
-    const resets = isReplaced ? resetsBeside(pairs, configsOf(image, resource)) : [];
+    const current = configsOf(image, resource);
+    const resets = isReplaced ? resetsBeside(pairs, current) : [];
+    const inconsistent = checkCompactionLags([...pairs, ...resets], current);
+    if (inconsistent !== null) return { ...inconsistent, resource };
     for (const pair of [...pairs, ...resets]) setConfig(draft, resource, pair);
     return { resource };
   });
@@ -186,6 +189,23 @@ export function checkPairs(type: ConfigResourceType, pairs: readonly ConfigPair[
     if (wrong !== null) return wrong;
   }
   return null;
+}
+
+/**
+ * Returns INVALID_CONFIG if `changes` leave a topic with a minimum compaction lag above its
+ * maximum. `current` holds the topic's configs before the changes.
+ */
+export function checkCompactionLags(
+  changes: readonly ConfigPair[],
+  current: { get(key: string): string | undefined } = new Map(),
+): Failure | null {
+  const keys = ["min.compaction.lag.ms", "max.compaction.lag.ms"];
+  const changed = new Map(changes.map(({ key, value }) => [key, value]));
+  if (!keys.some((key) => changed.has(key))) return null;
+  const [min, max] = keys.map((key) => (changed.has(key) ? changed.get(key) : current.get(key)));
+  if (Number(min ?? 0) <= Number(max ?? Number.POSITIVE_INFINITY)) return null;
+  const message = `min.compaction.lag.ms=${min} must not be above max.compaction.lag.ms=${max}`;
+  return failure("INVALID_CONFIG", message);
 }
 
 function setConfig(draft: Draft, resource: ConfigResource, { key, value }: ConfigPair): void {

@@ -27,7 +27,7 @@ import { type Image, topicByName } from "../image.ts";
 import { partitionsPerPlanMax, partitionsPerStepMax, topicsPerPlanMax } from "../limits.ts";
 import { checkTopicName, isInternalTopic, whyColliding } from "../topic-names.ts";
 import { type Assignment, assignByHand, assignByPlacement, newPartition } from "./assignments.ts";
-import { checkPairs } from "./configs.ts";
+import { checkCompactionLags, checkPairs } from "./configs.ts";
 import { Draft } from "./draft.ts";
 
 /**
@@ -107,7 +107,7 @@ function checkNewTopic(image: Image, topic: NewTopic): Failure | null {
         "from the assignment",
     );
   }
-  return checkPairs("topic", configs);
+  return checkPairs("topic", configs) ?? checkCompactionLags(configs);
 }
 
 /** The defaults of topics would lose what was promised, and whoever names a topic creates it. */
