@@ -6,6 +6,7 @@ import { join, posix } from "node:path";
 import { describe, expect, test, vi } from "vitest";
 import { cliPage, unknownWordsIn } from "./docs/cli-reference.ts";
 import { errorsPage } from "./docs/error-reference.ts";
+import { protocolDifferencesPage } from "./docs/protocol-differences.ts";
 import { computedMessages, messagesIn, serverSources } from "./docs/log-messages.ts";
 import { isForUsers, parsePage, readPage, readPages, root } from "./docs/pages.ts";
 import { sections } from "./docs/sidebar.ts";
@@ -44,6 +45,7 @@ test("scripts/docs/sidebar.ts lists every page of the site", () => {
 test("the references are what `npm run gen` writes", () => {
   expect(read("docs/reference/cli.md")).toBe(cliPage());
   expect(read("docs/reference/errors.md")).toBe(errorsPage());
+  expect(read("docs/migrate/protocol-differences.md")).toBe(protocolDifferencesPage());
 });
 
 test("commands, options, scripts and paths that are mentioned in the text exist", () => {

@@ -5,6 +5,8 @@ import { join } from "node:path";
 import { cliPage } from "./cli-reference.ts";
 import { errorsPage } from "./error-reference.ts";
 import { root } from "./pages.ts";
+import { protocolDifferencesPage } from "./protocol-differences.ts";
 
 writeFileSync(join(root, "docs/reference/cli.md"), cliPage());
 writeFileSync(join(root, "docs/reference/errors.md"), errorsPage());
+writeFileSync(join(root, "docs/migrate/protocol-differences.md"), protocolDifferencesPage());

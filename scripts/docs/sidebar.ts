@@ -17,6 +17,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
   },
   Migrate: {
     "From Apache Kafka": "migrate/from-kafka",
+    "Protocol differences": "migrate/protocol-differences",
     "From kafkajs": "migrate/from-kafkajs",
   },
   Operations: {

@@ -53,6 +53,7 @@ export async function startApacheKafka(options: ApacheKafkaOptions): Promise<Apa
     const log = join(directory, `${nodeId}.log`);
     writeFileSync(config, propertiesOf({ nodeId, ports, directory }, options));
     const format = ["kafka.tools.StorageTool", "format", "-t", clusterId, "-c", config];
+    if (nodeCount === 1) format.push("--standalone");
     await promisify(execFile)("java", [...java, ...format]);
     const flags = [...serverFlags, ...java, `-Dorg.slf4j.simpleLogger.logFile=${log}`];
     const node = spawn("java", [...flags, "kafka.Kafka", config], { stdio: "ignore" });
@@ -80,10 +81,15 @@ function propertiesOf(
 ): string {
   const controllers = ports.slice(nodeCount).map((port) => `${host}:${port}`);
   const voters = controllers.map((endpoint, index) => `${index + 1}@${endpoint}`);
+  // A single node has a dynamic quorum (KIP-853), which is what Sordini always has.
+  const quorum =
+    nodeCount === 1
+      ? { "controller.quorum.bootstrap.servers": controllers.join(",") }
+      : { "controller.quorum.voters": voters.join(",") };
   const properties = {
     "process.roles": "broker,controller",
     "node.id": nodeId,
-    "controller.quorum.voters": voters.join(","),
+    ...quorum,
     "controller.listener.names": "CONTROLLER",
     listeners: `PLAINTEXT://${host}:${ports[nodeId - 1]},CONTROLLER://${controllers[nodeId - 1]}`,
     "log.dirs": join(directory, `data-${nodeId}`),

@@ -1,2 +1,306 @@
 import type { AcceptedDifference } from "./compare.ts";
-export const acceptedDifferences: readonly AcceptedDifference[] = [];
+
+/**
+ * Every known difference between Kafka's responses and Sordini's, most noticeable first.
+ * `npm run gen` writes docs/migrate/protocol-differences.md from this table.
+ *
+ * Add an entry only if Kafka's behavior loses data, is a bug that no client relies on, or belongs
+ * to a missing feature. Keep its patterns narrow: name the request, the field and both values.
+ */
+export const acceptedDifferences: readonly AcceptedDifference[] = [
+  {
+    request: "ApiVersions",
+    kafka: "Lists all of Kafka's APIs and features",
+    sordini:
+      "Omits transactions, SASL, ACLs, delegation tokens, quotas, reassignment, share and " +
+      "streams groups, eligible leader replicas, and Fetch v18",
+    reason: "These features are missing. Fetch v18 only adds a field for Kafka's followers.",
+    patterns: [
+      "ApiVersions v* | valid | apiKeys.{24,25,26,27,28,65,66}: * -> absent",
+      "ApiVersions v* | valid | apiKeys.{17,29,30,31,36,38,39,40,41,50,51}: * -> absent",
+      "ApiVersions v* | valid | apiKeys.{34,45,46,48,49}: * -> absent",
+      "ApiVersions v* | valid | apiKeys.{76,77,78,79,83,84,85,86,87,88,89,90,91,92}: * -> absent",
+      "ApiVersions v* | valid | apiKeys.1.maxVersion: 18 -> 17",
+      "ApiVersions v* | valid | *Features.{transaction,share,streams}.version: * -> absent",
+      "ApiVersions v* | valid | *Features.eligible.leader.replicas.version: * -> absent",
+    ],
+  },
+  {
+    request: "Features in ApiVersions",
+    kafka: "`metadata.version` 30, an optional `group.version`, and `kraft.version`",
+    sordini:
+      "`metadata.version` 25 (Kafka 4.0) and `group.version` 1, both fixed, and " +
+      "`sordini.metadata.version`",
+    reason: "Tools read Kafka's features. Upgrades use Sordini's own.",
+    patterns: [
+      "ApiVersions v* | valid | supportedFeatures.metadata.version.minVersion: 7 -> 25",
+      "ApiVersions v* | valid | *Features.metadata.version.*: 30 -> 25",
+      "ApiVersions v* | valid | supportedFeatures.group.version*: absent -> *",
+      "ApiVersions v* | valid | *Features.kraft.version: * -> absent",
+      "ApiVersions v* | valid | *Features.sordini.metadata.version: absent -> *",
+    ],
+  },
+  {
+    request: "InitProducerId with a transactional id; Produce with a transactional batch",
+    kafka: "Continues with the transaction protocol",
+    sordini: "`INVALID_REQUEST`",
+    reason: "Transactions are missing.",
+    patterns: [
+      "InitProducerId v* | transactionalId = unknown | errorCode: * -> INVALID_REQUEST",
+      "Produce v13 | transactional bit | *.errorCode: error 53 -> INVALID_REQUEST",
+    ],
+  },
+  {
+    request: "Metadata that creates a topic automatically",
+    kafka: "`UNKNOWN_TOPIC_OR_PARTITION` until the client asks again",
+    sordini: "Waits briefly and returns the new topic",
+    reason: "The first record is sent one retry earlier.",
+    patterns: ["Metadata v* | create | *.errorCode: UNKNOWN_TOPIC_OR_PARTITION -> NONE"],
+  },
+  {
+    request: "Produce that names a partition twice",
+    kafka: "Stores one of the batches and reports success",
+    sordini: "Stores and reports both",
+    reason: "Kafka loses a batch.",
+    patterns: [
+      "Produce v* | topicData{,.partitionData} twice | *.baseOffset: absent -> 1",
+      "Produce v* | topicData{,.partitionData} twice | * #2: absent -> *",
+      "ListOffsets v11 | after Produce v* topicData* twice | *.offset: 1 -> 2",
+    ],
+  },
+  {
+    request: "Metadata with both topic ids and topic names",
+    kafka: "Ignores the names",
+    sordini: "Returns both",
+    reason: "Kafka drops a part of the request silently.",
+    patterns: ["Metadata v13 | one id and one name | topics.other: absent -> *"],
+  },
+  {
+    request: "ConsumerGroupHeartbeat of a member whose group no longer exists",
+    kafka: "`GROUP_ID_NOT_FOUND`",
+    sordini: "`UNKNOWN_MEMBER_ID`",
+    reason: "The consumer joins again instead of failing.",
+    patterns: [
+      "ConsumerGroupHeartbeat v* | {memberEpoch = -1,memberEpoch = max,groupId = unknown} | " +
+        "errorCode: GROUP_ID_NOT_FOUND -> UNKNOWN_MEMBER_ID",
+    ],
+  },
+  {
+    request: "OffsetFetch from a member of a KIP-848 group that sends no epoch",
+    kafka: "`STALE_MEMBER_EPOCH`",
+    sordini: "Returns the offsets",
+    reason: "Classic consumers of @platformatic/kafka send this after their group was upgraded.",
+    patterns: ["OffsetFetch v10 | member without an epoch | *: STALE_MEMBER_EPOCH -> NONE"],
+  },
+  {
+    request: "Epochs of a KIP-848 group",
+    kafka: "The first is 2",
+    sordini: "The first is 1",
+    reason: "Clients only compare epochs and send them back.",
+    patterns: ["ConsumerGroup* | *Epoch: {2 -> 1,3 -> 2,4 -> 3,5 -> 4}"],
+  },
+  {
+    request: "ConsumerGroupDescribe after a member has left",
+    kafka: "`Assigning`, with the old target assignment, until the next heartbeat",
+    sordini: "`Reconciling`, with the new target assignment",
+    reason: "The coordinator computes the assignment at once.",
+    patterns: [
+      "ConsumerGroupDescribe v1 | after b leaves | *.groupState: Assigning -> Reconciling",
+      "ConsumerGroupDescribe v1 | after b leaves | *.targetAssignment.*: [0] -> [0,1]",
+      "ConsumerGroupDescribe v1 | {after a leaves,empty consumer*} | *.assignmentEpoch: 3 -> 4",
+    ],
+  },
+  {
+    request: "DescribeGroups during a rebalance",
+    kafka: "Shows the assignments of the previous generation",
+    sordini: "Shows no assignments",
+    reason: "The members may already have given up those partitions.",
+    patterns: ["DescribeGroups v* | {preparing,completing} | *.memberAssignment: * -> absent"],
+  },
+  {
+    request: "Produce with a batch larger than `segment.bytes`",
+    kafka: "`RECORD_LIST_TOO_LARGE`",
+    sordini: "Stores it if `max.message.bytes` allows it",
+    reason: "A segment may exceed its size by one batch.",
+    patterns: [
+      "Produce v13 | segment.bytes * | *.errorCode: RECORD_LIST_TOO_LARGE -> NONE",
+      "Fetch v17 | after segment.bytes * | *.{highWatermark,lastStableOffset,records}: *",
+    ],
+  },
+  {
+    request: "Produce with bytes after the batch, or with the broker's LogAppendTime flag set",
+    kafka: "Drops up to 11 bytes; clears the flag",
+    sordini: "`INVALID_RECORD`; `INVALID_TIMESTAMP`",
+    reason: "Only a faulty producer sends these, and it should find out.",
+    patterns: [
+      "Produce v13 | trailing bytes | *.errorCode: NONE -> INVALID_RECORD",
+      "Produce v13 | log append time bit | *.errorCode: NONE -> INVALID_TIMESTAMP",
+      "Fetch v17 | after {trailing bytes,log append time bit} | " +
+        "*.{highWatermark,lastStableOffset,records}: *",
+    ],
+  },
+  {
+    request: "Produce with a batch that is refused",
+    kafka: "Also returns the log start offset",
+    sordini: "Returns -1",
+    reason: "Producers use it only with `UNKNOWN_PRODUCER_ID`, which neither broker returns here.",
+    patterns: [
+      "Produce v13 | {timestamp two days ahead,base offset 5,record count *,control bit," +
+        "last offset delta too high,cleanup.policy compact,message.timestamp.*.max.ms 1000,gap," +
+        "retry of the sixth last batch,new epoch that *,old epoch,negative sequence} | " +
+        "*.logStartOffset: 0 -> absent",
+    ],
+  },
+  {
+    request: "Produce that retries a stored batch in a `CreateTime` topic",
+    kafka: "Returns the batch's timestamp as the log append time",
+    sordini: "Returns -1, as for the first attempt",
+    reason: "A retry should get the same response as the original.",
+    patterns: ["Produce v13 | retry* | *.logAppendTimeMs: <t+0> -> absent"],
+  },
+  {
+    request: "ListOffsets for the largest timestamp after DeleteRecords",
+    kafka: "May return a deleted offset",
+    sordini: "Considers only the remaining records",
+    reason: "A consumer cannot read the deleted offset.",
+    patterns: ["ListOffsets v11 | delete before 6, max timestamp | *: * -> absent"],
+  },
+  {
+    request: "CreatePartitions for `__consumer_offsets`",
+    kafka: "Adds the partitions",
+    sordini: "`INVALID_TOPIC_EXCEPTION`",
+    reason: "Groups would map to other partitions and lose their offsets.",
+    patterns: ["CreatePartitions v3 | offsets topic | *: NONE -> INVALID_TOPIC_EXCEPTION"],
+  },
+  {
+    request: "CreateTopics with `validateOnly`",
+    kafka: "Returns a random topic id",
+    sordini: "Returns the zero id",
+    reason: "No topic will ever have that id.",
+    patterns: [
+      "CreateTopics v7 | {validateOnly = true,valid,topics.assignments = []} | " +
+        "topics.topic.topicId: <id> -> absent",
+    ],
+  },
+  {
+    request: "The list of a topic's configs",
+    kafka: "Kafka 4's configs",
+    sordini: "Also `sordini.durability` and `message.downconversion.enable`",
+    reason: "The first is Sordini's own. Tools written for Kafka 3 still set the second.",
+    patterns: ["* | *.configs.{sordini.durability,message.downconversion.enable}: absent -> *"],
+  },
+  {
+    request: "The source of the default `min.insync.replicas`",
+    kafka: "A dynamic cluster default",
+    sordini: "The built-in default",
+    reason: "Kafka stores this default for eligible leader replicas, which are missing.",
+    patterns: [
+      "* | *.configs.min.insync.replicas.configSource: 3 -> 5",
+      "DescribeConfigs v4 | defaults | *.configs.min.insync.replicas.synonyms: *",
+    ],
+  },
+  {
+    request: "DescribeConfigs with synonyms",
+    kafka: "Omits the default of some configs",
+    sordini: "Always ends with the default",
+    reason: "The list shows what applies once an override is removed.",
+    patterns: [
+      "DescribeConfigs v4 | defaults | *.{flush.ms," +
+        "throttled.replicas,remote.log.*,remote.storage.enable}.synonyms: absent -> *",
+    ],
+  },
+  {
+    request: "Setting an unknown broker config, or deleting an unknown topic config",
+    kafka: "Succeeds",
+    sordini: "`INVALID_CONFIG`, with similar names",
+    reason: "There are no plugins that could read it, so the name is a typo.",
+    patterns: [
+      "IncrementalAlterConfigs v1 | no.such.config of {this broker,the cluster} | " +
+        "*: NONE -> INVALID_CONFIG",
+      "IncrementalAlterConfigs v1 | delete no.such.config null | *: NONE -> INVALID_CONFIG",
+    ],
+  },
+  {
+    request: "ListConfigResources",
+    kafka: "Lists broker loggers",
+    sordini: "Does not",
+    reason: "There are no Log4j loggers to configure.",
+    patterns: ["ListConfigResources v1 | resourceTypes = [] | configResources.8 1: {} -> absent"],
+  },
+  {
+    request:
+      "Metadata v10 and v11 with a topic id; OffsetCommit before v9 from a KIP-848 member; " +
+      "a trailing comma in `cleanup.policy`; disabling an unknown feature",
+    kafka: "Refuses the request",
+    sordini: "Serves it",
+    reason: "The meaning is clear, and no client that works with Kafka sends it.",
+    patterns: [
+      "Metadata v{10,11} | * name, {known,unknown} id | *",
+      "OffsetCommit v* | {member,consumer group} | *.errorCode: UNSUPPORTED_VERSION -> NONE",
+      'CreateTopics v4 | policy "compact," | *.errorCode: INVALID_CONFIG -> NONE',
+      "UpdateFeatures v* | *.maxVersionLevel = 0 | errorCode: INVALID_UPDATE_VERSION -> NONE",
+    ],
+  },
+  {
+    request: "A topic that is named twice, or without partitions",
+    kafka: "Merges, repeats or omits its entry in the response, depending on the API",
+    sordini: "Groups the same results differently",
+    reason: "Clients look up results by topic and partition.",
+    patterns: [
+      "{ListOffsets,DeleteRecords} v* | topics{,.partitions} twice | * #2: absent -> *",
+      "{OffsetCommit,OffsetFetch,OffsetDelete} v* | *topics twice | * #2: *",
+      "ElectLeaders v* | topicPartitions twice | * #2: *",
+      "DeleteTopics v6 | one topic by name and by id | responses.{null,topic.topicId}: *",
+      "{Produce,ListOffsets,DeleteRecords} v* | topic*.partition* = [] | *: absent -> {*:{}}",
+      "OffsetFetch v* | *topics.partitionIndexes = [] | *topics: {*:{}} -> absent",
+      "ElectLeaders v* | topicPartitions{ = null,.partitions = []} | *: {*:{}} -> absent",
+    ],
+  },
+  {
+    request: "Invalid values on which Kafka throws an exception, such as a negative `maxBytes`",
+    kafka: "`UNKNOWN_SERVER_ERROR`, an empty response, or an overflowed cursor",
+    sordini: "A specific error, or the response to the nearest valid request",
+    reason: "These are bugs in Kafka.",
+    patterns: [
+      "Fetch v* | {maxBytes = -*,*.partitionMaxBytes = -*,isolationLevel = *,sessionId = max} | " +
+        "*errorCode: UNKNOWN_SERVER_ERROR -> NONE",
+      "ListOffsets v* | isolationLevel = * | *.errorCode: UNKNOWN_SERVER_ERROR -> NONE",
+      "JoinGroup v* | protocols twice | errorCode: UNKNOWN_SERVER_ERROR -> NONE",
+      "Produce v13 | unknown codec | *: UNKNOWN_SERVER_ERROR -> UNSUPPORTED_COMPRESSION_TYPE",
+      "Produce v13 | gzip bit without gzip | *: UNKNOWN_SERVER_ERROR -> INVALID_RECORD",
+      "IncrementalAlterConfigs v* | *Operation = * | *: UNKNOWN_SERVER_ERROR -> INVALID_REQUEST",
+      "Metadata v* | {null name* zero id,topics.name = null} | *: absent -> *",
+      "Metadata v13 | {null name* zero id,topics.name = null} | *: UNKNOWN_SERVER_ERROR -> NONE",
+      "DescribeTopicPartitions v0 | cursor.partitionIndex = max | nextCursor: * -> absent",
+    ],
+  },
+  {
+    request: "An epoch or timeout of -2, where -1 means none",
+    kafka: "Accepts it",
+    sordini: "Returns an error or no offset",
+    reason: "The value has no meaning in the protocol.",
+    patterns: [
+      "Fetch v* | *.currentLeaderEpoch = -2 | *.errorCode: NONE -> FENCED_LEADER_EPOCH",
+      "Fetch v17 | *.currentLeaderEpoch = -2 | nodeEndpoints: absent -> *",
+      "OffsetForLeaderEpoch v* | *.leaderEpoch = -2 | *.{leaderEpoch,endOffset}: * -> absent",
+      "ConsumerGroupHeartbeat v* | rebalanceTimeoutMs = -2 | errorCode: NONE -> INVALID_REQUEST",
+    ],
+  },
+  {
+    request:
+      "The topic `__cluster_metadata`, an unknown record format, a negative producer epoch, " +
+      "2^31 - 1 partitions, configs of an unknown broker, changing a read-only config",
+    kafka: "Refuses the request",
+    sordini: "Refuses it with another error code",
+    reason: "Sordini's code names the cause, and it is never one that clients retry.",
+    patterns: [
+      "{CreateTopics,Metadata,DescribeTopicPartitions,DescribeConfigs} v* | metadata topic | " +
+        "*.errorCode: * -> INVALID_TOPIC_EXCEPTION",
+      "Produce v13 | magic 3 | *.errorCode: CORRUPT_MESSAGE -> INVALID_RECORD",
+      "Produce v13 | negative epoch | *.errorCode: INVALID_PRODUCER_EPOCH -> INVALID_RECORD",
+      "CreatePartitions v* | *.count = max | *: INVALID_REPLICA_ASSIGNMENT -> POLICY_VIOLATION",
+      "*Configs v* | *another broker | *.errorCode: INVALID_REQUEST -> BROKER_ID_NOT_REGISTERED",
+      "IncrementalAlterConfigs v1 | node.id of * | *.errorCode: INVALID_REQUEST -> INVALID_CONFIG",
+    ],
+  },
+];

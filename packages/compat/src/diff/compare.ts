@@ -8,8 +8,8 @@ export interface AcceptedDifference {
   readonly sordini: string;
   readonly reason: string;
   /**
-   * The lines of `findDifferences` that this entry explains. `*` matches any text, and `{a,b}`
-   * matches either alternative. A pattern that matches no line fails the test.
+   * The lines of `findDifferences` that this entry explains. `*` matches any text. `{a,b}` expands
+   * to one pattern per alternative, as in a shell. A pattern that matches no line fails the test.
    */
   readonly patterns: readonly string[];
 }
@@ -51,7 +51,7 @@ export function classify(
   const stale: string[] = [];
   const counts = new Map<AcceptedDifference, number>();
   for (const entry of accepted) {
-    for (const pattern of entry.patterns) {
+    for (const pattern of entry.patterns.flatMap(expandBraces)) {
       const expression = toRegExp(pattern);
       const matched = differences.filter((line) => expression.test(line));
       if (matched.length === 0) stale.push(pattern);
@@ -96,12 +96,16 @@ function show(value: Json | undefined): string {
   return typeof value === "string" && value !== "" ? value : JSON.stringify(value);
 }
 
+/** Braces around JSON are left alone, because they contain a quote or no comma. */
+function expandBraces(pattern: string): string[] {
+  const [braces, choices] = /\{([^{}"]*,[^{}"]*)\}/.exec(pattern) ?? [];
+  if (braces === undefined || choices === undefined) return [pattern];
+  return choices
+    .split(",")
+    .flatMap((choice) => expandBraces(pattern.replace(braces, () => choice)));
+}
+
 function toRegExp(pattern: string): RegExp {
-  const source = pattern
-    .replaceAll(/[.+?^$()|[\]\\]/g, "\\$&")
-    .replaceAll("*", ".*")
-    .replaceAll(/\{([^{}":]*,[^{}":]*)\}/g, (_, choices: string) => {
-      return `(?:${choices.replaceAll(",", "|")})`;
-    });
+  const source = pattern.replaceAll(/[.+?^$(){}|[\]\\]/g, "\\$&").replaceAll("*", ".*");
   return new RegExp(`^${source}$`, "s");
 }

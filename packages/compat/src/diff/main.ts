@@ -1,14 +1,13 @@
 // `npm run compat:diff`: sends the same requests to Apache Kafka and to Sordini.
 
 import { parseArgs } from "node:util";
-import { startCluster } from "@sordini/testing";
 import { startApacheKafka } from "../apache-kafka.ts";
 import { kafkaClassPath, kafkaVersion } from "../clients/java.ts";
 import type { Address } from "../kafka-connection.ts";
 import { acceptedDifferences } from "./accepted-differences.ts";
 import { classify, findDifferences } from "./compare.ts";
 import { readRecording, writeRecording } from "./recordings.ts";
-import { kafkaSettings, parseAddress, runScenario, sharedSettings } from "./run.ts";
+import { kafkaSettings, parseAddress, runScenario, sharedSettings, startSordini } from "./run.ts";
 import { scenarios } from "./scenarios.ts";
 import type { Scenario } from "./session.ts";
 
@@ -64,7 +63,7 @@ async function record(chosen: readonly Scenario[], kafka: Address): Promise<void
 }
 
 async function compare(chosen: readonly Scenario[]): Promise<number> {
-  await using cluster = await startCluster({ brokers: 1, settings: sharedSettings });
+  await using cluster = await startSordini();
   const differences: string[] = [];
   let compared = 0;
   for (const scenario of chosen) {
@@ -76,7 +75,9 @@ async function compare(chosen: readonly Scenario[]): Promise<number> {
   print("\nAccepted differences (number of differing fields):");
   for (const [{ request, kafka, sordini, reason }, count] of counts) {
     if (count === 0) continue;
-    print(`- ${request} (${count})\n    Kafka: ${kafka}\n    Sordini: ${sordini}\n    ${reason}`);
+    print(
+      `- ${request} (${count})\n    Kafka: ${kafka}\n    Sordini: ${sordini}\n    Why: ${reason}`,
+    );
   }
   // A pattern may belong to a scenario that did not run.
   const unused = chosen.length === scenarios.length ? stale : [];

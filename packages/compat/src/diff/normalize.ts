@@ -16,9 +16,6 @@ export interface Exchange {
   readonly request: Struct;
 }
 
-/** Stands for Java's `Long.MAX_VALUE`, which a JavaScript number cannot hold, in any message. */
-export const int64Max = 0x1f_edcb_a987_6543;
-
 /** The wording of errors is our own. */
 const ignoredFields = new Set(["errorMessage", "batchIndexErrorMessage"]);
 
@@ -122,7 +119,7 @@ export class Normalizer {
       case "string":
         return this.#placeholders.get(value as string) ?? shortened(withAliases(value as string));
       case "int64":
-        return value === int64Max ? "<int64 max>" : describeTime(value as number);
+        return describeTime(value as number);
       default:
         return /errorCode$/i.test(name) ? describeError(value as number) : (value as Json);
     }

@@ -1,3 +1,4 @@
+import { type Cluster, startCluster } from "@sordini/testing";
 import { apis } from "@sordini/wire";
 import type { Address } from "../kafka-connection.ts";
 import { awaitCoordinator } from "./fixtures.ts";
@@ -18,10 +19,18 @@ export const kafkaSettings = {
   "group.consumer.assignor.offload.enable": "false",
 };
 
+/** Additional settings of the Sordini node. A stalled machine must not change a leader epoch. */
+const sordiniSettings = { "broker.session.timeout.ms": "120000" };
+
 /** Parses `HOST:PORT`. */
 export function parseAddress(text: string): Address {
   const { hostname, port } = new URL(`kafka://${text}`);
   return { host: hostname, port: Number(port) };
+}
+
+/** Starts a Sordini node with the settings of the differential test. */
+export function startSordini(): Promise<Cluster> {
+  return startCluster({ brokers: 1, settings: { ...sharedSettings, ...sordiniSettings } });
 }
 
 /** Runs a scenario against the node with id 1 at `address`, and returns what it observed. */

@@ -5,7 +5,14 @@ import { recordVariations } from "./generated/records.ts";
 import { topicVariations } from "./generated/topics.ts";
 import { otherConfigs, topicConfigs } from "./scenarios/configs.ts";
 import { fetchSessions, offsetLookup } from "./scenarios/consume.ts";
-import { classicGroups, consumerGroups, offsets, staticMembers } from "./scenarios/groups.ts";
+import {
+  classicGroups,
+  consumerGroups,
+  offsets,
+  patternSubscription,
+  staticMembers,
+} from "./scenarios/groups.ts";
+import { mixedGroups, staticConsumers } from "./scenarios/group-protocols.ts";
 import { acksZero, batches, idempotence } from "./scenarios/produce.ts";
 import { pipelining, topicIds, topicLifecycle, topicNames } from "./scenarios/topics.ts";
 import type { Scenario } from "./session.ts";
@@ -26,6 +33,9 @@ export const scenarios: readonly Scenario[] = [
   classicGroups,
   staticMembers,
   consumerGroups,
+  patternSubscription,
+  mixedGroups,
+  staticConsumers,
   offsets,
   randomWalk(1),
   randomWalk(2),

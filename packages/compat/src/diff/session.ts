@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type Api, type Draft, decodeResponse, encodeRequest, type Message } from "@sordini/wire";
 import { type Address, KafkaConnection } from "../kafka-connection.ts";
 import { Names } from "./names.ts";
-import { int64Max, type Json, Normalizer } from "./normalize.ts";
+import { type Json, Normalizer } from "./normalize.ts";
 
 export type Request<A extends Api> = Draft<A["request"]>;
 export type Response<A extends Api> = Message<A["response"]>;
@@ -40,7 +40,10 @@ export interface VersionRange {
   readonly until?: number;
 }
 
-const waitMsMax = 15_000;
+/** Stands for Java's `Long.MAX_VALUE` in a request, which a JavaScript number cannot hold. */
+export const int64Max = 0x1f_edcb_a987_6543;
+
+const waitMsMax = 60_000;
 const pollMs = 2;
 
 /** What a scenario uses to send requests to one node. It collects the responses to compare. */
@@ -127,7 +130,7 @@ export class Session implements Disposable {
     pending.then(resolve, () => resolve(null));
     const frame = await promise.finally(() => clearTimeout(timer));
     if (frame === null) return null;
-    return decodeResponse(api, version, replaceAll(frame, javaMax, placeholder)).response;
+    return decodeResponse(api, version, frame).response;
   }
 
   #connection(name = "main"): KafkaConnection {
@@ -144,13 +147,9 @@ const javaMax = Buffer.from("7fffffffffffffff", "hex");
 
 function encode<A extends Api>(api: A, apiVersion: number, request: Request<A>): Uint8Array {
   const header = { apiVersion, correlationId: 0, clientId: "diff" };
-  return replaceAll(Buffer.concat(encodeRequest(api, header, request)), placeholder, javaMax);
-}
-
-function replaceAll(frame: Uint8Array, from: Buffer, to: Buffer): Uint8Array {
-  const bytes = Buffer.from(frame);
-  for (let at = bytes.indexOf(from); at >= 0; at = bytes.indexOf(from, at + to.length)) {
-    bytes.set(to, at);
+  const frame = Buffer.concat(encodeRequest(api, header, request));
+  for (let at = frame.indexOf(placeholder); at >= 0; at = frame.indexOf(placeholder, at)) {
+    frame.set(javaMax, at);
   }
-  return bytes;
+  return frame;
 }

@@ -121,7 +121,7 @@ export const groupVariations = [
   }),
   variationsOf(apis.consumerGroupHeartbeat, {
     name: "join",
-    // Kafka resolves a pattern in the background; "consumer-groups" waits for that.
+    // Kafka resolves a pattern in the background; "pattern-subscription" waits for that.
     except: ["subscribedTopicRegex = unknown"],
     prepare: withTopic(async (session, topic) => ({
       request: consumerJoinRequest(session.names.create("group"), topic),

@@ -35,6 +35,7 @@ export const recordVariations = [
     },
   }),
   variationsOf(apis.listOffsets, {
+    except: ["timeoutMs"],
     async prepare(session) {
       const request = listOffsetsRequest(await createFilledTopic(session));
       return () => ({ request });

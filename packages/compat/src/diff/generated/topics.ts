@@ -22,7 +22,7 @@ export const topicVariations = [
       const { name } = await createTopic(session);
       return () => ({ request: { topics: [{ name }], allowAutoTopicCreation: false } });
     },
-    // Versions before 4 always create a missing topic; the scenario "auto-creation" covers that.
+    // Versions before 4 always create a missing topic; the scenario "topic-names" covers that.
     except: ["topics.name = unknown"],
   }),
   variationsOf(apis.describeTopicPartitions, {

@@ -1,8 +1,7 @@
 import { crc32c, Prng, randomBelow, utf8Encode } from "@sordini/base";
 import { type Api, type Fields, type FieldType, layoutOf, zeroUuid } from "@sordini/wire";
 import { unknownId } from "../fixtures.ts";
-import { int64Max } from "../normalize.ts";
-import type { Request, Scenario, Session } from "../session.ts";
+import { int64Max, type Request, type Scenario, type Session } from "../session.ts";
 
 /** A valid request, with the state that it needs already created. */
 export interface Case<A extends Api> {

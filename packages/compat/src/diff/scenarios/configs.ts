@@ -59,6 +59,8 @@ export const topicConfigs: Scenario = {
     const lags = configList({ "min.compaction.lag.ms": "10", "max.compaction.lag.ms": "5" });
     const request = { resources: [{ ...topicResource(topic), configs: lags }], validateOnly: true };
     await session.compare(apis.alterConfigs, "minimum lag above maximum lag", request);
+    const topics = [{ ...newTopic(session.names.create("lags")), configs: lags }];
+    await session.compare(apis.createTopics, "minimum lag above maximum lag", { topics });
   },
 };
 

@@ -119,6 +119,38 @@ export const consumerGroups: Scenario = {
   },
 };
 
+/** A KIP-848 member that subscribes by pattern, which Kafka resolves in the background. */
+export const patternSubscription: Scenario = {
+  name: "pattern-subscription",
+  async run(session) {
+    const topic = await createTopic(session, { alias: "orders.eu" });
+    await createTopic(session, { alias: "orders.eu.archive" });
+    await awaitMetadata(session);
+    const groupId = session.names.create("group");
+    const join = {
+      ...consumerJoinRequest(groupId, topic),
+      subscribedTopicNames: [],
+      subscribedTopicRegex: topic.name.replace(/\d{4}-orders\.eu$/, "\\d+-orders\\.(eu|us)"),
+    };
+    let response = await session.send(apis.consumerGroupHeartbeat, join);
+    await session.until("the member has an assignment", async () => {
+      if ((response.assignment?.topicPartitions.length ?? 0) > 0) return true;
+      const { memberEpoch } = response;
+      const heartbeat = { groupId, memberId: join.memberId, memberEpoch };
+      response = await session.send(apis.consumerGroupHeartbeat, heartbeat);
+      return false;
+    });
+    for (const each of [topic, await createTopic(session, { alias: "other" })]) {
+      const topics = [{ name: each.name, partitions: [{ partitionIndex: 0 }] }];
+      const label = each === topic ? "matching topic" : "other topic";
+      await session.compare(apis.offsetDelete, label, { groupId, topics });
+    }
+    const partitions = response.assignment?.topicPartitions ?? [];
+    const topics = partitions.map(({ topicId }) => ({ topicId, name: null }));
+    await session.compare(apis.metadata, "assigned topics", { topics });
+  },
+};
+
 /** Limits of committed offsets, and the group whose id is empty. */
 export const offsets: Scenario = {
   name: "offsets",

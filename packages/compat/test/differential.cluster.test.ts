@@ -1,0 +1,38 @@
+import { readdirSync } from "node:fs";
+import { apiByKey, apis } from "@sordini/wire";
+import { expect, test } from "vitest";
+import { acceptedDifferences } from "../src/diff/accepted-differences.ts";
+import { classify, findDifferences } from "../src/diff/compare.ts";
+import { readRecording, recordingsDirectory } from "../src/diff/recordings.ts";
+import { parseAddress, runScenario, startSordini } from "../src/diff/run.ts";
+import { scenarios } from "../src/diff/scenarios.ts";
+import { KafkaConnection } from "../src/kafka-connection.ts";
+
+test("responses equal Kafka's recorded ones in every API and version that is served", async () => {
+  await using cluster = await startSordini();
+  const address = parseAddress(cluster.bootstrap);
+  const differences: string[] = [];
+  const compared = new Set<string>();
+  for (const scenario of scenarios) {
+    const sordini = await runScenario(scenario, address);
+    differences.push(...findDifferences({ kafka: readRecording(scenario.name), sordini }));
+    for (const { api, version } of sordini) compared.add(`${api} v${version}`);
+  }
+  const { unexpected, stale } = classify(differences, acceptedDifferences);
+  expect({ unexpected, stale }).toEqual({ unexpected: [], stale: [] });
+
+  using connection = new KafkaConnection(address);
+  const { apiKeys } = await connection.ask(apis.apiVersions, 0, {});
+  const served = apiKeys.flatMap(({ apiKey, minVersion, maxVersion }) => {
+    const api = apiByKey.get(apiKey);
+    // Produce announces versions that it does not serve (KAFKA-18659).
+    const first = Math.max(minVersion, api?.versions[0] ?? 0);
+    return Array.from({ length: maxVersion - first + 1 }, (_, i) => `${api?.name} v${first + i}`);
+  });
+  expect(served.filter((each) => !compared.has(each))).toEqual([]);
+}, 300_000);
+
+test("every recording belongs to a scenario", () => {
+  const expected = scenarios.map(({ name }) => `${name}.txt`);
+  expect(readdirSync(recordingsDirectory).sort()).toEqual(expected.sort());
+});
