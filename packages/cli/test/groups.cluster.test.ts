@@ -214,7 +214,7 @@ test("a topic that exists is an error, unless a script says that it may", async 
 
 test("log directories are shown with what a topic takes of them", async () => {
   const [, ...rows] = await shown("cluster log-dirs --topic orders");
-  expect(rows.join("\n")).toMatch(/^(\d online 2 [1-9]\d+ \S+data\n?){3}$/);
+  expect(rows.join("\n")).toMatch(/^(\d online 2 [1-9]\d+ [1-9]\d+ \S+data\n?){3}$/);
   expect(await shown("cluster log-dirs --broker 3 --replicas")).toContain(
     `3 online lonely 0 0 ${cluster.node(3).dataDirectory}`,
   );

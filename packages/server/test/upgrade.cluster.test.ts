@@ -68,7 +68,8 @@ test.each(["clean", "killed"])(
     for (const extra of [0, 1]) {
       const { bootstrap, server } = await start(data);
       const client = new Client({ bootstrap });
-      expect(await client.admin().describeCluster()).toMatchObject({ metadataVersion: 1 });
+      const metadataVersion = extra === 0 ? 1 : newestMetadataVersion;
+      expect(await client.admin().describeCluster()).toMatchObject({ metadataVersion });
       expect(await client.admin().finalizeMetadataVersion()).toBe(newestMetadataVersion);
       expect(await valuesOf(client, "plain")).toEqual(numbered("plain", 20));
       expect(await valuesOf(client, "packed")).toEqual(numbered("packed", 50));

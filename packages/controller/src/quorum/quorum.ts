@@ -1,6 +1,13 @@
 import type { Endpoint, Millis } from "@sordini/base";
 import type { QuorumDescription, QuorumReplica } from "@sordini/metadata";
-import { currentTerm, currentVoters, isSame, type Peer, type Progress } from "@sordini/raft";
+import {
+  currentTerm,
+  currentVoters,
+  isMember,
+  isSame,
+  type Peer,
+  type Progress,
+} from "@sordini/raft";
 import type { RaftNode } from "../raft-node/raft-node.ts";
 
 /** The quorum as its leader sees it; null on any other node. */
@@ -18,13 +25,15 @@ export function describeQuorum(
     .sort((a, b) => a.nodeId - b.nodeId);
   const voters = currentVoters(core);
   const isVoter = (replica: Peer) => voters.some((voter) => isSame(voter, replica));
+  // A list without this node came from bootstrap servers, and does not give the quorum's size.
+  const isConfiguredVoter = isMember(core.bootstrapVoters, self);
   return {
     leaderId: self.nodeId,
     leaderEpoch: currentTerm(core),
     highWatermark: node.applied + 1,
     voters: all.filter(isVoter),
     observers: all.filter((replica) => !isVoter(replica)),
-    configuredVoterCount: core.bootstrapVoters.length,
+    configuredVoterCount: isConfiguredVoter ? core.bootstrapVoters.length : 1,
   };
 }
 
