@@ -70,4 +70,10 @@ test("every controller gets a new address, and no other node's settings change",
   await Promise.all([1, 3, 4].map((nodeId) => cluster.node(nodeId).start()));
   await succeeds("topic create after --replication-factor 3");
   expect(await succeeds("quorum status")).toContain(`127.0.0.1:${e}`);
+
+  // The same holds for a broker whose settings have only bootstrap servers.
+  await cluster.node(4).kill();
+  const servers = `controller.quorum.bootstrap.servers=127.0.0.1:${a}`;
+  edit(cluster, 4, (text) => text.replace(/^controller\.quorum\.voters=.*$/m, servers));
+  await cluster.node(4).start();
 });

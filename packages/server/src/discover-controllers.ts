@@ -5,7 +5,7 @@ import { identify } from "@sordini/grpc-listener";
 import { toCallError } from "@sordini/rpc";
 import type { ServerConfig } from "./config/server-config.ts";
 import { systemClock } from "./ports/time.ts";
-import { storedCluster } from "./stored-cluster.ts";
+import { storedCluster, storedVoters } from "./stored-cluster.ts";
 
 const responseMsMax = 1_000;
 const retryPauseMs = 100;
@@ -15,20 +15,23 @@ const retryPauseMs = 100;
  *
  * The result never contains this node, so an empty controller joins as an observer and cannot take
  * part in starting a second cluster. A controller that has data does not wait, because its log
- * names the voters and they may all be restarting; its result can be empty. Every other node waits
- * for one controller of a running cluster. Resolves to null if `stop` ends that wait.
+ * names the voters and they may all be restarting; its result can be empty. Neither does a
+ * broker that has stored the voters: the bootstrap servers may all have been replaced. Every other
+ * node waits for one controller of a running cluster. Resolves to null if `stop` ends that wait.
  */
 export async function discoverControllers(
   config: ServerConfig,
   { log, stop }: { readonly log: LogSink; readonly stop: AbortSignal },
 ): Promise<readonly Voter[] | null> {
   const knowsVoters = config.isController && (await storedCluster(config)) !== null;
+  const stored = config.isController ? [] : await storedVoters(config);
   const waiting = new LastingTrouble({ log, clock: systemClock, over: "Found a controller" });
   while (!stop.aborted) {
     const results = await Promise.all(
       config.bootstrapServers.map((server) => identifyController(server, config.nodeId)),
     );
     const found = results.filter((result) => typeof result !== "string");
+    if (found.length === 0 && stored.length > 0) return stored;
     if (found.length > 0 || knowsVoters) {
       const byId = new Map(found.map((controller) => [controller.nodeId, controller]));
       return [...byId.values()].sort((a, b) => a.nodeId - b.nodeId);

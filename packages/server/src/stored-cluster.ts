@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { isFailure, type Uuid } from "@sordini/base";
+import { type ControllerAddress, isFailure, type Uuid } from "@sordini/base";
 import { readMetaProperties } from "@sordini/storage";
 import type { ServerConfig } from "./config/server-config.ts";
 import { NodeFiles } from "./files-node.ts";
@@ -23,4 +23,12 @@ export async function storedCluster(config: ServerConfig): Promise<Uuid | null> 
   // Loaded here, since a health check comes every few seconds and hardly ever needs it.
   const { DirectoryRaftFiles, storedClusterId } = await import("@sordini/controller");
   return storedClusterId(new DirectoryRaftFiles(files, metadataFolderOf(config)), systemCrc32c);
+}
+
+/** The voters as this node's broker last heard of them; empty if it never has. Throws as above. */
+export async function storedVoters(config: ServerConfig): Promise<readonly ControllerAddress[]> {
+  const properties = await readMetaProperties(new NodeFiles(), resolve(config.logDirectory));
+  if (properties === null) return [];
+  if (isFailure(properties)) throw new ServerError(properties.message);
+  return properties.voters;
 }

@@ -1,5 +1,11 @@
 import type { NodeId } from "@sordini/base";
-import { currentVoters, type Peer, type RaftState, type VoterChange } from "@sordini/raft";
+import {
+  currentVoters,
+  isMember,
+  type Peer,
+  type RaftState,
+  type VoterChange,
+} from "@sordini/raft";
 
 // To name a directory is how a controller shows that it has the log (docs/adr/0021), so that the
 // ids stay among the nodes. People see, and give, the first characters: enough to tell a node's new
@@ -10,6 +16,9 @@ export function peerMeant(core: RaftState, { kind, peer }: VoterChange): Peer | 
   const { nodeId, directoryId } = peer;
   const candidates = kind === "addVoter" ? followersOf(core, nodeId) : votersOf(core, nodeId);
   const meant = candidates.filter((each) => each.directoryId.startsWith(directoryId));
+  // While a dead voter has not been removed yet, the one to add is its replacement.
+  const observers = meant.filter((each) => !isMember(currentVoters(core), each));
+  if (observers.length === 1) return observers[0] as Peer;
   if (meant.length > 1) return "several";
   return meant[0] ?? peer;
 }

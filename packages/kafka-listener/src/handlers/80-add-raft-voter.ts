@@ -19,10 +19,12 @@ export const addRaftVoter = handler({
     const { clusterId, voterId: nodeId, voterDirectoryId, listeners, timeoutMs } = request;
     const refused = otherCluster(broker, clusterId);
     if (refused !== null) return outcomeOf(refused);
+    // Kafka's tool sends the directory id from meta.properties, but the Raft log has an id of its
+    // own. So the node id and the listeners identify the controller whenever there are listeners.
+    const directoryId = listeners.length > 0 ? "" : shownDirectory(voterDirectoryId);
     const change = {
       kind: "addVoter",
-      // DescribeQuorum shows only the first characters of a directory id, and pads the rest.
-      peer: { nodeId, directoryId: shownDirectory(voterDirectoryId) },
+      peer: { nodeId, directoryId },
       expectedEndpoints: listeners.map(({ host, port }) => ({ host, port })),
     } as const;
     return outcomeOf(
