@@ -32,9 +32,11 @@ ENV NODE_ENV=production NODE_COMPILE_CACHE=/opt/sordini/compile-cache
 WORKDIR /opt/sordini
 COPY --from=build --chown=0:0 /opt/sordini ./
 COPY deploy/server.properties /mnt/shared/config/server.properties
-# A new volume takes over owner and mode of the folder that it covers.
+# A new volume takes over owner and mode of the folder that it covers. Compose files that were
+# written for Bitnami's image point log.dirs into /bitnami/kafka.
 RUN ln -s /opt/sordini/lib/sordini.js /usr/local/bin/sordini \
-  && mkdir -p /var/lib/kafka/data && chown 1000:1000 /var/lib/kafka/data
+  && mkdir -p /var/lib/kafka/data && chown 1000:1000 /var/lib/kafka/data \
+  && mkdir -p /bitnami/kafka/data && chown -R 1000:1000 /bitnami
 
 # By number, so that Kubernetes can see that it is not root.
 USER 1000:1000

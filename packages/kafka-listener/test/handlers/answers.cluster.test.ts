@@ -407,3 +407,21 @@ test("AddRaftVoter finds the controller by its listener, whatever the directory 
   expect(await add(nodes[1]?.listeners[0]?.port ?? 0)).toBe("DUPLICATE_VOTER");
   expect(await add(1)).toBe("INVALID_REQUEST");
 });
+
+test("a group's configs are altered, described and listed", async () => {
+  const resource = { resourceType: 32, resourceName: "configured" };
+  const name = "consumer.session.timeout.ms";
+  const configs = [{ name, configOperation: 0, value: "50000" }];
+  const { responses } = await broker.ask(apis.incrementalAlterConfigs, 1, {
+    resources: [{ ...resource, configs }],
+    validateOnly: false,
+  });
+  expect(responses).toMatchObject([{ errorCode: 0 }]);
+  const describeGroup = async () => {
+    const resources = [{ ...resource, configurationKeys: [name] }];
+    return (await broker.ask(apis.describeConfigs, 4, { resources })).results[0]?.configs;
+  };
+  await expect.poll(describeGroup).toMatchObject([{ name, value: "50000", configSource: 8 }]);
+  const listed = await broker.ask(apis.listConfigResources, 1, { resourceTypes: [32] });
+  expect(listed.configResources).toMatchObject([resource]);
+});
