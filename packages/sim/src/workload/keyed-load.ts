@@ -122,10 +122,11 @@ export class KeyedLoad {
       return;
     }
     // Where tombstones go, keys go out of use: a later value would hide that one has come back.
-    const first = dropsTombstones(this.#cluster.shape) ? Math.floor(this.#count / 3) : 0;
+    const drops = dropsTombstones(this.#cluster.shape);
+    const first = drops ? Math.floor(this.#count / 3) : 0;
     const records = Array.from({ length: chance.between(1, 2) }, () => ({
       key: `k${first + chance.between(0, keyCount - 1)}`,
-      value: chance.isHit(0.15) ? null : `${this.#count++}`,
+      value: chance.isHit(drops ? 0.35 : 0.15) ? null : `${this.#count++}`,
     }));
     const builder = new BatchBuilder({ bytesMax: 1 << 20 });
     for (const record of records) builder.append(record, process.wallMs());

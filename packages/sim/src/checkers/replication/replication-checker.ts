@@ -16,6 +16,7 @@ import {
   type StateChecker,
 } from "../cluster-view.ts";
 import { CleanedEnds } from "./cleaned-ends.ts";
+import { TombstoneRemoval } from "./tombstone-removal.ts";
 import { CommittedPrefix } from "./committed-prefix.ts";
 import { CoordinatorAppends } from "./coordinator-appends.ts";
 import { EpochHistories } from "./epoch-histories.ts";
@@ -59,6 +60,7 @@ export class ReplicationChecker implements StateChecker {
     new Truncations(),
     new LogStarts(),
     new CleanedEnds(),
+    new TombstoneRemoval(),
     new LeaderCandidates(),
     new IsrProposals(),
     this.#recovered,

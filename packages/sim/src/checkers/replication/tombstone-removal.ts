@@ -1,0 +1,28 @@
+import type { NodeId, Offset } from "@sordini/base";
+import { InvariantViolation } from "../cluster-view.ts";
+import type { PartitionGhost } from "./partition-ghost.ts";
+import type { ReplicaLook, ReplicaRule } from "./replica-sight.ts";
+
+/**
+ * I44: a leader releases tombstones only below an offset that every assigned replica has cleaned
+ * past. Otherwise an absent replica could keep a value whose tombstone the others remove.
+ */
+export class TombstoneRemoval implements ReplicaRule {
+  /** The furthest that each replica has ever cleaned, in any of its processes. */
+  readonly #cleanedEnds = new WeakMap<PartitionGhost, Map<NodeId, Offset>>();
+
+  look({ ghost, nodeId, replica, log, now }: ReplicaLook): void {
+    if (log.config.compaction === null) return;
+    const cleanedEnds = this.#cleanedEnds.get(ghost) ?? new Map<NodeId, Offset>();
+    this.#cleanedEnds.set(ghost, cleanedEnds);
+    cleanedEnds.set(nodeId, Math.max(cleanedEnds.get(nodeId) ?? 0, now.cleanedEnd, now.logStart));
+    if (replica.role !== "leader") return;
+    const { removalEnd } = replica.tombstoneBounds;
+    for (const other of replica.replicas) {
+      const cleanedEnd = cleanedEnds.get(other) ?? 0;
+      if (cleanedEnd >= removalEnd) continue;
+      const released = `${ghost.name} on ${nodeId} releases tombstones below ${removalEnd}`;
+      throw new InvariantViolation("I44", `${released}, but ${other} cleaned to ${cleanedEnd}`);
+    }
+  }
+}
