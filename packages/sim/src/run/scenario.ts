@@ -25,7 +25,22 @@ export function drawScenario(seed: number): Scenario {
   const shape = drawShape(new Chance(streams.stream("shape")));
   const faultsMs = chance.pick([1_500, 3_000, 3_000, 8_000]);
   const draw = shape.groups > 0 && chance.isHit(0.2) ? drawLulls : drawActions;
-  return { seed, shape, faultsMs, actions: draw(chance, faultsMs) };
+  const scenario = { seed, shape, faultsMs, actions: draw(chance, faultsMs) };
+  return withOpeningDeposition(scenario, new Chance(streams.stream("opening")));
+}
+
+/**
+ * Starts some runs by deposing a coordinator while the cluster is otherwise healthy. Among other
+ * faults its successor rarely commits an offset, so the deposed one has nothing stale to serve.
+ */
+function withOpeningDeposition(scenario: Scenario, chance: Chance): Scenario {
+  const { shape, faultsMs, actions } = scenario;
+  const canCommit = shape.replicationFactor > shape.minInsync && shape.controllers >= 3;
+  if (shape.groups === 0 || !canCommit || !chance.isHit(0.5)) return scenario;
+  const delayMs = shape.controller.disconnectGraceMs + 2_000;
+  const opening = { atMs: 500, fault: "coordinator deposed", dice: chance.rng.uint32() };
+  const delayed = actions.map((action) => ({ ...action, atMs: action.atMs + delayMs }));
+  return { ...scenario, faultsMs: faultsMs + delayMs, actions: [opening, ...delayed] };
 }
 
 /** Few and short troubles, in which many replicas change at once: each event costs a lot here. */
