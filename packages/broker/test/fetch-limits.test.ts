@@ -92,6 +92,14 @@ describe.each([{ isOnDisk: false }, { isOnDisk: true }])("size limits %o", (opti
   });
 });
 
+test("a fetch does not wait when the next batch exceeds the response's limit", async () => {
+  const { cluster, produce, poll } = await start([[small], []]);
+  const polled = poll(1 << 20, { minBytes: largeBytes, bytesMax: largeBytes });
+  await produce(1, large);
+  await cluster.time.settle();
+  expect(polled.counts).toEqual([1, 0]);
+});
+
 test("a fetch with minBytes 0 does not wait", async () => {
   const { fetch } = await start([[]]);
   expect(await fetch(1000, { minBytes: 0 })).toEqual([0]);

@@ -368,6 +368,9 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
       round.isUrgent = true;
       return;
     }
+    // If the response's limit excludes a batch, and not the partition's, waiting gains nothing.
+    const partitionLimitBytes = partition.asked.bytesMax - partition.chargedBytes;
+    if (read.isLimited === true && limitBytes < partitionLimitBytes) round.isUrgent = true;
     this.#response.add(partition, read, limitBytes);
     const isRedirected = read.preferredReplica !== undefined;
     if (isRedirected) round.isUrgent = true;
