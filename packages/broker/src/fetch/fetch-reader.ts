@@ -89,7 +89,8 @@ export class FetchReader {
       const read = readSkippingEmptyBatches(replica, request);
       if (!(read instanceof Promise)) return { ...bounds, ...read };
       return read.then(
-        (result) => ({ ...bounds, ...result }),
+        // A disk read pins its segments, so it also succeeds if the records are deleted meanwhile.
+        (result) => checkOffset(replica, asked) ?? { ...bounds, ...result },
         (error: unknown) => replica.whyUnreadable(error),
       );
     } catch (error) {
