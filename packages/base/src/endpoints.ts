@@ -2,6 +2,7 @@ import type { NodeId } from "./types.ts";
 
 /** A network address at which a listener can be reached. */
 export interface Endpoint {
+  /** A host name, or an IP address without brackets. */
   readonly host: string;
   readonly port: number;
 }

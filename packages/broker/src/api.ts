@@ -159,7 +159,7 @@ export interface MetadataView {
   topicDefaults(): readonly DescribedConfig[];
   /** The name of the controllers' listener: the first of `controller.listener.names`. */
   readonly controllerListenerName: string;
-  /** The groups that have a setting of their own, sorted by name. */
+  /** The groups that have at least one group config, sorted by name. */
   configuredGroups(): readonly string[];
   /** How long a member of this consumer group (KIP-848) may be silent. */
   consumerSessionTimeoutMs(groupId: string): Millis;
@@ -282,9 +282,9 @@ export interface FetchRequest {
    */
   readonly rack?: string;
   readonly partitions: readonly FetchPartition[];
-  /** Answer once this many bytes are there (0: at once) ... */
+  /** The broker responds once this many bytes are available. With 0 it does not wait. */
   readonly minBytes: number;
-  /** ... or after this long, or at once when a partition has an error. */
+  /** The longest wait for `minBytes`. An error in any partition ends the wait at once. */
   readonly maxWaitMs: Millis;
   /**
    * The size limit of the response, at most the broker's `fetch.max.bytes`. Only the first batch of

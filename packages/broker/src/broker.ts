@@ -18,7 +18,7 @@ import {
   newestMetadataVersion,
   type PartitionRef,
 } from "@sordini/metadata";
-import type { PartitionLog } from "@sordini/storage";
+import { JobLimiter, type PartitionLog } from "@sordini/storage";
 import { ActiveController } from "./controller/active-controller.ts";
 import type {
   ActiveProducer,
@@ -76,7 +76,6 @@ import { ProducePath } from "./produce/produce.ts";
 import { ProduceTurns } from "./produce/produce-turns.ts";
 import { ProducerIds } from "./produce/producer-ids.ts";
 import { ProducerBudget } from "./replicas/producer-budget.ts";
-import { JobLimiter } from "./callers/job-limiter.ts";
 import { CleanerKeeper } from "./upkeep/cleaner-keeper.ts";
 import { ReplicaLogs } from "./upkeep/replica-logs.ts";
 import { RetentionKeeper } from "./upkeep/retention-keeper.ts";

@@ -215,7 +215,7 @@ export const groupCommandsInFlightMax = 10_000;
 export const groupBytesInFlightMax = 16 * 1024 * 1024;
 /** A coordinator waits this long for its followers' echoes before it asks the controllers too. */
 export const leadershipProbeWaitMs = 20;
-/** It waits this long for the controllers, which is enough for them to elect a new leader. */
+/** A coordinator waits this long for the controllers, which allows for a Raft election. */
 export const leadershipCheckMsMax = 5_000;
 /** Subscription patterns are matched for this long per tick, or against this many topic names. */
 export const patternMsPerTickMax = 5;

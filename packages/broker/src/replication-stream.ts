@@ -49,7 +49,7 @@ export interface ReplicaPosition extends PartitionRef {
 }
 
 /**
- * The answer to an attach, a run of batches, or new offsets alone (no runs).
+ * The response to an attach, record batches, or only new offsets (`runs` is then empty).
  * OFFSET_OUT_OF_RANGE: nothing of the follower's log is of use, start empty at `logStart`; then
  * `producers` says who wrote what the leader's log does not have any more, if anybody did.
  */

@@ -87,7 +87,10 @@ test("a log of groups waits while its high watermark lies in a hole", async () =
     timers: { soon: (turn) => void turns.push(turn), after: vi.fn() },
     view: { image: emptyImage },
     sync: { barrier: vi.fn() },
-    ...{ isInTouch: vi.fn(), onLoaded, onUnreadable: vi.fn(), onEnded: vi.fn() },
+    isInTouch: vi.fn(),
+    onLoaded,
+    onUnreadable: vi.fn(),
+    onEnded: vi.fn(),
   });
   const commit = (highWatermark: number): void => {
     led.highWatermark = highWatermark;

@@ -2,6 +2,7 @@ import { crc32c, isFailure, Prng, randomBelow, type Timers } from "@sordini/base
 import { BatchBuilder, type BatchHeader, iterateBatches, stampBatch } from "@sordini/records";
 import type { ProducerVerdict } from "@sordini/replication";
 import {
+  JobLimiter,
   type LogConfig,
   type LogDirectory,
   openLogDirectory,
@@ -10,7 +11,6 @@ import {
 import { MemoryFiles } from "@sordini/storage/testing";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { JobLimiter } from "../src/callers/job-limiter.ts";
 import { loggedBatchOf } from "../src/replicas/producer-replay.ts";
 import { ProducerStateManager } from "../src/replicas/producer-state-manager.ts";
 import { TestInspector } from "./test-inspector.ts";
@@ -43,7 +43,7 @@ interface Written {
   readonly offset: number;
 }
 
-/** One log and its producer state, in one life after another. */
+/** One log and its producer state, across restarts. */
 class Life {
   readonly #rng: Prng;
   readonly #time = new VirtualTime();

@@ -73,7 +73,7 @@ async function startWithAbsentReplica() {
   return started;
 }
 
-test("a tombstone stays while a replica is absent, and the leader says which one", async () => {
+test("a tombstone stays while a replica is absent, and the leader logs which one", async () => {
   const { cluster, contents, rejoin } = await startWithAbsentReplica();
   for (const id of [1, 2]) expect(await contents(id)).toEqual(["gone=null", "other=1"]);
   const warnings = cluster.facts.facts.filter(({ fact }) => fact === warning);

@@ -3,10 +3,17 @@ import { LiveView, runDemo } from "../src/index.ts";
 
 const silent = new LiveView({ write: () => undefined });
 
-test("the demo: every flight is there, field by field, and a group processes it", async () => {
+test("the demo stores every flight unchanged, and a group processes them all", async () => {
   expect(await runDemo(silent)).toMatchObject({
-    ...{ flights: 20_000, acknowledged: 20_000, read: 20_000, kills: 2 },
-    ...{ lost: 0, reordered: 0, duplicated: 0, different: 0, violations: [] },
+    flights: 20_000,
+    acknowledged: 20_000,
+    read: 20_000,
+    kills: 2,
+    lost: 0,
+    reordered: 0,
+    duplicated: 0,
+    different: 0,
+    violations: [],
     failovers: [{ client: "our SDK" }, { client: "kafkajs" }],
     group: { processed: 20_000, skipped: 0, regressions: 0, violations: [] },
     startMs: expect.any(Number),

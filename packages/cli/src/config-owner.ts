@@ -21,6 +21,7 @@ export function withOwner(command: Command): Command {
     .addOption(broker.conflicts(["topic", "group"]));
 }
 
+/** Returns the resource that `--topic`, `--group` or `--broker` selects, or else the cluster. */
 export function ownerOf({ topic, group, broker }: OwnerOptions): ConfigResource {
   if (topic !== undefined) return { type: "topic", name: topic };
   if (group !== undefined) return { type: "group", name: group };

@@ -67,10 +67,10 @@ test("a controller that lost its disk is replaced; then another may be lost (I14
   expect(last).toMatchObject({ exitCode: 0 });
 });
 
-test("what cannot be is said", async () => {
-  const stranger = await run("quorum", "add", "9", "--timeout", "3s");
-  expect(stranger.stderr).toContain("controller 9 is not among the observers");
-  const nobody = await run("quorum", "remove", "9");
-  expect(nobody.stderr).toContain("controller 9 is not one of the voters");
-  expect([stranger.exitCode, nobody.exitCode]).toEqual([1, 1]);
+test("adding or removing an unknown controller fails with the reason", async () => {
+  const added = await run("quorum", "add", "9", "--timeout", "3s");
+  expect(added.stderr).toContain("controller 9 is not among the observers");
+  const removed = await run("quorum", "remove", "9");
+  expect(removed.stderr).toContain("controller 9 is not one of the voters");
+  expect([added.exitCode, removed.exitCode]).toEqual([1, 1]);
 });

@@ -144,7 +144,7 @@ describe.concurrent("while no broker answers", () => {
   });
 });
 
-test.concurrent("a topic that nobody knows is waited for, not in silence", async () => {
+test.concurrent("the client reports that it is waiting for an unknown topic", async () => {
   await using w = await world();
   const heard: string[] = [];
   const producer = w.client.producer({
@@ -195,7 +195,7 @@ test.concurrent("an unreachable leader is reported with its connection error", a
   expect(heard[0]?.message).toContain(why);
 });
 
-test.concurrent.each([0, "earliest"] as const)("reading from %j says so too", async (from) => {
+test.concurrent.each([0, "earliest"] as const)("a read from %j reports it too", async (from) => {
   await using w = await world();
   const port = closedPort;
   w.cluster.advertisedPorts.set(0, port);
@@ -209,7 +209,7 @@ test.concurrent.each([0, "earliest"] as const)("reading from %j says so too", as
   expect((await next).done).toBe(true);
 });
 
-test.concurrent("too few replicas in sync: waited for, not in silence", async () => {
+test.concurrent("the client reports that it is waiting for in-sync replicas", async () => {
   await using w = await world();
   w.cluster.onProduce = () => ({ error: "NOT_ENOUGH_REPLICAS" });
   const heard = Promise.withResolvers<Waiting>();
@@ -220,7 +220,7 @@ test.concurrent("too few replicas in sync: waited for, not in silence", async ()
   expect(await sent).toMatchObject({ offset: 0 });
 });
 
-test.concurrent("a request without an answer is something that is waited for", async () => {
+test.concurrent("the client reports that it is waiting for a response", async () => {
   await using w = await world();
   w.cluster.onProduce = () => "ignore";
   const heard = Promise.withResolvers<Waiting>();

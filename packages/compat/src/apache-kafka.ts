@@ -15,8 +15,13 @@ const pollMs = 10;
 
 /** The JVM flags of `kafka-server-start.sh`. */
 const serverFlags = [
-  ...["-Xms1G", "-Xmx1G", "-server", "-XX:+UseG1GC", "-XX:MaxGCPauseMillis=20"],
-  ...["-XX:InitiatingHeapOccupancyPercent=35", "-XX:+ExplicitGCInvokesConcurrent"],
+  "-Xms1G",
+  "-Xmx1G",
+  "-server",
+  "-XX:+UseG1GC",
+  "-XX:MaxGCPauseMillis=20",
+  "-XX:InitiatingHeapOccupancyPercent=35",
+  "-XX:+ExplicitGCInvokesConcurrent",
 ];
 
 export interface ApacheKafkaOptions {

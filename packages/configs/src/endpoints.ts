@@ -1,25 +1,19 @@
+import type { ControllerAddress, Endpoint } from "@sordini/base";
 import { parseInteger, parseList, trimValue } from "./java-syntax.ts";
 
-/** A host name or an IP address without brackets, and a TCP port. */
-export interface HostAndPort {
-  readonly host: string;
-  readonly port: number;
-}
-
 /** An entry of `listeners` or `advertised.listeners`. The host is "" where the entry has none. */
-export interface ListenerEndpoint extends HostAndPort {
+export interface ListenerEndpoint extends Endpoint {
   readonly name: string;
 }
 
 /** A listener of this server. Its host is the address to bind, and is never empty. */
 export interface Listener extends ListenerEndpoint {
   /** The address that clients and other nodes are given; null if it is not advertised. */
-  readonly advertised: HostAndPort | null;
+  readonly advertised: Endpoint | null;
 }
 
-export interface Voter extends HostAndPort {
-  readonly nodeId: number;
-}
+/** An entry of `controller.quorum.voters`. */
+export type Voter = ControllerAddress;
 
 /** Parses `NAME://host:port,...`. Throws an Error whose message says what would be valid. */
 export function parseListeners(text: string): ListenerEndpoint[] {
@@ -60,7 +54,7 @@ export function parseVoters(text: string): Voter[] {
 }
 
 /** Parses `host:port,...`. Throws an Error whose message says what would be valid. */
-export function parseBootstrapServers(text: string): HostAndPort[] {
+export function parseBootstrapServers(text: string): Endpoint[] {
   return parseList(text).map((item) => {
     const address = parseRemoteAddress(item);
     if (address === null) throw new Error(`host:port, found "${item}"`);
@@ -69,13 +63,13 @@ export function parseBootstrapServers(text: string): HostAndPort[] {
 }
 
 /** In an address to connect to, Kafka ignores a `NAME://` prefix, and no host means localhost. */
-function parseRemoteAddress(text: string): HostAndPort | null {
+function parseRemoteAddress(text: string): Endpoint | null {
   const address = parseHostAndPort(text.replace(/^[\w.%-]*:\/\//, ""));
   return address?.host === "" ? { ...address, host: "localhost" } : address;
 }
 
 /** The port follows the last colon, so the brackets around an IPv6 address are optional. */
-function parseHostAndPort(text: string): HostAndPort | null {
+function parseHostAndPort(text: string): Endpoint | null {
   const [, host, digits] = /^\[?([\w.%:-]*)\]?:(\d+)$/.exec(text) ?? [];
   const port = Number(digits);
   if (host === undefined || port > 65_535) return null;

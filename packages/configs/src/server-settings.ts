@@ -234,8 +234,8 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
     type: clusterId(),
     fallback: null,
     doc:
-      "The cluster's id; by default the one stored in the data directory. A new node takes " +
-      "over the controllers', which draw one at the first start of the cluster.",
+      "The cluster's id; by default the one stored in the data directory. A new node gets it " +
+      "from the controllers, which generate it at the first start of the cluster.",
     aliases: [{ key: "cluster.id", mustAgree: true }],
   },
   {

@@ -60,9 +60,9 @@ export const openedStreamBytes = 4 << 10;
 export const messageMsMax = 60_000;
 /** A connection with this many bytes of unsent responses gets no further response. */
 export const unreadPerConnectionPauseBytes = 16 << 20;
-/** Bytes of unsent responses: of one connection, which may add the largest batch to that ... */
+/** Bytes of unsent responses of one connection: the limit above plus the largest batch. */
 export const unreadPerConnectionBytesMax = 152 << 20;
-/** ... and of all. */
+/** Bytes of unsent responses of all connections. */
 export const unreadBytesMax = 256 << 20;
 /** What a connection may have unread even when all others together have too much. */
 export const unreadShareBytes = 2 << 20;

@@ -90,7 +90,7 @@ export class GrpcServer {
   /** The same by the name that grpc-js gives a call's other end. */
   readonly #byPeer = new Map<string, Connection>();
   readonly #unaryPaths = new Set<string>();
-  /** The methods that other nodes call on a server that is also for clients. */
+  /** The methods that other nodes call on a server that also serves clients. */
   readonly #peerPaths = new Set<string>();
   /** Connections that were admitted as those of other nodes, and may call only `#peerPaths`. */
   readonly #peerConnections = new WeakSet<Connection>();
@@ -163,7 +163,7 @@ export class GrpcServer {
 
   /**
    * Like `serve`, for a connection that counts against the limit for other nodes. On a server that
-   * is also for clients, it is closed when it calls a service that `addForPeers` did not add.
+   * also serves clients, it is closed when it calls a service that `addForPeers` did not add.
    */
   servePeer(socket: Duplex, onIdle: (isIdle: boolean) => void = () => undefined): void {
     this.#accepted = { socket, onIdle, isPeer: true };

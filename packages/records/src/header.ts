@@ -147,6 +147,7 @@ export function maxTimestampAt(bytes: Uint8Array, position: number): Millis {
   return int64At(bytes, position + maxTimestampAtByte);
 }
 
+/** Returns the number of records in the batch that starts at `position`. */
 export function recordCountAt(bytes: Uint8Array, position: number): number {
   return int32At(bytes, position + recordCountAtByte);
 }

@@ -22,9 +22,9 @@ import { producedUnpackedBytesDefault } from "./limits.ts";
 import { type KeysQuestion, keysOf, type RecordKeys } from "./record-keys.ts";
 import { iterateRecords } from "./records.ts";
 
-// A broker keeps batches as they are, but it has to look into them twice: before it takes one, and
-// to find a record by its time. Both may mean to unpack 128 MiB, so both are questions as values,
-// which can be sent to where the answer holds nobody up (RecordInspector in packages/storage).
+// A broker stores batches as they are, but it must read their records to validate, search, compare
+// or compact them. That may mean decompressing 128 MiB, so each request is a plain value that can
+// be sent to a worker thread (RecordInspector in packages/storage).
 
 /** One batch, apart from the buffer around it. */
 export interface ClosedBatch {

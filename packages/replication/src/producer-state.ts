@@ -61,7 +61,7 @@ export interface ProducerSnapshot {
 export interface ExpiryRule {
   /** A producer expires if its last batch was appended at or before this time. */
   readonly idleSinceMs: Millis;
-  /** A producer with a batch at or above this offset is still waiting for it, and is kept. */
+  /** A producer with a batch at or above this offset still awaits its commit, and is kept. */
   readonly highWatermark: Offset;
   readonly countMax: number;
 }
@@ -100,6 +100,7 @@ export class ProducerTable {
     return this.#entries.has(producerId);
   }
 
+  /** Returns a copy of the producer's entry, or undefined if it is unknown or has expired. */
   get(producerId: number): ProducerEntry | undefined {
     const packed = this.#entries.get(producerId);
     return packed === undefined ? undefined : unpackEntry(producerId, packed);

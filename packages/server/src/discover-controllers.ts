@@ -1,6 +1,6 @@
 import { setTimeout } from "node:timers/promises";
-import { LastingTrouble, type LogSink } from "@sordini/base";
-import type { HostAndPort, Voter } from "@sordini/configs";
+import { type Endpoint, formatEndpoint, LastingTrouble, type LogSink } from "@sordini/base";
+import type { Voter } from "@sordini/configs";
 import { identify } from "@sordini/grpc-listener";
 import { toCallError } from "@sordini/rpc";
 import type { ServerConfig } from "./config/server-config.ts";
@@ -51,8 +51,8 @@ export async function discoverControllers(
 }
 
 /** The other controller that listens at `server`, or the reason why there is none. */
-async function identifyController(server: HostAndPort, ownId: number): Promise<Voter | string> {
-  const address = `${server.host}:${server.port}`;
+async function identifyController(server: Endpoint, ownId: number): Promise<Voter | string> {
+  const address = formatEndpoint(server);
   try {
     const { nodeId, clusterId, role } = await identify(server, responseMsMax);
     if (role !== "controller") return `${address} is a broker listener`;

@@ -25,7 +25,7 @@ export async function storedCluster(config: ServerConfig): Promise<Uuid | null> 
   return storedClusterId(new DirectoryRaftFiles(files, metadataFolderOf(config)), systemCrc32c);
 }
 
-/** The voters as this node's broker last heard of them; empty if it never has. Throws as above. */
+/** The voters that this node's broker has stored, if any. Throws as `storedCluster` does. */
 export async function storedVoters(config: ServerConfig): Promise<readonly ControllerAddress[]> {
   const properties = await readMetaProperties(new NodeFiles(), resolve(config.logDirectory));
   if (properties === null) return [];

@@ -52,7 +52,10 @@ function ownListenerOf(nodeId: number): { host: string; port: number } {
 
 function strangerInRaft(nodeId: number): GrpcRaftTransport {
   return new GrpcRaftTransport({
-    ...{ clusterId: clusterId(), nodeId, directoryId: forgedId, endpoint: undefined },
+    clusterId: clusterId(),
+    nodeId,
+    directoryId: forgedId,
+    endpoint: undefined,
     onConnectionFailed: ignore,
     log: silent,
   });

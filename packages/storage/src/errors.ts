@@ -13,7 +13,7 @@ export class LogDamagedError extends Error {
   override readonly name = "LogDamagedError";
 }
 
-/** The log was closed before the job began: it was deleted or quarantined, or the node stops. */
+/** A deletion, a quarantine or a shutdown closed the log before the job began. */
 export class LogClosedError extends Error {
   override readonly name = "LogClosedError";
 }

@@ -1,6 +1,6 @@
 export { dirtyRatioOf } from "./cleaning/dirty-part.ts";
 export { findKafkasLogs, refuseKafkasLogs } from "./directory/foreign-logs.ts";
-export { Gate } from "./directory/gate.ts";
+export { JobLimiter } from "./directory/job-limiter.ts";
 export { LogOperations } from "./directory/log-operations.ts";
 export { type MetaProperties, readMetaProperties } from "./directory/meta-properties.ts";
 export * from "./directory/open-log-directory.ts";
@@ -12,6 +12,7 @@ export {
 } from "./errors.ts";
 export { defaultLimits, type StorageLimits } from "./limits.ts";
 export { logDirectoryName, parseLogDirectoryName, parseSegmentName } from "./log/names.ts";
+export { yieldToEventLoop } from "./ports/event-loop.ts";
 export { adviceOn } from "./ports/advice.ts";
 export * from "./ports/files.ts";
 export * from "./ports/key-value.ts";

@@ -41,7 +41,7 @@ export interface CompactionConfig {
   readonly minLagMs: Millis;
   /** And is cleaned after so long, however little there is to gain. */
   readonly maxLagMs: Millis;
-  /** A tombstone stays so long after every replica has cleaned past it. */
+  /** A tombstone stays this long after every replica has cleaned past it. */
   readonly deleteRetentionMs: Millis;
 }
 
@@ -373,7 +373,7 @@ export interface LogDirectory {
    * The old files are kept: `aside` is their folder. Nobody may use the log meanwhile.
    */
   repair(id: LogId): Promise<{ readonly report: RepairReport; readonly aside: string } | Failure>;
-  /** Of its file system; null if the disk has failed or reports an error. */
+  /** Returns the size of its file system, or null if the disk has failed or reports an error. */
   space(): Promise<DiskSpace | null>;
   /** Free bytes with which a directory that is exhausted goes on. */
   readonly roomBytesWanted: number;

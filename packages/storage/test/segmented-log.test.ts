@@ -227,7 +227,7 @@ describe("removing", () => {
     expect(Buffer.compare(await readAll(found), all)).toBe(0);
   });
 
-  test("a read that a truncation waited for leads no later one astray", async () => {
+  test("a read that a truncation waited for leaves no stale file position", async () => {
     const { world, log, files } = await opened({ segmentBytesMax: 1 << 20 });
     appendMany(log, 40, { valueBytes: 1000 });
     await world.directory.flush();

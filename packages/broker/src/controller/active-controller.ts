@@ -40,7 +40,7 @@ export class ActiveController {
   }
 
   /**
-   * Takes the voters from the Raft log. The configured addresses remain as a fallback, because an
+   * Sets the voters from the Raft log. The configured addresses remain as a fallback, because an
    * operator who moves the whole quorum at once can only say so in the settings.
    */
   setVoters(voters: readonly ControllerAddress[]): void {

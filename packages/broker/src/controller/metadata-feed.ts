@@ -42,7 +42,7 @@ export class MetadataFeed {
   constructor(
     onChange: (change: MetadataChange) => void,
     onUnreadable: (record: UnreadableRecord) => void,
-    /** Called after every step, also after entries that change nothing in the image. */
+    /** Called after each replayed batch or snapshot, even if the image is unchanged. */
     onReplayed: (nextOffset: Offset) => void = () => undefined,
   ) {
     this.#onReplayed = onReplayed;

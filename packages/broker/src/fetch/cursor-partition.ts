@@ -80,6 +80,7 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
     replica.observe(this);
   }
 
+  /** Marks the partition as no longer assigned, and unsubscribes from its replica. */
   remove(): void {
     this.isRemoved = true;
     this.#replica?.unobserve(this);

@@ -376,7 +376,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
     if (isRedirected) round.isUrgent = true;
     const hasMore = !isRedirected && read.nextOffset < readableEnd(read, round.isolation);
     if (!hasMore && !partition.hasChanged) this.#pending.delete(partition);
-    // A disk read also ends with its segment or its buffer. The partition then keeps its turn.
+    // A disk read also ends with its segment or its buffer. The pass then reads on from there.
     if (hasMore && read.sizeBytes > 0 && !partition.isLimited) round.pass.stack.push(partition);
   }
 

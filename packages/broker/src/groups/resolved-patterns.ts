@@ -62,6 +62,7 @@ export class ResolvedPatterns implements TopicPatterns {
     if (ofGroup.size === 0) this.#groups.delete(groupId);
   }
 
+  /** Drops the patterns of all groups and cancels their matching. */
   clear(): void {
     for (const groupId of [...this.#groups.keys()]) this.retain(groupId, undefined);
   }

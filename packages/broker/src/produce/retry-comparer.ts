@@ -7,9 +7,8 @@ import {
   iterateBatches,
   type LocatedBatch,
 } from "@sordini/records";
-import type { RecordInspector } from "@sordini/storage";
+import { JobLimiter, type RecordInspector } from "@sordini/storage";
 import type { CallerId } from "../callers/caller.ts";
-import { JobLimiter } from "../callers/job-limiter.ts";
 import type { Readable } from "../replicas/readable.ts";
 import type { StoredCopy } from "../replicas/sequence-check.ts";
 
@@ -23,7 +22,7 @@ export interface Retry {
 
 export interface ComparisonSource {
   readonly log: Pick<Readable, "read" | "logStart" | "logEnd" | "whyUnreadable">;
-  /** False once the leadership has ended. The log is not read then, and the result is void. */
+  /** False once the leadership has ended. The log is then not read, and the result is ignored. */
   isWanted(): boolean;
 }
 

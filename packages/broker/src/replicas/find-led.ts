@@ -31,7 +31,7 @@ export function findLed(
   }
   const leader = leaderFor(partition.replica, asked.leaderEpoch);
   if (isFailure<Leader>(leader)) {
-    // A log that fails while its producer state is loaded keeps the named leader from leading.
+    // If the log failed while loading its producer state, the elected leader reports that error.
     const isStuck = partition.replica.role !== "leader" && view.isLeader(asked);
     return (isStuck ? partition.trouble : null) ?? view.withLeader(leader, asked);
   }

@@ -39,7 +39,7 @@ type Obstacle = "log" | "metadata";
  */
 export class LeaderWaits {
   readonly #options: LeaderWaitsOptions;
-  /** The waits of each partition and caller, oldest first. No collection in here is empty. */
+  /** The waits of each partition and caller, oldest first. Empty collections are removed. */
   readonly #waits = new Map<PartitionKey, Map<CallerId, Set<Wait>>>();
   readonly #budget = new CallerBudget({
     totalMax: leaderWaitsMax,
@@ -113,7 +113,7 @@ export class LeaderWaits {
     for (const key of this.#waits.keys()) this.#checkSoon(key);
   }
 
-  /** A name may mean another topic after the barrier, so names are resolved again behind it. */
+  /** A name may mean another topic after the barrier, so the names are resolved again. */
   async #awaitLeaders(topics: readonly RequestedTopic[], call: Call): Promise<void> {
     const isAssigned = (topic: RequestedTopic) =>
       this.#partitionsOf(topic).every((asked) => this.#isAssigned(asked, topic));

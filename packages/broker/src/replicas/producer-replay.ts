@@ -12,7 +12,7 @@ import {
   producersPerPieceMax,
   ProducerTable,
 } from "@sordini/replication";
-import type { LogSnapshot, PartitionLog } from "@sordini/storage";
+import { type LogSnapshot, type PartitionLog, yieldToEventLoop } from "@sordini/storage";
 import { producerReplayOverheadBytes, producerReplayReadBytes } from "../limits.ts";
 
 /** The producer state that a snapshot and the batches after it add up to. */
@@ -87,7 +87,7 @@ async function restore(stored: LogSnapshot | null, job: ReplayJob): Promise<Prod
   for (const entry of snapshot.entries()) {
     table.restore(entry);
     count += 1;
-    if (count % producersPerPieceMax === 0) await new Promise<void>((go) => job.timers.soon(go));
+    if (count % producersPerPieceMax === 0) await yieldToEventLoop(job.timers);
   }
   return table;
 }

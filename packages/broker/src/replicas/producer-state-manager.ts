@@ -9,7 +9,7 @@ import {
   ProducerTable,
   type Replica,
 } from "@sordini/replication";
-import type { PartitionLog } from "@sordini/storage";
+import type { JobLimiter, PartitionLog } from "@sordini/storage";
 import {
   producerReplayBytesIdleMax,
   producerReplayBytesMax,
@@ -19,7 +19,6 @@ import {
 } from "../limits.ts";
 import type { ProducerBudget } from "./producer-budget.ts";
 import { loggedBatchOf, type Replay, replayProducers } from "./producer-replay.ts";
-import type { JobLimiter } from "../callers/job-limiter.ts";
 
 /** What the producer state of all partitions of a broker shares. */
 export interface ProducerStateContext {
@@ -119,7 +118,7 @@ export class ProducerStateManager {
     }
   }
 
-  /** Must be called for every appended batch, in order. A load that is running reads it itself. */
+  /** Call it for every appended batch, in order. A running load finds the batch in the log. */
   appended(header: BatchHeader, baseOffset: Offset): void {
     const table = this.#table;
     if (table === null) return;
@@ -130,7 +129,7 @@ export class ProducerStateManager {
   }
 
   /**
-   * Removes at most `countMax` producers that have been idle for `idleMs`, and counts them (I30).
+   * Removes up to `countMax` producers that were idle for `idleMs`, and returns how many (I30).
    */
   expire({ idleMs, countMax }: { readonly idleMs: Millis; readonly countMax: number }): number {
     const table = this.#table;
@@ -224,7 +223,7 @@ export class ProducerStateManager {
     await replays.run(() => replayProducers(this.#log, job));
   }
 
-  /** A snapshot is stored only when all that it covers is committed, so it stays true (I28). */
+  /** A snapshot is stored only once its batches are committed and cannot be truncated (I28). */
   #snapshotIf(isDue: boolean): Promise<void> | null {
     const table = this.#table;
     if (table === null || !this.#log.online) return null;
@@ -253,7 +252,7 @@ export class ProducerStateManager {
 
 const noSnapshot = { end: 0, takenAtMs: null };
 
-/** A replay cannot know when batches were appended or who has expired, but the live table does. */
+/** Only the live table knows when batches were appended and which producers have expired. */
 function withIdleTimesOf(live: ProducerTable, replayed: ProducerSnapshot): ProducerSnapshot {
   const merged = new ProducerTable(replayed.end);
   for (const entry of replayed.entries()) {

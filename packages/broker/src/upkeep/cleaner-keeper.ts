@@ -5,6 +5,7 @@ import {
   dirtyRatioOf,
   LogClosedError,
   storageErrorOr,
+  yieldToEventLoop,
 } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { cleanerRestMsMin, partitionLooksPerTurnMax } from "../limits.ts";
@@ -91,7 +92,7 @@ export class CleanerKeeper {
     let best: Candidate | null = null;
     for (const [index, partition] of [...partitions].entries()) {
       const isTurnOver = index % partitionLooksPerTurnMax === partitionLooksPerTurnMax - 1;
-      if (isTurnOver) await new Promise<void>((resolve) => timers.soon(resolve));
+      if (isTurnOver) await yieldToEventLoop(timers);
       const forTombstones = this.#tombstones.poll(partition);
       const part = except.has(partition) ? null : (partWorthCleaning(partition) ?? forTombstones);
       if (part === null) continue;
@@ -109,7 +110,7 @@ export class CleanerKeeper {
     const startedMs = clock.monotonicMs();
     try {
       const retained = await retainedProducersOf(producers, { below: part.to, timers });
-      if (retained === null) return false; // the log was truncated meanwhile
+      if (retained === null) return false; // The log was truncated or closed meanwhile.
       const report = await log.clean({
         highWatermark: Math.min(partition.replica.highWatermark, retained.end),
         producers: retained,
@@ -129,7 +130,7 @@ export class CleanerKeeper {
       sink.error("cleaning failed", fields);
       return false;
     } finally {
-      this.#pace.cancel(); // A pass that its log has stopped leaves its wait behind.
+      this.#pace.cancel(); // A stopped pass may still have a throttle timer running.
     }
   }
 

@@ -9,7 +9,7 @@ import {
 import {
   type AsideReason,
   type DamagedLog,
-  Gate,
+  JobLimiter,
   type LogConfig,
   type LogDirectory,
   type LogDirectoryEvents,
@@ -28,12 +28,12 @@ export type OpenLogDirectory = (events: LogDirectoryEvents) => Promise<LogDirect
 /** The logs of all of this broker's log directories, as if they were in one. */
 export class ReplicaLogs {
   readonly #directories: readonly LogDirectory[];
-  /** Orders them across directories: a replica's next log may be created in another one. */
+  /** Orders operations across directories: a replica's next log may be in another one. */
   readonly #operations = new LogOperations();
   /** Logs that were found missing. */
   readonly #noted: Promise<Failure | null>[] = [];
   /** Thousands at once would stand between the Raft log and its disk. */
-  readonly #creations = new Gate(logCreationsMax);
+  readonly #creations = new JobLimiter(logCreationsMax);
 
   constructor(directories: readonly LogDirectory[]) {
     this.#directories = directories;
@@ -95,11 +95,12 @@ export class ReplicaLogs {
     for (const directory of this.#directories) directory.recordBrokerEpoch(brokerEpoch);
   }
 
-  /** The quorum's voters as this broker last heard of them, also before a restart. */
+  /** The latest voters that this broker has received. The list survives a restart. */
   get voters(): readonly ControllerAddress[] {
     return this.#directories.flatMap(({ voters }) => voters);
   }
 
+  /** Stores the voters in every log directory, in the background. */
   recordVoters(voters: readonly ControllerAddress[]): void {
     for (const directory of this.#directories) directory.recordVoters(voters);
   }
@@ -147,7 +148,7 @@ export class ReplicaLogs {
    * Creates the log in the directory that holds the fewest. KAFKA_STORAGE_ERROR when none works.
    */
   create(id: LogId, config: LogConfig): Promise<PartitionLog | Failure> {
-    return this.#operations.run(id, () => this.#creations.pass(() => this.#create(id, config)));
+    return this.#operations.run(id, () => this.#creations.run(() => this.#create(id, config)));
   }
 
   async #create(id: LogId, config: LogConfig): Promise<PartitionLog | Failure> {

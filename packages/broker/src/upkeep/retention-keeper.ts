@@ -1,5 +1,5 @@
 import type { LogSink, Millis, Timer, Timers } from "@sordini/base";
-import { LogClosedError, storageErrorOr } from "@sordini/storage";
+import { LogClosedError, storageErrorOr, yieldToEventLoop } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { partitionLooksPerTurnMax, producersExpiredPerTickMax } from "../limits.ts";
 import type { Partition } from "../replicas/partition.ts";
@@ -45,7 +45,7 @@ export class RetentionKeeper {
     for (const [index, partition] of [...partitions].entries()) {
       // Most have nothing to drop, and would all be asked in this turn.
       const isTurnOver = index % partitionLooksPerTurnMax === partitionLooksPerTurnMax - 1;
-      if (isTurnOver) await new Promise<void>((resolve) => timers.soon(resolve));
+      if (isTurnOver) await yieldToEventLoop(timers);
       const { log } = partition;
       if (this.#stopped || log === null || partition.isBusy) continue;
       if (!log.online) this.#options.onOffline(partition);
@@ -66,7 +66,7 @@ export class RetentionKeeper {
     const idleMs = view.setting("producer.id.expiration.ms");
     const countMax = producersExpiredPerTickMax;
     while (producers?.expire({ idleMs, countMax }) === countMax) {
-      await new Promise<void>((resolve) => timers.soon(resolve));
+      await yieldToEventLoop(timers);
     }
     await producers?.refreshSnapshot();
   }

@@ -57,7 +57,8 @@ export class TombstoneScheduler {
     if (this.#options.clock.monotonicMs() - state.passedAtMs < pauseMs) return null;
     const { highWatermark, tombstoneBounds } = replica;
     const { removalEnd, cleaningTarget } = tombstoneBounds;
-    if (highWatermark < log.cleanedEnd) return null; // It has restarted and is not up to date yet.
+    // After a restart the replica's high watermark may not have caught up yet.
+    if (highWatermark < log.cleanedEnd) return null;
     const isBehind = partition.cleaningProgress.cleanedEnd < cleaningTarget;
     if (isBehind && cleaningTarget <= highWatermark) {
       // Replicas roll at different offsets, so the target may lie in this one's active segment.
@@ -89,7 +90,7 @@ export class TombstoneScheduler {
     return state;
   }
 
-  /** A connected replica is named only after it has had the time to clean by itself. */
+  /** Logs the replicas that delay tombstone removal. A connected one first gets time to clean. */
   #logLag(
     leader: Led,
     of: { readonly partition: Partition; readonly state: LogState; readonly retentionMs: Millis },

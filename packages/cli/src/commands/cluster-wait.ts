@@ -45,7 +45,7 @@ export function clusterWait(context: Context): Command {
       await withAdmin(context, command, async (admin) => {
         let told = "";
         for (let pauseMs = pauseMsMin; ; pauseMs = Math.min(2 * pauseMs, pauseMsMax)) {
-          const { isReady, state } = await look(admin, options);
+          const { isReady, state } = await checkReadiness(admin, options);
           if (isReady) return write(context.stdout, `${state}\n`);
           if (deadline.aborted) throw new UserError(`${state}: --timeout waits longer`);
           if (pauseMs === pauseMsMax && state !== told) {
@@ -58,7 +58,10 @@ export function clusterWait(context: Context): Command {
     });
 }
 
-async function look(admin: Admin, options: Options): Promise<{ isReady: boolean; state: string }> {
+async function checkReadiness(
+  admin: Admin,
+  options: Options,
+): Promise<{ isReady: boolean; state: string }> {
   const { brokers: wanted = 1, voters } = options;
   const notYet = (state: string) => ({ isReady: false, state });
   const { brokers, controllerId } = await admin.describeCluster();

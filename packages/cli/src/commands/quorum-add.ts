@@ -36,13 +36,13 @@ export function quorumAdd(context: Context): Command {
           nodeId,
           directoryId: directory ?? (await observedDirectory(admin, nodeId)),
         };
-        const telling = setTimeout(() => {
+        const progressTimer = setTimeout(() => {
           const what = `controller ${nodeId} is not ready to vote yet: waiting for it`;
           context.stderr.write(`sordini: ${what}\n`);
         }, quietMsMax);
         const voters = await admin
           .addQuorumVoter(endpoint === undefined ? voter : { ...voter, endpoint })
-          .finally(() => clearTimeout(telling));
+          .finally(() => clearTimeout(progressTimer));
         const added = voters.find((each) => each.nodeId === nodeId) ?? voter;
         await write(context.stdout, changeLine("added", added, voters));
       });
@@ -50,8 +50,8 @@ export function quorumAdd(context: Context): Command {
 }
 
 /**
- * Empty for a node that is not seen yet. It may just have been started: the active controller waits
- * for it and takes the directory that it comes with, or says what is wrong.
+ * Returns "" for a node that is not an observer yet. It may just have been started: the active
+ * controller then waits for it and uses the directory id that it reports, or returns an error.
  */
 async function observedDirectory(admin: Admin, nodeId: number): Promise<string> {
   const { observers, voters } = await describeLiving(admin, nodeId);

@@ -1,9 +1,10 @@
+import { formatEndpoint } from "@sordini/base";
 import { clientService, type Method, type ReceivedResponseOf, type RequestOf } from "@sordini/rpc";
 import { SordiniError, TimeoutError } from "../errors.ts";
 import { attemptTimeoutMsMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { pause, retryDelayMs } from "../waiting.ts";
-import { type Address, addressText } from "../runtime/address.ts";
+import type { Address } from "../runtime/address.ts";
 import { gaveUp, type OnFailed } from "./attempts.ts";
 import { fromCallError } from "./call-errors.ts";
 import type { Connections } from "./connections.ts";
@@ -49,9 +50,11 @@ export class Brokers {
   /** The cluster's brokers as metadata names them. The bootstrap addresses stay as a fallback. */
   learn(addresses: readonly Address[]): void {
     const current = this.#current();
-    const all = new Map([...addresses, ...this.#options.bootstrap].map((a) => [addressText(a), a]));
+    const all = new Map(
+      [...addresses, ...this.#options.bootstrap].map((a) => [formatEndpoint(a), a]),
+    );
     this.#addresses = [...all.values()];
-    const at = this.#addresses.findIndex((a) => addressText(a) === addressText(current));
+    const at = this.#addresses.findIndex((a) => formatEndpoint(a) === formatEndpoint(current));
     this.#turn = Math.max(0, at);
   }
 
@@ -96,7 +99,7 @@ export class Brokers {
       } catch (caught) {
         const error = caught as SordiniError;
         if (!isWorthRetrying(error, { isQuestion })) throw error;
-        const target = addressText(address);
+        const target = formatEndpoint(address);
         // The rest of the time was too short for an answer: what was said before tells more.
         const isCutShort = ms < attemptMs && error instanceof TimeoutError;
         if (!isCutShort || !tried.has(target)) {
@@ -104,7 +107,7 @@ export class Brokers {
           onFailed?.(error, target);
         }
         // Another call may have moved on from there already, and would be brought back to it.
-        if (addressText(this.#current()) === target) this.moveOn();
+        if (formatEndpoint(this.#current()) === target) this.moveOn();
       }
       const afterMs = clock.monotonicMs() - startMs;
       const isPassedOver = isQuestion && attempt < this.#addresses.length;
@@ -123,7 +126,7 @@ export class Brokers {
     try {
       return await this.#ask(address, { method, request, ms });
     } catch (error) {
-      throw fromCallError(error, addressText(address));
+      throw fromCallError(error, formatEndpoint(address));
     }
   }
 

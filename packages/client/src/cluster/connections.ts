@@ -1,8 +1,9 @@
+import { formatEndpoint } from "@sordini/base";
 import { CallError } from "@sordini/rpc";
 import { ConnectionError, SordiniError } from "../errors.ts";
 import { streamsPerConnectionMax } from "../limits.ts";
 import type { Connection, Transport } from "../runtime/transport.ts";
-import { type Address, addressText } from "../runtime/address.ts";
+import type { Address } from "../runtime/address.ts";
 import { fromCallError } from "./call-errors.ts";
 
 /**
@@ -35,7 +36,7 @@ export class Connections {
   /** One with room for another stream. Throws CLIENT_CLOSED after `close`. */
   to(address: Address, kind: ConnectionKind): Lane {
     if (this.#isClosed) throw new SordiniError("CLIENT_CLOSED", "the client is closed");
-    const key = `${kind} ${addressText(address)}`;
+    const key = `${kind} ${formatEndpoint(address)}`;
     const lanes = this.#lanes.get(key) ?? [];
     const known = lanes.find(({ streamCount }) => streamCount < streamsPerConnectionMax);
     if (known !== undefined) return known;
@@ -46,7 +47,7 @@ export class Connections {
 
   /** A broker has answered at this address. */
   reached(address: Address): void {
-    const text = addressText(address);
+    const text = formatEndpoint(address);
     this.#reached.delete(text);
     this.#reached.add(text);
   }
@@ -57,7 +58,7 @@ export class Connections {
    * cannot reach.
    */
   explain(error: unknown, address: Address): SordiniError {
-    const target = addressText(address);
+    const target = formatEndpoint(address);
     const explained = fromCallError(error, target);
     const answering = [...this.#reached].at(-1);
     const isUnreachable = error instanceof CallError && error.kind === "unreachable";

@@ -1,3 +1,4 @@
+import { formatEndpoint } from "@sordini/base";
 import type { CurrentLeaderMessage } from "@sordini/rpc";
 import { errorOf, SordiniError } from "../errors.ts";
 import { partitionsPerRequestMax } from "../limits.ts";
@@ -5,7 +6,7 @@ import type { Runtime } from "../runtime/runtime.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { pause, retryDelayMs, wideRetryDelayMs } from "../waiting.ts";
 import type { Wait } from "../waits.ts";
-import { type Address, addressText } from "../runtime/address.ts";
+import type { Address } from "../runtime/address.ts";
 import type { Brokers } from "./brokers.ts";
 import { inChunks } from "./chunks.ts";
 import type { Metadata, TopicInfo } from "./metadata.ts";
@@ -126,7 +127,7 @@ async function groupByLeader<Question extends TopicPartition>(
       unled.push(question);
       continue;
     }
-    const key = addressText(leader.address);
+    const key = formatEndpoint(leader.address);
     const group = byLeader.get(key) ?? { address: leader.address, asks: [] };
     byLeader.set(key, group);
     group.asks.push({ question, topicId: topic.topicId, leaderEpoch: leader.epoch });

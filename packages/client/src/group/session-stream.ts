@@ -1,9 +1,10 @@
+import { formatEndpoint } from "@sordini/base";
 import { groupService, type ReceivedResponseOf, type RequestOf } from "@sordini/rpc";
 import { type CoordinatorContext, findCoordinator } from "../cluster/coordinators.ts";
 import { openStream, type StreamContext } from "../cluster/stream.ts";
 import { type SordiniError, TimeoutError } from "../errors.ts";
 import { coordinatorCallMs, silentCoordinatorMs } from "../limits.ts";
-import { type Address, addressText } from "../runtime/address.ts";
+import type { Address } from "../runtime/address.ts";
 import type { OpenStream } from "../runtime/transport.ts";
 
 type Request = RequestOf<typeof groupService.session>;
@@ -72,11 +73,11 @@ export class SessionStream {
     const { groupId, address } = this.#options;
     // While nobody knows a better one, this one is waited for.
     const found = await findCoordinator(this.#options, groupId).catch(() => address);
-    if (addressText(found) !== addressText(address)) this.#giveUp();
+    if (formatEndpoint(found) !== formatEndpoint(address)) this.#giveUp();
   }
 
   #giveUp(): void {
-    const target = addressText(this.#options.address);
+    const target = formatEndpoint(this.#options.address);
     this.close(new TimeoutError(`the group's coordinator at ${target} does not answer`));
   }
 }

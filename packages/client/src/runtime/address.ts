@@ -6,11 +6,6 @@ export interface Address {
   readonly port: number;
 }
 
-/** The form that gRPC and people read. */
-export function addressText({ host, port }: Address): string {
-  return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
-}
-
 /**
  * Reads `host:port` items. Throws SordiniError INVALID_CONFIG that quotes the item that is wrong.
  */

@@ -1,3 +1,4 @@
+import { formatEndpoint } from "@sordini/base";
 import { type ChannelOptions, Client, credentials, type ServiceError } from "@grpc/grpc-js";
 import {
   CallError,
@@ -9,7 +10,7 @@ import {
   type RequestOf,
   toCallError,
 } from "@sordini/rpc";
-import { type Address, addressText } from "./address.ts";
+import type { Address } from "./address.ts";
 import { answerWaitMsMax } from "../limits.ts";
 import type { Connection, OpenStream, StreamHandlers, Transport } from "./transport.ts";
 
@@ -36,7 +37,7 @@ export class GrpcTransport implements Transport {
 
   connect(address: Address): Connection {
     return new GrpcConnection(
-      new Client(addressText(address), credentials.createInsecure(), this.#options),
+      new Client(formatEndpoint(address), credentials.createInsecure(), this.#options),
       this.#connectTimeoutMs,
     );
   }

@@ -1,9 +1,10 @@
+import { formatEndpoint } from "@sordini/base";
 import { clientService } from "@sordini/rpc";
 import { expect, test } from "vitest";
 import { Brokers } from "../../src/cluster/brokers.ts";
 import type { Connections } from "../../src/cluster/connections.ts";
 import { SordiniError } from "../../src/errors.ts";
-import { type Address, addressText } from "../../src/runtime/address.ts";
+import type { Address } from "../../src/runtime/address.ts";
 import { systemRuntime } from "../../src/runtime/system-runtime.ts";
 
 // A broker that is kept out has no producer ids and no metadata: each refusal moved the client on,
@@ -17,7 +18,7 @@ test("a refused call asks another broker, also when others have moved on meanwhi
       streamCount: 0,
       connection: {
         unary: async () => {
-          asked.push(addressText(address));
+          asked.push(formatEndpoint(address));
           onAsked();
           return { producer: address.port === 1 ? null : { producerId: 7 } };
         },

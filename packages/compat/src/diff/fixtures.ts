@@ -148,40 +148,49 @@ export function nonMember(groupId: string): Member {
   return { groupId, memberId: "", generationId: -1 };
 }
 
+/** One entry of a CreateTopics request. */
 export function newTopic(name: string) {
   return { name, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] };
 }
 
+/** Converts configs to the list of names and values that requests carry. */
 export function configList(configs: Readonly<Record<string, string | null>>) {
   return Object.entries(configs).map(([name, value]) => ({ name, value }));
 }
 
+/** Identifies a topic in the config APIs. */
 export function topicResource({ name }: Pick<Topic, "name">) {
   return { resourceType: resourceTypes.topic, resourceName: name };
 }
 
+/** Describes the given configs of a topic, or all of them if `keys` is null. */
 export function describeConfigsRequest(topic: Pick<Topic, "name">, keys: readonly string[] | null) {
   return { resources: [{ ...topicResource(topic), configurationKeys: keys }] };
 }
 
+/** Writes `records` to partition 0. */
 export function produceRequest(topic: Topic, records: Uint8Array): Request<typeof apis.produce> {
   return { acks: -1, timeoutMs, topicData: [{ ...topic, partitionData: [{ index: 0, records }] }] };
 }
 
+/** Reads partition 0 from `fetchOffset`. */
 export function fetchRequest({ name, topicId }: Topic, fetchOffset = 0) {
   const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: 1 << 20 }];
   const topics = [{ topic: name, topicId, partitions }];
   return { maxWaitMs: 0, minBytes: 0, maxBytes: 1 << 20, topics };
 }
 
+/** Looks up `timestamp` in partition 0. The default, -1, means the latest offset. */
 export function listOffsetsRequest({ name }: Topic, timestamp = -1) {
   return { replicaId: -1, topics: [{ name, partitions: [{ partitionIndex: 0, timestamp }] }] };
 }
 
+/** Deletes the records of partition 0 below `offset`. */
 export function deleteRecordsRequest({ name }: Topic, offset: number) {
   return { topics: [{ name, partitions: [{ partitionIndex: 0, offset }] }], timeoutMs };
 }
 
+/** Commits an offset of partition 0 as `member`. */
 export function commitRequest(member: Member, topic: Topic, committedOffset = 3) {
   const { groupId, memberId, generationId: generationIdOrMemberEpoch } = member;
   const partitions = [{ partitionIndex: 0, committedOffset, committedMetadata: "note" }];
@@ -194,6 +203,7 @@ export function offsetFetchRequest(groupId: string, topic: Topic | null) {
   return { groupId, topics, groups: [{ groupId, topics }] };
 }
 
+/** The first JoinGroup request of a classic member that subscribes to `topic`. */
 export function joinRequest(groupId: string, topic: Topic) {
   return {
     groupId,

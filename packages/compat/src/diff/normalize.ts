@@ -37,9 +37,24 @@ const opaqueFields = new Set([
 
 /** The fields that identify an entry of an array, in the order in which keys show them. */
 const keyFields = [
-  ...["resourceType", "resourceName", "name", "topic", "topicName", "groupId", "key", "feature"],
-  ...["index", "partition", "partitionIndex", "partitionId", "batchIndex", "apiKey", "memberId"],
-  ...["nodeId", "brokerId", "replicaId"],
+  "resourceType",
+  "resourceName",
+  "name",
+  "topic",
+  "topicName",
+  "groupId",
+  "key",
+  "feature",
+  "index",
+  "partition",
+  "partitionIndex",
+  "partitionId",
+  "batchIndex",
+  "apiKey",
+  "memberId",
+  "nodeId",
+  "brokerId",
+  "replicaId",
 ];
 
 /** The arrays that can list what other scenarios created, and the field that names an entry. */

@@ -40,7 +40,7 @@ export class AddressBook {
 
   /**
    * Records the endpoint that came with a message. It is noted for every message, not once per
-   * connection, so that a late message of a process that has ended cannot win for good.
+   * connection, so that a late message of an old process cannot leave a stale endpoint.
    */
   noteAdvertised(peer: Peer, endpoint: Endpoint): void {
     if (isSameEndpoint(this.advertisedBy(peer), endpoint)) return;
@@ -51,6 +51,7 @@ export class AddressBook {
     this.#advertisements.delete(oldest as string);
   }
 
+  /** If the address is an advertised one, the node's other endpoints are tried for a while too. */
   noteConnectionFailed(address: ControllerAddress): void {
     for (const advertisement of this.#advertisements.values()) {
       const { peer, endpoint } = advertisement;
@@ -71,6 +72,7 @@ export class AddressBook {
     )?.endpoint;
   }
 
+  /** Returns the voter's endpoint in `controller.quorum.voters`, if it is listed there. */
   configuredFor({ nodeId }: Voter): Endpoint | undefined {
     const found = this.#options.configured.find((each) => each.nodeId === nodeId);
     return found && { host: found.host, port: found.port };

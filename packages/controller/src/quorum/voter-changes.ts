@@ -79,7 +79,7 @@ export async function changeVoters(
     if (result.outcome === "unknown") return inDoubt(result.leader?.nodeId ?? null, nodeId);
     const { refusal } = result;
     const waitedMs = clock.monotonicMs() - since;
-    if (waitedMs >= patienceWith(refusal, options)) {
+    if (waitedMs >= retryLimitMsOf(refusal, options)) {
       return explain(refusal, options, { ...change, peer, waitedMs });
     }
     await pause(timers, voterChangeRetryMs);
@@ -122,7 +122,7 @@ function matches(expected: Endpoint, advertised: Endpoint): boolean {
 }
 
 /** How long to wait for that to pass. */
-function patienceWith({ reason }: ChangeRefusal, { timeoutMs }: VoterChangeOptions): Millis {
+function retryLimitMsOf({ reason }: ChangeRefusal, { timeoutMs }: VoterChangeOptions): Millis {
   const longest = timeoutMs * callerWaitShare;
   switch (reason) {
     case "busy":

@@ -72,7 +72,7 @@ export function readBody(reader: ByteReader): EntryBody {
   throw new MalformedError(`unknown kind of entry: ${kind}`);
 }
 
-/** Stands where the count of voters would be, and announces a set with endpoints. */
+/** This marker takes the position of the voter count, and announces a set with endpoints. */
 const withEndpoints = -1;
 
 /**
@@ -106,11 +106,13 @@ export function readVoters(reader: ByteReader): readonly Voter[] {
   });
 }
 
+/** Writes the host as text, followed by the port as an int32. */
 export function writeEndpoint(writer: ByteWriter, { host, port }: Endpoint): void {
   writeText(writer, host);
   writer.int32(port);
 }
 
+/** Reads what `writeEndpoint` writes. Throws MalformedError for an invalid host or port. */
 export function readEndpoint(reader: ByteReader): Endpoint {
   const endpoint = { host: readText(reader), port: reader.int32() };
   if (!isValidEndpoint(endpoint)) throw new MalformedError("a voter's endpoint is not host:port");

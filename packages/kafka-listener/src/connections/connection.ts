@@ -63,7 +63,7 @@ export interface ConnectionOptions {
   readonly requestBytesMax: number;
   readonly serve: Serve;
   readonly isProduce: (frame: Uint8Array) => boolean;
-  /** Calls back once the core takes more of this client. */
+  /** Calls back once the broker core accepts more requests from this client. */
   readonly onceAccepting: (callback: () => void) => void;
   readonly canAccept: () => boolean;
   /** Hears when it has no request any more (true) or has one again; it has none at first. */
@@ -161,7 +161,7 @@ export class Connection implements Source {
     this.#goOn();
   }
 
-  /** Draining stops at any other request, which might wait for long and has no one to answer. */
+  /** Draining stops at any other request, which might wait long and whose client is gone. */
   get #isDrained(): boolean {
     if (this.#exclusive !== null && !this.#isProducing) return true;
     return this.#next === null ? this.#rest.length === 0 : !this.#options.isProduce(this.#next);

@@ -70,6 +70,7 @@ export class FetchSessionCache {
     }
   }
 
+  /** Closes the session's cursor, if it has one, and forgets its id. */
   remove(cached: CachedSession): void {
     this.transfer(cached, null);
     this.#sessions.delete(cached.id);

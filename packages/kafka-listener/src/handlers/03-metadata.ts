@@ -29,7 +29,7 @@ export const metadata = handler({
     if (asked !== null && request.allowAutoTopicCreation && (await createMissing(found, context))) {
       found = await lookUpAll(asked, context);
     }
-    const brokers = await brokersSoon(context);
+    const brokers = await awaitBrokers(context);
     return {
       brokers,
       clusterId: broker.metadata.clusterId,
@@ -45,7 +45,7 @@ export const metadata = handler({
   },
 });
 
-async function brokersSoon({ broker, caller, timers }: Context): Promise<readonly NodePlace[]> {
+async function awaitBrokers({ broker, caller, timers }: Context): Promise<readonly NodePlace[]> {
   for (let waitedMs = 0; waitedMs <= startMsMax; waitedMs += metadataLookMs) {
     const brokers = placesOn(broker, caller.listener);
     if (brokers.length > 0) return brokers;

@@ -5,7 +5,7 @@ import { outcomeOf } from "../translate/outcome.ts";
 import { type Context, handler } from "./handler.ts";
 
 /**
- * FindCoordinator v0-6: where the groups are coordinated that are named; one of them before v4.
+ * FindCoordinator v0-6: returns the coordinator of each group. Before v4 it takes only one group.
  *
  * Not done: transactions, whose clients are told so at once.
  */

@@ -23,7 +23,12 @@ export function toResource({ resourceType, resourceName: name }: NumberedResourc
 }
 
 const sources: Readonly<Record<DescribedConfig["source"], number>> = {
-  ...{ topic: 1, broker: 2, cluster: 3, static: 4, default: 5, group: 8 },
+  topic: 1,
+  broker: 2,
+  cluster: 3,
+  static: 4,
+  default: 5,
+  group: 8,
 };
 
 const types: Readonly<Record<DescribedConfig["type"], number>> = {

@@ -8,7 +8,7 @@ interface LeaderHint {
   readonly leaderEpoch: number;
 }
 
-const nobody: LeaderHint = { leaderId: -1, leaderEpoch: -1 };
+const noLeader: LeaderHint = { leaderId: -1, leaderEpoch: -1 };
 
 export interface FailuresOptions {
   readonly broker: Pick<BrokerApi, "metadata">;
@@ -27,13 +27,13 @@ export class Failures {
   }
 
   /** The fields by which a partition's result says what went wrong. */
-  fields({ error, currentLeader: knownLeader = nobody }: PartitionFailure): {
+  fields({ error, currentLeader: knownLeader = noLeader }: PartitionFailure): {
     readonly errorCode: number;
     readonly currentLeader: LeaderHint;
   } {
     // With this error the client's metadata is newer than this broker's.
-    const currentLeader = error === "UNKNOWN_LEADER_EPOCH" ? nobody : knownLeader;
-    if (currentLeader !== nobody) this.#leaders.add(currentLeader.leaderId);
+    const currentLeader = error === "UNKNOWN_LEADER_EPOCH" ? noLeader : knownLeader;
+    if (currentLeader !== noLeader) this.#leaders.add(currentLeader.leaderId);
     return { errorCode: errorCode(this.#options.instead?.[error] ?? error), currentLeader };
   }
 

@@ -1,10 +1,5 @@
-import {
-  type HostAndPort,
-  type Listener,
-  parseBootstrapServers,
-  parseVoters,
-  type Voter,
-} from "@sordini/configs";
+import type { Endpoint } from "@sordini/base";
+import { type Listener, parseBootstrapServers, parseVoters, type Voter } from "@sordini/configs";
 import type { GivenSettings } from "./given-settings.ts";
 import { isWildcard, type Machine } from "./machine.ts";
 
@@ -16,7 +11,7 @@ const controllerPortDefault = 9093;
 export interface NamedControllers {
   readonly voters: readonly Voter[];
   /** Empty if there are voters. */
-  readonly bootstrapServers: readonly HostAndPort[];
+  readonly bootstrapServers: readonly Endpoint[];
 }
 
 /** Reads the voters or, without them, the bootstrap servers. Throws ConfigError. */
@@ -50,14 +45,14 @@ export function impliedControllerPort(
 
 interface ControllerNodeFacts {
   readonly nodeId: number;
-  /** Empty on a node that is no controller. */
+  /** Empty on a node that is not a controller. */
   readonly controllerListeners: readonly Listener[];
   readonly machine: Machine;
 }
 
 /**
  * The address of this controller: its entry among the voters, or else, as in Kafka, its first
- * controller listener as advertised. Returns null on a node that is no controller.
+ * controller listener as advertised. Returns null on a node that is not a controller.
  */
 export function ownController(
   { voters }: NamedControllers,
@@ -82,13 +77,13 @@ export function withStandaloneVoter(
 ): NamedControllers {
   const { nodeId, controllerListeners, machine } = node;
   const [first] = named.bootstrapServers;
-  const isThisNode = (server: HostAndPort): boolean =>
+  const isThisNode = (server: Endpoint): boolean =>
     controllerListeners.some((listener) => leadsTo(server, listener, machine));
   if (first === undefined || !named.bootstrapServers.every(isThisNode)) return named;
   return { voters: [{ nodeId, ...first }], bootstrapServers: [] };
 }
 
-function leadsTo(server: HostAndPort, listener: Listener, machine: Machine): boolean {
+function leadsTo(server: Endpoint, listener: Listener, machine: Machine): boolean {
   const { advertised } = listener;
   if (advertised?.port === server.port && isSameHost(advertised.host, server.host)) return true;
   if (listener.port !== server.port) return false;

@@ -33,10 +33,10 @@ export function environmentProperties(
   const properties: Property[] = [];
   const names = Object.keys(environment).sort();
   // Bitnami's image prefers its own spelling where a compose file has both.
-  const isBitnamis = (name: string): boolean => name.startsWith("KAFKA_CFG_");
+  const isBitnamiName = (name: string): boolean => name.startsWith("KAFKA_CFG_");
   for (const source of [
-    ...names.filter((name) => !isBitnamis(name)),
-    ...names.filter(isBitnamis),
+    ...names.filter((name) => !isBitnamiName(name)),
+    ...names.filter(isBitnamiName),
   ]) {
     const text = environment[source];
     const key = settingOf(source);

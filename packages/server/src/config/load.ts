@@ -27,7 +27,7 @@ export interface LoadedConfig {
 }
 
 /**
- * Makes typed settings of properties. Where a key is given twice the later property wins, so pass
+ * Converts properties to settings. Where a key is given twice the later property wins, so pass
  * the file first, then the environment, then overrides. Throws ConfigError.
  */
 export function loadConfig(
@@ -115,7 +115,7 @@ function toServerConfig(given: GivenSettings, machine: Machine): ServerConfig {
   const named = readControllers(given, identity);
   const listeners = readListeners(given, identity, named);
   const controllers = withStandaloneVoter(named, { ...identity, ...listeners });
-  // A node that is a whole cluster would wait in vain for two more replicas.
+  // A single-node cluster could never create the offsets topic with three replicas.
   if (isBroker && isController && controllers.voters.length === 1) {
     given.setDefault("offsets.topic.replication.factor", "1");
   }

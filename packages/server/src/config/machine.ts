@@ -31,6 +31,7 @@ export async function namesOfThisMachine(hosts: readonly string[]): Promise<stri
   });
 }
 
+/** Whether `host` is localhost or a loopback address. It does not resolve names. */
 export function isLoopback(host: string): boolean {
   if (host.toLowerCase() === "localhost" || host === "::1") return true;
   return isIPv4(host) && host.startsWith("127.");

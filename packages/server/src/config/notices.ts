@@ -23,7 +23,7 @@ export function noticesOfKey({ key, source }: Property): Notice[] {
   if (definition !== undefined && definition.isIgnored !== true) return [];
   const patterns = [...refusedKeys.map((rule) => rule.key), ...ignoredKeys];
   if (definition !== undefined || patterns.some((pattern) => pattern.test(key))) {
-    return [{ level: "info", text: `${source}: ${key} makes no difference here and is ignored` }];
+    return [{ level: "info", text: `${source}: ${key} has no effect in Sordini and is ignored` }];
   }
   const near = sameByOtherName("broker", key) ?? nearestNames(key, [...definitionsByName.keys()]);
   const hint = near.length > 0 ? `: did you mean ${near.join(" or ")}?` : "";
@@ -53,7 +53,7 @@ export function noticesOfVoters({ voters, nodeId, controllerListeners }: ServerC
   const listeners = controllerListeners.map(({ name, port }) => `${name} on ${port}`);
   const text =
     `controller.quorum.voters: voter ${nodeId} is this node, on port ${own.port}, where it does ` +
-    `not listen as a controller (${listeners.join(", ")}): right only where something in between ` +
+    `not listen as a controller (${listeners.join(", ")}): this works only if a proxy or a NAT ` +
     "forwards that port";
   return [{ level: "warn", text }];
 }

@@ -9,7 +9,7 @@ export interface ServerConfig extends Listeners, NamedControllers {
   readonly nodeId: number;
   /** Null: take the folder's own. */
   readonly clusterId: string | null;
-  /** Where other nodes reach this controller; null on a node that is no controller. */
+  /** Where other nodes reach this controller; null on a node that is not a controller. */
   readonly ownController: Voter | null;
   readonly logDirectory: string;
   /** Null: inside the log directory. */

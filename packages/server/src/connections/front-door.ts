@@ -45,7 +45,7 @@ export class FrontDoor {
     const { address } = await lookup(host, { order: "ipv4first" });
     const server = await listen({ host: address, port }, accept);
     if (address !== "0.0.0.0") return new FrontDoor([server], sockets);
-    // A socket of its own keeps the addresses of IPv4 clients in their usual notation.
+    // A separate IPv6 socket keeps the addresses of IPv4 clients in their usual notation.
     const ipv6 = await listen({ host: "::", port: portOf(server), ipv6Only: true }, accept).catch(
       () => null, // Many machines and most containers have no IPv6.
     );

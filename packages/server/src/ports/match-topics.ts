@@ -40,7 +40,7 @@ function checkPattern(pattern: string): Failure | null {
 }
 
 function compile(pattern: string): Re2.RE2JS | Failure {
-  const { RE2JS, RE2JSException } = require("re2js") as typeof Re2; // most servers never need it
+  const { RE2JS, RE2JSException } = require("re2js") as typeof Re2; // Most servers never need it.
   try {
     const regex = RE2JS.compile(pattern);
     const [oldest] = compiled.keys();

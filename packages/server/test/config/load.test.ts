@@ -73,7 +73,7 @@ test("unknown keys warn, keys without effect are told once, the rest is silent",
   expect(notices).toEqual([
     {
       level: "info",
-      text: "server.properties:6: num.io.threads makes no difference here and is ignored",
+      text: "server.properties:6: num.io.threads has no effect in Sordini and is ignored",
     },
     {
       level: "warn",
@@ -246,7 +246,7 @@ describe("what Kafka takes is taken", () => {
 test("a key that stands in the file and in the environment is told of once", () => {
   const { notices } = load(`${minimal}num.io.threads=8`, { KAFKA_NUM_IO_THREADS: "4" });
   expect(notices.map(({ text }) => text)).toEqual([
-    "KAFKA_NUM_IO_THREADS: num.io.threads makes no difference here and is ignored",
+    "KAFKA_NUM_IO_THREADS: num.io.threads has no effect in Sordini and is ignored",
   ]);
 });
 

@@ -36,10 +36,10 @@ export interface SyncMs {
 
 /** How long opens, reads, writes, truncations and listings take. */
 export interface IoMs {
-  /** The share of them that takes time at all. The others end within the current event. */
+  /** The share of operations that take any time. The others end within the current event. */
   readonly probability: number;
   readonly max: Millis;
-  /** How long one of those takes now and then, while all others overtake it. */
+  /** The duration of an occasional slow operation, which all others overtake. */
   readonly spike: Millis;
   readonly spikeProbability: number;
 }
@@ -51,7 +51,7 @@ export const instantIo: IoMs = { probability: 0, max: 0, spike: 0, spikeProbabil
 export interface Hold {
   readonly matches: (operation: FileOperation) => boolean;
   readonly forMs: Millis;
-  /** Is called when the operation begins. */
+  /** Called when the operation begins. */
   readonly onHeld: (operation: FileOperation) => void;
 }
 

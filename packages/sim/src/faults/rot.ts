@@ -92,7 +92,7 @@ export const slowJobAndRot: Fault = {
       nemesis.cluster.world.note(`ROT ${corrupt(nemesis, node, { flip, readAfterMs: 0 })}`);
     };
     const onHeld = (held: FileOperation) => nemesis.later(0, "rot", () => corruptLogOf(held));
-    node.disk.holdNext({ matches: isOfJob, forMs, onHeld });
+    node.disk.holdNext({ matches: belongsToJob, forMs, onHeld });
     // Other jobs are rare in most clusters, so a read is often started to be the one that is held.
     if (chance.isHit(0.5)) node.process?.run(() => void readThrough(node));
     return `n${node.nodeId} for ${forMs} ms`;
@@ -100,7 +100,7 @@ export const slowJobAndRot: Fault = {
 };
 
 /** Leaves out what the group commit does to a segment, because that would stall every log. */
-function isOfJob({ kind, path }: FileOperation): boolean {
+function belongsToJob({ kind, path }: FileOperation): boolean {
   if (logPathOf(path) === undefined) return false;
   const isAppendedTo = /\/\d{20}\.log$/.test(path);
   return !isAppendedTo || kind === "read" || kind === "remove" || kind === "truncate";

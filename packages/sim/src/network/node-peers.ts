@@ -176,14 +176,12 @@ export class NodePeers implements Peers {
     const server = () => doors.controllerAt(controller.nodeId);
     const result = await call({
       ...request,
-      ...{
-        network,
-        from,
-        to: controller.nodeId,
-        host: controller.host,
-        door: "controller",
-        server,
-      },
+      network,
+      from,
+      to: controller.nodeId,
+      host: controller.host,
+      door: "controller",
+      server,
     });
     if (result.outcome === "answered") return result.reply;
     return { ...failureOf(result), controllerId: -1 };

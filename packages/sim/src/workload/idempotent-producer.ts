@@ -9,7 +9,7 @@ import { LoadLoop } from "./load-loop.ts";
 
 /** Of the batches of one producer id to one partition: then another id begins. */
 const batchesMax = 40;
-/** The same where the producer state has a small bound, which short-lived producers must reach. */
+/** Replaces `batchesMax` when the producer state has a small bound, so that runs reach it. */
 const shortLivedBatchesMax = 4;
 /** A pause before a batch is sent again. */
 const retryMs = [1, 20, 200];

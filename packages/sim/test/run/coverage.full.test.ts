@@ -13,7 +13,7 @@ const regressions = parseRegressions(
 const jobs = 2;
 
 describe("the simulated cluster", { timeout: 600_000 }, () => {
-  test("keeps its invariants in seeds 1..300, in which everything happens", async () => {
+  test("keeps its invariants in seeds 1..300, which cover every fault and workload", async () => {
     const seeds = { from: 1, to: 300, twice: false, jobs, minutes: null };
     const report = await runMany(seeds, { onProgress: () => undefined });
     expect(report.violations).toEqual([]);

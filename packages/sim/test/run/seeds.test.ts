@@ -29,7 +29,7 @@ describe("the simulated cluster", { timeout: 10 * minuteMs }, () => {
     expect(report.seeds).toBe(to - from + 1);
   });
 
-  test("does the same again with the same seed", async () => {
+  test("repeats a run exactly with the same seed", async () => {
     const report = await run({ from: 1, to: isFullTier ? 30 : 4, twice: true });
     expect(report.violations.filter(isOfDeterminism)).toEqual([]);
   });

@@ -12,9 +12,9 @@ import {
   withKept,
   withoutProducer,
 } from "@sordini/records";
-import { turnOf } from "../journal/checkpoint.ts";
 import type { SegmentState } from "../journal/log-state.ts";
 import { cleaningReadBytes, cleaningRoomBytesMin, segmentOffsetsLimit } from "../limits.ts";
+import { yieldToEventLoop } from "../ports/event-loop.ts";
 import { FileError } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import type {
@@ -265,7 +265,7 @@ export class CleaningPass<Segment extends PassedSegment> {
     for (let offset = from; !this.#isStopped; ) {
       offset = Math.max(offset, log.logStart); // which may rise at any time
       if (offset >= to) return;
-      await turnOf(this.#ports.timers);
+      await yieldToEventLoop(this.#ports.timers);
       await this.#throttle(cleaningReadBytes);
       if (offset < log.logStart) this.stop();
       if (this.#isStopped) return;

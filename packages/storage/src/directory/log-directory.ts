@@ -37,7 +37,7 @@ import type {
   PartitionLog,
   RepairReport,
 } from "../types.ts";
-import { Gate } from "./gate.ts";
+import { JobLimiter } from "./job-limiter.ts";
 import { LogOperations } from "./log-operations.ts";
 import { diskSpaceOf } from "./disk-space.ts";
 import { formatVoters, MetaKeeper } from "./meta-properties.ts";
@@ -70,7 +70,7 @@ export class DiskLogDirectory implements LogDirectory {
   /** The logs of `#damaged` that became corrupt while open. They serve reads until removed. */
   readonly #corruptLogs = new Map<PartitionKey, SegmentedLog>();
   readonly #operations = new LogOperations();
-  readonly #removalGate = new Gate(folderRemovalsMax);
+  readonly #removalLimiter = new JobLimiter(folderRemovalsMax);
   readonly #meta: MetaKeeper;
   #entrySync: Promise<void> = Promise.resolve();
   /** Waits for the one that is under way. */
@@ -352,7 +352,7 @@ export class DiskLogDirectory implements LogDirectory {
 
   #removeFolder(id: LogId): Promise<void> {
     const { files, directory } = this.#shared;
-    return this.#removalGate.pass(async () => {
+    return this.#removalLimiter.run(async () => {
       if (this.outage === "failed") return; // while it waited: the rest is up to recovery (I26)
       await files.remove(`${directory}/${logDirectoryName(id)}`);
       await this.#syncEntries();

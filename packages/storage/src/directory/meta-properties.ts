@@ -25,7 +25,7 @@ export interface MetaProperties {
   readonly brokerEpoch: BrokerEpoch;
   /** Why it cannot be told any more which logs were here; null: it can. */
   readonly lostTrack: string | null;
-  /** The quorum's voters as the broker last heard of them; its settings may be older. */
+  /** The latest voters that the broker has received. Its settings may list older ones. */
   readonly voters: readonly ControllerAddress[];
 }
 

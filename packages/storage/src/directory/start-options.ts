@@ -15,11 +15,11 @@ export interface StartOptions {
   readonly meta: MetaProperties;
   readonly limits: StorageLimits;
   readonly cache: FileCache;
-  /** Where the journal begins, and how far it reaches already. */
+  /** The start and the current end of the journal. */
   readonly bounds: JournalBounds;
   readonly lock: FileLock;
   readonly wasClean: boolean;
-  /** Recovered: synced and in the checkpoint file, but for rests, which are journaled. */
+  /** The recovered logs. Each is synced and checkpointed, except for a journaled tail. */
   readonly logs: readonly Omit<RecoveredLog, "rest">[];
   readonly config: LogConfig;
   readonly events: LogDirectoryEvents;

@@ -1,5 +1,6 @@
 import { ByteReader, ByteWriter, type Crc32c, crc32c, type Timers } from "@sordini/base";
 import { logsPerTurnMax } from "../limits.ts";
+import { yieldToEventLoop } from "../ports/event-loop.ts";
 import { FileError, type Files, readWhole, replaceFile } from "../ports/files.ts";
 import type { JournalBounds } from "./journal-scan.ts";
 import { type LogState, readLogState } from "./log-state.ts";
@@ -57,7 +58,7 @@ export async function writeCheckpoint(
   writer.uint32(logs.length);
   for (const [index, bytes] of logs.entries()) {
     writer.raw(bytes);
-    if (isTurnOver(index)) await turnOf(timers);
+    if (isTurnOver(index)) await yieldToEventLoop(timers);
   }
   writer.uint32(crc32c(writer.written));
   await replaceFile(files, { directory, name: checkpointFileName, bytes: writer.written });
@@ -66,11 +67,6 @@ export async function writeCheckpoint(
 /** Whether who looks at all logs, one after the other, has done enough for one turn. */
 export function isTurnOver(index: number): boolean {
   return index % logsPerTurnMax === logsPerTurnMax - 1;
-}
-
-/** Lets the event loop do other work. */
-export function turnOf(timers: Timers): Promise<void> {
-  return new Promise((resolve) => timers.soon(resolve));
 }
 
 function decode(bytes: Uint8Array): Checkpoint | undefined {

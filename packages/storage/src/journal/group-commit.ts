@@ -1,10 +1,10 @@
 import { assert, Fifo } from "@sordini/base";
 import { DirectoryOfflineError } from "../errors.ts";
 import { filesWrittenPerTurnMax, type StorageLimits } from "../limits.ts";
+import { yieldToEventLoop } from "../ports/event-loop.ts";
 import { FileError, isExhaustion } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import type { Outage } from "../types.ts";
-import { turnOf } from "./checkpoint.ts";
 import type { Checkpointer } from "./checkpointer.ts";
 import { allEndedOrThrow } from "./concurrency.ts";
 import type { Journal } from "./journal.ts";
@@ -314,7 +314,8 @@ export class GroupCommit<Log extends CommittedLog> {
           writes.push(pending);
         } else {
           writtenAtOnce += 1;
-          if (writtenAtOnce % filesWrittenPerTurnMax === 0) await turnOf(this.#ports.timers);
+          if (writtenAtOnce % filesWrittenPerTurnMax === 0)
+            await yieldToEventLoop(this.#ports.timers);
         }
       }
     } finally {

@@ -144,6 +144,7 @@ export class LogContents implements TailedLog {
     };
   }
 
+  /** The journal entry that declares everything written so far to be in the segment files. */
   syncedEntry(): ControlEntry {
     return { kind: "synced", id: this.id, state: this.writtenState() };
   }

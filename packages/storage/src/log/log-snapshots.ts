@@ -1,6 +1,6 @@
 import { ByteReader, ByteWriter, type EpochHistory, type Offset } from "@sordini/base";
-import { turnOf } from "../journal/checkpoint.ts";
 import { snapshotsKeptMax } from "../limits.ts";
+import { yieldToEventLoop } from "../ports/event-loop.ts";
 import { readWhole, withFile } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import type { LogSnapshot } from "../types.ts";
@@ -82,7 +82,7 @@ export class LogSnapshots {
         await file.write([bytes], position);
         position += bytes.length;
         crc = crc32c(bytes, crc);
-        await turnOf(timers); // there may be much to encode
+        await yieldToEventLoop(timers); // there may be much to encode
       }
       await file.write([new ByteWriter(4).uint32(crc).written], position);
       await file.sync();

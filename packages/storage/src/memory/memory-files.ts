@@ -75,7 +75,7 @@ export class MemoryFiles implements Files {
     parent.sync();
   }
 
-  /** Changes one byte of a file in place, so that those who have it open see the change too. */
+  /** Changes one byte of a file in place, so that open handles see the change too. */
   corrupt(path: string, byte: { readonly position: number; readonly value: number }): void {
     this.#inode(path).corrupt(byte.position, byte.value);
   }

@@ -86,7 +86,7 @@ export class KafkaLoad extends LoadLoop {
     await replaced;
   }
 
-  /** The same for a partition that is added. The name may be reused, so the requests use the id. */
+  /** Adds a partition and writes to it at once. The topic name may be reused, so it uses the id. */
   async #growAndRace(): Promise<void> {
     const [topic, topicId] = [this.#topic, this.#growableId];
     if (topicId === null) return this.#recreateAndUse();

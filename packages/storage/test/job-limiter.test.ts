@@ -1,17 +1,17 @@
 import { expect, test } from "vitest";
-import { Gate } from "../src/index.ts";
+import { JobLimiter } from "../src/index.ts";
 
-test("a gate lets so many in at once, and whoever fails makes room too", async () => {
-  const gate = new Gate(2);
+test("jobs wait in order for a free slot, and a job that fails frees its slot", async () => {
+  const limiter = new JobLimiter(2);
   const running: string[] = [];
   const ends = new Map<string, () => void>();
-  const pass = (name: string, fails = false) =>
-    gate.pass(async () => {
+  const run = (name: string, fails = false) =>
+    limiter.run(async () => {
       running.push(name);
       await new Promise<void>((resolve) => ends.set(name, resolve));
       if (fails) throw new Error(name);
     });
-  const all = [pass("a", true), pass("b"), pass("c"), pass("d")];
+  const all = [run("a", true), run("b"), run("c"), run("d")];
   const settled = Promise.allSettled(all);
   await Promise.resolve();
   expect(running).toEqual(["a", "b"]);

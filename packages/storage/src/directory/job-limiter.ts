@@ -9,7 +9,7 @@ export class JobLimiter {
     this.#freeSlots = runningMax;
   }
 
-  /** Settles as `job` does. */
+  /** Starts `job` when a slot is free, and settles as the job does. */
   async run<T>(job: () => Promise<T>): Promise<T> {
     if (this.#freeSlots > 0) this.#freeSlots -= 1;
     else await new Promise<void>((resolve) => this.#waiting.push(resolve));
