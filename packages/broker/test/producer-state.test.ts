@@ -2,6 +2,7 @@ import { crc32c } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import { BatchBuilder, stampBatch } from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
+import type { MemoryFiles } from "@sordini/storage/testing";
 import { describe, expect, test, vi } from "vitest";
 import { pushedSnapshotBytesMax } from "../src/limits.ts";
 import { type Replay, replayProducers } from "../src/replicas/producer-replay.ts";
@@ -249,4 +250,35 @@ test("a producer snapshot that is too large for a message is refused, not sent",
   spy.mockRestore();
   await cluster.time.until(() => cluster.state(a).isr.length === 2);
   expect(producersOn(cluster, 2)).toEqual([1]);
+});
+
+test("a follower ignores the snapshot of records that an unclean election removed", async () => {
+  const cluster = await TestCluster.start([1, 2]);
+  const configs = {
+    "unclean.leader.election.enable": "true",
+    "min.insync.replicas": "1",
+    "retention.ms": "-1",
+  };
+  const a = await cluster.topic("a", { replicas: [1, 2], configs });
+  await send(cluster, a, { id: 1 });
+  cluster.killAndFence(2);
+  await send(cluster, a, { id: 2 });
+  await nextCheck(cluster); // Broker 1 stores a snapshot that has producer 2.
+  cluster.killAndFence(1);
+  await cluster.startBroker(2);
+  await cluster.time.until(() => cluster.state(a).leader === 2);
+  await send(cluster, a, { id: 3 });
+
+  // Broker 1 truncates, and reads its snapshot while the leader's batch is only in its memory.
+  const delay = (ms: number) => new Promise<void>((done) => void cluster.time.after(ms, done));
+  (cluster.disks.get(1) as MemoryFiles).onOperation = ({ kind, path }) => {
+    if (path.endsWith(".producers")) return delay(10);
+    return kind === "write" && path.endsWith(".log") ? delay(200) : undefined;
+  };
+  await cluster.startBroker(1);
+  await cluster.time.until(() => cluster.state(a).isr.length === 2);
+  cluster.killAndFence(2);
+  await cluster.time.advance(100);
+  expect(await send(cluster, a, { id: 3 })).toMatchObject({ baseOffset: 1 });
+  expect(await send(cluster, a, { id: 2 })).toMatchObject({ baseOffset: 2 });
 });

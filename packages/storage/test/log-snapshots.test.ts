@@ -104,3 +104,21 @@ test("a snapshot of what was cut away is not ahead of a log that went on otherwi
   await opened.directory.flush();
   expect((await log.loadSnapshot({ ahead: true }))?.end).toBe(5);
 });
+
+test("a snapshot of truncated records is rejected before their successors are written", async () => {
+  const files = memoryFiles();
+  const opened = await openOn(files);
+  const log = await createLog(opened, logId(0));
+  appendMany(log, 50, { epoch: 1 });
+  await log.storeSnapshot(5, [utf8Encode("five")]);
+  await log.storeSnapshot(50, [utf8Encode("fifty")]);
+  await log.truncateTo(10);
+  const writable = Promise.withResolvers<void>();
+  files.onOperation = ({ kind }) => (kind === "write" ? writable.promise : undefined);
+  appendMany(log, 50, { epoch: 2 });
+  const snapshot = await log.loadSnapshot({ ahead: true });
+  expect([log.writtenEnd, log.logEnd]).toEqual([10, 60]);
+  expect(snapshot?.end).toBe(5);
+  writable.resolve();
+  await opened.directory.flush();
+});

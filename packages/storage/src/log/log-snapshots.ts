@@ -9,6 +9,7 @@ import type { FarPoint, LogReader } from "./log-reader.ts";
 /** The log as far as a snapshot must fit it. */
 interface FittedLog {
   readonly logStart: Offset;
+  readonly logEnd: Offset;
   readonly writtenEnd: Offset;
   readonly durableEnd: Offset;
   readonly epochs: EpochHistory;
@@ -101,11 +102,12 @@ export class LogSnapshots {
     if (!isWhole || reader.uint32() !== magic || reader.int64() !== end) return null;
     const epoch = reader.int32();
     const [segmentBase, offset, position] = [reader.int64(), reader.int64(), reader.uint32()];
-    const { logStart, writtenEnd, epochs } = this.#log; // as it is now
-    const isThere = logStart < end && end <= writtenEnd;
+    const { logStart, logEnd, writtenEnd, epochs } = this.#log; // as it is now
+    // Batches that are only in memory count too, because the caller replays them after `end`.
+    const isThere = logStart < end && end <= logEnd;
     if (isThere && epochs.epochOf(end - 1) !== epoch) return null;
     // Epochs only rise: it is of records that were cut away, and the log will never fit it.
-    if (end > writtenEnd && epochs.epochOf(writtenEnd - 1) > epoch) return null;
+    if (end > logEnd && epochs.epochOf(logEnd - 1) > epoch) return null;
     if (end < writtenEnd) this.#reader.expect(end, { segmentBase, offset, position });
     return { end, epoch, content: body.subarray(reader.position) };
   }
