@@ -1,8 +1,11 @@
 import { crc32c, type NodeId } from "@sordini/base";
+import { topicByName, type TopicImage } from "@sordini/metadata";
 import { BatchBuilder, iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
 import { expect, test } from "vitest";
+import { partitionOfGroup } from "../src/index.ts";
 import { TestCluster } from "./cluster.ts";
+import { GroupClient } from "./group-member.ts";
 
 const backoffMs = 100;
 const retentionMs = 500;
@@ -154,4 +157,62 @@ test("an idle log drops its tombstones after a restart, then is left alone", asy
   const before = passes();
   await cluster.time.advance(removalMs);
   expect(passes()).toBe(before);
+});
+
+test("a deleted offset does not return when an absent replica becomes the coordinator", async () => {
+  const { cluster } = await start([1, 2, 3]);
+  const settle = async <T>(pending: Promise<T>): Promise<T> => {
+    let isSettled = false;
+    void pending.finally(() => (isSettled = true));
+    await cluster.time.until(() => isSettled);
+    await cluster.time.advance(5);
+    return pending;
+  };
+  const configure = (name: string, configs: Record<string, string>) => {
+    const resource = { type: "topic", name } as const;
+    const changes = Object.entries(configs).map(([key, value]) => ({ resource, key, value }));
+    cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  };
+  await cluster.topic("other", { replicas: [1, 2, 3] });
+  const client = new GroupClient(cluster, "readers");
+  await settle(client.find());
+  configure("__consumer_offsets", {
+    "segment.ms": "1",
+    "min.cleanable.dirty.ratio": "0.01",
+    "delete.retention.ms": `${retentionMs}`,
+  });
+  const { topicId, partitions } = topicByName(
+    cluster.controller.image,
+    "__consumer_offsets",
+  ) as TopicImage;
+  const ref = { topicId, partition: partitionOfGroup("readers", partitions.size) };
+  const [first, second, absent] = cluster.state(ref).replicas as [NodeId, NodeId, NodeId];
+  const tombstonesOn = (id: NodeId) =>
+    [...cluster.broker(id).replicas].find(
+      ({ name }) => name === `__consumer_offsets-${ref.partition}`,
+    )?.log?.tombstones;
+  const rejoin = async (id: NodeId): Promise<void> => {
+    await cluster.startBroker(id);
+    await cluster.time.until(() => cluster.state(ref).isr.includes(id));
+  };
+
+  expect(await settle(client.commit("flights", 7))).toBeNull();
+  expect(await settle(client.commit("other", 1))).toBeNull();
+  cluster.killAndFence(absent);
+  const offsets = [{ topic: "flights", partition: 0 }];
+  await settle(client.ask({ kind: "deleteOffsets", groupId: "readers", offsets }));
+  expect(await settle(client.commit("other", 2))).toBeNull();
+  await cluster.time.advance(removalMs);
+  expect(tombstonesOn(first)?.held).toBeTruthy();
+
+  await rejoin(absent);
+  await cluster.time.advance(removalMs);
+  for (const id of [first, second, absent]) {
+    expect(tombstonesOn(id)).toEqual({ held: null, expiresAtMs: null });
+  }
+  for (const id of [first, second]) cluster.killAndFence(id);
+  await rejoin(first);
+  expect(await settle(client.committed("flights"))).toBeNull();
+  expect(await settle(client.committed("other"))).toBe(2);
+  expect(client.coordinator).toBe(absent);
 });
