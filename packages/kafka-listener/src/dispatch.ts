@@ -15,6 +15,7 @@ import { unsupportedVersion } from "./handlers/18-api-versions.ts";
 import type { Context, Handler } from "./handlers/handler.ts";
 import { handlers } from "./handlers/handlers.ts";
 import { requestMsDefault } from "./limits.ts";
+import { checkTopicNameLengths } from "./translate/topic-names.ts";
 
 const produceKey = 0;
 const apiVersionsKey = 18;
@@ -66,6 +67,7 @@ export function dispatch(
 function handleWhenReady(handler: Handler, request: RequestOf<Api>, context: Context) {
   const topics = handler.topicsOf?.(request);
   if (topics === undefined) return handler.handle(request, context);
+  checkTopicNameLengths(topics);
   const call = { caller: context.caller, timeoutMs: requestMsDefault };
   const waiting = context.broker.awaitLeaders(topics, call);
   if (waiting === null) return handler.handle(request, context);

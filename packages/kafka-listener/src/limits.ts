@@ -37,10 +37,15 @@ export const requestMsMax = 300_000;
 /** Partitions on one page of DescribeTopicPartitions. */
 export const describedPartitionsMax = 2_000;
 
+/** Partitions that one request may list under topic names that are too long to be valid. */
+export const overlongNamePartitionsMax = 64;
+
 /** Fetch sessions that read through one connection at a time. Clients use one. */
 export const fetchSessionsPerConnectionMax = 8;
 /** Partitions of one fetch session, including those that do not exist. */
 export const fetchSessionPartitionsMax = 100_000;
+/** Unknown partitions in a session that is kept. No budget of the broker counts them. */
+export const fetchSessionUnknownPartitionsMax = 16;
 /** Fetch sessions that are kept without a connection, and the partitions in all of them. */
 export const detachedFetchSessionsMax = 1_000;
 export const detachedFetchPartitionsMax = 50_000;

@@ -1,7 +1,9 @@
-import { apis, encodeRequest } from "@sordini/wire";
+import { MalformedError } from "@sordini/base";
+import { type Api, apis, encodeRequest } from "@sordini/wire";
 import { expect, test } from "vitest";
 import { ClosingError } from "../src/connections/closing-error.ts";
 import { dispatch } from "../src/dispatch.ts";
+import { overlongNamePartitionsMax } from "../src/limits.ts";
 
 test("an answer that cannot be written ends its connection, and not the process", async () => {
   const groups = [
@@ -13,4 +15,29 @@ test("an answer that cannot be written ends its connection, and not the process"
   const answer = dispatch(frame, { broker, callerOf: () => ({}) } as never, {} as never);
   await expect(answer).rejects.toThrow(ClosingError);
   await expect(answer).rejects.toThrow("ListGroups v0 cannot be written: a string of 33000 bytes");
+});
+
+const name = "x".repeat(32_000);
+const indexes = Array.from({ length: overlongNamePartitionsMax + 1 }, (_, index) => index);
+const partitions = indexes.map(() => ({}));
+
+test.each([
+  ["Fetch", apis.fetch, 12, { topics: [{ topic: name, partitions }] }],
+  [
+    "Fetch, as a forgotten topic",
+    apis.fetch,
+    12,
+    { forgottenTopicsData: [{ topic: name, partitions: indexes }] },
+  ],
+  ["ListOffsets", apis.listOffsets, 7, { topics: [{ name, partitions }] }],
+  ["OffsetCommit", apis.offsetCommit, 8, { topics: [{ name, partitions }] }],
+  ["OffsetFetch", apis.offsetFetch, 7, { topics: [{ name, partitionIndexes: indexes }] }],
+  ["OffsetDelete", apis.offsetDelete, 0, { groupId: "g", topics: [{ name, partitions }] }],
+])("many partitions of a huge topic name are refused: %s", async (...row) => {
+  const [, api, apiVersion, request] = row;
+  const header = { apiVersion, correlationId: 1, clientId: "" };
+  const frame = Buffer.concat(encodeRequest(api as Api, header, request as never)).subarray(4);
+  const surroundings = { broker: { awaitLeaders: () => null }, callerOf: () => ({}) };
+  const respond = async () => dispatch(frame, surroundings as never, {} as never);
+  await expect(respond()).rejects.toThrow(MalformedError);
 });

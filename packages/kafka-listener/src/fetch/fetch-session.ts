@@ -85,8 +85,9 @@ export class FetchSession {
     return this.#partitions.size;
   }
 
-  get hasUnknownPartitions(): boolean {
-    return this.#unknown.length > 0;
+  /** The partitions that were not in the cluster's metadata at the latest update. */
+  get unknownPartitions(): readonly Named[] {
+    return this.#unknown.map(({ wanted }) => wanted);
   }
 
   get isReading(): boolean {

@@ -1,7 +1,8 @@
 import { type ErrorName, type Failure, failure, isFailure } from "@sordini/base";
 import type { BrokerApi, Caller, FetchCursor } from "@sordini/broker";
+import { topicNameLengthMax } from "@sordini/metadata";
 import { ClosingError } from "../connections/closing-error.ts";
-import { fetchSessionsPerConnectionMax } from "../limits.ts";
+import { fetchSessionsPerConnectionMax, fetchSessionUnknownPartitionsMax } from "../limits.ts";
 import { type Asked, type Change, FetchSession, type Named } from "./fetch-session.ts";
 import type { CachedSession, FetchSessionCache, SessionOwner } from "./session-cache.ts";
 
@@ -71,7 +72,7 @@ export class FetchSessions implements SessionOwner {
     const session = new FetchSession(resolvePartition.bind(null, this.#broker));
     this.#attach(session, request);
     this.#update(session, { wanted, forgotten: [] });
-    if (request.sessionEpoch === finalEpoch) return { id: 0, session };
+    if (request.sessionEpoch === finalEpoch || !mayBeKept(session)) return { id: 0, session };
     const cached = this.#cache.create(session, request);
     this.#cache.transfer(cached, this);
     this.#touch(cached);
@@ -91,9 +92,9 @@ export class FetchSessions implements SessionOwner {
     this.#touch(cached);
     cached.epoch = (cached.epoch % epochMax) + 1;
     this.#update(session, change);
-    if (session.size > 0) return cached;
+    if (session.size > 0 && mayBeKept(session)) return cached;
     this.#cache.remove(cached);
-    return { id: 0, session };
+    return session.size === 0 ? { id: 0, session } : "FETCH_SESSION_ID_NOT_FOUND";
   }
 
   #touch(cached: CachedSession): void {
@@ -116,6 +117,12 @@ export class FetchSessions implements SessionOwner {
     if (session.update(change)) return;
     throw new ClosingError("readers hold as many partitions as they may; read fewer at a time");
   }
+}
+
+/** A client whose session is not kept sends full fetches, as it does when Kafka's cache is full. */
+function mayBeKept({ unknownPartitions }: FetchSession): boolean {
+  if (unknownPartitions.length > fetchSessionUnknownPartitionsMax) return false;
+  return unknownPartitions.every(({ name }) => name.length <= topicNameLengthMax);
 }
 
 function resolvePartition({ metadata }: Broker, named: Named): string | Failure {

@@ -54,7 +54,7 @@ export class FetchSessionCache {
   /** Keeps the session without a connection, for as long as there is capacity. */
   detach(cached: CachedSession): void {
     // The names of unknown topics can be of any length, so counting them would not bound memory.
-    if (cached.session.hasUnknownPartitions) {
+    if (cached.session.unknownPartitions.length > 0) {
       this.remove(cached);
       return;
     }

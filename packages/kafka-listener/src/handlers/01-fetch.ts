@@ -3,6 +3,7 @@ import type { FetchedPartition, PartitionFailure } from "@sordini/broker";
 import { apis, type RequestOf } from "@sordini/wire";
 import type { Change, FetchResult } from "../fetch/fetch-session.ts";
 import { byName, Failures } from "../translate/failures.ts";
+import { checkTopicNameLengths } from "../translate/topic-names.ts";
 import { type Context, handler } from "./handler.ts";
 
 type FetchRequest = RequestOf<typeof apis.fetch>;
@@ -26,6 +27,9 @@ export const fetch = handler({
     })),
   async handle(request, context) {
     const { fetchSessions } = context;
+    checkTopicNameLengths(
+      request.forgottenTopicsData.map(({ topic, partitions }) => ({ name: topic, partitions })),
+    );
     const usesTopicIds = context.version >= topicIdsSince;
     const opened = fetchSessions.open({ ...request, usesTopicIds }, changeOf(request));
     if (typeof opened === "string") {

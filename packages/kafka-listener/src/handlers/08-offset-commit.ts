@@ -2,6 +2,7 @@ import { type ErrorName, errorCode, type Failure, isFailure } from "@sordini/bas
 import type { CommitOffsetsReply } from "@sordini/coordinators";
 import { apis } from "@sordini/wire";
 import { byTopic, nameOf, topicIdsSince } from "../groups/places.ts";
+import { checkTopicNameLengths } from "../translate/topic-names.ts";
 import { handler } from "./handler.ts";
 
 /**
@@ -12,6 +13,7 @@ export const offsetCommit = handler({
   api: apis.offsetCommit,
   versions: [2, 10],
   async handle(request, { broker, caller, groupCalls, version }) {
+    checkTopicNameLengths(request.topics);
     const asked = request.topics.flatMap(({ name, topicId, partitions }) => {
       const topic = nameOf(broker, { name, topicId });
       return partitions.map((partition) => ({ name, topicId, topic, ...partition }));

@@ -4,6 +4,7 @@ import type { FetchedOffset } from "@sordini/coordinators";
 import { apis, type RequestOf, zeroUuid } from "@sordini/wire";
 import { type AskedTopic, byTopic, nameOf, topicIdsSince } from "../groups/places.ts";
 import { requestMsDefault } from "../limits.ts";
+import { checkTopicNameLengths } from "../translate/topic-names.ts";
 import { type Context, handler } from "./handler.ts";
 
 type Request = RequestOf<typeof apis.offsetFetch>;
@@ -23,6 +24,10 @@ export const offsetFetch = handler({
   async handle(request, context) {
     const { broker, caller, version } = context;
     const groups = version < batchedSince ? [onlyGroupOf(request)] : request.groups;
+    const named = groups.flatMap(({ topics }) => topics ?? []);
+    checkTopicNameLengths(
+      named.map(({ name, partitionIndexes }) => ({ name, partitions: partitionIndexes })),
+    );
     const asked = groups.map((group) => toAsked(group, request.requireStable, context));
     const found = await broker.groups.fetchOffsets(asked, { caller, timeoutMs: requestMsDefault });
     const answers = groups.map((group, i) => toAnswer(group, found[i] as Found, context));

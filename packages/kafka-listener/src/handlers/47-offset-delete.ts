@@ -4,6 +4,7 @@ import { apis } from "@sordini/wire";
 import { emptyGroupId } from "../groups/group-id.ts";
 import { byTopic } from "../groups/places.ts";
 import { outcomeOf } from "../translate/outcome.ts";
+import { checkTopicNameLengths } from "../translate/topic-names.ts";
 import { handler } from "./handler.ts";
 
 /** OffsetDelete v0: a group forgets how far it has come in topics that no member reads. */
@@ -12,6 +13,7 @@ export const offsetDelete = handler({
   versions: [0, 0],
   async handle({ groupId, topics }, { broker, caller, groupCalls }) {
     if (groupId === "") return { ...outcomeOf(emptyGroupId), topics: [] };
+    checkTopicNameLengths(topics);
     const offsets = topics.flatMap(({ name: topic, partitions }) =>
       partitions.map(({ partitionIndex: partition }) => ({ topic, partition })),
     );

@@ -1,0 +1,32 @@
+import { failure } from "@sordini/base";
+import { expect, test } from "vitest";
+import { FetchSessions, type OpenSession } from "../../src/fetch/fetch-sessions.ts";
+import { FetchSessionCache } from "../../src/fetch/session-cache.ts";
+import { fetchSessionUnknownPartitionsMax as countMax } from "../../src/limits.ts";
+
+/** Returns a function that fetches `count` partitions of a topic that does not exist. */
+function connect() {
+  const broker = {
+    openCursor: () => ({ hasRoom: true, close: () => undefined }),
+    metadata: { topicState: () => failure("UNKNOWN_TOPIC_OR_PARTITION", "No such topic") },
+  };
+  const sessions = new FetchSessions(broker as never, {} as never, new FetchSessionCache());
+  return (session: { sessionId: number; sessionEpoch: number }, count: number) => {
+    const fields = { name: "missing", topicId: "", leaderEpoch: -1, offset: 0, bytesMax: 1 };
+    const wanted = Array.from({ length: count }, (_, partition) => ({ ...fields, partition }));
+    const request = { ...session, usesTopicIds: false, rackId: "" };
+    return sessions.open(request, { wanted, forgotten: [] });
+  };
+}
+
+test("a full fetch of many unknown partitions is served without a session", () => {
+  expect(connect()({ sessionId: 0, sessionEpoch: 0 }, countMax + 1)).toMatchObject({ id: 0 });
+});
+
+test("a session ends when it gains too many unknown partitions", () => {
+  const fetch = connect();
+  const { id: sessionId } = fetch({ sessionId: 0, sessionEpoch: 0 }, countMax) as OpenSession;
+  expect(fetch({ sessionId, sessionEpoch: 1 }, 0)).toMatchObject({ id: sessionId });
+  expect(fetch({ sessionId, sessionEpoch: 2 }, countMax + 1)).toBe("FETCH_SESSION_ID_NOT_FOUND");
+  expect(fetch({ sessionId, sessionEpoch: 3 }, 0)).toBe("FETCH_SESSION_ID_NOT_FOUND");
+});
