@@ -159,7 +159,7 @@ test("an idle log drops its tombstones after a restart, then is left alone", asy
   expect(passes()).toBe(before);
 });
 
-test("a deleted offset does not return when an absent replica becomes the coordinator", async () => {
+test("a deleted offset stays deleted when an absent replica becomes coordinator", async () => {
   const { cluster } = await start([1, 2, 3]);
   const settle = async <T>(pending: Promise<T>): Promise<T> => {
     let isSettled = false;

@@ -105,7 +105,7 @@ test("a snapshot of what was cut away is not ahead of a log that went on otherwi
   expect((await log.loadSnapshot({ ahead: true }))?.end).toBe(5);
 });
 
-test("a snapshot of truncated records is rejected before their successors are written", async () => {
+test("a snapshot of truncated records is rejected before new ones are written", async () => {
   const files = memoryFiles();
   const opened = await openOn(files);
   const log = await createLog(opened, logId(0));
