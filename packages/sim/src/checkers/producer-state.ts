@@ -11,18 +11,26 @@ const readBytes = 1_048_576;
  * I28: the producer state of each replica, in memory and in its newest snapshot, matches its log.
  * A batch in the state must be in the log, or a retry would be acknowledged for records that are
  * missing. The last batch of each producer in the log must be in the state, or a retry would be
- * stored twice; no run is long enough for a producer to expire. A snapshot must cover what was
- * deleted.
+ * stored twice. A snapshot must cover what was deleted. With `expiresProducers`, a producer may be
+ * missing, and producer-expiry.ts checks that it did not expire early.
  *
  * Call it at rest. Throws `InvariantViolation`, and what `read` and `loadSnapshot` reject with.
  */
-export async function checkProducerState(cluster: ClusterView): Promise<void> {
+export async function checkProducerState(
+  cluster: ClusterView,
+  { expiresProducers } = { expiresProducers: false },
+): Promise<void> {
   for (const { nodeId, broker } of cluster.nodes()) {
-    for (const replica of broker?.replicas ?? []) await checkReplica(replica, nodeId);
+    for (const replica of broker?.replicas ?? [])
+      await checkReplica(replica, nodeId, expiresProducers);
   }
 }
 
-async function checkReplica(replica: ReplicaView, nodeId: number): Promise<void> {
+async function checkReplica(
+  replica: ReplicaView,
+  nodeId: number,
+  expiresProducers: boolean,
+): Promise<void> {
   const { log, producers } = replica;
   if (log?.online !== true || replica.isBusy) return;
   const { logStart } = log;
@@ -36,10 +44,13 @@ async function checkReplica(replica: ReplicaView, nodeId: number): Promise<void>
   if (hasDeleted && stored === null && log.logStart === logStart) {
     fail("has producers whose batches were deleted, and no snapshot holds them");
   }
+  // The cleaner removes the batches of an expired producer, which an older snapshot may still hold.
+  if (expiresProducers && log.config.compaction !== null) return;
   for (const state of [live, stored && decodeProducers(stored, 0)]) {
     const batches = state && (await batchesOf(log, state.end));
     if (state === null || batches === null || replica.isBusy) continue;
-    const mismatch = findInvented(state, batches, log.logStart) ?? findDropped(state, batches);
+    const dropped = expiresProducers ? null : findDropped(state, batches);
+    const mismatch = findInvented(state, batches, log.logStart) ?? dropped;
     if (mismatch !== null) fail(mismatch);
   }
 }

@@ -47,6 +47,8 @@ const activities: Readonly<Record<string, string>> = {
   "logs cleaned": "cleaned a log",
   "records with keys acknowledged": "keyed records acknowledged",
   "of them left at the end": "keyed records left",
+  "retries stored after their producer expired": "retries stored after expiry",
+  "sessions extended by a group config": "sessions extended by a group config",
   "stray logs moved aside": "moved a stray log aside",
 };
 

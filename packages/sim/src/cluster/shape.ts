@@ -10,6 +10,13 @@ import { instantIo, type IoMs, type SyncMs } from "./sim-disk.ts";
 /** Of members of consumer groups. */
 export const sessionMs: Millis = 1_500;
 
+/** `producer.id.expiration.ms` in runs in which producers expire. */
+export const producerExpirationMs: Millis = 1_200;
+/** `sordini.producer.id.early.expiration.ms` in those runs. */
+export const earlyExpirationMs: Millis = 500;
+/** The fastest that a faulty clock runs, relative to true time. */
+export const clockRateMax = 1.5;
+
 /** Everything that a seed decides about a cluster before it starts. */
 export interface Shape {
   /** Voters at the start. */
@@ -72,6 +79,8 @@ export interface Shape {
   readonly producerEntriesMax: number;
   /** How many times a client of the Kafka listener pipelines a few requests. */
   readonly kafkaRounds: number;
+  /** True if idempotent producers expire within the run. */
+  readonly expiresProducers: boolean;
 }
 
 /** Of a node, or of the reader with that number. */
@@ -155,13 +164,22 @@ export function drawShape(chance: Chance): Shape {
     producerEntriesMax: chance.pick([0, 0, 0, 1, 3]),
     kafkaRounds: chance.pick([0, 0, 5, 10]),
     ioMs: drawIo(chance),
+    expiresProducers: chance.isHit(0.15),
   };
   return {
-    ...drawn,
+    ...(drawn.expiresProducers ? withoutRetryingProducers(drawn) : drawn),
     raft: { ...drawn.raft, electionTimeoutMs: timeToElect(drawn) },
     // With a longer tail they would read nothing but memory.
     straggles: drawn.straggles && drawn.storage.tailBytesMax === shortTailBytes,
   };
+}
+
+/**
+ * Removes the clients whose records must never be stored twice. Faults can delay one of their
+ * retries for longer than any expiration time that fits into a run.
+ */
+function withoutRetryingProducers(shape: Shape): Shape {
+  return { ...shape, idempotent: 0, sdks: 0, recurs: false, groups: Math.min(shape.groups, 1) };
 }
 
 /** Partitions of a crowded cluster: so many that none may be looked at without need. */
@@ -188,6 +206,7 @@ export function crowded(shape: Shape): Shape {
     deleters: 0,
     straggles: false,
     kafkaRounds: 0,
+    expiresProducers: false,
   };
   const cleaning = { cleanerBackoffMs: 0 };
   const logs = { storage: {}, segmentBytes: 1 << 20, segmentMs: dayMs, retention: keepsAll };
@@ -244,8 +263,14 @@ export function staticConfigsOf(shape: Shape): ReadonlyMap<string, string> {
     ["log.message.timestamp.after.max.ms", `${timestampMsMax.after}`],
     ["log.cleaner.backoff.ms", `${shape.cleanerBackoffMs || dayMs}`],
     ["sordini.producer.state.max.entries", `${shape.producerEntriesMax || 1_000_000}`],
+    ...(shape.expiresProducers ? shortExpirations : []),
   ]);
 }
+
+const shortExpirations = [
+  ["producer.id.expiration.ms", `${producerExpirationMs}`],
+  ["sordini.producer.id.early.expiration.ms", `${earlyExpirationMs}`],
+] as const;
 
 function groupConfigsOf({ replicationFactor }: Shape): readonly (readonly [string, string])[] {
   return [

@@ -1,3 +1,4 @@
+import { clockRateMax } from "../cluster/shape.ts";
 import { isSame, type Peer, type Voter } from "@sordini/raft";
 import type { Fault } from "./fault.ts";
 
@@ -8,7 +9,7 @@ const clock: Fault = {
   inject({ awake }, chance) {
     const target = awake.length === 0 ? undefined : chance.pick(awake);
     if (target?.process === undefined || target.process === null) return null;
-    const rate = chance.pick([0.7, 0.95, 1, 1.05, 1.5]);
+    const rate = chance.pick([0.7, 0.95, 1, 1.05, clockRateMax]);
     const wallOffsetMs = chance.pick([0, 3_600_000, -3_600_000]);
     target.process.clock = { rate, wallOffsetMs };
     return `n${target.nodeId} at ${rate}, ${wallOffsetMs} ms off`;

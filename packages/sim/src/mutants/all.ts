@@ -44,6 +44,7 @@ import groupLiveOffsetsExpire from "./planted/group-live-offsets-expire.ts";
 import groupLoadEndsTooEarly from "./planted/group-load-ends-too-early.ts";
 import groupNonMemberCommits from "./planted/group-non-member-commits.ts";
 import groupRebalanceWaitsForNobody from "./planted/group-rebalance-waits-for-nobody.ts";
+import groupSessionConfigIgnored from "./planted/group-session-config-ignored.ts";
 import groupSessionNotRenewed from "./planted/group-session-not-renewed.ts";
 import groupStaleEpochAccepted from "./planted/group-stale-epoch-accepted.ts";
 import groupStaleGenerationAccepted from "./planted/group-stale-generation-accepted.ts";
@@ -93,6 +94,9 @@ import producerRetryAnsweredWithLogEnd from "./planted/producer-retry-answered-w
 import producerSequenceIsEnough from "./planted/producer-sequence-is-enough.ts";
 import producerSnapshotAheadOfTheLog from "./planted/producer-snapshot-ahead-of-the-log.ts";
 import producersEvictedAtTheBound from "./planted/producers-evicted-at-the-bound.ts";
+import producersExpireByTimestamp from "./planted/producers-expire-by-timestamp.ts";
+import producersExpireEarlyBelowTheBound from "./planted/producers-expire-early-below-the-bound.ts";
+import producersExpireOnlyOnLeaders from "./planted/producers-expire-only-on-leaders.ts";
 import producersForgottenAtAStart from "./planted/producers-forgotten-at-a-start.ts";
 import producersGoWithDeletedRecords from "./planted/producers-go-with-deleted-records.ts";
 import producersKeptAcrossATruncation from "./planted/producers-kept-across-a-truncation.ts";
@@ -216,6 +220,9 @@ export const mutants: readonly Mutant[] = [
   producerSequenceIsEnough,
   producerSnapshotAheadOfTheLog,
   producersEvictedAtTheBound,
+  producersExpireByTimestamp,
+  producersExpireEarlyBelowTheBound,
+  producersExpireOnlyOnLeaders,
   producersForgottenAtAStart,
   producersGoWithDeletedRecords,
   producersKeptAcrossATruncation,
@@ -289,6 +296,7 @@ export const mutants: readonly Mutant[] = [
   groupDeposedCoordinatorAnswers,
   groupSubscribedOffsetDeleted,
   groupTakeoverEndsSessions,
+  groupSessionConfigIgnored,
   groupSessionNotRenewed,
   groupGenerationUsedTwice,
   groupRebalanceWaitsForNobody,

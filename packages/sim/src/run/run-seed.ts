@@ -22,6 +22,7 @@ import { faults } from "../faults/index.ts";
 import { Nemesis } from "../faults/nemesis.ts";
 import { readThrough } from "../faults/rot.ts";
 import { ClusterClient, type PartitionName } from "../workload/cluster-client.ts";
+import { ExpiringProducers, expiringTopic } from "../workload/expiring-producers.ts";
 import { GroupLoads } from "../workload/groups/group-load.ts";
 import { IdempotentProducer } from "../workload/idempotent-producer.ts";
 import { KafkaLoad } from "../workload/kafka/kafka-load.ts";
@@ -40,6 +41,7 @@ import { withoutRealWorld } from "../world/forbidden.ts";
 import { World } from "../world/world.ts";
 import { Excuses } from "./excuses.ts";
 import { notInSync } from "./not-in-sync.ts";
+import { watchOverload } from "./overload.ts";
 import { drawScenario, type Scenario } from "./scenario.ts";
 import { type FoundViolation, violationOf } from "./violation.ts";
 
@@ -80,6 +82,7 @@ const isInSyncInTime = { invariant: "L3", msMax: 60_000 };
 const areVotersSettled = { invariant: "L9", msMax: 30_000 };
 const restMsMax = 30_000;
 const groupsSettle = { invariant: "L5", msMax: 30_000 };
+const producersExpire = { invariant: "I30", msMax: 30_000 };
 const endsInTime = { invariant: "L4", msMax: 60_000 };
 
 /** Partitions of a crowded cluster that somebody writes to and reads. */
@@ -89,8 +92,6 @@ const usedInCrowd = 5;
  * one leads half, and all leaders hear of it at once.
  */
 const touchedInCrowdMax = 600;
-
-type OverloadWatch = (isBehind: boolean) => boolean;
 
 class Run {
   readonly #scenario: Scenario;
@@ -104,6 +105,7 @@ class Run {
   readonly #producers: LoadProducer[];
   readonly #readers: LoadReader[];
   readonly #idempotent: IdempotentProducer[];
+  readonly #expiring: ExpiringProducers[];
   readonly #sdks: SdkLoad[];
   /** Null: no topic comes again while it is used. */
   readonly #recurring: RecurringLoad | null;
@@ -152,6 +154,7 @@ class Run {
       const { thinkMs, recordsPerBatchMax } = shape;
       return new IdempotentProducer({ ...load, client, thinkMs, recordsPerBatchMax });
     });
+    this.#expiring = shape.expiresProducers ? [new ExpiringProducers(this.#cluster)] : [];
     this.#readers = Array.from({ length: shape.readers }, (_, i) => {
       const client = new ClusterClient(this.#cluster);
       const rack = rackOf(shape, i);
@@ -193,6 +196,7 @@ class Run {
     return [
       ...this.#producers,
       ...this.#idempotent,
+      ...this.#expiring,
       ...clients,
       ...this.#keyed,
       ...this.#stragglers,
@@ -293,6 +297,12 @@ class Run {
     await this.#settle();
     for (const keyed of this.#keyed) await this.#judgeKeys(keyed);
     await this.#readAll();
+    for (const { checker } of this.#expiring) {
+      const left = () =>
+        checker.brokersWithProducers().filter((id) => !this.#excuses.isKeptOut(id));
+      const describe = () => `idle producers did not expire on brokers ${left().join(", ")}`;
+      await this.#until(producersExpire, () => left().length === 0, describe);
+    }
   }
 
   async #judgeKeys(keyed: KeyedLoad): Promise<void> {
@@ -315,7 +325,7 @@ class Run {
     if (left !== null) throw new InvariantViolation(left.invariant, left.text);
     let outcome: "agree" | "rot" | null = null;
     const compared = checkLogsAgree(this.#cluster);
-    void Promise.all([compared, checkProducerState(this.#cluster)]).then(
+    void Promise.all([compared, checkProducerState(this.#cluster, this.#scenario.shape)]).then(
       () => (outcome = "agree"),
       (error: unknown) => {
         if (error instanceof LogDamagedError && this.#mayRot) outcome = "rot";
@@ -341,10 +351,10 @@ class Run {
     const isLed = () => this.#cluster.active !== undefined;
     await this.#until(isLedInTime, isLed, () => "no controller leads");
     const parts = { cluster: this.#cluster, nemesis: this.#nemesis, excuses: this.#excuses };
-    const isOverloaded = this.#overloadWithin(isInSyncInTime);
+    const isOverloaded = watchOverload(this.#cluster, isInSyncInTime);
     const isInSync = () => {
       const left = notInSync(parts);
-      if (isOverloaded(left?.waitsForDisk === true)) this.#stopLoad();
+      if (!this.#isLoadStopped && isOverloaded(left?.waitsForDisk === true)) this.#stopLoad();
       return left === null;
     };
     await this.#until(isInSyncInTime, isInSync, () => notInSync(parts)?.text ?? "");
@@ -352,36 +362,16 @@ class Run {
 
   async #settleGroups(): Promise<void> {
     this.#groups.calm();
-    const isOverloaded = this.#overloadWithin(groupsSettle);
+    const isOverloaded = watchOverload(this.#cluster, groupsSettle);
     const waitsForDisk = (state: PartitionState) =>
       state.isr.some((id) => this.#excuses.waitsForDisk(state, id));
     const isWhole = () => {
-      if (isOverloaded(this.#groups.partitions.some(waitsForDisk))) {
+      if (!this.#isLoadStopped && isOverloaded(this.#groups.partitions.some(waitsForDisk))) {
         for (const each of this.#load) if (each !== this.#groups) each.stop();
       }
       return this.#isLoadStopped || this.#groups.left === undefined;
     };
     await this.#until(groupsSettle, isWhole, () => this.#groups.left ?? "");
-  }
-
-  /**
-   * Producers wait for the disks of the ISR alone. When they keep those busy, a disk that is no
-   * faster cannot make up for what it missed (seeds 3294, 5354), and a coordinator's commits take
-   * longer than its members wait (seed 19718). What is returned is to be told after each event
-   * whether a disk is behind. It says yes once, when that was so for half of the time allowed: the
-   * promise must be kept in the other half, with less load.
-   */
-  #overloadWithin({ msMax }: { readonly msMax: Millis }): OverloadWatch {
-    let [leftMs, toldMs] = [msMax / 2, this.#world.nowMs];
-    return (isBehind) => {
-      if (leftMs < 0 || this.#isLoadStopped) return false;
-      if (isBehind) leftMs -= this.#world.nowMs - toldMs;
-      toldMs = this.#world.nowMs;
-      if (leftMs >= 0) return false;
-      this.#world.note("RELIEVED of its load");
-      this.#cluster.counts.add("load stopped: more than a disk carries");
-      return true;
-    };
   }
 
   #stopLoad(): void {
@@ -423,7 +413,7 @@ class Run {
   #allPartitions(): readonly PartitionName[] {
     // What brokers write for themselves is no record of the load, and a compacted topic has gaps.
     const topics = topicsOf(this.#cluster.image).filter(
-      ({ internal, name }) => !internal && name !== keyedTopic,
+      ({ internal, name }) => !internal && name !== keyedTopic && name !== expiringTopic,
     );
     const all = topics.flatMap((topic) =>
       partitionsOf(topic).map(({ partition }) => ({ topic: topic.name, partition })),

@@ -10,7 +10,7 @@ const submitMs = 500;
 /**
  * An operator whose brokers start with a tiny bound of the producer state. The operator raises it
  * in small steps for `faultsMs`, so that leaders keep refusing and then admitting producers, and
- * then lifts it. No producer is idle long enough to expire, so none may be dropped. Never resolves,
+ * then lifts it. No producer may be dropped before it expires. Never resolves,
  * except at once in a run with the default bound.
  */
 export async function raiseProducerBound(cluster: SimCluster, faultsMs: Millis): Promise<void> {

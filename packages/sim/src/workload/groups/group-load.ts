@@ -11,6 +11,7 @@ import { GroupAdmin } from "./group-admin.ts";
 import { LoneConsumer } from "./lone-consumer.ts";
 import type { GroupMember, GroupRecord } from "./member.ts";
 import { type PartitionTruth, SdkGroup } from "./sdk-group.ts";
+import { SilentMember } from "./silent-member.ts";
 import { StaticWorker } from "./static-worker.ts";
 
 /** Members of a group speak one protocol, or some of them each. */
@@ -96,7 +97,7 @@ class GroupLoad {
 export class GroupLoads {
   readonly #groups: readonly (GroupLoad | SdkGroup)[];
   /** Each has a group to itself. */
-  readonly #singles: readonly (StaticWorker | LoneConsumer | GroupAdmin)[];
+  readonly #singles: readonly (StaticWorker | LoneConsumer | GroupAdmin | SilentMember)[];
   readonly #isLost: (state: PartitionState) => boolean;
 
   constructor(cluster: SimCluster, truth: PartitionTruth) {
@@ -114,6 +115,7 @@ export class GroupLoads {
     this.#singles = [
       ...others.map((Single) => new Single(newClient())),
       ...loneIds.map((groupId) => new LoneConsumer(groupId, newClient())),
+      ...(cluster.shape.groups === 1 ? [new SilentMember(newClient())] : []),
     ];
   }
 

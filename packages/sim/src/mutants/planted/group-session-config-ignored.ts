@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "group-session-config-ignored",
+  what: "The coordinator ignores a group's own session timeout and uses the broker's.",
+  breaks: ["I39"],
+  edits: [
+    {
+      file: "packages/coordinators/src/consumer/timeouts.ts",
+      fragment: "own ?? context.settings.consumerSessionTimeoutMs",
+      replacement: "context.settings.consumerSessionTimeoutMs",
+    },
+  ],
+} satisfies Mutant;

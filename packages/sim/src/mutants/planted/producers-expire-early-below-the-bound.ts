@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "producers-expire-early-below-the-bound",
+  what: "A broker uses the early expiration time although its producer state is not full.",
+  breaks: ["I27", "I30"],
+  edits: [
+    {
+      file: "packages/broker/src/upkeep/retention-keeper.ts",
+      fragment: '"producer.id.expiration.ms"',
+      replacement: '"sordini.producer.id.early.expiration.ms"',
+    },
+  ],
+} satisfies Mutant;

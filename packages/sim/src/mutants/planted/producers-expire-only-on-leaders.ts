@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "producers-expire-only-on-leaders",
+  what: "A follower never expires idle producers.",
+  breaks: ["I30"],
+  edits: [
+    {
+      file: "packages/broker/src/replicas/producer-state-manager.ts",
+      fragment: "if (table === null) return 0;",
+      replacement: 'if (table === null || this.#owner.replica.role !== "leader") return 0;',
+    },
+  ],
+} satisfies Mutant;
