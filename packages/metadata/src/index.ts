@@ -27,4 +27,3 @@ export * from "./session.ts";
 export * from "./snapshot.ts";
 export * from "./topic-configs.ts";
 export * from "./topic-names.ts";
-export { topicNameLengthMax } from "./limits.ts";
