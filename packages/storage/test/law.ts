@@ -20,6 +20,8 @@ import {
 // appended. A `Life` runs one seed: several times open, random work, crash; between them the check.
 
 interface Batch {
+  /** The log learns of its leader epoch from this batch, and not from `beginEpoch`. */
+  readonly startsEpoch: boolean;
   /** Where the log ended before it. */
   readonly from: Offset;
   readonly base: Offset;
@@ -156,9 +158,11 @@ export class Life {
       const model = this.#models.get(log.id.partition);
       const isCurrent = this.#opened?.directory.get(log.id) === log;
       if (model === undefined || !isCurrent || model.pending?.kind === "reset") continue;
-      // Only followers are given gaps, and they tell of nothing before it is durable.
-      const gap = model.batches.find(({ from, base }) => base > from && from >= log.durableEnd);
-      const kept = Math.min(log.writtenEnd, gap?.from ?? Infinity);
+      // Only followers get gaps or new epochs from batches, and they report only durable offsets.
+      const copied = model.batches.find(
+        ({ from, base, startsEpoch }) => (base > from || startsEpoch) && from >= log.durableEnd,
+      );
+      const kept = Math.min(log.writtenEnd, copied?.from ?? Infinity);
       model.floorOnKill = Math.max(model.floorOnKill, kept);
       if (model.durability === "page-cache" || log.durableEnd <= model.cachedEnd) continue;
       model.floorOnPowerLoss = Math.max(model.floorOnPowerLoss, log.durableEnd);
@@ -315,7 +319,8 @@ export class Life {
       const keys = this.#keys;
       const key = () => `${keys === null ? 0 : randomBelow(keys, 12)}`;
       const bytes = batchAt(base, keys === null ? options : { ...options, key });
-      batches.push({ from: next, base, next: base + records + holes, bytes });
+      const startsEpoch = next === baseOffset && log.epochs.lastEpoch !== model.epoch;
+      batches.push({ from: next, base, next: base + records + holes, bytes, startsEpoch });
       next = base + records + holes;
     }
     model.batches.push(...batches);
