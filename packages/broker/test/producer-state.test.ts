@@ -252,7 +252,8 @@ test("a producer snapshot that is too large for a message is refused, not sent",
   expect(producersOn(cluster, 2)).toEqual([1]);
 });
 
-test("a follower ignores the snapshot of records that an unclean election removed", async () => {
+/** Broker 2 leads after an unclean election. Broker 1 is down with a snapshot of lost records. */
+async function startAfterUncleanElection() {
   const cluster = await TestCluster.start([1, 2]);
   const configs = {
     "unclean.leader.election.enable": "true",
@@ -267,6 +268,11 @@ test("a follower ignores the snapshot of records that an unclean election remove
   cluster.killAndFence(1);
   await cluster.startBroker(2);
   await cluster.time.until(() => cluster.state(a).leader === 2);
+  return { cluster, a };
+}
+
+test("a follower ignores the snapshot of records that an unclean election removed", async () => {
+  const { cluster, a } = await startAfterUncleanElection();
   await send(cluster, a, { id: 3 });
 
   // Broker 1 truncates, and reads its snapshot while the leader's batch is only in its memory.
@@ -281,4 +287,17 @@ test("a follower ignores the snapshot of records that an unclean election remove
   await cluster.time.advance(100);
   expect(await send(cluster, a, { id: 3 })).toMatchObject({ baseOffset: 1 });
   expect(await send(cluster, a, { id: 2 })).toMatchObject({ baseOffset: 2 });
+});
+
+test("a snapshot from before an unclean election does not cover a deletion", async () => {
+  const { cluster, a } = await startAfterUncleanElection();
+  await cluster.startBroker(1);
+  await cluster.time.until(() => cluster.state(a).isr.length === 2);
+  const everything = { ...a, leaderEpoch: -1, beforeOffset: 1 };
+  void cluster.broker(2).deleteRecords([everything], callFrom("test"));
+  await cluster.time.advance(100);
+  await send(cluster, a, { id: 3 });
+  cluster.killAndFence(2);
+  await cluster.time.advance(100);
+  expect(await send(cluster, a, { id: 1 })).toMatchObject({ baseOffset: 0 });
 });

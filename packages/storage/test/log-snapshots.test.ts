@@ -105,20 +105,17 @@ test("a snapshot of what was cut away is not ahead of a log that went on otherwi
   expect((await log.loadSnapshot({ ahead: true }))?.end).toBe(5);
 });
 
-test("a snapshot of truncated records is rejected before new ones are written", async () => {
+test.each([1, 50])("%i unwritten batches of a later epoch invalidate a snapshot", async (count) => {
   const files = memoryFiles();
   const opened = await openOn(files);
   const log = await createLog(opened, logId(0));
-  appendMany(log, 50, { epoch: 1 });
-  await log.storeSnapshot(5, [utf8Encode("five")]);
-  await log.storeSnapshot(50, [utf8Encode("fifty")]);
-  await log.truncateTo(10);
+  await log.truncateFullyAndStartAt(10, { end: 50, epoch: 1, content: utf8Encode("fifty") });
+  expect((await log.loadSnapshot({ ahead: true }))?.end).toBe(50);
   const writable = Promise.withResolvers<void>();
   files.onOperation = ({ kind }) => (kind === "write" ? writable.promise : undefined);
-  appendMany(log, 50, { epoch: 2 });
-  const snapshot = await log.loadSnapshot({ ahead: true });
-  expect([log.writtenEnd, log.logEnd]).toEqual([10, 60]);
-  expect(snapshot?.end).toBe(5);
+  appendMany(log, count, { epoch: 2 });
+  expect(await log.loadSnapshot({ ahead: true })).toBeNull();
+  expect(log.writtenEnd).toBe(10);
   writable.resolve();
   await opened.directory.flush();
 });

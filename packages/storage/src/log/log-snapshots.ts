@@ -16,16 +16,15 @@ interface FittedLog {
 }
 
 /**
- * State that was made of a log's records, in files beside its segments, so that whoever needs it
- * again reads the rest of the log only, and knows what records said that are deleted.
+ * Stores state that was derived from a log's records, in files beside its segments. A reader then
+ * replays only the rest of the log, and still knows the effect of records that have been deleted.
  *
  * A snapshot proves that it belongs to the log: it names the end of what it covers and the epoch of
- * the last record there. No two leaders share an epoch, and none writes an offset twice, so both
- * together name one prefix for ever (I20). A truncation, a crash or a new beginning therefore needs
- * to tell nobody here, and neither checkpoint nor journal knows these files. Where the log starts
- * right behind a snapshot, nothing is left that could say otherwise: it is believed, since what was
- * deleted was committed. A log that begins anew is given one of what it is to become. Since an
- * index may be lost with the process, a snapshot also says where the rest of the log begins.
+ * the last record there. No two leaders share an epoch, and none writes an offset twice, so the two
+ * identify one prefix (I20). Neither the checkpoint nor the journal therefore knows these files. A
+ * snapshot that ends at the log start is trusted, since only committed records are deleted. A log
+ * that restarts at a later offset gets a snapshot from its leader. An index may be lost in a crash,
+ * so a snapshot also says where the rest of the log begins.
  */
 export class LogSnapshots {
   readonly #ports: Pick<StoragePorts, "files" | "timers" | "crc32c">;
@@ -59,6 +58,16 @@ export class LogSnapshots {
   async expect({ end, epoch, content }: LogSnapshot): Promise<void> {
     const nowhere = { segmentBase: -1, offset: 0, position: 0 };
     await this.#write(headOf({ end, epoch }, nowhere), end, [content]);
+  }
+
+  /**
+   * Removes the snapshots that cover truncated records. Until the log grows again, `load` could not
+   * tell them from a snapshot that the leader has sent ahead of its records.
+   */
+  async removeAbove(offset: Offset): Promise<void> {
+    const ends = (await this.#ends()).filter((end) => end > offset);
+    for (const end of ends) await this.#ports.files.remove(this.#pathOf(end));
+    if (ends.length > 0) await this.#ports.files.syncDirectory(this.#path);
   }
 
   /** The newest that fits, or that the log is not as long as yet; null when there is none. */

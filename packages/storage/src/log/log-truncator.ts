@@ -42,15 +42,12 @@ export class LogTruncator {
 
   /** See `PartitionLog.truncateTo`. */
   truncateTo(offset: Offset): Promise<void> {
-    const { contents, views, reader } = this.#log;
+    const { contents, snapshots } = this.#log;
     if (offset >= contents.logEnd) return Promise.resolve();
     return this.#truncate(async () => {
       if (offset >= contents.logEnd) return; // An earlier truncation has gone further.
-      // The log start may have risen above the offset meanwhile, or into its batch.
-      if (offset < contents.logStart) return this.#reset(contents.logStart);
-      const batch = await reader.locateBatch(views.current(), offset);
-      if (batch.offset < contents.logStart) return this.#reset(contents.logStart);
-      return this.#truncateAt(batch);
+      await this.#removeFrom(offset);
+      await snapshots.removeAbove(Math.max(offset, contents.logEnd));
     });
   }
 
@@ -87,6 +84,15 @@ export class LogTruncator {
     this.#shared.noteDirty(contents); // The last checkpoint may have the truncation as pending.
     await commits.commit(contents.syncedEntry());
     contents.isJournaled = true;
+  }
+
+  async #removeFrom(offset: Offset): Promise<void> {
+    const { contents, views, reader } = this.#log;
+    // The log start may have risen above the offset meanwhile, or into its batch.
+    if (offset < contents.logStart) return this.#reset(contents.logStart);
+    const batch = await reader.locateBatch(views.current(), offset);
+    if (batch.offset < contents.logStart) return this.#reset(contents.logStart);
+    return this.#truncateAt(batch);
   }
 
   async #truncateAt({ segment, position, offset }: BatchLocation): Promise<void> {
