@@ -397,14 +397,17 @@ test("UpdateFeatures accepts the levels that ApiVersions lists, and no others", 
 });
 
 test("AddRaftVoter finds the controller by its listener, whatever the directory id", async () => {
+  const asked = { topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] };
+  const { topics, nodes } = await broker.ask(apis.describeQuorum, 2, { topics: [asked] });
+  // The leader knows only the endpoints that other controllers advertise to it.
+  const follower = nodes.find(({ nodeId }) => nodeId !== topics[0]?.partitions[0]?.leaderId);
   const add = async (port: number) => {
     const listeners = [{ name: "CONTROLLER", host: "127.0.0.1", port }];
-    const voter = { voterId: 2, voterDirectoryId: zeroUuid, listeners };
+    const voter = { voterId: follower?.nodeId ?? -1, voterDirectoryId: zeroUuid, listeners };
     const request = { ...voter, clusterId: null, timeoutMs: 10_000 };
     return errorName((await broker.ask(apis.addRaftVoter, 1, request)).errorCode);
   };
-  const { nodes } = await broker.ask(apis.describeQuorum, 2, { topics: [] });
-  expect(await add(nodes[1]?.listeners[0]?.port ?? 0)).toBe("DUPLICATE_VOTER");
+  expect(await add(follower?.listeners[0]?.port ?? 0)).toBe("DUPLICATE_VOTER");
   expect(await add(1)).toBe("INVALID_REQUEST");
 });
 
