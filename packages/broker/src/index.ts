@@ -6,6 +6,7 @@ export { CallerBudget } from "./callers/caller-budget.ts";
 export type * from "./ports.ts";
 export * from "./limits.ts";
 export type * from "./groups/api.ts";
+export { excludeInternalTopics } from "./groups/internal-topic-patterns.ts";
 export { offsetsTopic, partitionOfGroup } from "./groups/offsets-topic.ts";
 export type { ReplicaView } from "./replicas/partition.ts";
 export * from "./replication-stream.ts";

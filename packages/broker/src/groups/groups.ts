@@ -55,6 +55,7 @@ import { Conditions } from "./conditions.ts";
 import { Coordinator, type CoordinatorHost } from "./coordinator.ts";
 import { MemberMemory } from "./member-memory.ts";
 import { sessionMemberPrefix } from "./member-sessions.ts";
+import { parsePattern } from "./internal-topic-patterns.ts";
 import { OffsetsTopic, offsetsTopic, type OffsetsTopicOptions } from "./offsets-topic.ts";
 import { OpenCall } from "./open-call.ts";
 import { type MatchTopics, PatternScheduler } from "./pattern-scheduler.ts";
@@ -186,7 +187,7 @@ export class Groups implements GroupsApi {
     const pattern = command.kind === "consumerHeartbeat" ? command.subscribedTopicRegex : null;
     if (pattern === null || pattern === "") return null;
     return this.#host.scheduler.runStep(() => {
-      if (!call.isOver) this.#options.matchTopics(pattern, []);
+      if (!call.isOver) this.#options.matchTopics(parsePattern(pattern).expression, []);
     });
   }
 

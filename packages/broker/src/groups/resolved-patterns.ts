@@ -1,6 +1,8 @@
 import { type Failure, isFailure } from "@sordini/base";
 import type { ConsumerGroup, TopicPatterns } from "@sordini/coordinators";
+import { isInternalTopic } from "@sordini/metadata";
 import type { ClusterView } from "../controller/cluster-view.ts";
+import { parsePattern } from "./internal-topic-patterns.ts";
 import type { MatchJob, MatchTopics, PatternScheduler } from "./pattern-scheduler.ts";
 
 export interface ResolvedPatternsOptions {
@@ -25,7 +27,7 @@ export class ResolvedPatterns implements TopicPatterns {
   }
 
   check(pattern: string): Failure | null {
-    const matched = this.#options.matchTopics(pattern, []);
+    const matched = this.#options.matchTopics(parsePattern(pattern).expression, []);
     return isFailure(matched) ? matched : null;
   }
 
@@ -102,7 +104,9 @@ class Resolution implements MatchJob {
   step(): void {
     const { view, matchTopics } = this.#options;
     const name = this.#unmatched.pop() as string;
-    const matched = matchTopics(this.#subscription.pattern, [name]);
+    const { expression, excludesInternalTopics } = parsePattern(this.#subscription.pattern);
+    if (excludesInternalTopics && isInternalTopic(name)) return;
+    const matched = matchTopics(expression, [name]);
     // A stored pattern is invalid only if a version with other limits accepted it.
     if (isFailure(matched)) this.#unmatched = [];
     else if (matched.length > 0 && view.image.topicIds.has(name)) this.#matched.add(name);

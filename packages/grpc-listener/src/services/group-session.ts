@@ -1,5 +1,11 @@
 import { type Failure, failure, isFailure } from "@sordini/base";
-import { type BrokerApi, type Call, memberGraceMs, type MemberSession } from "@sordini/broker";
+import {
+  type BrokerApi,
+  type Call,
+  excludeInternalTopics,
+  memberGraceMs,
+  type MemberSession,
+} from "@sordini/broker";
 import type { groupService, ReceivedRequestOf, ResponseOf, ServerStream } from "@sordini/rpc";
 import { sessionAnswersUnsentMax } from "../limits.ts";
 import { refuseWith } from "../translate/refuse.ts";
@@ -92,7 +98,7 @@ export class GroupSession {
       rackId: null,
       rebalanceTimeoutMs: Math.max(1, said.rebalanceTimeoutMs),
       subscribedTopicNames: said.topics,
-      subscribedTopicRegex: said.topicPattern,
+      subscribedTopicRegex: excludeInternalTopics(said.topicPattern),
       serverAssignor: said.assignor || null,
       owned: said.owned,
     } as const;

@@ -138,6 +138,18 @@ describe("members", () => {
   );
 
   test(
+    "are assigned no internal topic by a pattern that matches every name",
+    scene(1, async (shop) => {
+      await shop.send(1);
+      const { consumer } = shop.service();
+      await consumer.subscribe(/.*/).next();
+      const topics = consumer.assignment.map(({ topic }) => topic);
+      expect(topics).toContain(orders.name);
+      expect(topics).not.toContain("__consumer_offsets");
+    }),
+  );
+
+  test(
     "take no offset of a deleted topic into the next one of its name",
     scene(1, async (shop) => {
       await shop.send(5);
