@@ -21,7 +21,7 @@ export const computedMessages: Readonly<Record<string, readonly string[]>> = {
     "no other controller can repair it: ...",
     "if most controllers say so, ...",
   ],
-  "listen.ts: openness": ["listener ... is for nodes of this cluster and is open to other ..."],
+  "listen.ts: openness": ["listener ... accepts traffic between nodes and is open to other ..."],
   "run-server.ts: text": [
     "... unknown key ...",
     "... the nearest usable value",

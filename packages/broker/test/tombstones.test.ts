@@ -80,7 +80,8 @@ test("a tombstone stays while a replica is absent, and the leader logs which one
   const { cluster, contents, rejoin } = await startWithAbsentReplica();
   for (const id of [1, 2]) expect(await contents(id)).toEqual(["gone=null", "other=1"]);
   const warnings = cluster.facts.facts.filter(({ fact }) => fact === warning);
-  expect(warnings).toMatchObject([{ fields: { partition: "flights-0", waitingFor: [3] } }]);
+  const advice = expect.stringContaining("Start the brokers");
+  expect(warnings).toMatchObject([{ fields: { partition: "flights-0", waitingFor: [3], advice } }]);
 
   await rejoin(3);
   await cluster.time.advance(removalMs);

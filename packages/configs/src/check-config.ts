@@ -1,7 +1,7 @@
 import { bounded, type Failure, failure, nearestNames, utf8Encode } from "@sordini/base";
 import { canonicalText, type ConfigType } from "./config-types.ts";
 import { adviceOnRefused } from "./foreign-keys.ts";
-import { groupConfigs } from "./group-configs.ts";
+import { consumerGroupConfigs, groupConfigs } from "./group-configs.ts";
 import { configKeyLengthMax, configValueBytesMax } from "./limits.ts";
 import { serverConfigs } from "./server-settings.ts";
 import { sameByOtherName } from "./similar-names.ts";
@@ -66,7 +66,9 @@ function unknownKey(
 ): Failure {
   if (owner === "group") {
     const near = nearestNames(key, [...groupConfigs.keys()]);
-    const hint = near.length > 0 ? `: did you mean ${near.join(" or ")}?` : "";
+    const supported = Object.keys(consumerGroupConfigs).join(" and ");
+    const hint =
+      near.length > 0 ? `: did you mean ${near.join(" or ")}?` : `: a group can set ${supported}`;
     return failure("INVALID_CONFIG", `${key} is not the name of a group configuration${hint}`);
   }
   const refusal = owner === "topic" ? null : adviceOnRefused(key, value ?? "");

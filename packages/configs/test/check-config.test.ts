@@ -2,6 +2,11 @@ import { describe, expect, test } from "vitest";
 import { checkConfig } from "../src/index.ts";
 
 describe("checking a setting", () => {
+  test("an unknown group config is refused with the names that have an effect", () => {
+    const failed = checkConfig("group", { key: "session.timeout.ms", value: "50000" });
+    expect(failed?.message).toContain("a group can set consumer.session.timeout.ms and");
+  });
+
   test.each([
     ["retention.ms", "-2", "retention.ms=-2 is not an integer >= -1"],
     ["retention.bytes", "1k", "retention.bytes=1k is not -1 (no limit) or an integer >= 0"],

@@ -174,7 +174,7 @@ test("who opens the nodes' own listeners to other machines is warned, of each on
     [];
   expect(warnings(cluster)).toEqual([]);
   expect(warnings(open)).toEqual([
-    `listener CONTROLLER on 0.0.0.0:${controller} is for nodes of this cluster and is open to ` +
+    `listener CONTROLLER on 0.0.0.0:${controller} accepts traffic between nodes and is open to ` +
       "other machines",
   ]);
 });

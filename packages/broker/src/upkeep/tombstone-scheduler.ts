@@ -117,6 +117,10 @@ export class TombstoneScheduler {
       isConnected: disconnected.length === 0,
       removalEnd,
       cleaningTarget,
+      advice:
+        disconnected.length > 0
+          ? "Start the brokers in waitingFor. No data is at risk, but the log can grow"
+          : "Check that the brokers in waitingFor are upgraded and that their log cleaner runs",
     });
   }
 }

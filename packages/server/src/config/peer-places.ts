@@ -41,11 +41,11 @@ export function ownListener(places: KnownPlaces, listeners: readonly Listener[])
   };
 }
 
-/** A sentence for whoever starts this node, where other machines get to the listener. */
+/** The startup warning for a listener that nodes use, or null if it is on loopback. */
 export function opennessOf({ name, host, port }: Listener): string | null {
   if (isLoopback(host)) return null;
   return (
-    `listener ${name} on ${host}:${port} is for nodes of this cluster and is open to other ` +
-    "machines, and there is no authentication yet: let no one but the nodes get there"
+    `listener ${name} on ${host}:${port} accepts traffic between nodes and is open to other ` +
+    "machines without authentication. Allow only trusted machines to reach it."
   );
 }
