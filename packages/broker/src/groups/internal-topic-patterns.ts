@@ -1,6 +1,6 @@
 // A pattern from a Kafka client may match internal topics, but a RegExp from the SDK must not. RE2
-// has no lookahead that could express this, so a prefix marks such patterns. As part of the pattern,
-// the mark is stored in Kafka's record format and reaches the next coordinator.
+// has no lookahead that could express this, so a prefix marks such patterns. As part of the
+// pattern, the mark is stored in Kafka's record format and reaches the next coordinator.
 
 /** Valid RE2 that matches only the empty string, so an older coordinator accepts it. */
 const prefix = "(?:sordini-no-internal-topics){0}";
