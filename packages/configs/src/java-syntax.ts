@@ -12,16 +12,20 @@ export function trimValue(text: string): string {
 
 /**
  * Parses an integer as `Long.parseLong` does: an optional sign and decimal digits of any script.
- * Returns null for any other text. The caller checks the range.
+ * Returns null for any other text, and for more than 64 characters. The caller checks the range.
  */
 export function parseInteger(text: string): bigint | null {
-  const match = /^([+-]?)(\p{Nd}+)$/u.exec(trimValue(text));
+  const trimmed = trimValue(text);
+  if (trimmed.length > integerLengthMax) return null;
+  const match = /^([+-]?)(\p{Nd}+)$/u.exec(trimmed);
   if (match === null) return null;
   const digits = (match[2] as string).replace(/[^0-9]/gu, toAsciiDigit).replace(/^0+(?=.)/, "");
   return digits.length > longDigitsMax ? null : BigInt(`${match[1]}${digits}`);
 }
 
 const longDigitsMax = 19;
+/** Digits of other scripts are slow to convert, and one request may hold thousands of values. */
+const integerLengthMax = 64;
 
 /** Unicode encodes the digits of each script as ten consecutive code points, from 0 to 9. */
 function toAsciiDigit(digit: string): string {

@@ -23,6 +23,10 @@ test.each([
   expect(parseInteger(text)).toBe(value);
 });
 
+test("an integer padded with thousands of zeros is refused", () => {
+  expect(parseInteger("\u{1d7f6}".repeat(8_000))).toBeNull();
+});
+
 test.each([
   ["5.", 5],
   ["+.5", 0.5],
