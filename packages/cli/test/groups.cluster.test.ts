@@ -5,7 +5,7 @@ import { Consumer as NextConsumer } from "@platformatic/kafka";
 import { type Admin, Client } from "@sordini/client";
 import { type Cluster, startCluster } from "@sordini/testing";
 import kafkajs from "kafkajs";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { Recorder, runAt, type World } from "./support/console.ts";
 
 // Administration through command line, SDK and gRPC, of groups whose members are Kafka's clients.
@@ -92,7 +92,10 @@ test("classic members begin where their group was reset to, and show their lag",
   await shown("group reset billing --topic orders --to 9");
   await using first = await member("billing");
   await expect.poll(() => first.seen.toSorted(), patiently).toEqual(["0@9", "1@9"]);
-  await first.consumer.commitOffsets([{ topic: "orders", partition: 0, offset: "0" }]);
+  // kafkajs rejoins after any change of a leader, and does not retry a commit that this overtakes.
+  const commit = () =>
+    first.consumer.commitOffsets([{ topic: "orders", partition: 0, offset: "0" }]);
+  await vi.waitFor(commit, patiently);
   expect(await shown("group describe billing")).toEqual([
     "group billing: Stable, type classic, assignor RoundRobinAssigner, 1 member, lag 9",
     "",
