@@ -123,9 +123,10 @@ export class Controller {
     this.#options = options;
     const { config, supportedLevel = newestMetadataVersion } = options;
     this.#supportedLevel = supportedLevel;
-    const { configuredVoters: configured, transport, clock } = options;
+    const { configuredVoters: configured, transport, clock, log } = options;
     const voters = () => currentVoters(this.#node.core);
-    this.#addresses = new AddressBook({ configured, voters, clock });
+    const silenceMs = options.raft.electionTimeoutMs.min;
+    this.#addresses = new AddressBook({ configured, voters, silenceMs, clock, log });
     this.#node = new RaftNode({
       ...options,
       bootstrapVoters: configured.map(({ nodeId }) => ({ nodeId, directoryId: null })),
@@ -198,7 +199,7 @@ export class Controller {
    * listens; older versions do not say. Throws MalformedError: then close the connection.
    */
   receive(from: Peer, message: Uint8Array, advertised?: Endpoint): void {
-    if (advertised !== undefined) this.#addresses.noteAdvertised(from, advertised);
+    if (advertised !== undefined && !this.#addresses.noteAdvertised(from, advertised)) return;
     this.#node.receive(from, message);
     this.#watch.heard(from);
     this.#recordEndpoints();

@@ -147,6 +147,24 @@ describe("voter endpoints", () => {
     expect(loggedHosts(world.node(1))).toContain("2@host-2");
     expect(world.node(2).controller.raft.leader?.nodeId).toBe(1);
   });
+
+  test("stay with a running voter when a copy of its disk is started elsewhere", async () => {
+    const world = await started();
+    await elect(world, 1);
+    await world.time.runFor(100);
+    const leader = world.node(1);
+    const { core, self } = leader.controller.raft;
+    const { last } = core.log;
+    const message = { kind: "preVote", term: last.term + 1, last } as const;
+    const bytes = encodeMessage({ to: self, message });
+    for (let i = 0; i < 10; i++) {
+      leader.controller.receive(world.node(2).controller.self, bytes, { host: "copy", port: 9093 });
+      await world.time.runFor(50);
+    }
+    expect(loggedHosts(leader)).toContain("2@host-2");
+    expect(core.log.last).toEqual(last);
+    expect(leader.warnings.filter((line) => line.includes("second process"))).toHaveLength(1);
+  });
 });
 
 describe("adding a voter", () => {

@@ -1,11 +1,4 @@
-import {
-  type Failure,
-  isFailure,
-  isValidEndpoint,
-  type LogSink,
-  type Rng,
-  type Uuid,
-} from "@sordini/base";
+import { type Failure, isFailure, type LogSink, type Rng, type Uuid } from "@sordini/base";
 import type { Endpoint } from "@sordini/broker";
 import {
   ContradictionError,
@@ -34,6 +27,7 @@ import {
   raftService,
 } from "@sordini/rpc";
 import { adviceOn, FileError, KeyValueStoreError } from "@sordini/storage";
+import { advertisedEndpoint } from "./config/controllers.ts";
 import type { ServerConfig } from "./config/server-config.ts";
 import type { Reception } from "./connections/reception.ts";
 import { LevelStorePlace } from "./level-store.ts";
@@ -136,11 +130,6 @@ export class ControllerNode {
     this.#transport.close();
     closeListeners(this.#listeners);
   }
-}
-
-/** There is no endpoint for a single node whose port the kernel chooses. */
-function advertisedEndpoint({ ownController: own }: ServerConfig): Endpoint | undefined {
-  return own !== null && isValidEndpoint(own) ? { host: own.host, port: own.port } : undefined;
 }
 
 /** What a newer version wrote is nothing for this one: ServerError says so. */

@@ -3,7 +3,9 @@ import {
   type ControllerAddress,
   distinctEndpoints,
   type Endpoint,
+  formatEndpoint,
   isSameEndpoint,
+  type LogSink,
   type Millis,
 } from "@sordini/base";
 import { isSame, type Peer, peerKey, type Voter } from "@sordini/raft";
@@ -14,7 +16,10 @@ export interface AddressBookOptions {
   readonly configured: readonly ControllerAddress[];
   /** The voter set in force. */
   readonly voters: () => readonly Voter[];
+  /** An endpoint from which no message has come for this long can be replaced by another. */
+  readonly silenceMs: Millis;
   readonly clock: Clock;
+  readonly log: LogSink;
 }
 
 interface Advertisement {
@@ -22,6 +27,10 @@ interface Advertisement {
   readonly endpoint: Endpoint;
   /** When a connection to the endpoint last failed. */
   failedAtMs: Millis;
+  /** When a message last came with the endpoint. */
+  heardAtMs: Millis;
+  /** Whether a second process with the same identity has been logged. */
+  hasLoggedDuplicate: boolean;
 }
 
 /**
@@ -41,14 +50,48 @@ export class AddressBook {
   /**
    * Records the endpoint that came with a message. It is noted for every message, not once per
    * connection, so that a late message of an old process cannot leave a stale endpoint.
+   *
+   * Returns false, and the message must be dropped, while that controller is still running at
+   * another endpoint. The sender then has a copy of its disk, and the acknowledgements of two logs
+   * must not count as those of one voter.
    */
-  noteAdvertised(peer: Peer, endpoint: Endpoint): void {
-    if (isSameEndpoint(this.advertisedBy(peer), endpoint)) return;
-    this.#advertisements.set(peerKey(peer), { peer, endpoint, failedAtMs: -Infinity });
-    if (this.#advertisements.size <= advertisedEndpointsMax) return;
-    // A controller that is still running advertises again with its next message.
-    const [oldest] = this.#advertisements.keys();
-    this.#advertisements.delete(oldest as string);
+  noteAdvertised(peer: Peer, endpoint: Endpoint): boolean {
+    const { clock, silenceMs } = this.#options;
+    const nowMs = clock.monotonicMs();
+    const known = this.#advertisements.get(peerKey(peer));
+    if (known !== undefined) {
+      if (isSameEndpoint(this.advertisedBy(peer), endpoint)) {
+        known.heardAtMs = nowMs;
+        return true;
+      }
+      if (known.failedAtMs < known.heardAtMs && nowMs - known.heardAtMs < silenceMs) {
+        this.#logDuplicate(known, endpoint);
+        return false;
+      }
+    }
+    this.#advertisements.set(peerKey(peer), {
+      peer,
+      endpoint,
+      failedAtMs: -Infinity,
+      heardAtMs: nowMs,
+      hasLoggedDuplicate: false,
+    });
+    if (this.#advertisements.size > advertisedEndpointsMax) {
+      // A controller that is still running advertises again with its next message.
+      const [oldest] = this.#advertisements.keys();
+      this.#advertisements.delete(oldest as string);
+    }
+    return true;
+  }
+
+  #logDuplicate(known: Advertisement, other: Endpoint): void {
+    if (known.hasLoggedDuplicate) return;
+    known.hasLoggedDuplicate = true;
+    this.#options.log.warn("Ignoring a second process with the identity of a running controller", {
+      controller: known.peer.nodeId,
+      running: formatEndpoint(known.endpoint),
+      ignored: formatEndpoint(other),
+    });
   }
 
   /** If the address is an advertised one, the node's other endpoints are tried for a while too. */

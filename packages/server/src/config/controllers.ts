@@ -1,7 +1,7 @@
-import type { Endpoint } from "@sordini/base";
+import { type Endpoint, isValidEndpoint } from "@sordini/base";
 import { type Listener, parseBootstrapServers, parseVoters, type Voter } from "@sordini/configs";
 import type { GivenSettings } from "./given-settings.ts";
-import { isWildcard, type Machine } from "./machine.ts";
+import { isLoopback, isWildcard, type Machine } from "./machine.ts";
 
 const votersKey = "controller.quorum.voters";
 const bootstrapKey = "controller.quorum.bootstrap.servers";
@@ -64,6 +64,23 @@ export function ownController(
   if (voter !== undefined) return voter;
   const { host, port } = listener.advertised ?? listener;
   return { nodeId, host: isWildcard(host) ? machine.hostName : host, port };
+}
+
+/**
+ * The endpoint that this controller advertises to the others (docs/adr/0031). There is none if the
+ * kernel chooses its port. There is none either if its own entry among the voters is one such as
+ * `localhost:9093` while others are on other machines: they would connect to themselves.
+ */
+export function advertisedEndpoint(config: {
+  readonly voters: readonly Voter[];
+  readonly ownController: Voter | null;
+}): Endpoint | undefined {
+  const { voters, ownController: own } = config;
+  if (own === null || !isValidEndpoint(own)) return undefined;
+  const isLocal = ({ host }: Voter): boolean => isLoopback(host) || isWildcard(host);
+  const isListed = voters.some(({ nodeId }) => nodeId === own.nodeId);
+  if (isListed && isLocal(own) && !voters.every(isLocal)) return undefined;
+  return { host: own.host, port: own.port };
 }
 
 /**

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { advertisedEndpoint } from "../../src/config/controllers.ts";
 import { environmentProperties } from "../../src/config/environment.ts";
 import { loadConfig } from "../../src/config/load.ts";
 import { namesOfThisMachine } from "../../src/config/machine.ts";
@@ -40,6 +41,16 @@ test("Kafka 4's server.properties starts a single node without a warning", () =>
   );
   expect(config.voters).toEqual([{ nodeId: 1, host: "localhost", port: 9093 }]);
   expect(notices.filter(({ level }) => level === "warn")).toEqual([]);
+});
+
+test.each([
+  ["1@localhost:9093,2@kafka2:9093", undefined],
+  ["1@0.0.0.0:9093,2@kafka2:9093", undefined],
+  ["1@kafka1:9093,2@kafka2:9093", { host: "kafka1", port: 9093 }],
+  ["1@localhost:9093,2@localhost:9094", { host: "localhost", port: 9093 }],
+])("with the voters %s, controller 1 advertises %j", (voters, endpoint) => {
+  const { config } = load({ KAFKA_NODE_ID: "1", KAFKA_CONTROLLER_QUORUM_VOTERS: voters });
+  expect(advertisedEndpoint(config)).toEqual(endpoint);
 });
 
 describe("controller.quorum.bootstrap.servers", () => {
