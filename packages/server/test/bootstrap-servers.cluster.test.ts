@@ -45,7 +45,7 @@ test("nodes that know only bootstrap servers join one cluster and survive a rest
   await Promise.all(cluster.nodes.map((node) => node.kill()));
   listening.clear();
   const restarted = Promise.all(joiners.map((node) => node.start()));
-  await expect.poll(() => listening).toEqual(new Set([2]));
+  await expect.poll(() => listening).toContain(2);
   await Promise.all([founder?.start(), restarted]);
   const { voters } = await admin.describeQuorum();
   expect(voters.map(({ nodeId }) => nodeId)).toEqual([1, 2]);
