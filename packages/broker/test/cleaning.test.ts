@@ -291,3 +291,30 @@ test.each([1, 1 << 20])(
     expect(baseOffsets).toEqual([0, 5, 6]);
   },
 );
+
+test("a follower that missed an expired producer's last batches refuses its next one", async () => {
+  const cluster = await TestCluster.start([1, 2]);
+  const configs = { ...compacted, "min.insync.replicas": "1", "min.cleanable.dirty.ratio": "0" };
+  const a = await cluster.topic("a", { replicas: [1, 2], configs });
+  const resource = { type: "cluster", name: "" } as const;
+  const changes = [{ resource, key: "producer.id.expiration.ms", value: "200000" }];
+  cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  const producer = new KeyedProducer(cluster, a);
+  await producer.produce(1, { a: "1" });
+  cluster.killAndFence(2);
+  await producer.produce(1, { b: "2" });
+  await cluster.time.standStill(300_000);
+  await cluster.time.advance(1_000);
+  await producer.send(1, keyedBatch({ c: "3" }));
+  await cluster.time.advance(backoffMs + 1_000);
+  await cluster.startBroker(2);
+  await cluster.time.until(() => cluster.state(a).isr.length === 2);
+  cluster.killAndFence(1);
+  await cluster.time.advance(100);
+
+  // This is a known limit (docs/adr/0027). Nothing is stored, and a new epoch recovers from it.
+  const next = keyedBatch({ d: "4" }, { id: 7, epoch: 0, baseSequence: 2 });
+  expect(await producer.send(2, next)).toMatchObject({ error: "OUT_OF_ORDER_SEQUENCE_NUMBER" });
+  await producer.send(2, keyedBatch({ d: "4" }, { id: 7, epoch: 1, baseSequence: 0 }));
+  expect(await read(cluster.at(2), a)).toEqual(["0:a=1", "1:b=2", "2:c=3", "3:d=4"]);
+});

@@ -253,7 +253,7 @@ test("a producer snapshot that is too large for a message is refused, not sent",
 });
 
 /** Broker 2 leads after an unclean election. Broker 1 is down with a snapshot of lost records. */
-async function startAfterUncleanElection() {
+async function startAfterUncleanElection({ isOldLogEmpty = false } = {}) {
   const cluster = await TestCluster.start([1, 2]);
   const configs = {
     "unclean.leader.election.enable": "true",
@@ -265,6 +265,11 @@ async function startAfterUncleanElection() {
   cluster.killAndFence(2);
   await send(cluster, a, { id: 2 });
   await nextCheck(cluster); // Broker 1 stores a snapshot that has producer 2.
+  if (isOldLogEmpty) {
+    const everything = { ...a, leaderEpoch: -1, beforeOffset: 2 };
+    void cluster.broker(1).deleteRecords([everything], callFrom("test"));
+    await cluster.time.advance(100);
+  }
   cluster.killAndFence(1);
   await cluster.startBroker(2);
   await cluster.time.until(() => cluster.state(a).leader === 2);
@@ -289,8 +294,11 @@ test("a follower ignores the snapshot of records that an unclean election remove
   expect(await send(cluster, a, { id: 2 })).toMatchObject({ baseOffset: 2 });
 });
 
-test("a snapshot from before an unclean election does not cover a deletion", async () => {
-  const { cluster, a } = await startAfterUncleanElection();
+test.each([
+  { removal: "a truncation", isOldLogEmpty: false },
+  { removal: "a restart of the log", isOldLogEmpty: true },
+])("a snapshot from before $removal does not cover a deletion", async ({ isOldLogEmpty }) => {
+  const { cluster, a } = await startAfterUncleanElection({ isOldLogEmpty });
   await cluster.startBroker(1);
   await cluster.time.until(() => cluster.state(a).isr.length === 2);
   const everything = { ...a, leaderEpoch: -1, beforeOffset: 1 };

@@ -1,6 +1,7 @@
 import { Prng, utf8Decode, utf8Encode } from "@sordini/base";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import type { PartitionLog } from "../src/index.ts";
+import type { MemoryFiles } from "../src/testing.ts";
 import { appendMany, createLog, logId, memoryFiles, openOn, readAll } from "./world.ts";
 
 const valueBytes = 100_000;
@@ -48,13 +49,17 @@ test("where a snapshot says that the rest begins, another segment may hold other
   const opened = await openOn(memoryFiles());
   const log = await createLog(opened, logId(0), { segmentBytesMax: 1 << 24 });
   appendMany(log, 50);
-  const rest = await readAll(log, { from: 45 });
-  await log.storeSnapshot(45, [utf8Encode("forty-five")]);
-  await log.truncateFullyAndStartAt(30);
+  await log.storeSnapshot(50, [utf8Encode("fifty")]);
+  const { config } = log;
+  log.reconfigure({ ...config, segmentBytesMax: 1 });
+  appendMany(log, 1);
+  log.reconfigure(config);
   appendMany(log, 100);
   await opened.directory.flush();
-  expect((await log.loadSnapshot())?.end).toBe(45);
-  expect(await readAll(log, { from: 45, end: 50 })).toEqual(rest);
+  expect(log.activeSegmentBase).toBe(50);
+  const rest = await readAll(log, { from: 50, end: 55 });
+  expect((await log.loadSnapshot())?.end).toBe(50);
+  expect(await readAll(log, { from: 50, end: 55 })).toEqual(rest);
 });
 
 test("a snapshot of the whole log does not say in which segment the rest will be", async () => {
@@ -119,3 +124,72 @@ test.each([1, 50])("%i unwritten batches of a later epoch invalidate a snapshot"
   writable.resolve();
   await opened.directory.flush();
 });
+
+describe.each([
+  { name: "a truncation", truncate: (log: PartitionLog) => log.truncateTo(10) },
+  { name: "a restart", truncate: (log: PartitionLog) => log.truncateFullyAndStartAt(10) },
+])("$name at a lower offset", ({ truncate }) => {
+  test.each(["kill", "power loss"])("leaves no stale snapshot after a %s", async (crash) => {
+    for (let operationCount = 0, isComplete = false; !isComplete; operationCount++) {
+      const files = memoryFiles();
+      const log = await createLog(await openOn(files), logId(0));
+      appendMany(log, 50);
+      await log.storeSnapshot(50, [utf8Encode("fifty")]);
+      isComplete = await runUntilOperation(files, operationCount, () => truncate(log));
+      const disk = crash === "kill" ? files.kill() : files.losePower(new Prng(operationCount));
+
+      const recovered = (await openOn(disk)).directory.get(logId(0)) as PartitionLog;
+      const snapshot = await recovered.loadSnapshot({ ahead: true });
+      expect(snapshot?.end ?? 0).toBeLessThanOrEqual(recovered.logEnd);
+
+      await truncate(recovered);
+      const reopened = await openOn(disk.losePower(new Prng(operationCount)));
+      expect(await reopened.directory.get(logId(0))?.loadSnapshot({ ahead: true })).toBeNull();
+    }
+  });
+});
+
+test("a truncation syncs a removal of snapshots that a killed process had begun", async () => {
+  for (let seed = 0; seed < 8; seed++) {
+    const files = memoryFiles();
+    const opened = await openOn(files);
+    const log = await createLog(opened, logId(0), { segmentBytesMax: 1 << 24 });
+    appendMany(log, 50);
+    await log.storeSnapshot(50, [utf8Encode("fifty")]);
+    await opened.directory.close(); // Recovery then has nothing to sync in the log's directory.
+    const reopened = (await openOn(files)).directory.get(logId(0));
+    const removed = Promise.withResolvers<void>();
+    files.onOperation = ({ kind }) => {
+      if (kind !== "syncDirectory") return undefined;
+      removed.resolve();
+      return new Promise<void>(() => undefined);
+    };
+    void reopened?.truncateTo(10);
+    await removed.promise;
+    const disk = files.kill();
+    await (await openOn(disk)).directory.get(logId(0))?.truncateTo(10);
+    const recovered = (await openOn(disk.losePower(new Prng(seed)))).directory.get(logId(0));
+    expect(recovered?.logEnd).toBe(10);
+    expect(await recovered?.loadSnapshot({ ahead: true })).toBeNull();
+  }
+});
+
+test("a restart at a lower offset keeps the snapshot that the leader has sent", async () => {
+  const log = await createLog(await openOn(memoryFiles()), logId(0));
+  appendMany(log, 50);
+  await log.truncateFullyAndStartAt(10, { end: 20, epoch: 2, content: utf8Encode("twenty") });
+  await log.truncateFullyAndStartAt(8); // The leader's first batch begins below its log start.
+  expect((await log.loadSnapshot({ ahead: true }))?.end).toBe(20);
+});
+
+/** Lets `job` do `count` file operations and blocks the rest. Returns true if it needed no more. */
+function runUntilOperation(files: MemoryFiles, count: number, job: () => Promise<void>) {
+  const blocked = Promise.withResolvers<boolean>();
+  let remaining = count;
+  files.onOperation = () => {
+    if (remaining-- > 0) return undefined;
+    blocked.resolve(false);
+    return new Promise<void>(() => undefined);
+  };
+  return Promise.race([blocked.promise, job().then(() => true)]);
+}

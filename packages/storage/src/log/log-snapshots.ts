@@ -61,13 +61,15 @@ export class LogSnapshots {
   }
 
   /**
-   * Removes the snapshots that cover truncated records. Until the log grows again, `load` could not
-   * tell them from a snapshot that the leader has sent ahead of its records.
+   * Durably removes the snapshots that end above `offset` and at or below `upTo`. Call it before
+   * their records are truncated: afterwards `load` could not tell them from a snapshot that the
+   * leader has sent ahead of its records.
    */
-  async removeAbove(offset: Offset): Promise<void> {
-    const ends = (await this.#ends()).filter((end) => end > offset);
+  async removeAbove(offset: Offset, { upTo = Infinity } = {}): Promise<void> {
+    const ends = (await this.#ends()).filter((end) => end > offset && end <= upTo);
     for (const end of ends) await this.#ports.files.remove(this.#pathOf(end));
-    if (ends.length > 0) await this.#ports.files.syncDirectory(this.#path);
+    // The sync is needed even if none was found: a killed process may not have synced its removal.
+    await this.#ports.files.syncDirectory(this.#path);
   }
 
   /** The newest that fits, or that the log is not as long as yet; null when there is none. */

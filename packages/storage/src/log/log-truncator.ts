@@ -21,9 +21,9 @@ interface TruncatedLog {
  * Removes the end of a log, or all of it. A truncation is the only job that overwrites what other
  * jobs may be reading, so it stops the cleaner, waits for it, and has no reader beside it.
  *
- * It waits until all appends are durable, announces itself in the journal, changes the files, syncs
- * them and journals the new state, which voids the log's earlier entries. Recovery finishes a
- * truncation that was only announced.
+ * It waits until all appends are durable, removes the snapshots of the records that it will remove,
+ * announces itself in the journal, changes the files, syncs them and journals the new state, which
+ * voids the log's earlier entries. Recovery finishes a truncation that was only announced.
  */
 export class LogTruncator {
   readonly #shared: SharedByWriters;
@@ -42,20 +42,22 @@ export class LogTruncator {
 
   /** See `PartitionLog.truncateTo`. */
   truncateTo(offset: Offset): Promise<void> {
-    const { contents, snapshots } = this.#log;
+    const { contents } = this.#log;
     if (offset >= contents.logEnd) return Promise.resolve();
     return this.#truncate(async () => {
       if (offset >= contents.logEnd) return; // An earlier truncation has gone further.
       await this.#removeFrom(offset);
-      await snapshots.removeAbove(Math.max(offset, contents.logEnd));
     });
   }
 
   /** See `PartitionLog.truncateFullyAndStartAt`. */
   truncateFullyAndStartAt(offset: Offset, snapshot: LogSnapshot | null): Promise<void> {
+    const { contents, snapshots } = this.#log;
     return this.#truncate(async () => {
+      // A snapshot beyond the log end came from the leader, and its records are still to be copied.
+      if (offset < contents.logEnd) await snapshots.removeAbove(offset, { upTo: contents.logEnd });
       // The snapshot is stored first: after a crash in between, the leader would not send it again.
-      if (snapshot !== null) await this.#log.snapshots.expect(snapshot);
+      if (snapshot !== null) await snapshots.expect(snapshot);
       await this.#reset(offset);
     });
   }
@@ -87,11 +89,12 @@ export class LogTruncator {
   }
 
   async #removeFrom(offset: Offset): Promise<void> {
-    const { contents, views, reader } = this.#log;
+    const { contents, views, reader, snapshots } = this.#log;
     // The log start may have risen above the offset meanwhile, or into its batch.
-    if (offset < contents.logStart) return this.#reset(contents.logStart);
-    const batch = await reader.locateBatch(views.current(), offset);
-    if (batch.offset < contents.logStart) return this.#reset(contents.logStart);
+    const { logStart } = contents;
+    const batch = offset < logStart ? null : await reader.locateBatch(views.current(), offset);
+    await snapshots.removeAbove(Math.max(offset, logStart));
+    if (batch === null || batch.offset < logStart) return this.#reset(logStart);
     return this.#truncateAt(batch);
   }
 
