@@ -130,15 +130,19 @@ export class DamageBudget {
     return isKnown && this.#isRotten(nodeId);
   }
 
+  /**
+   * A flipped byte counts while it is on the disk, and while its log is marked as corrupt. The mark
+   * outlives the byte when recovery rewrites the segment from the journal.
+   */
   #isRotten(nodeId: NodeId): boolean {
-    const all = this.#rotten.get(nodeId) ?? [];
-    const { files } = this.#cluster.node(nodeId).disk;
-    const paths = all.length === 0 ? [] : files.paths();
-    const left = all.filter(
-      ({ path, at, wrong }) => paths.includes(path) && files.bytesOf(path)[at] === wrong,
-    );
-    if (left.length > 0) this.#rotten.set(nodeId, left);
-    else this.#rotten.delete(nodeId);
-    return left.length > 0;
+    const flipped = this.#rotten.get(nodeId);
+    if (flipped === undefined) return false;
+    const { disk, logDirectory } = this.#cluster.node(nodeId);
+    const paths = disk.files.paths();
+    const corruptLogs = logDirectory?.damaged() ?? [];
+    return flipped.some(({ path, at, wrong }) => {
+      if (paths.includes(path) && disk.files.bytesOf(path)[at] === wrong) return true;
+      return corruptLogs.some(({ id }) => path.includes(`/${id.topicId}-${id.partition}/`));
+    });
   }
 }
