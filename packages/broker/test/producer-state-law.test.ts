@@ -10,7 +10,7 @@ import {
 } from "@sordini/storage";
 import { MemoryFiles } from "@sordini/storage/testing";
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { loggedBatchOf } from "../src/replicas/producer-replay.ts";
 import { ProducerStateManager } from "../src/replicas/producer-state-manager.ts";
 import { TestInspector } from "./test-inspector.ts";
@@ -219,6 +219,6 @@ test("a snapshot and the rest of the log say what the whole log says (I28, B45)"
     snapshots += life.snapshots;
   });
   // The example wrote the same table twice, and died the second time.
-  await fc.assert(law, { numRuns: 200, examples: [[639381145]] });
+  await fc.assert(law, { numRuns: 60 * inject("runsFactor"), examples: [[639381145]] });
   expect(snapshots).toBeGreaterThan(0);
 });

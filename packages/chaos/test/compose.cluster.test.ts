@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Client } from "@sordini/client";
-import { afterEach, expect, test } from "vitest";
+import { afterEach, expect, inject, test } from "vitest";
 
 // The compose files, as somebody uses them who has no container engine: their services run as
 // processes, clients come in from outside.
@@ -82,7 +82,11 @@ const nodes = {
   ],
 };
 
-test.each(Object.entries(nodes))("%s outlives one of its services", async (file, services) => {
+const files = Object.entries(nodes).filter(
+  ([file]) => file === "docker-compose.yml" || inject("tier") === "full",
+);
+
+test.each(files)("%s outlives one of its services", async (file, services) => {
   const { process: script, bootstrap, folder, pids } = await up(file);
   expect([...pids.keys()]).toEqual(services);
   {

@@ -3,7 +3,10 @@ import { join } from "node:path";
 import { type Cluster, freePorts, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
 import { type Finished, Sordini, sordini } from "./support/binary.ts";
-import { runAt } from "./support/console.ts";
+import { runAt, runInProcess } from "./support/console.ts";
+
+/** The number of lines in the file that is produced with each codec. */
+const count = 10_000 * inject("runsFactor");
 
 let cluster: Cluster;
 
@@ -18,15 +21,14 @@ beforeAll(async () => {
 afterAll(() => cluster?.close());
 
 function run(...commandLine: string[]): Promise<Finished> {
-  return sordini(commandLine, { bootstrap: cluster.bootstrap });
+  return runWith("", ...commandLine);
 }
 
 function runWith(stdin: string | Uint8Array, ...commandLine: string[]): Promise<Finished> {
-  return sordini(commandLine, { bootstrap: cluster.bootstrap, stdin });
+  return runInProcess(commandLine, { bootstrap: cluster.bootstrap, stdin });
 }
 
 describe("produce and consume", () => {
-  const count = 10_000 * inject("runsFactor");
   const input = Array.from({ length: count }, (_, i) => `${i} ${"ü".repeat(i % 50)}\n`).join("");
 
   test("a file comes back as the same file, whatever the codec", async () => {
@@ -242,7 +244,7 @@ describe("bad input is one line on stderr and 1", () => {
     const [port] = await freePorts(1);
     const started = performance.now();
     const bootstrap = `127.0.0.1:${port}`;
-    const { exitCode, stdout, stderr } = await sordini([...commandLine, "--timeout", "3s"], {
+    const { exitCode, stdout, stderr } = await runInProcess([...commandLine, "--timeout", "3s"], {
       bootstrap,
       stdin: "a\n",
     });
@@ -267,7 +269,7 @@ describe("after the cluster has stopped", () => {
       .toSorted((a, b) => readFileSync(b).length - readFileSync(a).length);
     const whole = await sordini(["log", "dump", segment, "-o", "json"]);
     const batches = JSON.parse(whole.stdout) as { recordCount: number; crcValid: boolean }[];
-    expect(batches.reduce((sum, { recordCount }) => sum + recordCount, 0)).toBe(50_000);
+    expect(batches.reduce((sum, { recordCount }) => sum + recordCount, 0)).toBe(count);
     expect(batches.every(({ crcValid }) => crcValid)).toBe(true);
     expect([whole.stderr, whole.exitCode]).toEqual(["", 0]);
 

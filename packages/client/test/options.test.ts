@@ -75,7 +75,7 @@ test.each<[keyof typeof calls, unknown, string]>([
   ["deleteTopics", { name: "t" }, "topics to delete are names, not an object"],
   ["createPartitions", { name: "t" }, "needs the option count"],
   ["alterConfigs", { resource: { type: "cluster" }, key: "k" }, "needs the option value"],
-  ["describeConfigs", { type: 2, name: "t" }, 'type is 2; it may be "topic", "broker"'],
+  ["describeConfigs", { type: 2, name: "t" }, 'type is 2; it may be "topic", "group", "broker"'],
   ["electLeaders", { unclean: "false" }, "it may be true or false"],
   ["electLeaders", { partitions: [{ topic: "t" }] }, "needs the option partition"],
   ["listGroups", { states: ["stable"] }, 'it may be "Empty", "Stable"'],

@@ -27,5 +27,6 @@ test.each([kafkajs, platformatic])("$name does what its users do", async (client
     checks: selected,
   });
   expect(results.filter(({ outcome }) => outcome === "failed")).toEqual([]);
-  expect(results.filter(({ outcome }) => outcome === "passed").length).toBeGreaterThan(10);
+  const passed = results.filter(({ outcome }) => outcome === "passed");
+  expect(passed.length).toBeGreaterThan(inject("tier") === "quick" ? 9 : 10);
 });

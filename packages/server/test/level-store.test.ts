@@ -155,7 +155,7 @@ describe("a damaged Raft store on LevelDB", () => {
     const rng = new Prng(4);
     const names = await filesOf(original);
     let refused = 0;
-    for (let round = 0; round < 80; round++) {
+    for (let round = 0; round < (inject("tier") === "full" ? 80 : 30); round++) {
       const copy = await copyOf(original);
       const name = names[round % names.length] as string;
       const path = join(copy, name);

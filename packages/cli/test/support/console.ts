@@ -1,7 +1,7 @@
 import { EventEmitter } from "node:events";
 import { Readable, Writable } from "node:stream";
 import { Client, type ClientApi } from "@sordini/client";
-import type { Context } from "../../src/context.ts";
+import { type Context, processContext } from "../../src/context.ts";
 import { run } from "../../src/run.ts";
 
 /** A stream that remembers what was written, and can fail as a pipe without a reader does. */
@@ -70,4 +70,18 @@ export async function runIn(world: World, commandLine: readonly string[]): Promi
 /** Runs a command line, split at its spaces, inside this process against a real cluster. */
 export function runAt(bootstrap: string, line: string, world: World = {}): Promise<Ran> {
   return runIn({ ...world, client: new Client({ bootstrap }) }, line.split(" "));
+}
+
+/**
+ * Runs a command against a real cluster as the binary would, with the real clock and client
+ * settings, but without the cost of starting a process.
+ */
+export async function runInProcess(
+  commandLine: readonly string[],
+  { bootstrap, stdin }: { readonly bootstrap: string; readonly stdin: string | Uint8Array },
+): Promise<Omit<Ran, "connected">> {
+  const context = contextOf({ stdin: [stdin], environment: { SORDINI_BOOTSTRAP: bootstrap } });
+  const { connect, now } = processContext();
+  const exitCode = await run(commandLine, { ...context, connect, now });
+  return { exitCode, stdout: context.stdout.text, stderr: context.stderr.text };
 }

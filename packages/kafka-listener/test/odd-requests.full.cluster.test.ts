@@ -1,12 +1,12 @@
 import { Prng } from "@sordini/base";
 import { startCluster } from "@sordini/testing";
 import { apis } from "@sordini/wire";
-import { expect, inject, test } from "vitest";
+import { expect, test } from "vitest";
 import { handlers } from "../src/handlers/handlers.ts";
 import { Conversation } from "./conversation.ts";
 import { OddRequests } from "./odd-requests.ts";
 
-const requestsPerVersion = 2 * inject("runsFactor");
+const requestsPerVersion = 10;
 
 /** They take the one node out of its cluster, as they are meant to. */
 const leftOut: ReadonlySet<number> = new Set([apis.unregisterBroker.key, apis.removeRaftVoter.key]);
