@@ -41,7 +41,8 @@ export class RetentionKeeper {
   }
 
   async #check(): Promise<void> {
-    const { partitions, timers } = this.#options;
+    const { partitions, view, timers } = this.#options;
+    const idleMs = view.setting("producer.id.expiration.ms");
     for (const [index, partition] of [...partitions].entries()) {
       // Most have nothing to drop, and would all be asked in this turn.
       const isTurnOver = index % partitionLooksPerTurnMax === partitionLooksPerTurnMax - 1;
@@ -52,7 +53,7 @@ export class RetentionKeeper {
       if (!log.online) continue;
       try {
         await partition.applyRetention();
-        await this.#expireProducers(partition);
+        await this.#expireProducers(partition, idleMs);
       } catch (error) {
         if (error instanceof LogClosedError) continue;
         const fields = { partition: partition.name, error: String(storageErrorOr(error)) };
@@ -61,9 +62,8 @@ export class RetentionKeeper {
     }
   }
 
-  async #expireProducers({ producers }: Partition): Promise<void> {
-    const { view, timers } = this.#options;
-    const idleMs = view.setting("producer.id.expiration.ms");
+  async #expireProducers({ producers }: Partition, idleMs: Millis): Promise<void> {
+    const { timers } = this.#options;
     const countMax = producersExpiredPerTickMax;
     while (producers?.expire({ idleMs, countMax }) === countMax) {
       await yieldToEventLoop(timers);
