@@ -80,6 +80,7 @@ import { CleanerKeeper } from "./upkeep/cleaner-keeper.ts";
 import { ReplicaLogs } from "./upkeep/replica-logs.ts";
 import { RetentionKeeper } from "./upkeep/retention-keeper.ts";
 import { RoomWatch } from "./upkeep/room-watch.ts";
+import { startShutdownSnapshots } from "./upkeep/shutdown-snapshots.ts";
 import { WideWork } from "./callers/wide-work.ts";
 
 /** The broker core: wires its parts together, each of which is a file of its own. */
@@ -287,7 +288,7 @@ export class Broker implements BrokerApi {
    */
   async shutdown(boundMs: Millis = shutdownMsMax): Promise<void> {
     await this.#session?.shutdown(boundMs);
-    const snapshots = [...this.#partitions].map((partition) => partition.beforeShutdown());
+    const snapshots = await startShutdownSnapshots([...this.#partitions], this.#options.timers);
     this.stop();
     await Promise.all(snapshots);
     await this.#logs?.close();
