@@ -183,3 +183,13 @@ test("an upgrade takes over no partitions that there are not", () => {
   play(world, "join g anna old owned=flights-8,9", "sync g anna anna=flights-0,4,5", "enter g bob");
   expect(world.coordinator.state.image.consumerGroups.get("g")?.owners.size).toBe(3);
 });
+
+test("a pattern that is too long for a record is rejected even if the matcher accepts it", () => {
+  const world = newWorld();
+  const rejected = play(world, `enter g anna regex=${"x".repeat(40_000)}`);
+  expect(rejected).toContain("INVALID_REGULAR_EXPRESSION");
+  expect(world.coordinator.log).toEqual([]);
+
+  // The longest accepted pattern fits even if each character takes three bytes.
+  expect(play(world, `enter g anna regex=${"€".repeat(10_000)}`)).toContain("anna: epoch");
+});

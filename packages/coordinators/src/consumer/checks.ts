@@ -44,7 +44,13 @@ function checkPattern(
   { patterns }: Draft["context"],
   { subscribedTopicRegex: pattern }: ConsumerHeartbeat,
 ): Failure | null {
-  return pattern === null || pattern === "" ? null : patterns.check(pattern);
+  if (pattern === null || pattern === "") return null;
+  // The pattern is stored in the member's record, which limits it even if the matcher does not.
+  if (pattern.length > nameLengthMax) {
+    const message = `the pattern has ${pattern.length} characters; the limit is ${nameLengthMax}`;
+    return failure("INVALID_REGULAR_EXPRESSION", message);
+  }
+  return patterns.check(pattern);
 }
 
 function checkJoin(command: ConsumerHeartbeat): Failure | null {
