@@ -15,6 +15,7 @@ import {
   producerIdAtByte,
   recordCountAtByte,
 } from "../src/header.ts";
+import { recordBytesMin, unpackedBytesMax } from "../src/limits.ts";
 import { recordBytesOf } from "../src/records.ts";
 import { type ProduceLimits, validateProduced } from "../src/validate.ts";
 import { buildBatch, firstBatch, plainRecords, withFlippedBit } from "./batch-arbitraries.ts";
@@ -22,6 +23,7 @@ import { buildBatch, firstBatch, plainRecords, withFlippedBit } from "./batch-ar
 const record = { timestamp: 1000, key: "k", value: "v", headers: [] };
 const producer = { id: 9, epoch: 2, baseSequence: 5 };
 const oneBatch: ProduceLimits = { batchBytesMax: 1 << 20, batchCountMax: 1 };
+const recordCountMax = Math.floor(unpackedBytesMax / recordBytesMin);
 
 /** A sound batch of two records, changed; the CRC is made right again. */
 function changed(change: (view: DataView) => void): Uint8Array {
@@ -138,10 +140,10 @@ describe("validateProduced refuses", () => {
     "a count that no batch can hold, packed or not",
     changed((v) => {
       v.setInt16(attributesAtByte, 4);
-      v.setInt32(lastOffsetDeltaAtByte, 9_999_999);
-      v.setInt32(recordCountAtByte, 10_000_000);
+      v.setInt32(lastOffsetDeltaAtByte, recordCountMax);
+      v.setInt32(recordCountAtByte, recordCountMax + 1);
     }),
-    `INVALID_RECORD: 10000000 records in a batch of ${sound.length} bytes`,
+    `INVALID_RECORD: ${recordCountMax + 1} records in a batch of ${sound.length} bytes`,
   );
   check(
     "a control batch",
