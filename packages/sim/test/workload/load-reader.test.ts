@@ -1,3 +1,4 @@
+import { isFailure } from "@sordini/base";
 import { expect, test } from "vitest";
 import { ClusterClient, type Location } from "../../src/workload/cluster-client.ts";
 import { LoadReader } from "../../src/workload/load-reader.ts";
@@ -23,6 +24,12 @@ class ToldClient extends ClusterClient {
 
 test("a reader does not go back to the leader of an earlier epoch (KIP-320)", async () => {
   const small = await SmallCluster.started();
+  // The client requests metadata from a random broker, so every broker must know the topic.
+  const knowsTopic = (brokerId: number): boolean => {
+    const topic = small.cluster.brokerAt(brokerId)?.metadata.topic(lastingTopic);
+    return topic !== undefined && !isFailure(topic);
+  };
+  await small.until(() => small.cluster.brokerIds.every(knowsTopic));
   const client = new ToldClient(small.cluster);
   const recorder = new Recorder(small.world);
   const name = { topic: lastingTopic, partition: 0 };
