@@ -100,6 +100,12 @@ test("a fetch does not wait when the next batch exceeds the response's limit", a
   expect(polled.counts).toEqual([1, 0]);
 });
 
+test("a fetch whose wait has ended does not start another disk read of a partition", async () => {
+  const values = Array.from({ length: 5 }, () => "x".repeat(600_000));
+  const { fetch } = await start([values], { isOnDisk: true });
+  expect(await fetch(2_500_000, { maxWaitMs: 0 })).toEqual([1]);
+});
+
 test("a fetch with minBytes 0 does not wait", async () => {
   const { fetch } = await start([[]]);
   expect(await fetch(1000, { minBytes: 0 })).toEqual([0]);

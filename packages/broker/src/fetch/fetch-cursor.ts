@@ -304,7 +304,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
     const redirect = partition.sizeBytes === 0 ? reader.sendOn(replica, next, this.#from) : null;
     const read = redirect ?? reader.look(replica, next, limit);
     if (read instanceof Promise) this.#awaitDiskRead(partition, read, bytesMax);
-    else this.#onRead(partition, read, bytesMax);
+    else if (this.#onRead(partition, read, bytesMax)) round.pass?.stack.push(partition);
     return true;
   }
 
@@ -348,25 +348,32 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
       this.#host.bytes.release(this.caller, limitBytes);
       this.#diskReads -= 1;
       this.#diskReadBytes -= limitBytes;
-      if (!partition.isRemoved) this.#onRead(partition, read, limitBytes);
-      if (this.#round !== null) this.#host.lookSoon(this);
+      const round = this.#round;
+      const canReadOn = !partition.isRemoved && this.#onRead(partition, read, limitBytes);
+      // Many small segments on a slow disk must not delay the response beyond `maxWaitMs`.
+      if (canReadOn && round?.isDue === false) round.pass?.stack.push(partition);
+      if (round !== null) this.#host.lookSoon(this);
     });
   }
 
-  #onRead(partition: CursorPartition<P>, read: Look, limitBytes: number): void {
+  /**
+   * Adds the result of a read to the response. Returns true if more of the partition may fit, since
+   * a read also ends with its segment or its buffer.
+   */
+  #onRead(partition: CursorPartition<P>, read: Look, limitBytes: number): boolean {
     const round = this.#round;
     assert(round !== null && round.pass !== null, "a pass outlasts its reads");
     if (read === notYetKnown && !round.isDue) {
       this.#pending.delete(partition);
       this.#unknown.add(partition);
-      return;
+      return false;
     }
     if (read === notYetKnown || "error" in read) {
       const failure =
         read === notYetKnown ? this.#host.reader.whyNotYetKnown(partition.asked) : read;
       this.#response.fail(partition, failure);
       round.isUrgent = true;
-      return;
+      return false;
     }
     // If the response's limit excludes a batch, and not the partition's, waiting gains nothing.
     const partitionLimitBytes = partition.asked.bytesMax - partition.chargedBytes;
@@ -376,8 +383,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
     if (isRedirected) round.isUrgent = true;
     const hasMore = !isRedirected && read.nextOffset < readableEnd(read, round.isolation);
     if (!hasMore && !partition.hasChanged) this.#pending.delete(partition);
-    // A disk read also ends with its segment or its buffer. The pass then reads on from there.
-    if (hasMore && read.sizeBytes > 0 && !partition.isLimited) round.pass.stack.push(partition);
+    return hasMore && read.sizeBytes > 0 && !partition.isLimited;
   }
 
   #respond({ done, includesEmpty }: Round<P>): void {
