@@ -3,6 +3,7 @@ import { applyBatch, type MetadataRecord } from "@sordini/metadata";
 import { encodeProducers } from "@sordini/replication";
 import { FileError } from "@sordini/storage";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { partitionsPerTurnMax } from "../src/limits.ts";
 import { PartitionManager } from "../src/upkeep/partition-manager.ts";
 import { ReplicaLogs } from "../src/upkeep/replica-logs.ts";
 import { callFrom } from "./client.ts";
@@ -176,6 +177,25 @@ describe("topics come and go", () => {
       error: "MESSAGE_TOO_LARGE",
     });
   });
+});
+
+test("a config change reaches many partitions over several event-loop ticks", async () => {
+  const cluster = await TestCluster.start([1]);
+  await cluster.topic("flights", { partitions: 2 * partitionsPerTurnMax });
+  await cluster.time.advance(1000);
+  const replicas = [...cluster.broker(1).replicas];
+  const spies = replicas.map(({ log }) => vi.spyOn(log!, "reconfigure"));
+  const countReconfigured = () => spies.filter(({ mock }) => mock.calls.length > 0).length;
+  let countInFirstTick = 0;
+  spies[0]!.mockImplementationOnce(() => {
+    queueMicrotask(() => (countInFirstTick = countReconfigured()));
+  });
+  const resource = { type: "topic", name: "flights" } as const;
+  const changes = [{ resource, key: "retention.ms", value: "1000" }];
+  cluster.controller.run({ kind: "alterConfigs", validateOnly: false, changes });
+  await cluster.time.advance(20);
+  expect(countInFirstTick).toBe(partitionsPerTurnMax);
+  expect(countReconfigured()).toBe(replicas.length);
 });
 
 test("a broker is told of new settings, its own and the cluster's, however late", async () => {

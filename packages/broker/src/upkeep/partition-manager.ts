@@ -78,6 +78,8 @@ export class PartitionManager {
   readonly #changed: TurnQueue;
   /** Partitions led here that have followers on brokers which came or went. */
   readonly #shaken: TurnQueue;
+  /** Partitions whose topic configuration may have changed. */
+  readonly #reconfigured: TurnQueue;
   #isRegistered = false;
   #stopped = false;
   #strays: "unknown" | "due" | "done" = "unknown";
@@ -97,6 +99,11 @@ export class PartitionManager {
       perTurnMax: partitionsPerTurnMax,
       work: (ref) => ledOf(this.#options.partitions.get(ref))?.onBrokers(this.#brokers),
     });
+    this.#reconfigured = new TurnQueue({
+      timers,
+      perTurnMax: partitionsPerTurnMax,
+      work: (ref) => this.#configure(ref),
+    });
   }
 
   apply({ delta, image, nextOffset }: MetadataChange): void {
@@ -105,7 +112,7 @@ export class PartitionManager {
     this.#applyBrokers(delta.brokers, image);
     if (this.#isRegistered) {
       for (const topic of delta.topics) this.#applyTopic(topic);
-      if (delta.configs.length > 0) this.#applyConfigs(delta.configs, image);
+      if (delta.configs.length > 0) this.#applyConfigs(delta.configs);
     } else if (this.#checkRegistered(image)) {
       for (const state of replicasOn(image, this.#options.nodeId)) this.#changed.add(state);
     }
@@ -226,20 +233,23 @@ export class PartitionManager {
     if (partition !== undefined) this.#remove(partition);
   }
 
-  #applyConfigs(deltas: readonly ConfigDelta[], image: Image): void {
+  #applyConfigs(deltas: readonly ConfigDelta[]): void {
     const topics = new Set<string>();
     let all = false;
     for (const { resource } of deltas) {
       if (resource.type === "topic") topics.add(resource.name);
-      else all = true;
+      else if (resource.type !== "group") all = true;
     }
+    if (!all && topics.size === 0) return;
     for (const partition of this.#options.partitions) {
-      if (all || topics.has(partition.topicName)) this.#configure(partition, image);
+      if (all || topics.has(partition.topicName)) this.#reconfigured.add(partition.ref);
     }
   }
 
-  #configure(partition: Partition, image: Image): void {
-    partition.config = this.#configs.of(image, partition.topicName);
+  #configure(ref: PartitionRef): void {
+    const partition = this.#options.partitions.get(ref);
+    if (this.#stopped || partition === undefined) return;
+    partition.config = this.#configs.of(this.#options.view.image, partition.topicName);
     partition.log?.reconfigure(logConfigOf(partition.config));
     ledOf(partition)?.reconfigure(this.#replicationConfig(partition));
   }
