@@ -37,7 +37,7 @@ export function configOf(tier: Tier): ViteUserConfig {
     restoreMocks: true,
     unstubEnvs: true,
     // The timeouts are generous because they only have to end tests that hang.
-    testTimeout: 120_000,
+    testTimeout: tier === "quick" ? 120_000 : 600_000,
     hookTimeout: 120_000,
     expect: { poll: { timeout: 60_000 } },
   };

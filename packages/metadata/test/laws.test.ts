@@ -47,7 +47,7 @@ describe("laws, over random histories", () => {
       }),
       { numRuns: 40 },
     );
-  }, 60_000);
+  });
 
   test("a snapshot has the same bytes whatever history led to it", () => {
     fc.assert(
@@ -83,7 +83,7 @@ describe("laws, over random histories", () => {
       }),
       runs,
     );
-  }, 60_000);
+  });
 
   test("topic ids and broker epochs are never given twice, nor producer ids (I29, I46)", () => {
     fc.assert(
