@@ -18,7 +18,7 @@ export default configOf("quick");
  * Returns the Vitest configuration of one tier. A file's name decides which project runs it:
  *
  * - `*.test.ts` (unit): cores, ports and single components, in the test's own process.
- * - `packages/sim/test` (sim): the simulator. It forbids real clocks and timers while it runs, so
+ * - `tools/sim/test` (sim): the simulator. It forbids real clocks and timers while it runs, so
  *   it cannot share a worker with tests that use them.
  * - `*.cluster.test.ts` (cluster): real server processes.
  * - `scripts/*.test.ts` (tidy): rules about the repository itself.
@@ -43,14 +43,17 @@ export function configOf(tier: Tier): ViteUserConfig {
   };
   const unit = {
     name: "unit",
-    include: ["packages/*/test/**/*.test.ts"],
-    exclude: ["packages/sim/**", "**/*.{cluster,docker,packed}.test.ts", ...otherTier],
+    include: ["{packages,tools}/*/test/**/*.test.ts"],
+    exclude: ["tools/sim/**", "**/*.{cluster,docker,packed}.test.ts", ...otherTier],
   };
-  const sim = { name: "sim", include: ["packages/sim/test/**/*.test.ts"], exclude: otherTier };
+  const sim = { name: "sim", include: ["tools/sim/test/**/*.test.ts"], exclude: otherTier };
   const tidy = { name: "tidy", include: ["scripts/*.test.ts"] };
   const cluster = {
     name: "cluster",
-    include: ["{packages,examples}/*/test/**/*.cluster.test.ts", "scripts/docs/*.cluster.test.ts"],
+    include: [
+      "{packages,tools,examples}/*/test/**/*.cluster.test.ts",
+      "scripts/docs/*.cluster.test.ts",
+    ],
     exclude: otherTier,
     // Clusters run last and two at a time, so that a failover does not compete for the CPU with
     // the simulator or with many other clusters.

@@ -9,7 +9,7 @@ export default defineConfig({
       {
         test: {
           name: "docker",
-          include: ["packages/*/test/**/*.docker.test.ts"],
+          include: ["tools/*/test/**/*.docker.test.ts"],
           // The first run builds an image and fetches those that it is made of.
           testTimeout: 900_000,
           hookTimeout: 900_000,

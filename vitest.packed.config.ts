@@ -9,7 +9,7 @@ export default defineConfig({
       {
         test: {
           name: "packed",
-          include: ["packages/*/test/**/*.packed.test.ts"],
+          include: ["tools/*/test/**/*.packed.test.ts"],
           testTimeout: 600_000,
           hookTimeout: 600_000,
           fileParallelism: false,

@@ -8,8 +8,9 @@ FROM node:24-slim AS manifests
 WORKDIR /checkout
 COPY package.json package-lock.json ./
 COPY packages packages
+COPY tools tools
 COPY examples examples
-RUN find packages examples -type f ! -name package.json -delete
+RUN find packages tools examples -type f ! -name package.json -delete
 
 # The libraries of `sordini`, and the bundler. No install script is needed, so none is run.
 FROM node:24-slim AS build
@@ -19,6 +20,7 @@ RUN npm ci --omit=dev --ignore-scripts --no-audit --no-fund \
   --workspace sordini --workspace @sordini/release
 COPY LICENSE ./
 COPY packages packages
+COPY tools/release tools/release
 RUN npm run build -- --standalone && mv dist/standalone /opt/sordini \
   && rm /opt/sordini/lib/*.map && chmod +x /opt/sordini/lib/sordini.js \
   && install -d -o 1000 /opt/sordini/compile-cache

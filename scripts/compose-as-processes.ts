@@ -18,7 +18,7 @@ import { ServiceProcess } from "./compose/service-process.ts";
 // Each service is a process of this checkout with the service's environment, its volumes are
 // temporary folders, and every port is one that the kernel gave. Ctrl-C stops everything; a service
 // that ends by itself is not started again, so that one can kill it and look on. What is
-// not checked here is the image itself: packages/chaos/test/compose.docker.test.ts does that.
+// not checked here is the image itself: tools/chaos/test/compose.docker.test.ts does that.
 
 interface RunningServices {
   readonly processes: readonly ServiceProcess[];

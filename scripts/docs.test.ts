@@ -54,7 +54,7 @@ test("commands, options, scripts and paths that are mentioned in the text exist"
   const unknownIn = (text: string): string[] => [
     ...unknownWordsIn(text),
     ...(text.match(/(?<=npm run )[\w:-]+/g) ?? []).filter((name) => !(name in scripts)),
-    ...(text.match(/^(?:packages|examples|deploy|docs)\/[\w./-]+$/g) ?? []).filter(
+    ...(text.match(/^(?:packages|tools|examples|deploy|docs)\/[\w./-]+$/g) ?? []).filter(
       (path) => !existsSync(join(root, path)),
     ),
   ];

@@ -30,7 +30,7 @@ function rowsOf(text: string): Row[] {
 
 function referencesOf({ where }: Row): Reference[] {
   return [...where.matchAll(/`([^`]+)`(?: "([^"]+)")?/g)].map(([, path, title]) => ({
-    path: join("packages", path as string),
+    path: path as string,
     title: title ?? null,
   }));
 }
@@ -79,7 +79,9 @@ describe("known bugs", () => {
   });
 
   test("a wrong row is found", () => {
-    const [row] = rowsOf("| B7 | a bug | `raft/testdata/B8-entries-exist.txt`, `none/x.txt` |");
+    const [row] = rowsOf(
+      "| B7 | a bug | `packages/raft/testdata/B8-entries-exist.txt`, `packages/none/x.txt` |",
+    );
     expect(row).toBeDefined();
     const found = referencesOf(row as Row).map((reference) => problemOf("B7", reference));
     expect(found).toEqual([

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { root } from "./pages.ts";
 
 /** Packages that are no part of a server process. */
-const outside = /^packages\/(bench|chaos|cli|client|compat|release|sim|testing)\//;
+const outside = /^packages\/(cli|client|testing)\//;
 
 /**
  * Calls whose message cannot be read off the call, as `FILE: FIRST ARGUMENT`, with the messages

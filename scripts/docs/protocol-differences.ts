@@ -19,7 +19,7 @@ as 2^53 - 1, so it does not see that a committed offset of \`Long.MAX_VALUE\` co
 It does not cover failures or clusters of several nodes. [From Apache Kafka](./from-kafka.md)
 lists missing features and operational differences.
 
-${generatedNote("packages/compat/src/diff/accepted-differences.ts")}
+${generatedNote("tools/compat/src/diff/accepted-differences.ts")}
 | Request | Apache Kafka | Sordini | Why |
 | --- | --- | --- | --- |
 ${rows.join("\n")}

@@ -96,7 +96,7 @@ export function relativeImportsStayInside(repository: Repository): string[] {
 }
 
 function isMember(path: string): boolean {
-  return /^(packages|examples)\//.test(path);
+  return /^(packages|tools|examples)\//.test(path);
 }
 
 /**
@@ -152,7 +152,7 @@ export function roomsKeepTheirOrder(repository: Repository): string[] {
 }
 
 function roomOf(path: string): string | undefined {
-  return /^packages\/[^/]+\/src\/[^/]+(?=\/)/.exec(path)?.[0];
+  return /^(?:packages|tools)\/[^/]+\/src\/[^/]+(?=\/)/.exec(path)?.[0];
 }
 
 function fileGraph(repository: Repository, counts: (use: Use) => boolean): Graph {

@@ -51,7 +51,7 @@ export function repositoryOf(files: Readonly<Record<string, string>>): Repositor
       .map((path) => packageAt(posix.dirname(path), texts, sources));
   return {
     texts,
-    packages: members("packages"),
+    packages: [...members("packages"), ...members("tools")],
     examples: members("examples"),
     root: packageAt("", texts, sources),
   };
@@ -74,7 +74,7 @@ function packageAt(
   sources: readonly SourceFile[],
 ): Package {
   const inside = (path: string): boolean =>
-    folder === "" ? !/^(packages|examples)\//.test(path) : path.startsWith(`${folder}/`);
+    folder === "" ? !/^(packages|tools|examples)\//.test(path) : path.startsWith(`${folder}/`);
   return {
     folder,
     id: posix.basename(folder),

@@ -13,7 +13,7 @@ function sourceOf(file: string): string {
 
 describe("the planted bugs", () => {
   test("are what the folder holds, each under its own name", () => {
-    const folder = join(repository, "packages/sim/src/mutants/planted");
+    const folder = join(repository, "tools/sim/src/mutants/planted");
     const files = readdirSync(folder).map((name) => name.replace(/\.ts$/, ""));
     expect(mutants.map(({ name }) => name).toSorted()).toEqual(files.toSorted());
   });

@@ -46,7 +46,7 @@ describe("runSlice", () => {
       /mutant counts-wrong: "return item.length;" occurs 0 times/,
     );
     const [edit] = offByOne.edits;
-    const elsewhere = { ...offByOne, edits: [{ ...edit, file: "packages/sim/absent.ts" }] };
+    const elsewhere = { ...offByOne, edits: [{ ...edit, file: "tools/sim/absent.ts" }] };
     await expect(run(elsewhere as Mutant, [1, 1])).rejects.toThrow(/packages\/sim\/absent.ts/);
     const stale = mutantWith("return nameThatWasChanged;");
     await expect(run(stale, [1, 1])).rejects.toThrow(/nameThatWasChanged/);

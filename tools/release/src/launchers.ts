@@ -11,7 +11,7 @@ export async function writeLaunchers(product: Product, folder: string): Promise<
   const lib = join(folder, "lib");
   await build({
     cwd: root,
-    input: ["packages/server/bin/enable-compile-cache.js", "packages/release/src/code-cache.ts"],
+    input: ["packages/server/bin/enable-compile-cache.js", "tools/release/src/code-cache.ts"],
     platform: "node",
     tsconfig: false,
     onLog: failOnWarning,

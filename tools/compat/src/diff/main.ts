@@ -12,7 +12,7 @@ import { scenarios } from "./scenarios.ts";
 import type { Scenario } from "./session.ts";
 
 const help = `Sends the same requests to one Apache Kafka node and one Sordini node,
-and compares the responses. Records Kafka's responses in packages/compat/recordings for npm test.
+and compares the responses. Records Kafka's responses in tools/compat/recordings for npm test.
 Needs Java and Maven.
 
 Usage: npm run compat:diff -- [options]

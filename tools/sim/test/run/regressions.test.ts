@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parseRegressions } from "./regressions.ts";
 
-const packages = join(import.meta.dirname, "../../..");
+const root = join(import.meta.dirname, "../../..");
 const file = join(import.meta.dirname, "../../regressions.json");
 const sound = { seed: 1, invariant: "I8", found: "It was wrong.", test: "it is right" };
 
@@ -13,10 +13,10 @@ function parse(...entries: readonly object[]) {
 
 describe("regressions.json", () => {
   test("is sound, and each seed names a scenario test or golden script that is there", () => {
-    const tests = globSync("*/test/**/*.test.ts", { cwd: packages });
-    const sources = tests.map((path) => readFileSync(join(packages, path), "utf8"));
+    const tests = globSync("{packages,tools}/*/test/**/*.test.ts", { cwd: root });
+    const sources = tests.map((path) => readFileSync(join(root, path), "utf8"));
     const named = parseRegressions(readFileSync(file, "utf8")).map((regression) => regression.test);
-    const scripts = globSync("*/testdata/*.txt", { cwd: packages });
+    const scripts = globSync("{packages,tools}/*/testdata/*.txt", { cwd: root });
     const absent = named.filter(
       (name) =>
         !sources.some((source) => source.includes(`"${name}"`)) &&
