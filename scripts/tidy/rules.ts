@@ -97,11 +97,11 @@ export const roomRows: Readonly<Record<string, readonly (readonly string[])[]>> 
     ["log"],
     ["cleaning"],
     ["journal"],
-    ["exam", "memory"],
+    ["contract", "memory"],
     ["ports"],
   ],
   broker: [
-    ["upkeep"],
+    ["maintenance"],
     ["produce", "fetch", "replicate", "groups"],
     ["replicas"],
     ["callers", "controller"],

@@ -72,7 +72,7 @@ export interface BrokerApi {
    * The largest epoch of the partition's log that is not above `epoch`, and where it ends: a reader
    * that was given more of it read what an unclean election lost (KIP-320).
    */
-  endOfEpoch(asked: EpochPartition, caller: Caller): EpochEnd | PartitionFailure;
+  endOfEpoch(requested: EpochPartition, caller: Caller): EpochEnd | PartitionFailure;
   /**
    * Deletes the records below an offset, for good, and answers when no replica that may lead has
    * them any more. In the order of `partitions`. Never rejects. OFFSET_OUT_OF_RANGE: the offset
@@ -88,7 +88,7 @@ export interface BrokerApi {
    * rejects.
    */
   producersOf(
-    asked: PartitionRef,
+    requested: PartitionRef,
     caller: Caller,
   ): Promise<readonly ActiveProducer[] | PartitionFailure>;
   /** The log directories of this broker. */
@@ -340,7 +340,7 @@ export interface FetchHandle {
 export interface FetchCursor<P extends FetchPartition> {
   readonly size: number;
   /** False: neither this caller nor all together may read more partitions. */
-  readonly hasRoom: boolean;
+  readonly hasCapacity: boolean;
   /** Adds a partition, or moves it to another offset; its `bytesMax` is for one round. */
   assign(partition: P): void;
   forget(partition: PartitionRef): void;
@@ -366,7 +366,7 @@ export interface FetchRound
 
 export interface CursorResult<P extends FetchPartition> {
   /** The very object that was assigned. */
-  readonly asked: P;
+  readonly requested: P;
   readonly result: FetchedPartition | PartitionFailure;
 }
 

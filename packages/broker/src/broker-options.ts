@@ -14,7 +14,7 @@ import type { RecordInspector } from "@sordini/storage";
 import type { MatchTopics } from "./groups/pattern-scheduler.ts";
 import type { MetadataView } from "./api.ts";
 import type { Peers } from "./ports.ts";
-import type { OpenLogDirectory } from "./upkeep/replica-logs.ts";
+import type { OpenLogDirectory } from "./maintenance/replica-logs.ts";
 
 export interface BrokerConfig {
   readonly clusterId: Uuid;

@@ -46,13 +46,13 @@ import { ControllerClient } from "./controller/controller-client.ts";
 import { ControllerSession } from "./controller/controller-session.ts";
 import { DeadlineWheel } from "./callers/deadlines.ts";
 import { RecordDeleter } from "./replicas/delete-records.ts";
-import { type AskedPartition, findLed } from "./replicas/find-led.ts";
+import { type AskedPartition, findLed } from "./replicas/find-leader.ts";
 import { LeaderWaits } from "./replicas/leader-waits.ts";
-import type { Led } from "./replicas/led.ts";
+import type { LeaderReplica } from "./replicas/leader-replica.ts";
 import { FetchPath } from "./fetch/fetch.ts";
 import type { GroupsApi } from "./groups/api.ts";
 import { Groups } from "./groups/groups.ts";
-import { IsrKeeper } from "./replicate/isr-keeper.ts";
+import { IsrManager } from "./replicate/isr-manager.ts";
 import {
   describeQuorumMsMax,
   offsetsDelayForReadersMsMax,
@@ -70,17 +70,17 @@ import { MetadataSync } from "./controller/metadata-sync.ts";
 import { ClusterView } from "./controller/cluster-view.ts";
 import type { Partition, PartitionHost, ReplicaView } from "./replicas/partition.ts";
 import type { ReplicaHosts } from "./replicas/take-role.ts";
-import { PartitionManager } from "./upkeep/partition-manager.ts";
+import { PartitionManager } from "./maintenance/partition-manager.ts";
 import { PartitionTable } from "./replicas/partition-table.ts";
 import { ProducePath } from "./produce/produce.ts";
 import { ProduceTurns } from "./produce/produce-turns.ts";
 import { ProducerIds } from "./produce/producer-ids.ts";
 import { ProducerBudget } from "./replicas/producer-budget.ts";
-import { CleanerKeeper } from "./upkeep/cleaner-keeper.ts";
-import { ReplicaLogs } from "./upkeep/replica-logs.ts";
-import { RetentionKeeper } from "./upkeep/retention-keeper.ts";
-import { RoomWatch } from "./upkeep/room-watch.ts";
-import { startShutdownSnapshots } from "./upkeep/shutdown-snapshots.ts";
+import { LogCleaner } from "./maintenance/log-cleaner.ts";
+import { ReplicaLogs } from "./maintenance/replica-logs.ts";
+import { RetentionManager } from "./maintenance/retention-manager.ts";
+import { RoomWatch } from "./maintenance/room-watch.ts";
+import { startShutdownSnapshots } from "./maintenance/shutdown-snapshots.ts";
 import { WideWork } from "./callers/wide-work.ts";
 
 /** The broker core: wires its parts together, each of which is a file of its own. */
@@ -104,11 +104,11 @@ export class Broker implements BrokerApi {
   readonly #wheel: DeadlineWheel;
   readonly wide: WideWork;
   readonly wideCommands: WideWork;
-  readonly #isr: IsrKeeper;
+  readonly #isr: IsrManager;
   readonly #receivers: ReplicationReceivers;
   readonly #senders: ReplicationSenders;
-  readonly #retention: RetentionKeeper;
-  readonly #cleaner: CleanerKeeper;
+  readonly #retention: RetentionManager;
+  readonly #cleaner: LogCleaner;
   #logs: ReplicaLogs | undefined;
   #manager: PartitionManager | undefined;
   #session: ControllerSession | undefined;
@@ -158,7 +158,8 @@ export class Broker implements BrokerApi {
       },
       nextProducerId: () => view.image.nextProducerId,
     });
-    this.#isr = new IsrKeeper({ nodeId, incarnationId, brokerEpoch, client: this.#client, timers });
+    const identity = { nodeId, incarnationId, brokerEpoch };
+    this.#isr = new IsrManager({ ...identity, client: this.#client, timers });
     this.#receivers = new ReplicationReceivers({
       clusterId,
       nodeId,
@@ -176,13 +177,12 @@ export class Broker implements BrokerApi {
       onRoom: () => options.onRoom?.("there is room again in a log directory that was full"),
     });
     const kept = { partitions, view, timers, log };
-    const retention = new RetentionKeeper({
+    this.#retention = new RetentionManager({
       ...kept,
       checkMs: config.retentionCheckMs,
       onOffline: (partition) => this.#manager?.settled(partition),
     });
-    this.#retention = retention;
-    this.#cleaner = new CleanerKeeper({ ...kept, clock, rng });
+    this.#cleaner = new LogCleaner({ ...kept, clock, rng });
   }
 
   /** -1 before the first session with a controller. */
@@ -346,7 +346,7 @@ export class Broker implements BrokerApi {
 
   endOfEpoch(asked: EpochPartition): EpochEnd | PartitionFailure {
     const led = this.#find(asked);
-    if (isFailure<Led>(led)) return led;
+    if (isFailure<LeaderReplica>(led)) return led;
     // A later epoch than the leader's belongs to another log, such as that of a deleted topic.
     return asked.epoch > led.state.leaderEpoch ? { epoch: -1, end: -1 } : led.endOf(asked.epoch);
   }
@@ -361,7 +361,7 @@ export class Broker implements BrokerApi {
 
   async producersOf(asked: PartitionRef): Promise<readonly ActiveProducer[] | PartitionFailure> {
     const led = this.#find({ ...asked, leaderEpoch: -1 });
-    return isFailure<Led>(led) ? led : led.activeProducers();
+    return isFailure<LeaderReplica>(led) ? led : led.activeProducers();
   }
 
   async describeDirectories(): Promise<readonly DirectoryDescription[]> {
@@ -397,7 +397,7 @@ export class Broker implements BrokerApi {
     return this.#view;
   }
 
-  #find(asked: AskedPartition): Led | PartitionFailure {
+  #find(asked: AskedPartition): LeaderReplica | PartitionFailure {
     return findLed({ partitions: this.#partitions, view: this.#view }, asked);
   }
 

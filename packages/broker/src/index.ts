@@ -12,7 +12,7 @@ export type { ReplicaView } from "./replicas/partition.ts";
 export * from "./replication-stream.ts";
 export { type Pause, type WideQuestion, type WideTurn, WideWork } from "./callers/wide-work.ts";
 export { RoundRobin } from "./callers/round-robin.ts";
-export { logConfigOf } from "./upkeep/replica-logs.ts";
+export { logConfigOf } from "./maintenance/replica-logs.ts";
 export { Account, ByteLedger, type Holder, type LedgerLimits } from "./callers/byte-ledger.ts";
 export { InboundTurns, type Source } from "./callers/inbound-turns.ts";
 export { CommandsUnderWay } from "./callers/commands-under-way.ts";

@@ -1,5 +1,5 @@
 import type { PartitionRef } from "@sordini/metadata";
-import { anonymous, type Call, type Caller } from "../src/callers/caller.ts";
+import { anonymousPrincipal, type Call, type Caller } from "../src/callers/caller.ts";
 import { crc32c } from "@sordini/base";
 import { BatchBuilder, iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
 import {
@@ -14,7 +14,7 @@ import type { VirtualTime } from "./virtual-time.ts";
 
 /** Somebody at that address, who says nothing of himself. */
 export function callerAt(address: string): Caller {
-  return { address, listener: "CLIENTS", clientId: "", principal: anonymous };
+  return { address, listener: "CLIENTS", clientId: "", principal: anonymousPrincipal };
 }
 
 /** What such a caller asks, with time enough. */

@@ -16,7 +16,7 @@ import {
 } from "@sordini/storage";
 import { MemoryFiles } from "@sordini/storage/testing";
 import { Broker } from "../src/broker.ts";
-import { logConfigOf } from "../src/upkeep/replica-logs.ts";
+import { logConfigOf } from "../src/maintenance/replica-logs.ts";
 import { callerAt, TestClient } from "./client.ts";
 import { MemoryNetwork, replicationListener } from "./memory-network.ts";
 import { ScriptedController } from "./scripted-controller.ts";

@@ -3,7 +3,7 @@ import { emptyImage, topicConfig } from "@sordini/metadata";
 import { openLogDirectory, type PartitionLog } from "@sordini/storage";
 import { MemoryFiles } from "@sordini/storage/testing";
 import { expect, test } from "vitest";
-import { logConfigOf, ReplicaLogs } from "../src/upkeep/replica-logs.ts";
+import { logConfigOf, ReplicaLogs } from "../src/maintenance/replica-logs.ts";
 import { batchOf } from "./client.ts";
 import { TestInspector } from "./test-inspector.ts";
 import { FactLog, VirtualTime } from "./virtual-time.ts";

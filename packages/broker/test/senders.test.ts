@@ -8,7 +8,7 @@ import { type Failure, failure, isFailure, Prng, randomUuid } from "@sordini/bas
 import { type BrokerImage, type Image, replay } from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
 import { ActiveController } from "../src/controller/active-controller.ts";
-import type { Led } from "../src/replicas/led.ts";
+import type { LeaderReplica } from "../src/replicas/leader-replica.ts";
 import { ReplicationSenders } from "../src/replicate/senders.ts";
 import {
   waitingFollowerMs,
@@ -85,7 +85,7 @@ class World {
   lead(partition: number): void {
     const why = failure("FENCED_LEADER_EPOCH", "a later epoch has begun");
     const followers = { logEnd: 0, attach: () => ({ kind: "refused", failure: why }) };
-    this.senders.begun({ ref: { topicId, partition }, followers } as unknown as Led);
+    this.senders.begun({ ref: { topicId, partition }, followers } as unknown as LeaderReplica);
   }
 
   greet(hello: ReplicationHello): SenderEvents | Failure {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { partitionsPerTurnMax } from "../src/limits.ts";
-import { startShutdownSnapshots } from "../src/upkeep/shutdown-snapshots.ts";
+import { startShutdownSnapshots } from "../src/maintenance/shutdown-snapshots.ts";
 
 test("a shutdown starts a bounded number of snapshots in each event-loop tick", async () => {
   const startedPerTick: number[] = [];

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { TurnQueue } from "../src/upkeep/turn-queue.ts";
+import { TurnQueue } from "../src/maintenance/turn-queue.ts";
 
 const refOf = (topicId: string, partition = 0) => ({ topicId, partition });
 

@@ -7,7 +7,7 @@ import {
   type Timers,
 } from "@sordini/base";
 import {
-  anonymous,
+  anonymousPrincipal,
   type BrokerApi,
   ByteLedger,
   type Caller,
@@ -161,7 +161,7 @@ interface Served {
 
 /** The same value until the client calls itself otherwise. */
 function callersAt(address: string, listener: string): (clientId: string) => Caller {
-  let caller: Caller = { address, listener, clientId: "", principal: anonymous };
+  let caller: Caller = { address, listener, clientId: "", principal: anonymousPrincipal };
   return (clientId) => {
     if (clientId !== caller.clientId) caller = { ...caller, clientId: bounded(clientId) };
     return caller;

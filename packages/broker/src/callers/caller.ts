@@ -1,6 +1,6 @@
 import type { Millis } from "@sordini/base";
 
-/** Who asks: the same value for all that comes over one connection. */
+/** Identifies the client of a connection. All requests on one connection share one value. */
 export interface Caller {
   /** `host:port` of the connection's other end; some work is shared out between hosts first. */
   readonly address: string;
@@ -12,8 +12,8 @@ export interface Caller {
   readonly principal: string;
 }
 
-/** Whoever comes by a listener that asks for no proof. */
-export const anonymous = "User:ANONYMOUS";
+/** The principal of a client that has not authenticated, as Kafka names it. */
+export const anonymousPrincipal = "User:ANONYMOUS";
 
 /**
  * A caller as far as bounds are shared out: its address. Connections are bounded where they are

@@ -113,7 +113,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
     return this.#partitions.size;
   }
 
-  get hasRoom(): boolean {
+  get hasCapacity(): boolean {
     return this.#host.places.hasRoom(this.caller);
   }
 
@@ -394,13 +394,13 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
       const { asked, result, sizeBytes } = partition;
       assert(result !== null, "every partition of a response has a result");
       const isEmpty = sizeBytes === 0 && !("error" in result || "preferredReplica" in result);
-      if (includesEmpty || !isEmpty) results.push({ asked, result });
+      if (includesEmpty || !isEmpty) results.push({ requested: asked, result });
       // A partition that was served goes to the back, so that it cannot starve the others.
       if (sizeBytes > 0) partition.rank = asked.rank ?? this.#nextRank++;
     }
     this.#unsentBytes += this.#response.sizeBytes;
     this.#response.reset();
-    for (const { asked, result } of results) if ("error" in result) this.forget(asked);
+    for (const { requested: asked, result } of results) if ("error" in result) this.forget(asked);
     done(results);
   }
 }

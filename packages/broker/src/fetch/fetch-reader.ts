@@ -2,9 +2,9 @@ import { type Failure, failure, isFailure, type NodeId } from "@sordini/base";
 import { isLive } from "@sordini/metadata";
 import { fenceClient, mayServeReader } from "@sordini/replication";
 import type { FetchedPartition, FetchPartition, Isolation, PartitionFailure } from "../api.ts";
-import { findLed, type Whereabouts } from "../replicas/find-led.ts";
-import { followedOf } from "../replicas/followed.ts";
-import { Led } from "../replicas/led.ts";
+import { findLed, type Whereabouts } from "../replicas/find-leader.ts";
+import { followedOf } from "../replicas/follower-replica.ts";
+import { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { Readable } from "../replicas/readable.ts";
 import { readSkippingEmptyBatches } from "./empty-batches.ts";
 
@@ -56,7 +56,7 @@ export class FetchReader {
   sendOn(from: Readable, asked: FetchPartition, place: ReaderPlace): FetchedPartition | null {
     const { rack, selectsByRack } = this.#options;
     if (!selectsByRack || place.rack === "" || place.rack === rack) return null;
-    if (!(from instanceof Led)) return null;
+    if (!(from instanceof LeaderReplica)) return null;
     const near = from.state.followers.find(
       (follower) => this.#isNear(follower.nodeId, place) && mayServeReader(follower, asked.offset),
     );

@@ -93,7 +93,7 @@ export class FetchPath {
     const response = new Promise<FetchResponse>((resolve) => {
       cursor.next(request, (results) => {
         cursor.close();
-        const found = new Map(results.map(({ asked, result }) => [asked, result]));
+        const found = new Map(results.map(({ requested: asked, result }) => [asked, result]));
         resolve(request.partitions.map((asked) => found.get(asked) ?? cursor.standing(asked)));
       });
     });

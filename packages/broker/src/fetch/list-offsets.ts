@@ -15,8 +15,8 @@ import {
   timeLookupsPerTurnMax,
   timeLookupsWaitingMax,
 } from "../limits.ts";
-import { findLed, type Whereabouts } from "../replicas/find-led.ts";
-import type { Led } from "../replicas/led.ts";
+import { findLed, type Whereabouts } from "../replicas/find-leader.ts";
+import type { LeaderReplica } from "../replicas/leader-replica.ts";
 
 export interface OffsetListerOptions extends Whereabouts {
   readonly clock: Clock;
@@ -95,7 +95,7 @@ export class OffsetLister {
 
   async #listOne(asked: ListOffsetsPartition): Promise<ListedOffset | PartitionFailure> {
     const led = findLed(this.#whereabouts, asked);
-    if (isFailure<Led>(led)) return led;
+    if (isFailure<LeaderReplica>(led)) return led;
     const highWatermark = led.toldHighWatermark;
     if (highWatermark === undefined && asked.timestampMs !== earliest) {
       const what = `the new leader of ${led.name} does not know yet what is committed`;
@@ -116,7 +116,7 @@ function isByTime({ timestampMs }: ListOffsetsPartition): boolean {
   return timestampMs !== latest && timestampMs !== earliest;
 }
 
-async function find(led: Led, timestampMs: Millis): Promise<Found | Failure> {
+async function find(led: LeaderReplica, timestampMs: Millis): Promise<Found | Failure> {
   if (timestampMs === latest) return { offset: led.highWatermark, timestampMs: -1 };
   if (timestampMs === earliest) return { offset: led.logStart, timestampMs: -1 };
   if (timestampMs < largestTimestamp) {

@@ -29,7 +29,7 @@ import {
 import { type Answer, type Decision, Pipeline } from "@sordini/pipeline";
 import type { DeadlineWheel } from "../callers/deadlines.ts";
 import { groupBytesInFlightMax, groupCommandsInFlightMax, groupRetryMs } from "../limits.ts";
-import type { Led } from "../replicas/led.ts";
+import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import { Alarms } from "./alarms.ts";
 import type { MemberName, MemberSession, MemberEvents } from "./api.ts";
 import { GroupLog, type GroupLogOptions } from "./group-log.ts";
@@ -70,7 +70,7 @@ type Groups = Pipeline<Image, Question, CoordinatorRecord, null>;
  * it: carries out what packages/coordinators decides, as its README asks for.
  */
 export class Coordinator {
-  readonly #led: Led;
+  readonly #led: LeaderReplica;
   readonly #host: CoordinatorHost;
   readonly #log: GroupLog;
   readonly #alarms: Alarms;
@@ -89,7 +89,7 @@ export class Coordinator {
   /** Why it can coordinate nothing. */
   #trouble: Failure | null = null;
 
-  constructor(led: Led, host: CoordinatorHost) {
+  constructor(led: LeaderReplica, host: CoordinatorHost) {
     const { clock, timers, wheel, log, view, sync, isInTouch } = host;
     this.#led = led;
     this.#host = host;
@@ -316,21 +316,21 @@ function mayWait({ kind }: GroupCommand): boolean {
   return kind === "joinGroup" || kind === "syncGroup";
 }
 
-function loading({ name }: Led): Failure {
+function loading({ name }: LeaderReplica): Failure {
   return failure("COORDINATOR_LOAD_IN_PROGRESS", `${name} is being loaded: ask again soon`);
 }
 
-function tooMuch({ name }: Led): Failure {
+function tooMuch({ name }: LeaderReplica): Failure {
   const message = `too much is asked of the groups in ${name} at once: ask again soon`;
   return failure("COORDINATOR_NOT_AVAILABLE", message);
 }
 
-function unconfirmed({ name }: Led): Failure {
+function unconfirmed({ name }: LeaderReplica): Failure {
   const message = `this broker could not confirm that it still leads ${name}; retry`;
   return failure("COORDINATOR_NOT_AVAILABLE", message);
 }
 
-function notAvailable(led: Led): Failure {
+function notAvailable(led: LeaderReplica): Failure {
   const why = led.whyNoAppend(-1)?.message ?? `${led.name} may have got another leader`;
   return failure("COORDINATOR_NOT_AVAILABLE", `it is not certain to be written down: ${why}`);
 }

@@ -10,12 +10,12 @@ import type { AppendEnd, Refused, ReplicatedLog } from "@sordini/pipeline";
 import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
 import type { ReadResult } from "@sordini/storage";
 import { groupLogBytesPerTurn } from "../limits.ts";
-import type { Led } from "../replicas/led.ts";
+import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { ReplicaObserver } from "../replicas/readable.ts";
 import { LeadershipCheck, type LeadershipCheckOptions } from "./leadership-check.ts";
 
 export interface GroupLogOptions extends LeadershipCheckOptions {
-  readonly led: Led;
+  readonly led: LeaderReplica;
   readonly timers: Timers;
   /**
    * False: this broker has lost the controllers, and another one may lead without its knowing.
@@ -42,7 +42,7 @@ interface Uncommitted {
  */
 export class GroupLog implements ReplicatedLog<Image>, ReplicaObserver {
   readonly #options: GroupLogOptions;
-  readonly #led: Led;
+  readonly #led: LeaderReplica;
   #image: Image = emptyImage;
   /** All below it is in the image. */
   #position: Offset;

@@ -40,7 +40,7 @@ import {
   groupLogRetryMs,
   groupMentionsMax,
 } from "../limits.ts";
-import type { Led } from "../replicas/led.ts";
+import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type {
   AskedCommand,
   GroupCall,
@@ -114,13 +114,13 @@ export class Groups implements GroupsApi {
   }
 
   /** This broker leads the partition, from now on or still. */
-  begun(led: Led): void {
+  begun(led: LeaderReplica): void {
     const { partition, topicId } = led.ref;
     if (this.#options.view.image.topicIds.get(offsetsTopic) !== topicId) return;
     if (!this.#coordinators.has(partition)) this.#coordinate(led);
   }
 
-  #coordinate(led: Led): void {
+  #coordinate(led: LeaderReplica): void {
     const { partition } = led.ref;
     const coordinator: Coordinator = new Coordinator(led, {
       ...this.#host,

@@ -3,7 +3,7 @@ import { partitionOf } from "@sordini/metadata";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
 import { leadershipCheckMsMax, leadershipProbeWaitMs } from "../limits.ts";
-import type { Led } from "../replicas/led.ts";
+import type { LeaderReplica } from "../replicas/leader-replica.ts";
 
 export interface LeadershipCheckOptions {
   readonly view: Pick<ClusterView, "image">;
@@ -23,14 +23,14 @@ interface PendingCheck {
  * needed only while a follower does not respond.
  */
 export class LeadershipCheck {
-  readonly #leader: Led;
+  readonly #leader: LeaderReplica;
   readonly #options: LeadershipCheckOptions;
   readonly #pending = new Fifo<PendingCheck>();
   #latestProbeId = 0;
   /** Set while the controllers are being asked, or are about to be. */
   #fallback: Timer | null = null;
 
-  constructor(leader: Led, options: LeadershipCheckOptions) {
+  constructor(leader: LeaderReplica, options: LeadershipCheckOptions) {
     this.#leader = leader;
     this.#options = options;
     leader.followers.probes.onEcho = () => this.#settleEchoed();

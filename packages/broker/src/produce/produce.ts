@@ -27,9 +27,9 @@ import {
   produceRunRecordsMax,
   produceTimeoutMsMax,
 } from "../limits.ts";
-import { findLed, type Whereabouts } from "../replicas/find-led.ts";
+import { findLed, type Whereabouts } from "../replicas/find-leader.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
-import type { Led } from "../replicas/led.ts";
+import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { AppendedRun } from "../replicas/produce-waiters.ts";
@@ -132,7 +132,7 @@ export class ProducePath {
   /** Null: the append is under way and `done` was or will be called by its waiter. */
   #append(asked: ProducePartition, index: number, request: Request): PartitionFailure | null {
     const led = this.#placeOf(asked, request);
-    if (isFailure<Led>(led)) return led;
+    if (isFailure<LeaderReplica>(led)) return led;
     const { config, inCheck } = led;
     const batches = validateProduced(asked.batches, this.#crc32c, {
       batchBytesMax: config.maxMessageBytes,
@@ -153,7 +153,7 @@ export class ProducePath {
   }
 
   /** In its turn, when its records have been looked into, and while its producer waits for that. */
-  #takeLater(run: ValidRun, checked: RunChecked | Promise<RunChecked>, led: Led): void {
+  #takeLater(run: ValidRun, checked: RunChecked | Promise<RunChecked>, led: LeaderReplica): void {
     const { asked, index, caller, acks, timeoutMs, done } = run;
     let heldBytes = asked.batches.length + produceOverheadBytes;
     this.#budget.take(caller, heldBytes);
@@ -183,20 +183,22 @@ export class ProducePath {
    * While the records were looked into, this may have ceased to be the leader. If it leads again by
    * now, others may have overtaken the run (I27).
    */
-  #whyNotAnyMore(run: ProducedRun, led: Led): PartitionFailure | null {
+  #whyNotAnyMore(run: ProducedRun, led: LeaderReplica): PartitionFailure | null {
     const now = this.#placeOf(run.asked, run);
-    if (isFailure<Led>(now)) return now;
+    if (isFailure<LeaderReplica>(now)) return now;
     if (now === led) return null;
     return failure("NOT_LEADER_OR_FOLLOWER", `${led.name} had another leader meanwhile`);
   }
 
   /** Where the run may be appended, as things stand. */
-  #placeOf(asked: ProducePartition, { acks }: Request): Led | PartitionFailure {
+  #placeOf(asked: ProducePartition, { acks }: Request): LeaderReplica | PartitionFailure {
     const led = findLed(this.#whereabouts, asked);
-    return isFailure<Led>(led) ? led : (led.whyNotForClients ?? led.whyNoAppend(acks) ?? led);
+    return isFailure<LeaderReplica>(led)
+      ? led
+      : (led.whyNotForClients ?? led.whyNoAppend(acks) ?? led);
   }
 
-  #take(run: ValidRun, checked: RunChecked, led: Led): Failure | null {
+  #take(run: ValidRun, checked: RunChecked, led: LeaderReplica): Failure | null {
     if (isFailure<CheckedRun>(checked)) return this.#refuse(run, checked, led);
     const { batches } = checked;
     // As they were sent: a retry is known by that, whatever the topic's settings made of it.
@@ -218,14 +220,14 @@ export class ProducePath {
   }
 
   /** Responds to a retry with the offset of its first copy, unless its records are different. */
-  #acknowledgeRetry(run: ValidRun, verdict: DuplicateBatches, led: Led): null {
+  #acknowledgeRetry(run: ValidRun, verdict: DuplicateBatches, led: LeaderReplica): null {
     if (verdict.toCompare.length === 0) answerWhenSafe(run, placeOf(verdict), led);
     else void this.#compareRetry(run, verdict, led);
     return null;
   }
 
   /** A retry is never appended, so later requests of its connection need not wait for this. */
-  async #compareRetry(run: ValidRun, verdict: DuplicateBatches, led: Led): Promise<void> {
+  async #compareRetry(run: ValidRun, verdict: DuplicateBatches, led: LeaderReplica): Promise<void> {
     const { asked, batches, caller } = run;
     const heldBytes = asked.batches.length + produceOverheadBytes;
     this.#budget.take(caller, heldBytes);
@@ -239,7 +241,7 @@ export class ProducePath {
   }
 
   /** Appends the run. */
-  #place(checked: CheckedRun, led: Led): Place {
+  #place(checked: CheckedRun, led: LeaderReplica): Place {
     const isTimed = led.config.timestampType === "LogAppendTime";
     const appendTimeMs = isTimed ? this.#clock.wallMs() : -1;
     const run = isTimed ? this.#checks.appendedAt(checked, appendTimeMs) : checked;
@@ -253,7 +255,7 @@ export class ProducePath {
    * to be, and its producer may not have heard: told that it was refused, it would send its records
    * anew.
    */
-  #refuse(run: ProducedRun, why: Failure, led: Led): Failure | null {
+  #refuse(run: ProducedRun, why: Failure, led: LeaderReplica): Failure | null {
     const limits = { batchBytesMax: run.asked.batches.length, batchCountMax: produceBatchCountMax };
     const batches = validateProduced(run.asked.batches, this.#crc32c, limits);
     if (isFailure<readonly LocatedBatch[]>(batches) || !isIdempotent(batches)) return why;
@@ -313,7 +315,11 @@ function notCheckedInTime(timeoutMs: Millis): Failure {
 }
 
 /** No refusal is the last word while the same records, sent before, may still be stored (I23). */
-function unlessInCheck(led: Led, batches: readonly LocatedBatch[], why: Failure): Failure {
+function unlessInCheck(
+  led: LeaderReplica,
+  batches: readonly LocatedBatch[],
+  why: Failure,
+): Failure {
   if (!batches.some(({ header }) => led.inCheck.hasCopyOf(header))) return why;
   return failure("REQUEST_TIMED_OUT", "these records came before and may be stored yet: ask again");
 }
@@ -336,7 +342,7 @@ function placeOf({ baseOffset, nextOffset }: DuplicateBatches): Place {
   return { baseOffset, end: nextOffset, sizeBytes: 0, appendTimeMs: -1 };
 }
 
-function answerWhenSafe(run: ProducedRun, place: Place, led: Led): void {
+function answerWhenSafe(run: ProducedRun, place: Place, led: LeaderReplica): void {
   const { caller, acks, index, done } = run;
   const { baseOffset, appendTimeMs } = place;
   if (acks === 0) done(index, { baseOffset, logStart: led.logStart, appendTimeMs });
@@ -345,7 +351,10 @@ function answerWhenSafe(run: ProducedRun, place: Place, led: Led): void {
 
 const newRun: SequenceVerdict = { kind: "append", isNewProducer: false };
 
-function checkSequences(led: Led, batches: readonly LocatedBatch[]): SequenceVerdict | Failure {
+function checkSequences(
+  led: LeaderReplica,
+  batches: readonly LocatedBatch[],
+): SequenceVerdict | Failure {
   return led.checkSequences(batches.map(({ header }) => header));
 }
 

@@ -4,8 +4,8 @@ import type { Call, CallerId } from "../callers/caller.ts";
 import { CallerBudget } from "../callers/caller-budget.ts";
 import { Deadline, type DeadlineWheel } from "../callers/deadlines.ts";
 import { deletionsMax, deletionsPerCallerMax, deletionWaitMsMax } from "../limits.ts";
-import { findLed, type Whereabouts } from "./find-led.ts";
-import type { DeletionUnderWay, Led } from "./led.ts";
+import { findLed, type Whereabouts } from "./find-leader.ts";
+import type { DeletionUnderWay, LeaderReplica } from "./leader-replica.ts";
 
 export interface RecordDeleterOptions extends Whereabouts {
   readonly wheel: DeadlineWheel;
@@ -44,7 +44,7 @@ export class RecordDeleter {
     { caller, waitMs }: { readonly caller: CallerId; readonly waitMs: number },
   ): Promise<DeletedRecords> {
     const led = findLed(this.#whereabouts, asked);
-    if (isFailure<Led>(led)) return led;
+    if (isFailure<LeaderReplica>(led)) return led;
     if (led.whyNotForClients !== null) return led.whyNotForClients;
     if (led.whyNotDeletable !== null) return led.whyNotDeletable;
     // Of a damaged log a person may keep what can be read: it is not the time to remove files.
@@ -60,7 +60,7 @@ export class RecordDeleter {
     }
   }
 
-  #deleteBelow(start: Offset, led: Led, waitMs: Millis): Promise<DeletedRecords> {
+  #deleteBelow(start: Offset, led: LeaderReplica, waitMs: Millis): Promise<DeletedRecords> {
     return new Promise((resolve) => {
       const deletion = new Deletion(led, start, (result) => {
         this.#wheel.remove(deletion);
@@ -78,7 +78,7 @@ const tooMany = failure(
 );
 
 /** I43: what is not committed may yet be, and then it must be there. */
-function startFor(led: Led, asked: Offset): Offset | Failure {
+function startFor(led: LeaderReplica, asked: Offset): Offset | Failure {
   const highWatermark = led.toldHighWatermark;
   if (highWatermark === undefined) {
     const what = `the new leader of ${led.name} does not know yet what is committed`;
@@ -92,11 +92,11 @@ function startFor(led: Led, asked: Offset): Offset | Failure {
 
 /** Waits until no replica that may lead has records below an offset. */
 class Deletion extends Deadline implements DeletionUnderWay {
-  readonly #led: Led;
+  readonly #led: LeaderReplica;
   readonly #start: Offset;
   readonly #done: (result: DeletedRecords) => void;
 
-  constructor(led: Led, start: Offset, done: (result: DeletedRecords) => void) {
+  constructor(led: LeaderReplica, start: Offset, done: (result: DeletedRecords) => void) {
     super();
     this.#led = led;
     this.#start = start;

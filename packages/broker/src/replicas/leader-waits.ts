@@ -12,7 +12,7 @@ import { CallerBudget } from "../callers/caller-budget.ts";
 import { Deadline, type DeadlineWheel } from "../callers/deadlines.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
 import { leaderWaitMsMax, leaderWaitsMax, leaderWaitsPerCallerMax } from "../limits.ts";
-import type { AskedPartition, Whereabouts } from "./find-led.ts";
+import type { AskedPartition, Whereabouts } from "./find-leader.ts";
 
 export interface LeaderWaitsOptions extends Whereabouts {
   readonly nodeId: NodeId;

@@ -1,8 +1,8 @@
 import { unreachable } from "@sordini/base";
 import type { RoleChange } from "@sordini/replication";
 import type { PartitionFailure } from "../api.ts";
-import { Followed, type FollowedHost, followedOf } from "./followed.ts";
-import { Led, type LedHost, ledOf } from "./led.ts";
+import { FollowerReplica, type FollowedHost, followedOf } from "./follower-replica.ts";
+import { LeaderReplica, type LedHost, ledOf } from "./leader-replica.ts";
 import { Idle, type Partition, type PartitionHost } from "./partition.ts";
 
 /** What replicas and their roles ask of the broker around them. */
@@ -26,14 +26,14 @@ export function takeRole(
     case "leader": {
       const before = ledOf(partition);
       before?.electedAgain(state, why);
-      const led = before ?? new Led(partition, state, hosts.led);
+      const led = before ?? new LeaderReplica(partition, state, hosts.led);
       if (before === null) partition.take(led, why);
       led.begin(output);
       return;
     }
     case "follower": {
       const before = followedOf(partition);
-      const followed = before ?? new Followed(partition, state, hosts.followed);
+      const followed = before ?? new FollowerReplica(partition, state, hosts.followed);
       if (before === null) partition.take(followed, why);
       followed.follow(state);
       return;

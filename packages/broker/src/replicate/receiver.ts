@@ -18,7 +18,7 @@ import {
   replicationWindowBytesMax,
 } from "../limits.ts";
 import type { Endpoint, Peers } from "../ports.ts";
-import { type Followed, followedOf } from "../replicas/followed.ts";
+import { type FollowerReplica, followedOf } from "../replicas/follower-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import {
   pushSizeBytes,
@@ -49,11 +49,11 @@ export class ReplicationReceiver {
   readonly leaderId: NodeId;
   readonly #options: ReplicationReceiverOptions;
   readonly #backoff: Backoff;
-  readonly #followed = new Set<Followed>();
-  readonly #toAttach = new Set<Followed>();
-  readonly #toReport = new Set<Followed>();
-  readonly #toDetach = new Set<Followed>();
-  readonly #toRetry = new Set<Followed>();
+  readonly #followed = new Set<FollowerReplica>();
+  readonly #toAttach = new Set<FollowerReplica>();
+  readonly #toReport = new Set<FollowerReplica>();
+  readonly #toDetach = new Set<FollowerReplica>();
+  readonly #toRetry = new Set<FollowerReplica>();
   #stream: ReceiverStream | null = null;
   #endpoint: Endpoint | undefined;
   #creditToGrant = 0;
@@ -70,7 +70,7 @@ export class ReplicationReceiver {
   }
 
   /** Attaches the partition, also again after its log was settled. */
-  add(followed: Followed): void {
+  add(followed: FollowerReplica): void {
     this.#followed.add(followed);
     this.#toDetach.delete(followed);
     this.#toAttach.add(followed);
@@ -78,7 +78,7 @@ export class ReplicationReceiver {
     else if (this.#reconnect === null) this.#connectAfter(0);
   }
 
-  remove(followed: Followed): void {
+  remove(followed: FollowerReplica): void {
     if (!this.#followed.delete(followed)) return;
     followed.releaseCredit();
     this.#creditToGrant += followed.takeCredit();
@@ -94,7 +94,7 @@ export class ReplicationReceiver {
   }
 
   /** The log of a partition became durable further. */
-  report(followed: Followed): void {
+  report(followed: FollowerReplica): void {
     if (!this.#followed.has(followed)) return;
     this.#toReport.add(followed);
     this.#creditToGrant += followed.takeCredit();
@@ -221,7 +221,7 @@ export class ReplicationReceiver {
   }
 
   /** True when the push's bytes are in the log now, so that its credit comes back later. */
-  #onPush(followed: Followed, push: ReplicaPush): boolean {
+  #onPush(followed: FollowerReplica, push: ReplicaPush): boolean {
     if (!this.#followed.has(followed) || !followed.isMeant(push)) return false;
     if (followed.isAnswered(push)) {
       const why = followed.onAnswer(push);
@@ -238,7 +238,7 @@ export class ReplicationReceiver {
     return outcome === "kept";
   }
 
-  #retryLater(followed: Followed, why: Failure): void {
+  #retryLater(followed: FollowerReplica, why: Failure): void {
     const { leaderId } = this;
     this.#options.log.debug("attaches again", {
       partition: followed.name,

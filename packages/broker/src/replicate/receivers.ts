@@ -1,20 +1,20 @@
 import type { NodeId } from "@sordini/base";
 import type { BrokerDelta } from "@sordini/metadata";
-import type { Followed } from "../replicas/followed.ts";
+import type { FollowerReplica } from "../replicas/follower-replica.ts";
 import { ReplicationReceiver, type ReplicationReceiverOptions } from "./receiver.ts";
 
 /** The receivers of this broker, one for each leader broker that it follows. */
 export class ReplicationReceivers {
   readonly #options: ReplicationReceiverOptions;
   readonly #receivers = new Map<NodeId, ReplicationReceiver>();
-  readonly #leaders = new Map<Followed, NodeId>();
+  readonly #leaders = new Map<FollowerReplica, NodeId>();
 
   constructor(options: ReplicationReceiverOptions) {
     this.#options = options;
   }
 
   /** Follows the leader that the replica names; attaches anew if it followed already. */
-  follow(followed: Followed): void {
+  follow(followed: FollowerReplica): void {
     const { leader } = followed;
     if (this.#leaders.get(followed) !== leader) this.unfollow(followed);
     this.#leaders.set(followed, leader);
@@ -26,7 +26,7 @@ export class ReplicationReceivers {
     receiver.add(followed);
   }
 
-  unfollow(followed: Followed): void {
+  unfollow(followed: FollowerReplica): void {
     const leader = this.#leaders.get(followed);
     if (leader === undefined) return;
     this.#leaders.delete(followed);
@@ -38,7 +38,7 @@ export class ReplicationReceivers {
   }
 
   /** The replica's log became durable further. */
-  report(followed: Followed): void {
+  report(followed: FollowerReplica): void {
     const leader = this.#leaders.get(followed);
     if (leader !== undefined) this.#receivers.get(leader)?.report(followed);
   }

@@ -12,7 +12,7 @@ import {
   pushPartitionBytesMax,
   pushPartitionCountMax,
 } from "../limits.ts";
-import { type Led, ledOf } from "../replicas/led.ts";
+import { type LeaderReplica, ledOf } from "../replicas/leader-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import {
   pushSizeBytes,
@@ -125,7 +125,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
   // What partitions tell.
 
   /** This broker leads the partition from now on, or in another epoch. */
-  begun({ ref, followers }: Led): void {
+  begun({ ref, followers }: LeaderReplica): void {
     const asked = this.#early.get(keyOf(ref));
     if (asked === undefined) return;
     this.#attach(followers, asked);

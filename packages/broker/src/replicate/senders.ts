@@ -18,7 +18,7 @@ import {
   waitingPositionsPerFollowerMax,
 } from "../limits.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import type { Led } from "../replicas/led.ts";
+import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import { notKnown, WaitingFollower } from "./waiting-follower.ts";
 
@@ -100,7 +100,7 @@ export class ReplicationSenders {
   }
 
   /** This broker leads the partition from now on: who asked to follow it too early is answered. */
-  begun(led: Led): void {
+  begun(led: LeaderReplica): void {
     for (const sender of this.#senders.values()) sender.begun(led);
   }
 

@@ -1,5 +1,5 @@
 import { bounded } from "@sordini/base";
-import { anonymous, type Caller } from "@sordini/broker";
+import { anonymousPrincipal, type Caller } from "@sordini/broker";
 import type { Origin } from "@sordini/rpc";
 
 /** Says who asks, in the core's terms. */
@@ -11,7 +11,7 @@ export function callersBy(listener: string): CallerOf {
     address: origin.getPeer(),
     listener,
     clientId: clientIdOf(origin),
-    principal: anonymous,
+    principal: anonymousPrincipal,
   });
 }
 

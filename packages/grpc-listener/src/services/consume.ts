@@ -125,7 +125,7 @@ export class ConsumeSession {
 
   #push(cursor: FetchCursor<Assigned>, results: readonly CursorResult<Assigned>[]): void {
     let bytes = 0;
-    const partitions = results.map(({ asked, result }) => {
+    const partitions = results.map(({ requested: asked, result }) => {
       if ("error" in result) return toFailed(asked, this.#failed(result));
       bytes += result.sizeBytes;
       return toConsumed(asked, result);
@@ -157,7 +157,7 @@ function whyNotAnother(cursor: FetchCursor<Assigned>): string | null {
   if (cursor.size >= consumePartitionsMax) {
     return `a consume stream holds at most ${consumePartitionsMax} partitions`;
   }
-  if (cursor.hasRoom) return null;
+  if (cursor.hasCapacity) return null;
   return "this broker's readers hold as many partitions as they may; read fewer on this connection";
 }
 

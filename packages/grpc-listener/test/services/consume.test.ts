@@ -64,11 +64,11 @@ class Reader {
     let asked: FetchPartition | null = null;
     const bounds = { highWatermark: 9, lastStable: 9, logStart: 0 };
     const result = { ...bounds, runs: [], sizeBytes, nextOffset: 1 };
-    const answer = (): CursorResult<FetchPartition>[] => [{ asked: asked as never, result }];
+    const answer = (): CursorResult<FetchPartition>[] => [{ requested: asked as never, result }];
     const hasRoom = () => this.hasRoom;
     return {
       size: 1,
-      get hasRoom() {
+      get hasCapacity() {
         return hasRoom();
       },
       assign: (partition) => (asked = partition),

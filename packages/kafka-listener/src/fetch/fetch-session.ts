@@ -120,7 +120,7 @@ export class FetchSession {
     if (this.size > fetchSessionPartitionsMax) return false;
     this.#unknown = [];
     for (const cached of [...this.#stale].sort((a, b) => a.rank - b.rank)) {
-      if (this.#cursor?.hasRoom !== true) return false;
+      if (this.#cursor?.hasCapacity !== true) return false;
       this.#assign(cached, this.#cursor);
     }
     // Kafka lists unknown topic ids before unknown partitions.
@@ -146,7 +146,7 @@ export class FetchSession {
     return new Promise((resolve) => {
       this.#complete = resolve;
       cursor.next({ ...round, includesEmpty: true }, (read) => {
-        const results = new Map(read.map(({ asked, result }) => [asked.cached, result]));
+        const results = new Map(read.map(({ requested: asked, result }) => [asked.cached, result]));
         const known = this.#isIncremental ? this.#changed(results) : this.#all(results, cursor);
         this.#isIncremental = true;
         this.#completeRead([...known, ...this.#unknown]);

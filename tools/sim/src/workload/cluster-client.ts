@@ -1,5 +1,10 @@
 import { isFailure, type Failure, type Millis, type NodeId, type TopicId } from "@sordini/base";
-import { anonymous, type Broker, type Caller, type TopicDescription } from "@sordini/broker";
+import {
+  anonymousPrincipal,
+  type Broker,
+  type Caller,
+  type TopicDescription,
+} from "@sordini/broker";
 import { type Command, partitionOf, type ReplyTo } from "@sordini/metadata";
 import { Chance } from "../chance.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
@@ -30,7 +35,7 @@ interface Asked {
 
 /** A caller as the core knows it, with a name in place of an address. */
 export function callerNamed(address: string): Caller {
-  return { address, listener: listenerName, clientId: "simulated", principal: anonymous };
+  return { address, listener: listenerName, clientId: "simulated", principal: anonymousPrincipal };
 }
 
 /**

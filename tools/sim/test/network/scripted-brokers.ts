@@ -152,29 +152,29 @@ export class ScriptedBrokers {
   }
 
   #produce(brokerId: number, { partitions }: ProduceRequest, done: ProduceDone): void {
-    const results = partitions.map((asked) => this.#append(brokerId, asked));
+    const results = partitions.map((requested) => this.#append(brokerId, requested));
     this.#changed();
     if (!this.onProduced(brokerId)) return;
     for (const [index, result] of results.entries()) done(index, result);
   }
 
-  #append(brokerId: number, asked: ProducePartition): ProduceSuccess | PartitionFailure {
-    const log = this.#led(brokerId, asked);
+  #append(brokerId: number, requested: ProducePartition): ProduceSuccess | PartitionFailure {
+    const log = this.#led(brokerId, requested);
     if ("error" in log) return log;
-    return { baseOffset: log.append(asked.batches), logStart: 0, appendTimeMs: -1 };
+    return { baseOffset: log.append(requested.batches), logStart: 0, appendTimeMs: -1 };
   }
 
   #openCursor<P extends FetchPartition>(brokerId: number): FetchCursor<P> {
-    const places = new Map<number, { readonly asked: P; offset: number }>();
+    const places = new Map<number, { readonly requested: P; offset: number }>();
     let end = (): void => {};
     const look = (): CursorResult<P>[] =>
       [...places.values()].flatMap((place) => {
-        const { asked, offset } = place;
-        const result = this.#read(brokerId, { ...asked, offset });
-        if ("error" in result) places.delete(asked.partition);
+        const { requested, offset } = place;
+        const result = this.#read(brokerId, { ...requested, offset });
+        if ("error" in result) places.delete(requested.partition);
         else if (result.sizeBytes === 0) return [];
         else place.offset = result.nextOffset;
-        return [{ asked, result }];
+        return [{ requested, result }];
       });
     const next = ({ maxWaitMs }: FetchRound, done: (results: CursorResult<P>[]) => void): void => {
       for (const { offset } of places.values()) this.fetches.push({ brokerId, offset });
@@ -199,26 +199,26 @@ export class ScriptedBrokers {
       get size() {
         return places.size;
       },
-      hasRoom: true,
-      assign: (asked) => {
-        places.set(asked.partition, { asked, offset: asked.offset });
+      hasCapacity: true,
+      assign: (requested) => {
+        places.set(requested.partition, { requested, offset: requested.offset });
         this.network.time.soon(() => this.#changed());
       },
       forget: ({ partition }) => void places.delete(partition),
-      standing: (asked) => this.#read(brokerId, asked),
+      standing: (requested) => this.#read(brokerId, requested),
       next,
       sent: () => {},
       close: () => end(),
     };
   }
 
-  #read(brokerId: number, asked: FetchPartition): FetchResponse[number] {
-    const log = this.#led(brokerId, asked);
+  #read(brokerId: number, requested: FetchPartition): FetchResponse[number] {
+    const log = this.#led(brokerId, requested);
     if ("error" in log) return log;
-    const batch = log.batches.find(({ nextOffset }) => nextOffset > asked.offset);
+    const batch = log.batches.find(({ nextOffset }) => nextOffset > requested.offset);
     const place = { highWatermark: log.logEnd, lastStable: log.logEnd, logStart: 0 };
     if (batch === undefined) {
-      return { ...place, runs: [], sizeBytes: 0, nextOffset: asked.offset };
+      return { ...place, runs: [], sizeBytes: 0, nextOffset: requested.offset };
     }
     const { bytes, nextOffset } = batch;
     return { ...place, runs: [bytes], sizeBytes: bytes.length, nextOffset };

@@ -1,4 +1,4 @@
-import { anonymous, type Broker } from "@sordini/broker";
+import { anonymousPrincipal, type Broker } from "@sordini/broker";
 import {
   brokerAdminHandlers,
   clientHandlers,
@@ -30,7 +30,7 @@ import { lastingTopic } from "../../src/workload/topics.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
 import { wildMs, wildRecords } from "./wild-batches.ts";
 
-interface Led {
+interface LeaderReplica {
   append(bytes: Uint8Array, batches: readonly LocatedBatch[]): void;
 }
 type Partition = Broker["replicas"] extends Iterable<infer Each> ? Each : never;
@@ -67,7 +67,7 @@ const caller = {
   address: "10.0.0.1:1",
   listener: listenerName,
   clientId: "",
-  principal: anonymous,
+  principal: anonymousPrincipal,
 };
 const call = { caller, timeoutMs: 1_000 };
 const origin = { getPeer: () => caller.address, metadata: { get: () => [] } };
@@ -349,7 +349,7 @@ function replicaOn(node = -1): Partition | undefined {
 /** Past the checks of today, which would refuse most of it. */
 function append(partition: Partition | undefined, batch: Uint8Array): void {
   if (partition?.replica.role !== "leader") return;
-  const { role: led } = partition as unknown as { readonly role: Led };
+  const { role: led } = partition as unknown as { readonly role: LeaderReplica };
   led.append(batch, [{ position: 0, header: readBatchHeader(batch, 0) }]);
 }
 

@@ -1,5 +1,5 @@
 import type { Timers } from "@sordini/base";
-import { anonymous } from "@sordini/broker";
+import { anonymousPrincipal } from "@sordini/broker";
 import {
   clientHandlers,
   controllerHandlers,
@@ -262,7 +262,12 @@ describe("whatever arrives on a stream ends no node", () => {
 });
 
 test("whatever members of groups say, one thing after the other, ends no node", async () => {
-  const caller = { address: "nobody", listener: listenerName, clientId: "", principal: anonymous };
+  const caller = {
+    address: "nobody",
+    listener: listenerName,
+    clientId: "",
+    principal: anonymousPrincipal,
+  };
   const asked = small.cluster.brokerAt(1)?.groups.coordinatorOf("g", { caller, timeoutMs: 2_000 });
   await small.pass(2_000);
   const node = small.cluster.node((await asked) as number);

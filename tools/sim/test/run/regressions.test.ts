@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parseRegressions } from "./regressions.ts";
 
-const root = join(import.meta.dirname, "../../..");
+const root = join(import.meta.dirname, "../../../..");
 const file = join(import.meta.dirname, "../../regressions.json");
 const sound = { seed: 1, invariant: "I8", found: "It was wrong.", test: "it is right" };
 

@@ -6,7 +6,7 @@ export default {
   breaks: ["I50"],
   edits: [
     {
-      file: "packages/broker/src/replicas/led.ts",
+      file: "packages/broker/src/replicas/leader-replica.ts",
       fragment: "this.#state.replicas.length === 1;",
       replacement: "false;",
     },

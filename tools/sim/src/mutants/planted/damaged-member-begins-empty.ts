@@ -6,7 +6,7 @@ export default {
   breaks: ["I16", "B41"],
   edits: [
     {
-      file: "packages/broker/src/upkeep/partition-manager.ts",
+      file: "packages/broker/src/maintenance/partition-manager.ts",
       fragment: "if (isMember || partition.attachedEpoch === leaderEpoch) {",
       replacement: "if (leaderEpoch < 0) {",
     },

@@ -6,7 +6,7 @@ export default {
   breaks: ["I15"],
   edits: [
     {
-      file: "packages/broker/src/replicas/followed.ts",
+      file: "packages/broker/src/replicas/follower-replica.ts",
       fragment: "this.isReplicating && offset <= this.highWatermark && !isAtLeader",
       replacement: "offset >= 0 || isAtLeader",
     },

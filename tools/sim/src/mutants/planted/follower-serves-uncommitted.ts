@@ -1,6 +1,6 @@
 import type { Mutant } from "../mutant.ts";
 
-const file = "packages/broker/src/replicas/followed.ts";
+const file = "packages/broker/src/replicas/follower-replica.ts";
 
 export default {
   name: "follower-serves-uncommitted",

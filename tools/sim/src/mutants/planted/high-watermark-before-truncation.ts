@@ -13,7 +13,7 @@ export default {
         "      this.#answers.push({ ...answer, highWatermark });\n    }",
     },
     {
-      file: "packages/broker/src/replicas/followed.ts",
+      file: "packages/broker/src/replicas/follower-replica.ts",
       fragment: "const answer = attachAnswerOf(push);",
       replacement:
         "const answer = attachAnswerOf(push);\n    " +

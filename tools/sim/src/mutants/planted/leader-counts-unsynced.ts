@@ -6,7 +6,7 @@ export default {
   breaks: ["I16", "I17"],
   edits: [
     {
-      file: "packages/broker/src/replicas/led.ts",
+      file: "packages/broker/src/replicas/leader-replica.ts",
       fragment: "leaderDurable(this.#state, log.durableEnd)",
       replacement: "leaderDurable(this.#state, log.writtenEnd)",
     },

@@ -11,7 +11,7 @@ export default {
       file: "packages/broker/src/replicas/take-role.ts",
       fragment: "const before = ledOf(partition);",
       replacement:
-        "const kept = partition as unknown as { led?: Led };\n      " +
+        "const kept = partition as unknown as { led?: LeaderReplica };\n      " +
         "const before = kept.led ?? null;",
     },
     {
@@ -20,12 +20,12 @@ export default {
       replacement: "kept.led = led;\n      if (partition.role !== led) partition.take(led, why);",
     },
     {
-      file: "packages/broker/src/replicas/led.ts",
+      file: "packages/broker/src/replicas/leader-replica.ts",
       fragment: "this.#state = state;\n    this.followers.drop(why);",
       replacement: "this.#isOver = false;\n    this.#state = state;\n    this.followers.drop(why);",
     },
     {
-      file: "packages/broker/src/replicas/led.ts",
+      file: "packages/broker/src/replicas/leader-replica.ts",
       fragment: "this.#isOver = true;\n    this.stopAppends(why);",
       replacement: "this.#isOver = true;\n    this.followers.drop(why);",
     },

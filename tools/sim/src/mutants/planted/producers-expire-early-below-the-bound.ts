@@ -6,7 +6,7 @@ export default {
   breaks: ["I27", "I30"],
   edits: [
     {
-      file: "packages/broker/src/upkeep/retention-keeper.ts",
+      file: "packages/broker/src/maintenance/retention-manager.ts",
       fragment: '"producer.id.expiration.ms"',
       replacement: '"sordini.producer.id.early.expiration.ms"',
     },

@@ -15,7 +15,7 @@ export default {
       replacement: "return message.attachId === follower.attachId;",
     },
     {
-      file: "packages/broker/src/replicas/followed.ts",
+      file: "packages/broker/src/replicas/follower-replica.ts",
       fragment: "leaderEpoch === this.#state.leaderEpoch && attachId",
       replacement: "attachId",
     },

@@ -6,7 +6,7 @@ export default {
   breaks: ["L10", "B40"],
   edits: [
     {
-      file: "packages/broker/src/upkeep/partition-manager.ts",
+      file: "packages/broker/src/maintenance/partition-manager.ts",
       fragment: "perTurnMax: partitionsPerTurnMax,\n      work: (ref) => this.#follow(ref),",
       replacement: "perTurnMax: Number.MAX_SAFE_INTEGER,\n      work: (ref) => this.#follow(ref),",
     },

@@ -8,7 +8,7 @@ import {
   isrTickMsMax,
   partitionLooksPerTurnMax,
 } from "../limits.ts";
-import type { Led } from "../replicas/led.ts";
+import type { LeaderReplica } from "../replicas/leader-replica.ts";
 
 export interface IsrKeeperOptions {
   readonly nodeId: NodeId;
@@ -36,9 +36,9 @@ interface Proposed {
  * (packages/replication); what a commit means for it comes with the metadata log, not with the
  * answer.
  */
-export class IsrKeeper {
+export class IsrManager {
   readonly #options: IsrKeeperOptions;
-  readonly #watched = new Set<Led>();
+  readonly #watched = new Set<LeaderReplica>();
   #gathered: Proposed[] = [];
   #isTicking = false;
   #stopped = false;
@@ -53,7 +53,7 @@ export class IsrKeeper {
   }
 
   /** Looks at the partition with each tick until all its followers are in sync and have all. */
-  watch(led: Led): void {
+  watch(led: LeaderReplica): void {
     this.#watched.add(led);
     this.#startTicking();
   }
@@ -70,7 +70,7 @@ export class IsrKeeper {
   }
 
   /** In turns: after a node has died, every leader has a follower that lags. */
-  #look(left: Iterator<Led, void>): void {
+  #look(left: Iterator<LeaderReplica, void>): void {
     for (let i = 0; i < partitionLooksPerTurnMax; i++) {
       const next = left.next();
       if (next.done === true) {

@@ -33,7 +33,7 @@ interface Candidate {
  * Cleans the logs of compacted topics, the dirtiest first, one at a time: so one map of keys is all
  * the memory that it takes. Each replica is cleaned by its own broker, and what they leave differs.
  */
-export class CleanerKeeper {
+export class LogCleaner {
   readonly #options: CleanerKeeperOptions;
   readonly #pace: Pace;
   readonly #tombstones: TombstoneScheduler;

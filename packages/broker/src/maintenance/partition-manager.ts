@@ -30,16 +30,16 @@ import {
   type RoleChange,
 } from "@sordini/replication";
 import { type LogId, type PartitionLog, storageErrorOr } from "@sordini/storage";
-import type { IsrKeeper } from "../replicate/isr-keeper.ts";
+import type { IsrManager } from "../replicate/isr-manager.ts";
 import type { ReplicationReceivers } from "../replicate/receivers.ts";
 import type { ReplicationSenders } from "../replicate/senders.ts";
 import { logRetryMsMax, partitionsPerTurnMax } from "../limits.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { outOfService } from "../replicas/out-of-service.ts";
-import { followedOf } from "../replicas/followed.ts";
+import { followedOf } from "../replicas/follower-replica.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
-import { ledOf } from "../replicas/led.ts";
+import { ledOf } from "../replicas/leader-replica.ts";
 import { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import { logConfigOf, type ReplicaLogs } from "./replica-logs.ts";
@@ -57,7 +57,7 @@ export interface PartitionManagerOptions {
   readonly logs: ReplicaLogs;
   readonly receivers: ReplicationReceivers;
   readonly senders: ReplicationSenders;
-  readonly isr: Pick<IsrKeeper, "propose">;
+  readonly isr: Pick<IsrManager, "propose">;
   readonly hosts: ReplicaHosts;
   readonly waits: Pick<LeaderWaits, "onReplicaChanged" | "onMetadata">;
   readonly clock: Clock;

@@ -55,10 +55,10 @@ export interface LedHost {
   readonly wheel: DeadlineWheel;
   readonly produceBudget: CallerBudget;
   /** It leads from now on, or again in a later epoch. Whoever stands on leaderships begins here. */
-  onBegun(led: Led): void;
+  onBegun(led: LeaderReplica): void;
   /** A follower may lag from now on: look at it with the next tick. */
-  watchIsr(led: Led): void;
-  propose(led: Led, proposal: IsrProposal): void;
+  watchIsr(led: LeaderReplica): void;
+  propose(led: LeaderReplica, proposal: IsrProposal): void;
 }
 
 /** Somebody waits until records are deleted on every replica that may lead. */
@@ -73,7 +73,7 @@ export interface DeletionUnderWay {
  * replica leads, however often it is elected again meanwhile. Whatever advances log or state comes
  * through here, so that nobody who waits misses it.
  */
-export class Led implements Role, Leadership, Readable {
+export class LeaderReplica implements Role, Leadership, Readable {
   readonly #partition: Partition;
   readonly #log: PartitionLog;
   readonly #producers: ProducerStateManager;
@@ -393,6 +393,6 @@ export class Led implements Role, Leadership, Readable {
 }
 
 /** Null: the replica does something else. */
-export function ledOf(partition: Partition | undefined): Led | null {
-  return partition?.role instanceof Led ? partition.role : null;
+export function ledOf(partition: Partition | undefined): LeaderReplica | null {
+  return partition?.role instanceof LeaderReplica ? partition.role : null;
 }

@@ -2,8 +2,8 @@ import type { Clock, LogSink, Millis, Offset } from "@sordini/base";
 import { laggingCleaners } from "@sordini/replication";
 import type { DirtyPart, PartitionLog, TombstoneSummary } from "@sordini/storage";
 import { tombstoneScanDelayMsMax } from "../limits.ts";
-import { followedOf } from "../replicas/followed.ts";
-import { type Led, ledOf } from "../replicas/led.ts";
+import { followedOf } from "../replicas/follower-replica.ts";
+import { type LeaderReplica, ledOf } from "../replicas/leader-replica.ts";
 import type { Partition } from "../replicas/partition.ts";
 
 export interface TombstoneSchedulerOptions {
@@ -92,7 +92,7 @@ export class TombstoneScheduler {
 
   /** Logs the replicas that delay tombstone removal. A connected one first gets time to clean. */
   #logLag(
-    leader: Led,
+    leader: LeaderReplica,
     of: { readonly partition: Partition; readonly state: LogState; readonly retentionMs: Millis },
   ): void {
     const { partition, state, retentionMs } = of;

@@ -48,10 +48,10 @@ export interface FollowedHost {
   readonly crc32c: Crc32c;
   readonly log: LogSink;
   /** Attaches it to the leader that it names now, again if it was attached. */
-  follow(followed: Followed): void;
-  unfollow(followed: Followed): void;
+  follow(followed: FollowerReplica): void;
+  unfollow(followed: FollowerReplica): void;
   /** Its log is durable further, or starts later: tell the leader. */
-  report(followed: Followed): void;
+  report(followed: FollowerReplica): void;
 }
 
 /**
@@ -66,7 +66,7 @@ export type PushOutcome = "kept" | "done" | "reattach" | Failure;
  * with pushes from there on, or says where the two logs part, and then the log is cut before
  * anything else (I20). The stream itself is replicate/receiver.ts.
  */
-export class Followed implements Role, Readable {
+export class FollowerReplica implements Role, Readable {
   readonly #partition: Partition;
   readonly #log: PartitionLog;
   readonly #producers: ProducerStateManager;
@@ -403,6 +403,6 @@ export class Followed implements Role, Readable {
 type Cut = Extract<FollowerAction, { readonly kind: "truncate" | "restart" }>;
 
 /** Null: the replica does something else. */
-export function followedOf(partition: Partition | undefined): Followed | null {
-  return partition?.role instanceof Followed ? partition.role : null;
+export function followedOf(partition: Partition | undefined): FollowerReplica | null {
+  return partition?.role instanceof FollowerReplica ? partition.role : null;
 }

@@ -18,7 +18,7 @@ export interface RetentionKeeperOptions {
 /**
  * Periodically applies retention to every log, one after the other, and expires its idle producers.
  */
-export class RetentionKeeper {
+export class RetentionManager {
   readonly #options: RetentionKeeperOptions;
   #timer: Timer | undefined;
   #stopped = false;

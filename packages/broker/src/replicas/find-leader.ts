@@ -3,7 +3,7 @@ import type { PartitionRef } from "@sordini/metadata";
 import { type Leader, leaderFor } from "@sordini/replication";
 import type { PartitionFailure } from "../api.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import { type Led, ledOf } from "./led.ts";
+import { type LeaderReplica, ledOf } from "./leader-replica.ts";
 import type { PartitionTable } from "./partition-table.ts";
 
 /** A partition as a client means it: -1 for an epoch that it does not know. */
@@ -24,7 +24,7 @@ export interface Whereabouts {
 export function findLed(
   { partitions, view }: Whereabouts,
   asked: AskedPartition,
-): Led | PartitionFailure {
+): LeaderReplica | PartitionFailure {
   const partition = partitions.get(asked);
   if (partition === undefined || partition.log === null) {
     return partition?.trouble ?? view.whyNotHere(asked);
