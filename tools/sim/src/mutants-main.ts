@@ -2,7 +2,7 @@
 // mutants/options.ts for what it takes.
 
 import { mutants } from "./mutants/all.ts";
-import { hunt } from "./mutants/hunt.ts";
+import { hunt } from "./mutants/search.ts";
 import { readLastSeeds, rememberSeed } from "./mutants/last-seeds.ts";
 import type { Mutant } from "./mutants/mutant.ts";
 import { UsageError } from "./cli/flags.ts";

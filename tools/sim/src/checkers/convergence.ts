@@ -9,7 +9,7 @@ import type { PartitionLog } from "@sordini/storage";
 import { type ClusterView, InvariantViolation } from "./cluster-view.ts";
 import { isSameImage } from "./image-text.ts";
 import { imageOf } from "./raft/broker-images.ts";
-import { firstDifference } from "./replication/partition-ghost.ts";
+import { firstDifference } from "./replication/partition-model.ts";
 
 // What must hold once the faults are over and the cluster has had its time: everything that runs
 // agrees. Partitions of which no in-sync replica runs are left out: unavailable, but not wrong.

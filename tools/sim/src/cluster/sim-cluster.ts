@@ -29,7 +29,7 @@ import type {
   StateChecker,
 } from "../checkers/cluster-view.ts";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
-import type { Door, Doors } from "../network/doors.ts";
+import type { Door, Doors } from "../network/listeners.ts";
 import { Network } from "../network/network.ts";
 import { SimProcess } from "../world/sim-process.ts";
 import type { World } from "../world/world.ts";

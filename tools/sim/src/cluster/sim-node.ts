@@ -26,7 +26,7 @@ import {
 } from "@sordini/storage";
 import { Chance } from "../chance.ts";
 import type { NodeView } from "../checkers/cluster-view.ts";
-import type { Doors } from "../network/doors.ts";
+import type { Doors } from "../network/listeners.ts";
 import type { KafkaEndpoint } from "../network/kafka-socket.ts";
 import type { Farewell, Network } from "../network/network.ts";
 import { NodePeers } from "../network/node-peers.ts";

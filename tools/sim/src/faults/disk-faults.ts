@@ -5,7 +5,7 @@ import type { SimNode } from "../cluster/sim-node.ts";
 import type { Fault } from "./fault.ts";
 import type { Nemesis } from "./nemesis.ts";
 import { losePower } from "./process-faults.ts";
-import { liveRot, rot, silentRot, slowJobAndRot } from "./rot.ts";
+import { liveRot, rot, silentRot, slowJobAndRot } from "./bit-rot.ts";
 
 /** F12: the next operation of a kind fails; what ails the disk may soon take the machine too. */
 const deviceError: Fault = {

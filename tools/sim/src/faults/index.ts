@@ -7,7 +7,7 @@ import { networkFaults } from "./network-faults.ts";
 import { otherFaults } from "./other-faults.ts";
 import { processFaults } from "./process-faults.ts";
 import { quorumFaults } from "./quorum-faults.ts";
-import { strangerFaults } from "./stranger-faults.ts";
+import { strangerFaults } from "./forgery-faults.ts";
 
 export const faults: readonly Fault[] = [
   ...processFaults,

@@ -5,7 +5,7 @@ import type { Chance } from "../chance.ts";
 import type { ReignListener, SimCluster } from "../cluster/sim-cluster.ts";
 import type { SimNode } from "../cluster/sim-node.ts";
 import type { Topics } from "../workload/topics.ts";
-import { DamageBudget } from "./damage-budget.ts";
+import { DamageBudget } from "./corruption-budget.ts";
 
 /** How long a machine stays down, mostly. */
 const downMs = [0, 5, 50, 300, 1_500];

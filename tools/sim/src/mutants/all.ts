@@ -1,38 +1,38 @@
 import type { Mutant } from "./mutant.ts";
 import acksAllAnsweredWhenWritten from "./planted/acks-all-answered-when-written.ts";
 import acksOneAnsweredBeforeVisible from "./planted/acks-one-answered-before-visible.ts";
-import appendTimeIsTheProducers from "./planted/append-time-is-the-producers.ts";
+import logAppendTimeIgnored from "./planted/log-append-time-ignored.ts";
 import checkpointOfUnsyncedSegments from "./planted/checkpoint-of-unsynced-segments.ts";
 import checkpointRenameNotSynced from "./planted/checkpoint-rename-not-synced.ts";
 import cleanedSegmentNotSynced from "./planted/cleaned-segment-not-synced.ts";
-import cleanerDiscardsWhatIsInDoubt from "./planted/cleaner-discards-what-is-in-doubt.ts";
+import cleanerDeletesJournaledSegment from "./planted/cleaner-deletes-journaled-segment.ts";
 import cleanerPassesTheHighWatermark from "./planted/cleaner-passes-the-high-watermark.ts";
-import cleanerReadsWhatItRemoved from "./planted/cleaner-reads-what-it-removed.ts";
+import cleanerReadsStaleCache from "./planted/cleaner-reads-stale-cache.ts";
 import cleanerSwapsWithoutTheJournal from "./planted/cleaner-swaps-without-the-journal.ts";
 import compressionTypeIgnored from "./planted/compression-type-ignored.ts";
-import consumerGivesOutStaleBatches from "./planted/consumer-gives-out-stale-batches.ts";
+import consumerReturnsStaleBatches from "./planted/consumer-returns-stale-batches.ts";
 import consumerKeepsOldOffset from "./planted/consumer-keeps-old-offset.ts";
-import controllerDeniesWhatIsInDoubt from "./planted/controller-denies-what-is-in-doubt.ts";
-import controllerFencesNobody from "./planted/controller-fences-nobody.ts";
+import controllerRejectsUndecidedCommand from "./planted/controller-rejects-undecided-command.ts";
+import controllerNeverFences from "./planted/controller-never-fences.ts";
 import controllerKeepsBrokerEpoch from "./planted/controller-keeps-broker-epoch.ts";
 import controllerLeadsBeforeReplay from "./planted/controller-leads-before-replay.ts";
 import controllerProposesUnreadable from "./planted/controller-proposes-unreadable.ts";
 import controllerPublishesUncommitted from "./planted/controller-publishes-uncommitted.ts";
 import controllerRepliesBeforeCommit from "./planted/controller-replies-before-commit.ts";
-import damagedLogCountsOn from "./planted/damaged-log-counts-on.ts";
-import damagedMemberBeginsEmpty from "./planted/damaged-member-begins-empty.ts";
+import corruptLogProgressKept from "./planted/corrupt-log-progress-kept.ts";
+import corruptIsrMemberRestartsEmpty from "./planted/corrupt-isr-member-restarts-empty.ts";
 import definiteErrorAfterAppend from "./planted/definite-error-after-append.ts";
 import deletionAboveHighWatermark from "./planted/deletion-above-high-watermark.ts";
-import deletionToldTooEarly from "./planted/deletion-told-too-early.ts";
+import deletionAcknowledgedTooEarly from "./planted/deletion-acknowledged-too-early.ts";
 import divergenceIgnoresEpoch from "./planted/divergence-ignores-epoch.ts";
 import epochHistoryNotSynced from "./planted/epoch-history-not-synced.ts";
 import fetchAboveHighWatermark from "./planted/fetch-above-high-watermark.ts";
 import followerAcksUnsynced from "./planted/follower-acks-unsynced.ts";
-import followerDeniesWhatItLacks from "./planted/follower-denies-what-it-lacks.ts";
+import laggingFollowerReportsOutOfRange from "./planted/lagging-follower-reports-out-of-range.ts";
 import followerServesUncommitted from "./planted/follower-serves-uncommitted.ts";
-import forgedEpochBelieved from "./planted/forged-epoch-believed.ts";
-import forgedLeaderBelieved from "./planted/forged-leader-believed.ts";
-import fullDiskGoesOn from "./planted/full-disk-goes-on.ts";
+import forgedBrokerEpochAccepted from "./planted/forged-broker-epoch-accepted.ts";
+import forgedIsrChangeAccepted from "./planted/forged-isr-change-accepted.ts";
+import fullDiskIgnored from "./planted/full-disk-ignored.ts";
 import groupAppendsUnderMinIsr from "./planted/group-appends-under-min-isr.ts";
 import groupCommitAnsweredTooEarly from "./planted/group-commit-answered-too-early.ts";
 import groupDeletedOffsetStays from "./planted/group-deleted-offset-stays.ts";
@@ -43,7 +43,7 @@ import groupHandsOverBeforeRevocation from "./planted/group-hands-over-before-re
 import groupLiveOffsetsExpire from "./planted/group-live-offsets-expire.ts";
 import groupLoadEndsTooEarly from "./planted/group-load-ends-too-early.ts";
 import groupNonMemberCommits from "./planted/group-non-member-commits.ts";
-import groupRebalanceWaitsForNobody from "./planted/group-rebalance-waits-for-nobody.ts";
+import groupRebalanceDoesNotWait from "./planted/group-rebalance-does-not-wait.ts";
 import groupSessionConfigIgnored from "./planted/group-session-config-ignored.ts";
 import groupSessionNotRenewed from "./planted/group-session-not-renewed.ts";
 import groupStaleEpochAccepted from "./planted/group-stale-epoch-accepted.ts";
@@ -51,9 +51,9 @@ import groupStaleGenerationAccepted from "./planted/group-stale-generation-accep
 import groupStaticMemberNotFenced from "./planted/group-static-member-not-fenced.ts";
 import groupSubscribedOffsetDeleted from "./planted/group-subscribed-offset-deleted.ts";
 import groupTakeoverEndsSessions from "./planted/group-takeover-ends-sessions.ts";
-import groupWaitsForEver from "./planted/group-waits-for-ever.ts";
-import halvedBatchOvertaken from "./planted/halved-batch-overtaken.ts";
-import heartbeatAsksEveryLog from "./planted/heartbeat-asks-every-log.ts";
+import groupTimerNeverFires from "./planted/group-timer-never-fires.ts";
+import splitBatchOvertaken from "./planted/split-batch-overtaken.ts";
+import heartbeatScansEveryLog from "./planted/heartbeat-scans-every-log.ts";
 import highWatermarkBeforeTruncation from "./planted/high-watermark-before-truncation.ts";
 import highWatermarkFromIsr from "./planted/high-watermark-from-isr.ts";
 import isrBrokerEpochIgnored from "./planted/isr-broker-epoch-ignored.ts";
@@ -75,30 +75,30 @@ import leaderRefusesWhileItsLogOpens from "./planted/leader-refuses-while-its-lo
 import leaderTrustsStaleMetadata from "./planted/leader-trusts-stale-metadata.ts";
 import logClosesBeforeItsJobsEnd from "./planted/log-closes-before-its-jobs-end.ts";
 import logStartForgotten from "./planted/log-start-forgotten.ts";
-import logStartToldBeforeDurable from "./planted/log-start-told-before-durable.ts";
+import logStartReportedBeforeDurable from "./planted/log-start-reported-before-durable.ts";
 import memberCommitsPastUnfinished from "./planted/member-commits-past-unfinished.ts";
-import memberCommitsRecordInHand from "./planted/member-commits-record-in-hand.ts";
+import memberCommitsUnprocessedRecord from "./planted/member-commits-unprocessed-record.ts";
 import memberGivesUpBusyPartition from "./planted/member-gives-up-busy-partition.ts";
 import memberIgnoresCommittedOffset from "./planted/member-ignores-committed-offset.ts";
 import minIsrIgnored from "./planted/min-isr-ignored.ts";
 import newLeaderTrustsLogEnd from "./planted/new-leader-trusts-log-end.ts";
-import packedBatchBeyondTheLimit from "./planted/packed-batch-beyond-the-limit.ts";
+import recompressedBatchExceedsLimit from "./planted/recompressed-batch-exceeds-limit.ts";
 import preferredLeaderOutOfSync from "./planted/preferred-leader-out-of-sync.ts";
-import produceBelievesTheHeader from "./planted/produce-believes-the-header.ts";
-import produceOvertakesACheck from "./planted/produce-overtakes-a-check.ts";
+import produceTrustsBatchHeader from "./planted/produce-trusts-batch-header.ts";
+import produceOvertakesValidation from "./planted/produce-overtakes-validation.ts";
 import produceOvertakesAnAdminRequest from "./planted/produce-overtakes-an-admin-request.ts";
 import produceWaitsAcrossLeaderships from "./planted/produce-waits-across-leaderships.ts";
 import producerEpochNotFenced from "./planted/producer-epoch-not-fenced.ts";
 import producerGapNotNoticed from "./planted/producer-gap-not-noticed.ts";
 import producerRetryAnsweredWithLogEnd from "./planted/producer-retry-answered-with-log-end.ts";
-import producerSequenceIsEnough from "./planted/producer-sequence-is-enough.ts";
+import producerDuplicateBySequenceOnly from "./planted/producer-duplicate-by-sequence-only.ts";
 import producerSnapshotAheadOfTheLog from "./planted/producer-snapshot-ahead-of-the-log.ts";
 import producersEvictedAtTheBound from "./planted/producers-evicted-at-the-bound.ts";
 import producersExpireByTimestamp from "./planted/producers-expire-by-timestamp.ts";
 import producersExpireEarlyBelowTheBound from "./planted/producers-expire-early-below-the-bound.ts";
 import producersExpireOnlyOnLeaders from "./planted/producers-expire-only-on-leaders.ts";
-import producersForgottenAtAStart from "./planted/producers-forgotten-at-a-start.ts";
-import producersGoWithDeletedRecords from "./planted/producers-go-with-deleted-records.ts";
+import producersLostOnRestart from "./planted/producers-lost-on-restart.ts";
+import producersLostWithDeletedRecords from "./planted/producers-lost-with-deleted-records.ts";
 import producersKeptAcrossATruncation from "./planted/producers-kept-across-a-truncation.ts";
 import pushOfEarlierEpochAccepted from "./planted/push-of-earlier-epoch-accepted.ts";
 import raftAcksUnsynced from "./planted/raft-acks-unsynced.ts";
@@ -114,34 +114,34 @@ import raftOldAppendTruncates from "./planted/raft-old-append-truncates.ts";
 import raftReadWithoutQuorum from "./planted/raft-read-without-quorum.ts";
 import raftSlotsNotAlternated from "./planted/raft-slots-not-alternated.ts";
 import raftSnapshotBeyondCommit from "./planted/raft-snapshot-beyond-commit.ts";
-import raftStoreDamageForgiven from "./planted/raft-store-damage-forgiven.ts";
+import raftStoreCorruptionIgnored from "./planted/raft-store-corruption-ignored.ts";
 import raftStoreRecreatedWhenLocked from "./planted/raft-store-recreated-when-locked.ts";
 import raftStoreSyncSkipped from "./planted/raft-store-sync-skipped.ts";
 import raftAdvertisedEndpointIgnored from "./planted/raft-advertised-endpoint-ignored.ts";
 import raftEndpointNotUpdated from "./planted/raft-endpoint-not-updated.ts";
-import raftStrangerLeads from "./planted/raft-stranger-leads.ts";
+import raftAcceptsMisaddressedLeader from "./planted/raft-accepts-misaddressed-leader.ts";
 import raftTermLoweredOnTruncation from "./planted/raft-term-lowered-on-truncation.ts";
 import raftTruncationKeepsPendingSyncs from "./planted/raft-truncation-keeps-pending-syncs.ts";
 import raftVoteBeforeSync from "./planted/raft-vote-before-sync.ts";
 import raftVoteIgnoresLength from "./planted/raft-vote-ignores-length.ts";
 import raftVoteNotPersisted from "./planted/raft-vote-not-persisted.ts";
 import raftVotersNotRolledBack from "./planted/raft-voters-not-rolled-back.ts";
-import readPlaceKeptAcrossATruncation from "./planted/read-place-kept-across-a-truncation.ts";
-import recoveryCutsBelowSynced from "./planted/recovery-cuts-below-synced.ts";
+import readPositionKeptAcrossATruncation from "./planted/read-position-kept-across-a-truncation.ts";
+import recoveryTruncatesSyncedRecords from "./planted/recovery-truncates-synced-records.ts";
 import recoveryWritesToReplacedSegments from "./planted/recovery-writes-to-replaced-segments.ts";
 import refusedBatchesOvertaken from "./planted/refused-batches-overtaken.ts";
-import restsNeverReachSegments from "./planted/rests-never-reach-segments.ts";
-import restsNotSynced from "./planted/rests-not-synced.ts";
+import recoveredSegmentsNotSynced from "./planted/recovered-segments-not-synced.ts";
+import rewrittenJournalNotSynced from "./planted/rewritten-journal-not-synced.ts";
 import retentionAboveHighWatermark from "./planted/retention-above-high-watermark.ts";
 import retentionKeepsTooLittle from "./planted/retention-keeps-too-little.ts";
-import retriedRunOvertaken from "./planted/retried-run-overtaken.ts";
-import rolesChangeInOneTurn from "./planted/roles-change-in-one-turn.ts";
-import sdkNumbersAnewAfterALoss from "./planted/sdk-numbers-anew-after-a-loss.ts";
-import sdkNumbersRetriesAnew from "./planted/sdk-numbers-retries-anew.ts";
+import retriedBatchOvertaken from "./planted/retried-batch-overtaken.ts";
+import rolesChangeInOneTick from "./planted/roles-change-in-one-tick.ts";
+import sdkResetsSequenceAfterFailure from "./planted/sdk-resets-sequence-after-failure.ts";
+import sdkRetriesWithNewSequence from "./planted/sdk-retries-with-new-sequence.ts";
 import segmentFileNotSynced from "./planted/segment-file-not-synced.ts";
-import snapshotPlaceInAnotherSegment from "./planted/snapshot-place-in-another-segment.ts";
+import snapshotPositionInWrongSegment from "./planted/snapshot-position-in-wrong-segment.ts";
 import staleLeaderAcknowledges from "./planted/stale-leader-acknowledges.ts";
-import tombstoneDroppedAtOnce from "./planted/tombstone-dropped-at-once.ts";
+import tombstoneDroppedImmediately from "./planted/tombstone-dropped-immediately.ts";
 import tombstoneIgnoresAbsentReplica from "./planted/tombstone-ignores-absent-replica.ts";
 import tombstoneLeavesItsValue from "./planted/tombstone-leaves-its-value.ts";
 import tombstoneRetentionStartsAtAppend from "./planted/tombstone-retention-starts-at-append.ts";
@@ -173,27 +173,27 @@ export const mutants: readonly Mutant[] = [
   raftReadWithoutQuorum,
   raftEntryTermUnchecked,
   raftSnapshotBeyondCommit,
-  raftStrangerLeads,
+  raftAcceptsMisaddressedLeader,
   raftAdvertisedEndpointIgnored,
   raftEndpointNotUpdated,
   raftStoreRecreatedWhenLocked,
   raftStoreSyncSkipped,
   raftSlotsNotAlternated,
-  raftStoreDamageForgiven,
+  raftStoreCorruptionIgnored,
   controllerRepliesBeforeCommit,
   controllerPublishesUncommitted,
-  controllerFencesNobody,
+  controllerNeverFences,
   controllerKeepsBrokerEpoch,
   controllerLeadsBeforeReplay,
-  controllerDeniesWhatIsInDoubt,
+  controllerRejectsUndecidedCommand,
   controllerProposesUnreadable,
   isrBrokerEpochIgnored,
-  forgedEpochBelieved,
-  forgedLeaderBelieved,
+  forgedBrokerEpochAccepted,
+  forgedIsrChangeAccepted,
   uncleanLeaderElected,
   isrFencedBrokerJoins,
   isrChangedWithoutCompare,
-  packedBatchBeyondTheLimit,
+  recompressedBatchExceedsLimit,
   preferredLeaderOutOfSync,
   highWatermarkFromIsr,
   isrShrunkBeforeCommit,
@@ -205,70 +205,70 @@ export const mutants: readonly Mutant[] = [
   isrJoinWithoutCatchingUp,
   isrJoinAtOldHighWatermark,
   isrLostProposalDropped,
-  damagedMemberBeginsEmpty,
-  damagedLogCountsOn,
+  corruptIsrMemberRestartsEmpty,
+  corruptLogProgressKept,
   divergenceIgnoresEpoch,
   newLeaderTrustsLogEnd,
   latestOffsetGoesBack,
   pushOfEarlierEpochAccepted,
-  produceBelievesTheHeader,
-  produceOvertakesACheck,
+  produceTrustsBatchHeader,
+  produceOvertakesValidation,
   produceWaitsAcrossLeaderships,
   producerEpochNotFenced,
   producerGapNotNoticed,
   producerRetryAnsweredWithLogEnd,
-  producerSequenceIsEnough,
+  producerDuplicateBySequenceOnly,
   producerSnapshotAheadOfTheLog,
   producersEvictedAtTheBound,
   producersExpireByTimestamp,
   producersExpireEarlyBelowTheBound,
   producersExpireOnlyOnLeaders,
-  producersForgottenAtAStart,
-  producersGoWithDeletedRecords,
+  producersLostOnRestart,
+  producersLostWithDeletedRecords,
   producersKeptAcrossATruncation,
   leaderCountsUnsynced,
   acksAllAnsweredWhenWritten,
   fetchAboveHighWatermark,
-  followerDeniesWhatItLacks,
+  laggingFollowerReportsOutOfRange,
   followerServesUncommitted,
   latestOffsetUncommitted,
   definiteErrorAfterAppend,
-  heartbeatAsksEveryLog,
-  rolesChangeInOneTurn,
+  heartbeatScansEveryLog,
+  rolesChangeInOneTick,
   journalSyncSkipped,
   journalSyncRetried,
-  fullDiskGoesOn,
+  fullDiskIgnored,
   journalIgnoresSalt,
   journalReleasedEarly,
-  appendTimeIsTheProducers,
+  logAppendTimeIgnored,
   checkpointOfUnsyncedSegments,
   checkpointRenameNotSynced,
   segmentFileNotSynced,
-  snapshotPlaceInAnotherSegment,
+  snapshotPositionInWrongSegment,
   cleanerPassesTheHighWatermark,
   cleanerSwapsWithoutTheJournal,
   cleanedSegmentNotSynced,
-  tombstoneDroppedAtOnce,
+  tombstoneDroppedImmediately,
   tombstoneIgnoresAbsentReplica,
   tombstoneLeavesItsValue,
   tombstoneRetentionStartsAtAppend,
-  cleanerReadsWhatItRemoved,
+  cleanerReadsStaleCache,
   recoveryWritesToReplacedSegments,
-  recoveryCutsBelowSynced,
-  restsNeverReachSegments,
-  restsNotSynced,
+  recoveryTruncatesSyncedRecords,
+  recoveredSegmentsNotSynced,
+  rewrittenJournalNotSynced,
   epochHistoryNotSynced,
   truncationNotClosed,
   logClosesBeforeItsJobsEnd,
   logStartForgotten,
-  logStartToldBeforeDurable,
+  logStartReportedBeforeDurable,
   deletionAboveHighWatermark,
-  deletionToldTooEarly,
+  deletionAcknowledgedTooEarly,
   retentionAboveHighWatermark,
   retentionKeepsTooLittle,
-  retriedRunOvertaken,
-  sdkNumbersAnewAfterALoss,
-  sdkNumbersRetriesAnew,
+  retriedBatchOvertaken,
+  sdkResetsSequenceAfterFailure,
+  sdkRetriesWithNewSequence,
   consumerKeepsOldOffset,
   leaderRefusesWhileItsLogOpens,
   leaderTrustsStaleMetadata,
@@ -277,13 +277,13 @@ export const mutants: readonly Mutant[] = [
   acksOneAnsweredBeforeVisible,
   topicChangeAnsweredBeforeReplay,
   refusedBatchesOvertaken,
-  halvedBatchOvertaken,
+  splitBatchOvertaken,
   memberCommitsPastUnfinished,
-  memberCommitsRecordInHand,
+  memberCommitsUnprocessedRecord,
   memberGivesUpBusyPartition,
   memberIgnoresCommittedOffset,
   compressionTypeIgnored,
-  consumerGivesOutStaleBatches,
+  consumerReturnsStaleBatches,
   groupAppendsUnderMinIsr,
   groupDeletedOffsetStays,
   groupDeletionKeepsOffsets,
@@ -299,10 +299,10 @@ export const mutants: readonly Mutant[] = [
   groupSessionConfigIgnored,
   groupSessionNotRenewed,
   groupGenerationUsedTwice,
-  groupRebalanceWaitsForNobody,
-  groupWaitsForEver,
-  cleanerDiscardsWhatIsInDoubt,
+  groupRebalanceDoesNotWait,
+  groupTimerNeverFires,
+  cleanerDeletesJournaledSegment,
   groupStaticMemberNotFenced,
   groupLiveOffsetsExpire,
-  readPlaceKeptAcrossATruncation,
+  readPositionKeptAcrossATruncation,
 ];

@@ -1,4 +1,4 @@
-import type { Hunted, Quarry } from "./hunt.ts";
+import type { Hunted, Quarry } from "./search.ts";
 
 /** One line on a mutant, while the hunt goes on. */
 export function describeProgress({ mutant, finding, obstacle, seedCount }: Quarry): string {

@@ -1,7 +1,7 @@
 import type { Millis, NodeId } from "@sordini/base";
 import type { SimProcess } from "../world/sim-process.ts";
 import type { Connection } from "./connection.ts";
-import type { Door } from "./doors.ts";
+import type { Door } from "./listeners.ts";
 import type { Network } from "./network.ts";
 
 /**

@@ -1,6 +1,6 @@
 import type { Millis, NodeId } from "@sordini/base";
 import type { SimProcess } from "../world/sim-process.ts";
-import type { Door } from "./doors.ts";
+import type { Door } from "./listeners.ts";
 import type { Farewell, Network } from "./network.ts";
 
 export type Side = "client" | "server";

@@ -2,7 +2,7 @@ import type { Millis, NodeId } from "@sordini/base";
 import { Chance } from "../chance.ts";
 import type { SimProcess } from "../world/sim-process.ts";
 import type { World } from "../world/world.ts";
-import type { Door } from "./doors.ts";
+import type { Door } from "./listeners.ts";
 import { Connection, type ConnectOptions, type Side } from "./connection.ts";
 
 /** How links behave in one world, drawn by seed. */

@@ -31,7 +31,7 @@ import type {
 import type { SimProcess } from "../world/sim-process.ts";
 import { call, type CallResult } from "./call.ts";
 import type { Connection } from "./connection.ts";
-import type { Door, Doors } from "./doors.ts";
+import type { Door, Doors } from "./listeners.ts";
 import type { Network } from "./network.ts";
 
 export interface NodePeersOptions {

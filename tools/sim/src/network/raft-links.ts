@@ -3,7 +3,7 @@ import type { RaftTransport } from "@sordini/controller";
 import type { Peer } from "@sordini/raft";
 import type { SimProcess } from "../world/sim-process.ts";
 import type { Connection } from "./connection.ts";
-import type { Doors } from "./doors.ts";
+import type { Doors } from "./listeners.ts";
 import type { Network } from "./network.ts";
 
 export interface RaftLinksOptions {

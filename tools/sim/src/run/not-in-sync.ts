@@ -2,7 +2,7 @@ import type { NodeId } from "@sordini/base";
 import { partitionsOf, topicsOf } from "@sordini/metadata";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { Nemesis } from "../faults/nemesis.ts";
-import type { Excuses } from "./excuses.ts";
+import type { Excuses } from "./exemptions.ts";
 
 /** Somebody who is not in sync. */
 interface NotInSync {

@@ -5,7 +5,7 @@ import type { TopicAnswer, TopicCall } from "../checkers/metadata/topic-model.ts
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { ClusterClient, type PartitionName } from "./cluster-client.ts";
 import { groupConfigCommand } from "./group-configs.ts";
-import { wildCommand } from "./wild-commands.ts";
+import { wildCommand } from "./fuzzed-commands.ts";
 import { answerOf, TopicHistory, withoutEffect } from "./topic-history.ts";
 
 /** The topic that lives from the start to the end of every run. */

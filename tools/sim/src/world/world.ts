@@ -1,7 +1,7 @@
 import { type Millis, Prng } from "@sordini/base";
 import { type QueuedEvent, EventQueue } from "./event-queue.ts";
 import { RollingHash } from "./rolling-hash.ts";
-import { Turns } from "./turns.ts";
+import { Turns } from "./ticks.ts";
 
 /** A callback of the world to come; `cancel` after it has run does nothing. */
 export interface Scheduled {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Hunted } from "../../src/mutants/hunt.ts";
+import type { Hunted } from "../../src/mutants/search.ts";
 import { describeHunt, describeProgress, huntAsJson } from "../../src/mutants/report.ts";
 import { offByOne } from "./mutants.ts";
 

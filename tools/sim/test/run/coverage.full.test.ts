@@ -31,7 +31,7 @@ describe("the simulated cluster", { timeout: 600_000 }, () => {
   });
 
   test("reports a planted nondeterminism", async () => {
-    const runnerUrl = new URL("./fixtures/unsteady-runner.ts", import.meta.url);
+    const runnerUrl = new URL("./fixtures/nondeterministic-runner.ts", import.meta.url);
     const seeds = { from: 1, to: 4, twice: true, jobs, minutes: null };
     const { violations } = await runMany(seeds, { runnerUrl, onProgress: () => undefined });
     expect(violations.filter(({ invariant }) => invariant === "determinism")).toHaveLength(4);

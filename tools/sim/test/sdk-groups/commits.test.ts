@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { expect, test } from "vitest";
-import { orders, place, scene } from "./scene.ts";
+import { orders, place, scene } from "./fixture.ts";
 
 test(
   "a seek back is committed, though an earlier commit was still waiting",

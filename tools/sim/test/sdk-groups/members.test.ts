@@ -3,7 +3,7 @@ import { Starts } from "@sordini/client/internal";
 import { topicByName } from "@sordini/metadata";
 import { describe, expect, test, vi } from "vitest";
 import { sessionMs } from "../../src/cluster/shape.ts";
-import { orders, place, scene } from "./scene.ts";
+import { orders, place, scene } from "./fixture.ts";
 
 describe("members", () => {
   test(

@@ -1,6 +1,6 @@
 import { json } from "@sordini/client";
 import { describe, expect, test } from "vitest";
-import { type Order, orders, place, scene } from "./scene.ts";
+import { type Order, orders, place, scene } from "./fixture.ts";
 
 const never = new Promise<never>(() => {});
 

@@ -1,6 +1,6 @@
 import { type Index, isSame, type LogId, type Peer, type Term, type Voter } from "@sordini/raft";
 import { type ClusterView, InvariantViolation, type RaftSend } from "../cluster-view.ts";
-import type { RaftRule } from "./controller-look.ts";
+import type { RaftRule } from "./controller-observation.ts";
 import { diskOf, peerName } from "./peer-name.ts";
 
 /**

@@ -2,7 +2,7 @@ import type { Image } from "@sordini/metadata";
 import type { Index } from "@sordini/raft";
 import { InvariantViolation } from "../cluster-view.ts";
 import { isSameImage } from "../image-text.ts";
-import type { ControllerLook, RaftRule } from "./controller-look.ts";
+import type { ControllerLook, RaftRule } from "./controller-observation.ts";
 
 /** Comparing two images costs their size, so of those that entries led to only one in some is. */
 const comparedEvery = 8;

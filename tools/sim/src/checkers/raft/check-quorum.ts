@@ -1,7 +1,7 @@
 import { isSame, quorumSize } from "@sordini/raft";
 import type { Leader, RaftState, Voter } from "@sordini/raft";
 import { type ClusterView, InvariantViolation } from "../cluster-view.ts";
-import type { ControllerLook, RaftRule } from "./controller-look.ts";
+import type { ControllerLook, RaftRule } from "./controller-observation.ts";
 import { peerName } from "./peer-name.ts";
 
 interface Contact {

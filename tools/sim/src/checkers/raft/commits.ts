@@ -2,7 +2,7 @@ import { type Index, isPinned, isSame, quorumSize, type Term, type Voter } from 
 import { type ClusterView, InvariantViolation } from "../cluster-view.ts";
 import type { Acknowledgements } from "./acknowledgements.ts";
 import type { CommittedLog } from "./committed-log.ts";
-import type { ControllerLook, RaftRule } from "./controller-look.ts";
+import type { ControllerLook, RaftRule } from "./controller-observation.ts";
 import { diskOf } from "./peer-name.ts";
 
 /**

@@ -1,6 +1,6 @@
 import { isMember, type Term } from "@sordini/raft";
 import { type ClusterView, InvariantViolation, type RaftSend } from "../cluster-view.ts";
-import type { ControllerLook, RaftRule } from "./controller-look.ts";
+import type { ControllerLook, RaftRule } from "./controller-observation.ts";
 import { diskOf, peerName } from "./peer-name.ts";
 
 /**

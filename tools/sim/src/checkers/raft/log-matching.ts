@@ -1,6 +1,6 @@
 import type { Entry, Term, Voter } from "@sordini/raft";
 import { InvariantViolation } from "../cluster-view.ts";
-import type { ControllerLook, RaftRule } from "./controller-look.ts";
+import type { ControllerLook, RaftRule } from "./controller-observation.ts";
 import { peerName } from "./peer-name.ts";
 
 interface Known {

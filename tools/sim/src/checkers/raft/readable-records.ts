@@ -1,6 +1,6 @@
 import { decodeBatch } from "@sordini/metadata";
 import { InvariantViolation } from "../cluster-view.ts";
-import type { ControllerLook, RaftRule } from "./controller-look.ts";
+import type { ControllerLook, RaftRule } from "./controller-observation.ts";
 
 /**
  * B23: what a leader proposes, every node can read. Nodes pass over the records that version 0.1

@@ -1,7 +1,7 @@
 import type { LogId } from "@sordini/raft";
 import { type ClusterView, InvariantViolation, type RaftSend } from "../cluster-view.ts";
 import type { CommittedLog } from "./committed-log.ts";
-import type { ControllerLook, RaftRule } from "./controller-look.ts";
+import type { ControllerLook, RaftRule } from "./controller-observation.ts";
 import { diskOf, peerName } from "./peer-name.ts";
 
 /**

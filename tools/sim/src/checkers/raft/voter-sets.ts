@@ -1,7 +1,7 @@
 import type { Index, Voter, VotersAt } from "@sordini/raft";
 import { InvariantViolation } from "../cluster-view.ts";
 import type { CommittedLog } from "./committed-log.ts";
-import type { ControllerLook, RaftRule } from "./controller-look.ts";
+import type { ControllerLook, RaftRule } from "./controller-observation.ts";
 import { peerName } from "./peer-name.ts";
 
 /**

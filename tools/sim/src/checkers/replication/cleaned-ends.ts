@@ -1,5 +1,5 @@
 import { InvariantViolation } from "../cluster-view.ts";
-import type { ReplicaLook, ReplicaRule } from "./replica-sight.ts";
+import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
 
 /**
  * I44: no log is compacted beyond what is committed. A record there may yet be truncated, and the

@@ -1,6 +1,6 @@
 import { InvariantViolation } from "../cluster-view.ts";
-import { firstDifference } from "./partition-ghost.ts";
-import type { ReplicaLook, ReplicaRule } from "./replica-sight.ts";
+import { firstDifference } from "./partition-model.ts";
+import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
 
 /**
  * I20: below its high watermark a replica holds what was committed. Compared by epochs, since one

@@ -1,6 +1,6 @@
 import { offsetsTopic } from "@sordini/broker";
 import { InvariantViolation } from "../cluster-view.ts";
-import type { ReplicaFacts, ReplicaLook, ReplicaRule } from "./replica-sight.ts";
+import type { ReplicaFacts, ReplicaLook, ReplicaRule } from "./replica-observation.ts";
 
 /**
  * A coordinator writes with `acks=all`, so it appends nothing while the ISR is smaller than

@@ -1,5 +1,5 @@
 import { InvariantViolation } from "../cluster-view.ts";
-import type { ReplicaLook, ReplicaRule } from "./replica-sight.ts";
+import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
 
 /**
  * I21: a log's epoch history strictly increases, is never ahead of the log, and a leader writes its

@@ -1,6 +1,6 @@
 import { clientHighWatermark } from "@sordini/replication";
 import { InvariantViolation } from "../cluster-view.ts";
-import type { ReplicaLook, ReplicaRule } from "./replica-sight.ts";
+import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
 
 /**
  * I15: no replica's high watermark goes back, none is above what a leader committed, and what

@@ -1,8 +1,8 @@
 import { type Image, isLive, type PartitionState } from "@sordini/metadata";
 import { type IsrProposal, progressOf } from "@sordini/replication";
 import { InvariantViolation } from "../cluster-view.ts";
-import type { PartitionGhost } from "./partition-ghost.ts";
-import type { ReplicaLook, ReplicaRule } from "./replica-sight.ts";
+import type { PartitionGhost } from "./partition-model.ts";
+import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
 
 /**
  * I18: a leader proposes only new members of whose process the metadata has told it (KIP-903), and

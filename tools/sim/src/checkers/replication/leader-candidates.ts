@@ -1,7 +1,7 @@
 import type { NodeId } from "@sordini/base";
 import { InvariantViolation } from "../cluster-view.ts";
-import { firstDifference, type PartitionGhost } from "./partition-ghost.ts";
-import type { ReplicaLook, ReplicaRule } from "./replica-sight.ts";
+import { firstDifference, type PartitionGhost } from "./partition-model.ts";
+import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
 
 /**
  * I16: every running member of the committed ISR holds everything below the true high watermark, so

@@ -1,5 +1,5 @@
 import { InvariantViolation } from "../cluster-view.ts";
-import type { ReplicaLook, ReplicaRule } from "./replica-sight.ts";
+import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
 
 /**
  * I43: no log starts later than retention or an administrator asks for, or than another replica's

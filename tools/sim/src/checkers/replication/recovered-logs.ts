@@ -8,8 +8,8 @@ import {
 } from "@sordini/base";
 import type { LogDirectory, LogId, PartitionLog } from "@sordini/storage";
 import { type DiskHarm, InvariantViolation } from "../cluster-view.ts";
-import { firstDifference } from "./partition-ghost.ts";
-import type { ReplicaLook, ReplicaRule } from "./replica-sight.ts";
+import { firstDifference } from "./partition-model.ts";
+import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
 
 /** What a process may rely on to be there when it starts again. */
 interface DurableLog {

@@ -26,8 +26,8 @@ import { checkCounted, checkIsrChange, IsrProposals } from "./isr-changes.ts";
 import { checkCandidates, LeaderCandidates } from "./leader-candidates.ts";
 import { LogStarts } from "./log-starts.ts";
 import { RecoveredLogs } from "./recovered-logs.ts";
-import { PartitionGhost } from "./partition-ghost.ts";
-import { type ReplicaOwner, ReplicaSight, type ReplicaRule } from "./replica-sight.ts";
+import { PartitionGhost } from "./partition-model.ts";
+import { type ReplicaOwner, ReplicaSight, type ReplicaRule } from "./replica-observation.ts";
 import { ReplicationQuorum } from "./replication-quorum.ts";
 import { Truncations } from "./truncations.ts";
 

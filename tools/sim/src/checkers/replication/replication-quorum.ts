@@ -1,8 +1,13 @@
 import type { NodeId, Offset } from "@sordini/base";
 import { type Leader, progressOf } from "@sordini/replication";
 import { InvariantViolation } from "../cluster-view.ts";
-import type { PartitionGhost } from "./partition-ghost.ts";
-import type { ReplicaFacts, ReplicaLook, ReplicaRule, ReplicaSight } from "./replica-sight.ts";
+import type { PartitionGhost } from "./partition-model.ts";
+import type {
+  ReplicaFacts,
+  ReplicaLook,
+  ReplicaRule,
+  ReplicaSight,
+} from "./replica-observation.ts";
 
 /**
  * I17, I19: a high watermark only passes what is durable on every member of the maximal ISR,

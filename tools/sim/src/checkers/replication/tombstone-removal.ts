@@ -1,7 +1,7 @@
 import type { NodeId, Offset } from "@sordini/base";
 import { InvariantViolation } from "../cluster-view.ts";
-import type { PartitionGhost } from "./partition-ghost.ts";
-import type { ReplicaLook, ReplicaRule } from "./replica-sight.ts";
+import type { PartitionGhost } from "./partition-model.ts";
+import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
 
 /**
  * I44: a leader releases tombstones only below an offset that every assigned replica has cleaned

@@ -1,5 +1,5 @@
 import { InvariantViolation } from "../cluster-view.ts";
-import type { ReplicaLook, ReplicaRule } from "./replica-sight.ts";
+import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
 
 /**
  * I16: no truncation takes what is committed, also not from a replica outside of the ISR, which

@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "cleaner-reads-stale-cache",
+  what: "A cleaner finds in memory what it has removed, and writes it down again.",
+  breaks: ["I44", "I20"],
+  edits: [
+    {
+      file: "packages/storage/src/log/log-compactor.ts",
+      fragment: "this.#shared.tail.drop(contents.tail, endOffset);",
+      replacement: "",
+    },
+  ],
+} satisfies Mutant;

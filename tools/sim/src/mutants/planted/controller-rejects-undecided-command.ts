@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "controller-rejects-undecided-command",
+  what: "A command whose commit is not known is answered as if it had not been taken.",
+  breaks: ["I12", "I19", "B35"],
+  edits: [
+    {
+      file: "packages/controller/src/plan/answers.ts",
+      fragment: "return inDoubt(answer.leaderId, nodeId);",
+      replacement: "return notLeading(answer.leaderId, nodeId);",
+    },
+  ],
+} satisfies Mutant;

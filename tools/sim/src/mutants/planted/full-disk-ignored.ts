@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "full-disk-ignored",
+  what: "After a write found no room, the log directory goes on with the next one.",
+  breaks: ["I26", "I13"],
+  edits: [
+    {
+      file: "packages/storage/src/journal/group-commit.ts",
+      fragment: "const isFirst = this.#outage === null;",
+      replacement: "if (isExhaustion(error)) return;\n    const isFirst = this.#outage === null;",
+    },
+  ],
+} satisfies Mutant;

@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "group-rebalance-does-not-wait",
+  what: "A rebalance ends with whoever comes first, while others still read.",
+  breaks: ["I39"],
+  edits: [
+    {
+      file: "packages/coordinators/src/classic/rebalance.ts",
+      fragment: "(round.waiting.size === members.size && promised.size === 0)",
+      replacement: "round.waiting.size > 0",
+    },
+  ],
+} satisfies Mutant;

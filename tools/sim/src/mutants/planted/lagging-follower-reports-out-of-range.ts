@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "lagging-follower-reports-out-of-range",
+  what: "A follower answers for offsets of which it was not told yet.",
+  breaks: ["I15"],
+  edits: [
+    {
+      file: "packages/broker/src/replicas/follower-replica.ts",
+      fragment: "this.isReplicating && offset <= this.highWatermark && !isAtLeader",
+      replacement: "offset >= 0 || isAtLeader",
+    },
+  ],
+} satisfies Mutant;

@@ -1,0 +1,16 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "log-start-reported-before-durable",
+  what: "A log start is told before the journal has it, and a loss of power undoes it.",
+  breaks: ["I43"],
+  edits: [
+    {
+      file: "packages/storage/src/log/log-retention.ts",
+      fragment: 'await this.#shared.commits.commit({ kind: "log-start",',
+      replacement:
+        "removed = this.#raise(offset);\n" +
+        'await this.#shared.commits.commit({ kind: "log-start",',
+    },
+  ],
+} satisfies Mutant;

@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "produce-overtakes-validation",
+  what: "A batch that is looked into at once is appended before an earlier one that takes longer.",
+  breaks: ["I24"],
+  edits: [
+    {
+      file: "packages/broker/src/produce/produce.ts",
+      fragment: "isFirst && !(checked instanceof Promise)",
+      replacement: "!(checked instanceof Promise)",
+    },
+  ],
+} satisfies Mutant;

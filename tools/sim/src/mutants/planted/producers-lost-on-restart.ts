@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "producers-lost-on-restart",
+  what: "A leader that started anew knows nothing of what producers wrote before.",
+  breaks: ["I27", "B47"],
+  edits: [
+    {
+      file: "packages/broker/src/replicas/producer-replay.ts",
+      fragment: "(await restore(stored, job)) ?? new ProducerTable(log.logStart)",
+      replacement: "new ProducerTable(log.logEnd)",
+    },
+  ],
+} satisfies Mutant;

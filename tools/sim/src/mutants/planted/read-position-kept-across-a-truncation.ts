@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "read-position-kept-across-a-truncation",
+  what: "Where a read ended in a file is still believed after the log was truncated.",
+  breaks: ["I45"],
+  edits: [
+    {
+      file: "packages/storage/src/log/log-truncator.ts",
+      fragment: "reader.forgetPositions();",
+      replacement: "",
+    },
+  ],
+} satisfies Mutant;

@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "retried-batch-overtaken",
+  what: "What the SDK sends again goes behind batches that were closed after it.",
+  breaks: ["I24"],
+  edits: [
+    {
+      file: "packages/client/src/producer/partition-queue.ts",
+      fragment: "this.#closed.unshift(...this.#underWay.flatMap(({ batches }) => batches));",
+      replacement: "this.#closed.push(...this.#underWay.flatMap(({ batches }) => batches));",
+    },
+  ],
+} satisfies Mutant;

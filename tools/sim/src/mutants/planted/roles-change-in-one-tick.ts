@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "roles-change-in-one-tick",
+  what: "A broker brings all partitions that the metadata has changed to it in one turn.",
+  breaks: ["L10", "B40"],
+  edits: [
+    {
+      file: "packages/broker/src/maintenance/partition-manager.ts",
+      fragment: "perTurnMax: partitionsPerTurnMax,\n      work: (ref) => this.#follow(ref),",
+      replacement: "perTurnMax: Number.MAX_SAFE_INTEGER,\n      work: (ref) => this.#follow(ref),",
+    },
+  ],
+} satisfies Mutant;

@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "sdk-retries-with-new-sequence",
+  what: "What got no answer, and may be stored, is sent again under another sequence number.",
+  breaks: ["I27", "B44"],
+  edits: [
+    {
+      file: "packages/client/src/producer/partition-queue.ts",
+      fragment: "for (const batch of batches) batch.sentWith = batches;",
+      replacement: "for (const batch of batches) batch.isSealed = false;",
+    },
+  ],
+} satisfies Mutant;

@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "snapshot-position-in-wrong-segment",
+  what: "A snapshot's word of where the log goes on is believed of whatever segment is there.",
+  breaks: ["I13"],
+  edits: [
+    {
+      file: "packages/storage/src/log/log-reader.ts",
+      fragment: "isSame ? point : start",
+      replacement: "point",
+    },
+  ],
+} satisfies Mutant;

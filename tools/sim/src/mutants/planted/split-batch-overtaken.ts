@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "split-batch-overtaken",
+  what: "The halves of a batch that was too large are sent behind later batches.",
+  breaks: ["I24"],
+  edits: [
+    {
+      file: "packages/client/src/producer/partition-queue.ts",
+      fragment: "this.#closed.unshift(...parts.map((part) => part.batch));",
+      replacement: "this.#closed.push(...parts.map((part) => part.batch));",
+    },
+  ],
+} satisfies Mutant;

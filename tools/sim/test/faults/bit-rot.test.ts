@@ -1,0 +1,73 @@
+import { expect, test } from "vitest";
+import { Chance } from "../../src/chance.ts";
+import { Nemesis } from "../../src/faults/nemesis.ts";
+import { liveRot, rot, silentRot } from "../../src/faults/bit-rot.ts";
+import { ClusterClient } from "../../src/workload/cluster-client.ts";
+import { LoadProducer } from "../../src/workload/load-producer.ts";
+import { Recorder } from "../../src/workload/recorder.ts";
+import { lastingTopic, Topics } from "../../src/workload/topics.ts";
+import { SmallCluster } from "../cluster/small-cluster.ts";
+
+const smallJournal = { journalFileBytes: 64 << 10, reserveBytes: 0 };
+
+test("what rotted in a journal is noticed, and fetched from the leader again", async () => {
+  const small = await SmallCluster.started();
+  const { cluster } = small;
+  const nemesis = new Nemesis(cluster, new Topics(cluster));
+  const replaced = () => cluster.counts.of("replaces a damaged replica from its leader");
+  for (let dice = 1; dice <= 30 && replaced() === 0; dice++) {
+    expect(rot.inject(nemesis, new Chance(dice))).toMatch(/^n\d( n\d)?$/); // never all three
+    await small.until(() => small.isr().length < 3);
+    await small.until(() => small.isr().length === 3);
+  }
+  expect(replaced()).toBeGreaterThan(0);
+});
+
+test("what rotted in a segment is noticed when somebody reads there, and mended", async () => {
+  const small = await SmallCluster.started();
+  const { cluster, world } = small;
+  const nemesis = new Nemesis(cluster, new Topics(cluster));
+  const load = new LoadProducer({
+    ...{ client: new ClusterClient(cluster), recorder: new Recorder(world) },
+    ...{ partitions: () => [{ topic: lastingTopic, partition: 0 }], thinkMs: 5 },
+    recordsPerBatchMax: 3,
+  });
+  load.start();
+  await small.pass(500);
+  load.stop();
+  const replaced = () => cluster.counts.of("replaces a damaged replica from its leader");
+  // What the journal still has is mended by the start already.
+  for (let dice = 1; dice <= 30 && replaced() === 0; dice++) {
+    expect(silentRot.inject(nemesis, new Chance(dice))).toMatch(/^n\d, .*\.log, byte \d+$/);
+    await small.pass(5_000);
+  }
+  await small.until(() => small.isr().length === 3);
+  expect(replaced()).toBe(1);
+});
+
+test("a log that is corrupted while its broker runs is replaced without a restart", async () => {
+  const small = await SmallCluster.started({ storage: { tailBytesMax: 0, ...smallJournal } });
+  const { cluster, world } = small;
+  const nemesis = new Nemesis(cluster, new Topics(cluster));
+  const load = new LoadProducer({
+    client: new ClusterClient(cluster),
+    recorder: new Recorder(world),
+    partitions: () => [{ topic: lastingTopic, partition: 0 }],
+    thinkMs: 20,
+    recordsPerBatchMax: 3,
+  });
+  load.start();
+  await small.pass(300);
+  load.stop();
+  expect(liveRot.inject(nemesis, new Chance(1))).toMatch(/^n\d, .*\.log, byte \d+$/);
+  await small.until(() => cluster.counts.of("moved a damaged log aside") === 1);
+  await small.until(() => small.isr().length === 3);
+  expect(cluster.nodes().filter(({ incarnation }) => incarnation > 1)).toEqual([]);
+});
+
+test("nothing rots on the only replica", async () => {
+  const { cluster } = await SmallCluster.started({ brokers: 1, replicationFactor: 1 });
+  const nemesis = new Nemesis(cluster, new Topics(cluster));
+  expect(rot.inject(nemesis, new Chance(1))).toBeNull();
+  expect(cluster.nodes()).toHaveLength(4);
+});

@@ -1,0 +1,358 @@
+import { anonymousPrincipal, type Broker } from "@sordini/broker";
+import {
+  brokerAdminHandlers,
+  clientHandlers,
+  controllerHandlers,
+  DataPath,
+  forwardedAdminHandlers,
+  Health,
+  nodeHandlers,
+} from "@sordini/grpc-listener";
+import { topicByName } from "@sordini/metadata";
+import { type LocatedBatch, readBatchHeader } from "@sordini/records";
+import {
+  adminService,
+  bytesOf,
+  clientService,
+  controllerService,
+  forwardedAdminService,
+  type Handlers,
+  healthService,
+  type Method,
+  nodeService,
+  sendable,
+  type UnaryHandler,
+} from "@sordini/rpc";
+import * as fc from "fast-check";
+import { afterEach, beforeAll, describe, expect, test } from "vitest";
+import { listenerName } from "../../src/cluster/sim-node.ts";
+import { lastingTopic } from "../../src/workload/topics.ts";
+import { SmallCluster } from "../cluster/small-cluster.ts";
+import { wildMs, wildRecords } from "./fuzzed-batches.ts";
+
+interface LeaderReplica {
+  append(bytes: Uint8Array, batches: readonly LocatedBatch[]): void;
+}
+type Partition = Broker["replicas"] extends Iterable<infer Each> ? Each : never;
+
+// Each call that a node answers, with the production code behind it, and whatever anybody may send:
+// bytes that are no message, and messages whose values are none. The answer may be a refusal; an
+// error that nobody threw on purpose would end the process (`sendable`), for all of its clients.
+
+let small: SmallCluster;
+beforeAll(async () => {
+  small = await SmallCluster.started();
+});
+afterEach(async () => {
+  await small.until(() => small.isr().length === 3 && small.cluster.nodes().length === 6);
+  await createTopic(`after-${Math.ceil(small.world.nowMs)}`);
+});
+
+/** The cluster goes on. One try may meet a controller that is just handing over. */
+async function createTopic(name: string): Promise<void> {
+  const sizes = { partitions: 1, replicationFactor: 3, assignments: [], configs: [] };
+  const topics = [{ name, ...sizes }];
+  const isThere = () => topicByName(small.cluster.image, name) !== undefined;
+  for (let tries = 0; tries < 20 && !isThere(); tries++) {
+    small.cluster.node(3).process?.run(() => {
+      const command = { kind: "createTopics", topics, validateOnly: false } as const;
+      void small.cluster.brokerAt(3)?.submit(command, call);
+    });
+    await small.pass(1_000);
+  }
+  expect(isThere()).toBe(true);
+}
+
+const caller = {
+  address: "10.0.0.1:1",
+  listener: listenerName,
+  clientId: "",
+  principal: anonymousPrincipal,
+};
+const call = { caller, timeoutMs: 1_000 };
+const origin = { getPeer: () => caller.address, metadata: { get: () => [] } };
+
+const silent = () => undefined;
+const log = { debug: silent, info: silent, warn: silent, error: silent };
+
+/** grpc-js sends the text percent-encoded, which throws at half a character. */
+interface Refusal extends Error {
+  readonly details: string;
+}
+
+interface Place<Service extends Record<string, Method>> {
+  readonly node: number;
+  readonly service: Service;
+  readonly handlers: Handlers<Service>;
+}
+
+/** Asks and waits for the answer. Rejects with what would have ended the node. */
+async function ask<Service extends Record<string, Method>>(
+  { node, service, handlers }: Place<Service>,
+  name: keyof Service & string,
+  bytes: Uint8Array,
+): Promise<void> {
+  const method = service[name] as Method;
+  let request: never;
+  try {
+    request = method.requestDeserialize(Buffer.from(bytes)) as never;
+  } catch {
+    return; // grpc-js ends such a call; the handler never sees it
+  }
+  const guarded = new DataPath(log, () => small.world.nowMs).guard(service, handlers);
+  const handler = guarded[name] as UnaryHandler<Method>;
+  let outcome: { readonly fault?: unknown } | null = null;
+  small.cluster.node(node).process?.run(() => {
+    void Promise.resolve()
+      .then(() => handler(request, origin))
+      .then(
+        (answer) => method.responseDeserialize(bytesOf(method.responseSerialize(answer))),
+        (error: unknown) => encodeURI((sendable(error) as Refusal).details),
+      )
+      .then(
+        () => (outcome = {}),
+        (fault: unknown) => (outcome = { fault }),
+      );
+  });
+  await small.until(() => outcome !== null);
+  expect(outcome).toEqual({});
+}
+
+const int32 = fc.oneof(
+  fc.integer({ min: -2, max: 6 }),
+  fc.constantFrom(101, 102, 103, 2 ** 31 - 1, -(2 ** 31)),
+);
+/** 0 is the default, as for everybody who says nothing. */
+const timeoutMs = fc.constantFrom(0, 0, 0, 1, 2 ** 31, 2 ** 32 - 1);
+const int64 = fc.oneof(
+  fc.integer({ min: -4, max: 6 }),
+  fc.constantFrom(2 ** 31, 2 ** 48, Number.MAX_SAFE_INTEGER, 2 ** 53, -(2 ** 62), -(2 ** 63)),
+);
+const oddWords = ["", ".", "..", "__proto__", "constructor", "1", "-1", "1e3", "a b", "a.b", "a_b"];
+const text = fc.oneof(
+  fc.constantFrom(...oddWords, "\ud800", "a\udfff", "\0", "x".repeat(300), "é".repeat(99_999)),
+  fc.string({ unit: "binary", maxLength: 9 }),
+);
+const truly = <T>(real: () => T, forged: fc.Arbitrary<T>): fc.Arbitrary<T> =>
+  fc.oneof(forged, fc.constant(null).map(real), fc.constant(null).map(real));
+const name = fc.oneof(text, fc.constantFrom(lastingTopic, lastingTopic, "passing", "passing"));
+const idOf = (topic: string) => topicByName(small.cluster.image, topic)?.topicId ?? "";
+const topicId = truly(() => idOf(lastingTopic), text);
+const few = <T>(item: fc.Arbitrary<T>) => fc.array(item, { maxLength: 3 });
+const count = fc.oneof(int32, fc.constantFrom(-1, 1, 2));
+const assignment = fc.record({ partition: int32, replicas: few(int32) });
+const common = { validateOnly: fc.boolean(), timeoutMs };
+
+const settings = ["retention.ms", "segment.bytes", "log.retention.ms", "min.insync.replicas"];
+const key = fc.oneof(text, fc.constantFrom(...settings));
+const value = fc.oneof(text, int64.map(String));
+const resourceType = fc.oneof(fc.constantFrom("topic", "topic", "broker", "cluster"), text);
+const resource = fc.record({ type: resourceType, name });
+
+const directory = () => small.cluster.controllerAt(101)?.self.directoryId ?? "";
+const voter = fc.record({ nodeId: int32, directoryId: truly(directory, text) });
+const voterChange = fc.record({ voter: fc.option(voter), timeoutMs });
+
+const nothing = fc.constant({});
+const byte = fc.integer({ min: 1, max: 255 });
+
+/** What anybody may ask a broker for, and brokers a controller. */
+const adminCalls = {
+  createTopics: fc.record({
+    ...common,
+    topics: few(
+      fc.record({
+        ...{ name, partitions: count, replicationFactor: count, assignments: few(assignment) },
+        configs: fc.dictionary(key, value, { maxKeys: 2 }),
+      }),
+    ),
+  }),
+  createPartitions: fc.record({
+    ...common,
+    topics: few(fc.record({ name, count: int32, assignments: few(assignment) })),
+  }),
+  alterConfigs: fc.record({
+    ...common,
+    changes: few(
+      fc.record({
+        ...{ resource: fc.option(resource), key, value, reset: fc.boolean() },
+        ...{ append: fc.option(value), subtract: fc.option(value) },
+      }),
+    ),
+    replaced: few(resource),
+  }),
+  electLeaders: fc.record({
+    ...{ allPartitions: fc.boolean(), unclean: fc.boolean(), timeoutMs },
+    partitions: few(fc.record({ topic: name, partition: int32 })),
+  }),
+  unregisterBroker: fc.record({ brokerId: int32, timeoutMs }),
+  finalizeMetadataVersion: fc.record({ level: fc.constantFrom(0, 1, 2, 2 ** 32 - 1), timeoutMs }),
+  describeQuorum: nothing,
+  addQuorumVoter: voterChange,
+  removeQuorumVoter: voterChange,
+  deleteTopics: fc.record({
+    names: few(name.filter((each) => each !== lastingTopic)),
+    topicIds: few(truly(() => idOf("passing"), text)),
+    timeoutMs,
+  }),
+};
+
+/** What only the cluster's nodes know of a broker: without it nothing else is looked at. */
+const sender = fc.oneof(
+  fc.record({ brokerId: int32, brokerEpoch: int64, incarnationId: text }),
+  fc.constantFrom(1, 2, 3).map((brokerId) => {
+    const { brokerEpoch = 0, incarnationId = "" } = small.cluster.image.brokers.get(brokerId) ?? {};
+    return { brokerId, brokerEpoch, incarnationId };
+  }),
+);
+const leaderEpoch = fc.oneof(fc.constant(-1), int32);
+const place = { topicId, partition: fc.oneof(fc.constant(0), int32), leaderEpoch };
+const groupOffset = fc.record({ topic: name, partition: place.partition, offset: int64 });
+const state = () => topicByName(small.cluster.image, lastingTopic)?.partitions.get(0);
+const isrChange = fc.record({
+  ...place,
+  leaderEpoch: truly(() => state()?.leaderEpoch ?? 0, int32),
+  partitionEpoch: truly(() => state()?.partitionEpoch ?? 0, int32),
+  isr: few(fc.record({ brokerId: int32, brokerEpoch: fc.oneof(fc.constant(-1), int64) })),
+});
+
+/** Garbage, and messages as the service's own client writes them: to every method, of each some. */
+async function throwAt<Service extends Record<string, Method>>(
+  place: () => Place<Service>,
+  calls: Readonly<Record<string, fc.Arbitrary<unknown>>>,
+): Promise<void> {
+  const { service } = place();
+  const unary = Object.keys(service).filter((each) => service[each]?.responseStream === false);
+  expect(Object.keys(calls).toSorted()).toEqual(unary.toSorted());
+  for (const [called, message] of Object.entries(calls)) {
+    const { requestSerialize } = service[called] as Method;
+    const garbage = fc.uint8Array({ maxLength: 90 });
+    const sent = fc.record({ message, flip: fc.option(fc.record({ at: fc.nat(), bits: byte })) });
+    const law = fc.asyncProperty(fc.oneof(garbage, sent, sent, sent, sent), (each) => {
+      if (each instanceof Uint8Array) return ask(place(), called, each);
+      const bytes = Uint8Array.from(requestSerialize(each.message as never));
+      const at = (each.flip?.at ?? 0) % bytes.length;
+      if (each.flip !== null) bytes[at] = (bytes[at] ?? 0) ^ each.flip.bits;
+      return ask(place(), called, bytes);
+    });
+    await fc.assert(law, { numRuns: 60 });
+  }
+}
+
+describe("whatever is asked of a node, it answers", () => {
+  test("administrators, of a broker", async () => {
+    await throwAt(
+      () => {
+        const handlers = brokerAdminHandlers(small.cluster.brokerAt(1) as never, listenerName);
+        return { node: 1, service: adminService, handlers };
+      },
+      {
+        ...adminCalls,
+        describeCluster: nothing,
+        describeLogDirs: nothing,
+        listGroups: fc.record({ partitions: few(place.partition) }),
+        describeGroup: fc.record({ groupId: name }),
+        deleteGroup: fc.record({ groupId: name }),
+        alterGroupOffsets: fc.record({ groupId: name, offsets: few(groupOffset) }),
+        deleteGroupOffsets: fc.record({ groupId: name, partitions: few(groupOffset) }),
+        describeConfigs: fc.record({ resources: few(resource) }),
+      },
+    );
+  });
+
+  test("consumers, where logs hold what earlier versions took", async () => {
+    const asked = fc.record({
+      ...{ partition: fc.constant(0), leaderEpoch: fc.constant(-1) },
+      timestampMs: fc.oneof(
+        fc.integer({ min: -4, max: 0 }),
+        fc.nat(12).map((ms) => wildMs + ms),
+      ),
+    });
+    const law = fc.asyncProperty(wildRecords, few(asked), async (batch, partitions) => {
+      await small.until(() => replicaOn(state()?.leader)?.replica.role === "leader");
+      const node = state()?.leader ?? -1;
+      small.cluster.node(node).process?.run(() => append(replicaOn(node), batch));
+      await small.pass(5);
+      const topicId = idOf(lastingTopic);
+      const request = { partitions: partitions.map((each) => ({ ...each, topicId })) };
+      const { requestSerialize } = clientService.listOffsets;
+      await ask(clientsOf(node), "listOffsets", requestSerialize(request));
+    });
+    await fc.assert(law, { numRuns: 60 });
+  });
+
+  test("producers and consumers, of a broker", async () => {
+    await throwAt(() => clientsOf(state()?.leader ?? 1), {
+      getMetadata: fc.record({ topics: few(name), allTopics: fc.boolean() }),
+      listOffsets: fc.record({
+        partitions: few(fc.record({ ...place, timestampMs: int64 })),
+      }),
+      initProducer: fc.record({
+        known: fc.option(fc.record({ producerId: int64, producerEpoch: int32 })),
+      }),
+      deleteRecords: fc.record({
+        partitions: few(fc.record({ ...place, beforeOffset: int64 })),
+        timeoutMs,
+      }),
+    });
+  });
+
+  test("brokers that forward, of a controller", async () => {
+    await throwAt(() => {
+      const node = active();
+      const handlers = forwardedAdminHandlers(small.cluster.controllerAt(node) as never);
+      return { node, service: forwardedAdminService, handlers };
+    }, adminCalls);
+  });
+
+  test("brokers, of a controller", async () => {
+    await throwAt(
+      () => {
+        const node = active();
+        const controller = small.cluster.controllerAt(node) as never;
+        const handlers = controllerHandlers(controller, small.cluster.node(node).process as never);
+        return { node, service: controllerService, handlers };
+      },
+      {
+        alterPartition: fc
+          .record({ sender, changes: few(isrChange) })
+          .map((each) => ({ ...each.sender, changes: each.changes })),
+        allocateProducerIds: sender,
+      },
+    );
+  });
+
+  test("anybody, of any node", async () => {
+    const identity = { nodeId: 1, role: "broker", clusterId: null } as const;
+    await throwAt(() => ({ node: 1, service: nodeService, handlers: nodeHandlers(identity) }), {
+      identify: nothing,
+    });
+    const handlers = new Health().handlers();
+    await throwAt(() => ({ node: 1, service: healthService, handlers }), {
+      check: fc.record({ service: text }),
+    });
+  });
+});
+
+function clientsOf(node: number): Place<typeof clientService> {
+  const process = small.cluster.node(node).process as never;
+  const handlers = clientHandlers(small.cluster.brokerAt(node) as never, listenerName, process);
+  return { node, service: clientService, handlers };
+}
+
+/** Of the lasting topic's first partition. */
+function replicaOn(node = -1): Partition | undefined {
+  const isIt = ({ ref }: Partition) => ref.topicId === idOf(lastingTopic) && ref.partition === 0;
+  return [...(small.cluster.brokerAt(node)?.replicas ?? [])].find(isIt);
+}
+
+/** Past the checks of today, which would refuse most of it. */
+function append(partition: Partition | undefined, batch: Uint8Array): void {
+  if (partition?.replica.role !== "leader") return;
+  const { role: led } = partition as unknown as { readonly role: LeaderReplica };
+  led.append(batch, [{ position: 0, header: readBatchHeader(batch, 0) }]);
+}
+
+function active(): number {
+  return small.cluster.active?.nodeId ?? 101;
+}

@@ -1,0 +1,308 @@
+import type { Timers } from "@sordini/base";
+import { anonymousPrincipal } from "@sordini/broker";
+import {
+  clientHandlers,
+  controllerHandlers,
+  DataPath,
+  groupHandlers,
+  raftHandlers,
+  replicationHandlers,
+} from "@sordini/grpc-listener";
+import { topicByName } from "@sordini/metadata";
+import {
+  clientService,
+  controllerService,
+  groupService,
+  type Handlers,
+  type Method,
+  raftService,
+  replicationService,
+  type ServerStream,
+} from "@sordini/rpc";
+import * as fc from "fast-check";
+import { afterEach, beforeAll, describe, expect, test } from "vitest";
+import { listenerName } from "../../src/cluster/sim-node.ts";
+import { lastingTopic } from "../../src/workload/topics.ts";
+import { SmallCluster } from "../cluster/small-cluster.ts";
+import { wildBatch, wildRecords } from "./fuzzed-batches.ts";
+
+// Each stream that a node serves, with the production code behind it, and whatever a peer may send:
+// bytes that are no message, and messages whose values are none. The stream may end; the node must
+// not, and the cluster goes on.
+
+let small: SmallCluster;
+beforeAll(async () => {
+  small = await SmallCluster.started();
+});
+afterEach(async () => {
+  await small.until(() => small.isr().length === 3 && small.cluster.nodes().length === 6);
+});
+
+const lines: string[] = [];
+const tell = (fact: string) => void lines.push(fact);
+const log = { debug: tell, info: tell, warn: tell, error: tell };
+
+type Listener = (argument?: unknown) => void;
+
+/** A stream of which only the handler knows; what it writes goes nowhere. */
+class Wire {
+  readonly #method: Method;
+  readonly #listeners = new Map<string, Listener[]>();
+  readonly stream: ServerStream<Method>;
+
+  constructor(method: Method) {
+    this.#method = method;
+    const stream = {
+      on: (event: string, listener: Listener) => {
+        this.#listeners.set(event, [...(this.#listeners.get(event) ?? []), listener]);
+      },
+      write: (_: unknown, sent?: () => void) => {
+        sent?.();
+        return true;
+      },
+      end: () => undefined,
+      emit: (event: string, error: Error) => {
+        this.fire(event, error);
+        return true;
+      },
+      getPeer: () => "nobody",
+      metadata: { get: () => [] },
+    };
+    this.stream = stream as unknown as ServerStream<Method>;
+  }
+
+  fire(event: string, argument?: unknown): void {
+    for (const listener of this.#listeners.get(event) ?? []) listener(argument);
+  }
+
+  /** grpc-js ends a call of which a message cannot be read; the handler never sees it. */
+  receive(bytes: Uint8Array): void {
+    let message: unknown;
+    try {
+      message = this.#method.requestDeserialize(Buffer.from(bytes));
+    } catch {
+      return;
+    }
+    this.fire("data", message);
+  }
+}
+
+async function serve<Service extends Record<string, Method>>(
+  place: { readonly node: number; readonly service: Service; readonly handlers: Handlers<Service> },
+  name: keyof Service & string,
+  messages: readonly Uint8Array[],
+): Promise<void> {
+  const { node, service, handlers } = place;
+  const wire = new Wire(service[name] as Method);
+  const guarded = new DataPath(log, () => small.world.nowMs).guard(service, handlers);
+  small.cluster.node(node).process?.run(() => {
+    (guarded[name] as (stream: ServerStream<Method>) => void)(wire.stream);
+    for (const bytes of messages) wire.receive(bytes);
+  });
+  await small.pass(5);
+  small.cluster.node(node).process?.run(() => wire.fire("cancelled"));
+}
+
+/** Of the process that runs there at that moment. */
+const timersOf = (node: number): Pick<Timers, "after"> => ({
+  after: (delayMs, callback) =>
+    small.cluster.node(node).process?.after(delayMs, callback) ?? { cancel: () => undefined },
+});
+
+const number = fc.oneof(
+  fc.integer({ min: -2, max: 6 }),
+  fc.constantFrom(2 ** 31 - 1, -(2 ** 31), 2 ** 48, Number.MAX_SAFE_INTEGER, -(2 ** 62), 2 ** 63),
+);
+const small32 = fc.oneof(fc.integer({ min: -2, max: 6 }), fc.constantFrom(2 ** 31 - 1));
+const bytes = fc.uint8Array({ maxLength: 90 });
+const uuid = fc.constantFrom("AAAAAAAAAAAAAAAAAAAAAA", "", "no uuid", "x".repeat(300));
+const topic = () => topicByName(small.cluster.image, lastingTopic)?.topicId ?? "";
+const truly = <T>(real: () => T, forged: fc.Arbitrary<T>): fc.Arbitrary<T> =>
+  fc.oneof(forged, fc.constant(null).map(real), fc.constant(null).map(real));
+const topicId = truly(topic, uuid);
+const clusterId = truly(() => small.cluster.clusterId, uuid);
+const place = { topicId, partition: fc.constantFrom(0, 0, 0, -1, 7), leaderEpoch: small32 };
+
+const runs = { numRuns: 60 };
+
+/** Garbage, and messages as the service's own client writes them. */
+function streams(method: Method, message: fc.Arbitrary<unknown>): fc.Arbitrary<Uint8Array[]> {
+  const written = message.map((each) => {
+    const frame = method.requestSerialize(each as never);
+    const whole = new Uint8Array(frame.length);
+    frame.copy(whole);
+    return whole;
+  });
+  return fc.array(fc.oneof(bytes, written, written, written), { maxLength: 6 });
+}
+
+describe("whatever arrives on a stream ends no node", () => {
+  test("between controllers", async () => {
+    const hello = fc.record({
+      ...{ clusterId, fromNodeId: fc.constantFrom(102, 103, 7, -5), fromDirectoryId: uuid },
+      toNodeId: fc.constantFrom(101, 101, 9),
+    });
+    const message = fc.record({ hello: fc.option(hello), message: bytes });
+    const sent = streams(raftService.deliver, message);
+    const handlers = raftHandlers({
+      ...{ clusterId: small.cluster.clusterId, nodeId: 101 },
+      receive: (from, said) => small.cluster.controllerAt(101)?.receive(from, said),
+      onPeerFound: () => undefined,
+      onPeerLost: ({ nodeId, directoryId }) =>
+        small.cluster.controllerAt(101)?.peerLost(nodeId, directoryId),
+      timers: timersOf(101),
+    });
+    const place = { node: 101, service: raftService, handlers };
+    await fc.assert(
+      fc.asyncProperty(sent, (messages) => serve(place, "deliver", messages)),
+      runs,
+    );
+    const first = { clusterId: small.cluster.clusterId, fromNodeId: 102, toNodeId: 101 };
+    const sound = { ...first, fromDirectoryId: "A".repeat(22) };
+    const { requestSerialize } = raftService.deliver;
+    const nonsense = requestSerialize({ hello: sound, message: Uint8Array.of(9) });
+    await serve(place, "deliver", [Uint8Array.from(nonsense)]);
+    expect(lines).toContain("closed a stream on which something came that makes no sense");
+  });
+
+  test("from brokers to a controller", async () => {
+    const endpoint = fc.record({ listener: uuid, host: uuid, port: fc.nat(2 ** 31) });
+    const registration = fc.record({
+      ...{ clusterId, brokerId: fc.constantFrom(-5, 0, 1, 7, 2 ** 31 - 1), incarnationId: uuid },
+      ...{ directoryIds: fc.array(uuid, { maxLength: 3 }), rack: uuid },
+      ...{ endpoints: fc.array(endpoint, { maxLength: 2 }), wasCleanShutdown: fc.boolean() },
+      ...{ metadataOffset: number, previousBrokerEpoch: number, recordedBrokerEpoch: number },
+    });
+    const heartbeat = fc.record({
+      ...{ metadataOffset: number, wantsUnfenced: fc.boolean(), wantsShutdown: fc.boolean() },
+      offlineDirectoryIds: fc.array(uuid, { maxLength: 2 }),
+    });
+    const message = fc.oneof(fc.record({ registration }), fc.record({ heartbeat }));
+    const sent = streams(controllerService.session, message);
+    const node = small.cluster.active?.nodeId ?? 101;
+    const handlers = controllerHandlers(small.cluster.controllerAt(node) as never, timersOf(node));
+    const place = { node, service: controllerService, handlers };
+    await fc.assert(
+      fc.asyncProperty(sent, (messages) => serve(place, "session", messages)),
+      runs,
+    );
+  });
+
+  test("from followers to a leader", async () => {
+    const registered = (): string[] => [
+      ...(small.cluster.image.brokers.get(2)?.directoryIds ?? []),
+    ];
+    const epoch = (): number => small.cluster.image.brokers.get(2)?.brokerEpoch ?? 0;
+    const hello = fc.record({
+      ...{
+        clusterId,
+        followerId: fc.constantFrom(2, 2, 3, -5),
+        leaderId: fc.constantFrom(1, 1, 9),
+      },
+      brokerEpoch: truly(epoch, number),
+      directoryIds: truly(registered, fc.array(uuid, { maxLength: 2 })),
+    });
+    const position = fc.record({
+      ...place,
+      ...{ attachId: fc.nat(2), logEndOffset: number, durableEndOffset: number },
+      lastEpoch: small32,
+    });
+    const message = fc.record({
+      hello: fc.option(hello),
+      positions: fc.array(position, { maxLength: 3 }),
+      detach: fc.array(fc.record({ topicId, partition: small32 }), { maxLength: 2 }),
+      creditBytes: fc.constantFrom(0, 1, 1 << 20, 2 ** 63),
+    });
+    const sent = streams(replicationService.replicate, message);
+    const handlers = replicationHandlers(small.cluster.brokerAt(1) as never, timersOf(1));
+    const at = { node: 1, service: replicationService, handlers };
+    await fc.assert(
+      fc.asyncProperty(sent, (messages) => serve(at, "replicate", messages)),
+      runs,
+    );
+  });
+
+  test("from producers", async () => {
+    const anywhere = fc.record({ ...place, runs: fc.array(bytes, { maxLength: 1 }) });
+    // What is right so far is looked into.
+    const there = { topicId: fc.constant(null).map(topic), partition: fc.constant(0) };
+    const batches = fc.array(fc.oneof(wildRecords, wildBatch), { minLength: 1, maxLength: 3 });
+    const runs = batches.map((each) => [Uint8Array.from(Buffer.concat(each))]);
+    const here = fc.record({ ...there, leaderEpoch: fc.constant(-1), runs });
+    const partition = fc.oneof(anywhere, here, here);
+    const message = fc.record({
+      ...{
+        requestId: fc.nat(9),
+        acks: fc.oneof(fc.constantFrom(-1, 0, 1), small32),
+        timeoutMs: fc.nat(2 ** 31),
+      },
+      partitions: fc.array(partition, { maxLength: 3 }),
+    });
+    const sent = streams(clientService.produce, message);
+    await fc.assert(
+      fc.asyncProperty(sent, (messages) => serve(client(), "produce", messages)),
+      { numRuns: 60 },
+    );
+  });
+
+  test("from consumers", async () => {
+    const assign = fc.record({ ...place, assignmentId: fc.nat(3), offset: number });
+    const message = fc.record({
+      assign: fc.array(assign, { maxLength: 3 }),
+      unassign: fc.array(fc.record({ topicId, partition: small32 }), { maxLength: 2 }),
+      ...{ creditBytes: fc.constantFrom(0, 1, 1 << 20), minBytes: fc.nat(9) },
+      ...{ maxWaitMs: fc.nat(2 ** 31), maxBytes: fc.nat(2 ** 31) },
+    });
+    const sent = streams(clientService.consume, message);
+    await fc.assert(
+      fc.asyncProperty(sent, (messages) => serve(client(), "consume", messages)),
+      runs,
+    );
+  });
+});
+
+test("whatever members of groups say, one thing after the other, ends no node", async () => {
+  const caller = {
+    address: "nobody",
+    listener: listenerName,
+    clientId: "",
+    principal: anonymousPrincipal,
+  };
+  const asked = small.cluster.brokerAt(1)?.groups.coordinatorOf("g", { caller, timeoutMs: 2_000 });
+  await small.pass(2_000);
+  const node = small.cluster.node((await asked) as number);
+  const { session } = groupHandlers(node.broker as never, listenerName);
+  const text = fc.constantFrom("", "", "", "a", "(", lastingTopic, "\ud800", "x".repeat(40_000));
+  const memberEpoch = fc.oneof(fc.constantFrom(-1, 0), small32);
+  const heartbeat = fc.record({
+    ...{ memberEpoch, rebalanceTimeoutMs: small32, topicPattern: text },
+    topics: fc.array(text, { maxLength: 2 }),
+    owned: fc.array(fc.record({ topicId, partitions: fc.array(small32) }), { maxLength: 1 }),
+  });
+  const offsets = fc.array(fc.record({ ...place, offset: number, metadata: text }), {
+    maxLength: 2,
+  });
+  const message = fc.oneof(
+    fc.record({ heartbeat }),
+    fc.record({ commit: fc.record({ memberEpoch, offsets }) }),
+  );
+  const hellos = fc.record({ groupId: fc.constant("g"), memberId: text, instanceId: text });
+  const sent = streams(groupService.session, message);
+  const said = fc.asyncProperty(hellos, sent, async (hello, messages) => {
+    const wire = new Wire(groupService.session);
+    session(wire.stream);
+    for (const each of [groupService.session.requestSerialize({ hello }), ...messages]) {
+      node.process?.run(() => wire.receive(each));
+      await small.pass(10);
+    }
+    wire.fire("cancelled");
+  });
+  await fc.assert(said, { numRuns: 200 });
+  expect(node.isRunning).toBe(true);
+});
+
+function client() {
+  const process = small.cluster.node(1).process as never;
+  const handlers = clientHandlers(small.cluster.brokerAt(1) as never, listenerName, process);
+  return { node: 1, service: clientService, handlers };
+}
