@@ -69,7 +69,7 @@ import { MetadataFeed } from "./controller/metadata-feed.ts";
 import { MetadataSync } from "./controller/metadata-sync.ts";
 import { ClusterView } from "./controller/cluster-view.ts";
 import type { Partition, PartitionHost, ReplicaView } from "./replicas/partition.ts";
-import type { ReplicaHosts } from "./replicas/take-role.ts";
+import type { ReplicaHosts } from "./replicas/change-role.ts";
 import { PartitionManager } from "./maintenance/partition-manager.ts";
 import { PartitionTable } from "./replicas/partition-table.ts";
 import { ProducePath } from "./produce/produce.ts";
@@ -79,7 +79,7 @@ import { ProducerBudget } from "./replicas/producer-budget.ts";
 import { LogCleaner } from "./maintenance/log-cleaner.ts";
 import { ReplicaLogs } from "./maintenance/replica-logs.ts";
 import { RetentionManager } from "./maintenance/retention-manager.ts";
-import { RoomWatch } from "./maintenance/room-watch.ts";
+import { RoomWatch } from "./maintenance/free-space-monitor.ts";
 import { startShutdownSnapshots } from "./maintenance/shutdown-snapshots.ts";
 import { WideWork } from "./callers/wide-work.ts";
 

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { callFrom } from "./client.ts";
 import { type MemberSession, memberTakeOverGraceMs, partitionOfGroup } from "../src/index.ts";
 import { TestCluster } from "./cluster.ts";
-import { rot } from "./rot.ts";
+import { rot } from "./corrupt-segment.ts";
 import { commitOf, GroupClient, GroupMember } from "./group-member.ts";
 
 const offsetsTopic = "__consumer_offsets";

@@ -1,4 +1,4 @@
-export * from "./feeding.ts";
+export * from "./push.ts";
 export * from "./follower.ts";
 export * from "./isr.ts";
 export * from "./leader.ts";
@@ -7,6 +7,6 @@ export * from "./producer-codec.ts";
 export type { ProducerEntry, RememberedBatch } from "./producer-entry.ts";
 export * from "./producer-state.ts";
 export * from "./replica.ts";
-export * from "./serving.ts";
+export * from "./client-checks.ts";
 export * from "./tombstone-bounds.ts";
 export * from "./types.ts";

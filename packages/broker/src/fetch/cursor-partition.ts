@@ -1,6 +1,6 @@
 import type { Offset } from "@sordini/base";
 import type { FetchedPartition, FetchPartition, PartitionFailure } from "../api.ts";
-import type { Readable, ReplicaObserver } from "../replicas/readable.ts";
+import type { Readable, ReplicaObserver } from "../replicas/readable-replica.ts";
 
 /** One partition of a fetch cursor: its position, and what the current round has read of it. */
 export class CursorPartition<P extends FetchPartition> implements ReplicaObserver {

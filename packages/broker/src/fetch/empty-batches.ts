@@ -2,7 +2,7 @@ import type { Offset } from "@sordini/base";
 import { baseOffsetAt, batchSizeAt, nextOffsetAt, recordCountAt } from "@sordini/records";
 import type { ReadRequest, ReadResult } from "@sordini/storage";
 import { emptyBatchesSkippedBytesMax } from "../limits.ts";
-import type { Readable } from "../replicas/readable.ts";
+import type { Readable } from "../replicas/readable-replica.ts";
 
 type Log = Pick<Readable, "read" | "logStart" | "logEnd">;
 

@@ -12,7 +12,7 @@ import type { CallerBudget } from "../callers/caller-budget.ts";
 import { Deadline, type DeadlineWheel } from "../callers/deadlines.ts";
 import { fetchReadsMax, fetchStarvedBytes, fetchWaitMsMax } from "../limits.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
-import type { Readable } from "../replicas/readable.ts";
+import type { Readable } from "../replicas/readable-replica.ts";
 import { CursorPartition } from "./cursor-partition.ts";
 import {
   type FetchReader,

@@ -5,7 +5,7 @@ import type { FetchedPartition, FetchPartition, Isolation, PartitionFailure } fr
 import { findLed, type Whereabouts } from "../replicas/find-leader.ts";
 import { followedOf } from "../replicas/follower-replica.ts";
 import { LeaderReplica } from "../replicas/leader-replica.ts";
-import type { Readable } from "../replicas/readable.ts";
+import type { Readable } from "../replicas/readable-replica.ts";
 import { readSkippingEmptyBatches } from "./empty-batches.ts";
 
 /** One look at one partition: committed batches, nothing yet, or an error. */

@@ -11,7 +11,7 @@ import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records"
 import type { ReadResult } from "@sordini/storage";
 import { groupLogBytesPerTurn } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
-import type { ReplicaObserver } from "../replicas/readable.ts";
+import type { ReplicaObserver } from "../replicas/readable-replica.ts";
 import { LeadershipCheck, type LeadershipCheckOptions } from "./leadership-check.ts";
 
 export interface GroupLogOptions extends LeadershipCheckOptions {

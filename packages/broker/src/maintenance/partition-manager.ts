@@ -36,14 +36,14 @@ import type { ReplicationSenders } from "../replicate/senders.ts";
 import { logRetryMsMax, partitionsPerTurnMax } from "../limits.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import { outOfService } from "../replicas/out-of-service.ts";
+import { outOfService } from "../replicas/log-outage.ts";
 import { followedOf } from "../replicas/follower-replica.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import { ledOf } from "../replicas/leader-replica.ts";
 import { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import { logConfigOf, type ReplicaLogs } from "./replica-logs.ts";
-import { type ReplicaHosts, takeRole } from "../replicas/take-role.ts";
+import { type ReplicaHosts, takeRole } from "../replicas/change-role.ts";
 import { TopicConfigCache } from "./topic-config-cache.ts";
 import { TurnQueue } from "./turn-queue.ts";
 

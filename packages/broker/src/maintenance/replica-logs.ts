@@ -19,7 +19,7 @@ import {
 } from "@sordini/storage";
 import type { TopicConfig } from "@sordini/metadata";
 import type { DirectoryDescription } from "../api.ts";
-import type { LogTrouble } from "../replicas/out-of-service.ts";
+import type { LogTrouble } from "../replicas/log-outage.ts";
 import { logCreationsMax } from "../limits.ts";
 
 /** Opens one log directory and recovers its logs; the events are this broker's. */

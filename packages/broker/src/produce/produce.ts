@@ -1,4 +1,4 @@
-import type { CheckedRun, RunChecked } from "../replicas/runs-in-check.ts";
+import type { CheckedRun, RunChecked } from "../replicas/validation-queue.ts";
 import type { CallerId } from "../callers/caller.ts";
 import {
   type Clock,
@@ -36,7 +36,7 @@ import type { AppendedRun } from "../replicas/produce-waiters.ts";
 import type { ProducerBudget } from "../replicas/producer-budget.ts";
 import type { DuplicateBatches, SequenceVerdict } from "../replicas/sequence-check.ts";
 import { ProducerAdmission } from "./producer-admission.ts";
-import { checkQuestion, RecordChecks } from "./record-checks.ts";
+import { checkQuestion, RecordChecks } from "./record-validator.ts";
 import { RetryComparer } from "./retry-comparer.ts";
 
 export interface ProducePathOptions {

@@ -9,7 +9,7 @@ import {
 } from "@sordini/records";
 import { JobLimiter, type RecordInspector } from "@sordini/storage";
 import type { CallerId } from "../callers/caller.ts";
-import type { Readable } from "../replicas/readable.ts";
+import type { Readable } from "../replicas/readable-replica.ts";
 import type { StoredCopy } from "../replicas/sequence-check.ts";
 
 /** Batches whose sequence numbers the log already has. */

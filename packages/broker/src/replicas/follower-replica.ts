@@ -35,13 +35,13 @@ import {
   storageErrorOr,
 } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
-import { attachAnswerOf } from "./attach-answers.ts";
-import { baseWithin, endsOfRuns } from "./replicated-runs.ts";
+import { attachAnswerOf } from "./attach-responses.ts";
+import { baseWithin, endsOfRuns } from "./pushed-batches.ts";
 import { pushSizeBytes, type ReplicaPosition, type ReplicaPush } from "../replication-stream.ts";
-import { whyUnreadable } from "./out-of-service.ts";
+import { whyUnreadable } from "./log-outage.ts";
 import type { Partition, Role } from "./partition.ts";
 import type { ProducerStateManager } from "./producer-state-manager.ts";
-import type { Readable, ReplicaObserver } from "./readable.ts";
+import type { Readable, ReplicaObserver } from "./readable-replica.ts";
 
 /** What a follower asks of the broker around it: the stream to its leader. */
 export interface FollowedHost {

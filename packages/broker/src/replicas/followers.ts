@@ -26,7 +26,7 @@ import {
 } from "@sordini/replication";
 import type { LogSnapshot, PartitionLog, ReadResult } from "@sordini/storage";
 import type { ReplicaPush } from "../replication-stream.ts";
-import { attachPush } from "./attach-answers.ts";
+import { attachPush } from "./attach-responses.ts";
 import { LeadershipProbes } from "./leadership-probes.ts";
 
 /** The leader's end of a replication stream, which brings what is new here to one follower. */

@@ -43,11 +43,11 @@ import type { DeadlineWheel } from "../callers/deadlines.ts";
 import { type AppendedRun, ProduceWaiters } from "./produce-waiters.ts";
 import type { ProducerStateManager } from "./producer-state-manager.ts";
 import { checkSequences, type SequenceVerdict } from "./sequence-check.ts";
-import { type RunChecked, RunsInCheck } from "./runs-in-check.ts";
+import { type RunChecked, RunsInCheck } from "./validation-queue.ts";
 import { Followers, type Leadership } from "./followers.ts";
-import { whyUnchanging, whyUnreadable } from "./out-of-service.ts";
+import { whyUnchanging, whyUnreadable } from "./log-outage.ts";
 import type { Partition, Role } from "./partition.ts";
-import type { Readable, ReplicaObserver } from "./readable.ts";
+import type { Readable, ReplicaObserver } from "./readable-replica.ts";
 
 /** What a leadership asks of the broker around it. */
 export interface LedHost {

@@ -22,7 +22,7 @@ import {
   type SenderEvents,
   type SenderStream,
 } from "../replication-stream.ts";
-import { type AskedAttach, attachPush, snapshotTooLarge } from "../replicas/attach-answers.ts";
+import { type AskedAttach, attachPush, snapshotTooLarge } from "../replicas/attach-responses.ts";
 import type { DiskRead, Feed, Followers, PushSender } from "../replicas/followers.ts";
 
 export interface ReplicationSenderOptions {

@@ -20,7 +20,7 @@ import {
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
-import { notKnown, WaitingFollower } from "./waiting-follower.ts";
+import { notKnown, WaitingFollower } from "./pending-follower.ts";
 
 export interface ReplicationSendersOptions {
   readonly nodeId: NodeId;

@@ -6,7 +6,7 @@ export default {
   breaks: ["I23"],
   edits: [
     {
-      file: "packages/replication/src/serving.ts",
+      file: "packages/replication/src/client-checks.ts",
       fragment: '"NOT_ENOUGH_REPLICAS_AFTER_APPEND",',
       replacement: '"NOT_ENOUGH_REPLICAS",',
     },

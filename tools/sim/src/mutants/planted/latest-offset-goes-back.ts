@@ -8,7 +8,7 @@ export default {
   breaks: ["I15", "B38"],
   edits: [
     {
-      file: "packages/replication/src/serving.ts",
+      file: "packages/replication/src/client-checks.ts",
       fragment:
         "return leader.highWatermark >= leader.epochStart ? leader.highWatermark : undefined;",
       replacement: "return leader.highWatermark;",

@@ -6,7 +6,7 @@ export default {
   breaks: ["I24"],
   edits: [
     {
-      file: "packages/broker/src/produce/record-checks.ts",
+      file: "packages/broker/src/produce/record-validator.ts",
       fragment: "for (const { position } of batches) {\n      stampAppendTime(",
       replacement:
         "for (const { position, header } of batches) {\n" +

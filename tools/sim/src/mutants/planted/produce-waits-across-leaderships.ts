@@ -8,14 +8,14 @@ export default {
   breaks: ["I22", "I16"],
   edits: [
     {
-      file: "packages/broker/src/replicas/take-role.ts",
+      file: "packages/broker/src/replicas/change-role.ts",
       fragment: "const before = ledOf(partition);",
       replacement:
         "const kept = partition as unknown as { led?: LeaderReplica };\n      " +
         "const before = kept.led ?? null;",
     },
     {
-      file: "packages/broker/src/replicas/take-role.ts",
+      file: "packages/broker/src/replicas/change-role.ts",
       fragment: "if (before === null) partition.take(led, why);",
       replacement: "kept.led = led;\n      if (partition.role !== led) partition.take(led, why);",
     },

@@ -30,7 +30,7 @@ export default {
       replacement: "if (receiver?.isEmpty !== null) return;",
     },
     {
-      file: "packages/replication/src/feeding.ts",
+      file: "packages/replication/src/push.ts",
       fragment: "if (logEnd > follower.cursor || durableEnd < follower.durableEnd) {",
       replacement: "if (durableEnd < follower.durableEnd) {",
     },

@@ -3,7 +3,7 @@ import { AssertionError, type NodeId } from "@sordini/base";
 import { expect, test } from "vitest";
 import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
-import { rot } from "./rot.ts";
+import { rot } from "./corrupt-segment.ts";
 
 const replicaOf = (cluster: TestCluster, id: NodeId, { partition }: PartitionRef) =>
   [...cluster.broker(id).replicas].find(({ ref }) => ref.partition === partition)!;

@@ -18,7 +18,7 @@ import {
 } from "@sordini/records";
 import type { RecordInspector } from "@sordini/storage";
 import type { CallerId } from "../callers/caller.ts";
-import type { CheckedRun, RunChecked } from "../replicas/runs-in-check.ts";
+import type { CheckedRun, RunChecked } from "../replicas/validation-queue.ts";
 
 interface Asking {
   readonly question: CheckQuestion;

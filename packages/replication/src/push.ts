@@ -4,7 +4,7 @@ import { compareLogs } from "./divergence.ts";
 import { advanceHighWatermark } from "./high-watermark.ts";
 import { awaitIfClose, leaderOutput, mayJoin, proposeIsr } from "./isr.ts";
 import { forgetPosition, markCaughtUp, measureLag } from "./follower-progress.ts";
-import { fenceEpoch } from "./serving.ts";
+import { fenceEpoch } from "./client-checks.ts";
 import { noCleaningProgress, noTombstoneBounds } from "./tombstone-bounds.ts";
 import type {
   AttachAnswer,
