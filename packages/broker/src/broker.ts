@@ -46,7 +46,7 @@ import { ControllerClient } from "./controller/controller-client.ts";
 import { ControllerSession } from "./controller/controller-session.ts";
 import { DeadlineWheel } from "./callers/deadlines.ts";
 import { RecordDeleter } from "./replicas/delete-records.ts";
-import { type AskedPartition, findLed } from "./replicas/find-leader.ts";
+import { type PartitionWithEpoch, findLeaderReplica } from "./replicas/find-leader.ts";
 import { LeaderWaits } from "./replicas/leader-waits.ts";
 import type { LeaderReplica } from "./replicas/leader-replica.ts";
 import { FetchPath } from "./fetch/fetch.ts";
@@ -79,7 +79,7 @@ import { ProducerBudget } from "./replicas/producer-budget.ts";
 import { LogCleaner } from "./maintenance/log-cleaner.ts";
 import { ReplicaLogs } from "./maintenance/replica-logs.ts";
 import { RetentionManager } from "./maintenance/retention-manager.ts";
-import { RoomWatch } from "./maintenance/free-space-monitor.ts";
+import { FreeSpaceMonitor } from "./maintenance/free-space-monitor.ts";
 import { startShutdownSnapshots } from "./maintenance/shutdown-snapshots.ts";
 import { WideWork } from "./callers/wide-work.ts";
 
@@ -112,7 +112,7 @@ export class Broker implements BrokerApi {
   #logs: ReplicaLogs | undefined;
   #manager: PartitionManager | undefined;
   #session: ControllerSession | undefined;
-  readonly #room: RoomWatch;
+  readonly #room: FreeSpaceMonitor;
 
   constructor(options: BrokerOptions) {
     this.#options = options;
@@ -171,7 +171,7 @@ export class Broker implements BrokerApi {
     const offsetsDelayMs = selectsByRack ? offsetsDelayForReadersMsMax : offsetsDelayMsMax;
     const feeding = { partitions, clock, timers, offsetsDelayMs };
     this.#senders = new ReplicationSenders({ nodeId, view, ...feeding });
-    this.#room = new RoomWatch({
+    this.#room = new FreeSpaceMonitor({
       exhausted: () => this.#logs?.exhausted ?? [],
       timers,
       onRoom: () => options.onRoom?.("there is room again in a log directory that was full"),
@@ -180,7 +180,7 @@ export class Broker implements BrokerApi {
     this.#retention = new RetentionManager({
       ...kept,
       checkMs: config.retentionCheckMs,
-      onOffline: (partition) => this.#manager?.settled(partition),
+      onOffline: (partition) => this.#manager?.onPartitionIdle(partition),
     });
     this.#cleaner = new LogCleaner({ ...kept, clock, rng });
   }
@@ -245,7 +245,7 @@ export class Broker implements BrokerApi {
       rng,
       log,
       offlineDirectoryIds: () => manager.offlineDirectoryIds,
-      leadsOnlyAlone: () => logs.exhausted.length > 0,
+      wantsLeadershipMoved: () => logs.exhausted.length > 0,
       recordedBrokerEpoch: () => logs.brokerEpoch,
       onNewBrokerEpoch: (brokerEpoch) => {
         logs.recordBrokerEpoch(brokerEpoch);
@@ -256,7 +256,7 @@ export class Broker implements BrokerApi {
         logs.recordVoters(voters);
       },
       onCaughtUp: () => {
-        this.#view.isWhole = true;
+        this.#view.isCaughtUp = true;
         if (isNew) this.#tellOfReplicas();
         isNew = false;
         manager.caughtUp();
@@ -305,7 +305,7 @@ export class Broker implements BrokerApi {
     this.#isr.stop();
     const why = failure("NOT_LEADER_OR_FOLLOWER", "this broker stops");
     this.#senders.closeAll(why);
-    for (const partition of this.#partitions) partition.rest(why);
+    for (const partition of this.#partitions) partition.goOffline(why);
   }
 
   canAccept({ address }: Caller): boolean {
@@ -397,8 +397,8 @@ export class Broker implements BrokerApi {
     return this.#view;
   }
 
-  #find(asked: AskedPartition): LeaderReplica | PartitionFailure {
-    return findLed({ partitions: this.#partitions, view: this.#view }, asked);
+  #find(asked: PartitionWithEpoch): LeaderReplica | PartitionFailure {
+    return findLeaderReplica({ partitions: this.#partitions, view: this.#view }, asked);
   }
 
   #onProgress(logs: ReadonlySet<PartitionLog>): void {
@@ -411,7 +411,7 @@ export class Broker implements BrokerApi {
   /** After the read that found it: it goes on with what it has. */
   #onDamaged(partition: Partition): void {
     this.#options.timers.soon(() => {
-      this.#manager?.settled(partition);
+      this.#manager?.onPartitionIdle(partition);
       this.#session?.heartbeatNow();
     });
   }
@@ -440,7 +440,7 @@ export class Broker implements BrokerApi {
       senders: this.#senders,
       isr: this.#isr,
       waits: this.#waits,
-      hosts: this.#createHosts((partition) => manager.settled(partition)),
+      hosts: this.#createHosts((partition) => manager.onPartitionIdle(partition)),
       clock,
       timers,
       log,
@@ -448,7 +448,7 @@ export class Broker implements BrokerApi {
     return manager;
   }
 
-  #createHosts(settled: PartitionHost["settled"]): ReplicaHosts {
+  #createHosts(settled: PartitionHost["onIdle"]): ReplicaHosts {
     const { clock, timers, crc32c, log } = this.#options;
     const replays = new JobLimiter(producerReplaysAtOnceMax);
     const isr = this.#isr;
@@ -457,8 +457,8 @@ export class Broker implements BrokerApi {
     return {
       partition: {
         producerState: { clock, timers, replays, budget: this.#producerBudget },
-        settled,
-        damaged: (partition) => this.#onDamaged(partition),
+        onIdle: settled,
+        onCorrupt: (partition) => this.#onDamaged(partition),
         failed: (partition, reason) => {
           const fields = { partition: partition.name, reason: String(reason) };
           log.error("work on a log failed", fields);
@@ -468,9 +468,9 @@ export class Broker implements BrokerApi {
         clock,
         wheel: this.#wheel,
         produceBudget: this.#budget,
-        onBegun: (led) => {
+        onEpochStarted: (led) => {
           isr.watch(led);
-          senders.begun(led);
+          senders.onLeadershipStarted(led);
           this.#groups.begun(led);
         },
         watchIsr: (led) => isr.watch(led),

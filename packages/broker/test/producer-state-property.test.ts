@@ -1,6 +1,6 @@
 import { crc32c, isFailure, Prng, randomBelow, type Timers } from "@sordini/base";
 import { BatchBuilder, type BatchHeader, iterateBatches, stampBatch } from "@sordini/records";
-import type { ProducerVerdict } from "@sordini/replication";
+import type { ProducerCheckResult } from "@sordini/replication";
 import {
   JobLimiter,
   type LogConfig,
@@ -134,7 +134,7 @@ class Life {
   #differs(written: Written, expected: string): string[] {
     const verdict = this.#producers.table?.check(loggedBatchOf(headerOf(written)));
     if (verdict === undefined) return ["nothing is known"];
-    const found = isFailure<ProducerVerdict>(verdict)
+    const found = isFailure<ProducerCheckResult>(verdict)
       ? verdict.error
       : verdict.kind === "append"
         ? "append"

@@ -85,7 +85,10 @@ class World {
   lead(partition: number): void {
     const why = failure("FENCED_LEADER_EPOCH", "a later epoch has begun");
     const followers = { logEnd: 0, attach: () => ({ kind: "refused", failure: why }) };
-    this.senders.begun({ ref: { topicId, partition }, followers } as unknown as LeaderReplica);
+    this.senders.onLeadershipStarted({
+      ref: { topicId, partition },
+      followers,
+    } as unknown as LeaderReplica);
   }
 
   greet(hello: ReplicationHello): SenderEvents | Failure {

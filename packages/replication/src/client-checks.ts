@@ -10,19 +10,19 @@ import type { Acks, Follower, FollowerProgress, Leader, Replica } from "./types.
  * are; NOT_LEADER_OR_FOLLOWER: this replica does not lead.
  */
 export function leaderFor(replica: Replica, requestEpoch: Epoch): Leader | Failure {
-  const fenced = fenceClient(replica, requestEpoch);
+  const fenced = checkClientEpoch(replica, requestEpoch);
   if (fenced !== null) return fenced;
   if (replica.role === "leader") return replica;
   return failure("NOT_LEADER_OR_FOLLOWER", "this broker does not lead the partition");
 }
 
 /** Null: the client knows no leader epoch (-1), or the one that this replica is in. */
-export function fenceClient({ leaderEpoch }: Replica, requestEpoch: Epoch): Failure | null {
-  return requestEpoch === -1 ? null : fenceEpoch(leaderEpoch, requestEpoch);
+export function checkClientEpoch({ leaderEpoch }: Replica, requestEpoch: Epoch): Failure | null {
+  return requestEpoch === -1 ? null : checkSameEpoch(leaderEpoch, requestEpoch);
 }
 
 /** Null when both sides mean the same leader. */
-export function fenceEpoch(ours: Epoch, theirs: Epoch): Failure | null {
+export function checkSameEpoch(ours: Epoch, theirs: Epoch): Failure | null {
   if (theirs === ours) return null;
   return theirs < ours
     ? failure("FENCED_LEADER_EPOCH", `leader epoch ${theirs} is over, it is ${ours} now`)
@@ -77,7 +77,7 @@ export function lastStableOffset({ highWatermark }: Leader | Follower): Offset {
  * Whether a reader at `offset` may go on at this follower (KIP-392): it is in sync, and was told
  * that all below is committed. So it need not send him back.
  */
-export function mayServeReader(follower: FollowerProgress, offset: Offset): boolean {
+export function canServeConsumer(follower: FollowerProgress, offset: Offset): boolean {
   const { inIsr, attached, logStart, highWatermarkSent } = follower;
   return inIsr && attached && logStart <= offset && offset <= highWatermarkSent;
 }

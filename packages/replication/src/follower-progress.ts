@@ -1,13 +1,13 @@
 import type { Millis, NodeId, Offset } from "@sordini/base";
 import { noCleaningProgress, noTombstoneBounds } from "./tombstone-bounds.ts";
-import type { BrokerFacts, FollowerProgress } from "./types.ts";
+import type { BrokerStatus, FollowerProgress } from "./types.ts";
 
 // The leader's record of one follower.
 
 /** B28: nothing that a follower said in an earlier epoch counts, so it starts unknown. */
 export function newProgress(of: {
   readonly nodeId: NodeId;
-  readonly registered: BrokerFacts | null;
+  readonly registered: BrokerStatus | null;
   readonly inIsr: boolean;
   readonly now: Millis;
 }): FollowerProgress {
@@ -36,7 +36,7 @@ export function newProgress(of: {
 }
 
 /** From here on the follower holds the high watermark back, until it attaches again. */
-export function forgetPosition(follower: FollowerProgress): void {
+export function resetPosition(follower: FollowerProgress): void {
   follower.attached = false;
   follower.logEnd = -1;
   follower.durableEnd = -1;

@@ -2,14 +2,14 @@ import { assert, type BrokerEpoch, type Epoch, type NodeId, type Offset } from "
 import { truncationPoint } from "./divergence.ts";
 import { noTombstoneBounds } from "./tombstone-bounds.ts";
 import type {
-  AttachAnswer,
+  AttachResponse,
   Follower,
   FollowerAction,
   LogView,
   PartitionAssignment,
   Position,
   Push,
-  PushVerdict,
+  PushAction,
 } from "./types.ts";
 
 // A follower first makes its log a prefix of its leader's, and only then takes records and the high
@@ -67,9 +67,9 @@ export function positionOf(follower: Follower): Position {
 /**
  * The leader's answer to an attach; `restart` may also come later, when its log start passed us.
  */
-export function attachAnswered(
+export function attachResponseArrived(
   follower: Follower,
-  { answer, log }: { readonly answer: AttachAnswer; readonly log: LogView },
+  { response: answer, log }: { readonly response: AttachResponse; readonly log: LogView },
 ): FollowerAction {
   if (!isCurrent(follower, answer)) return ignore;
   const { result } = answer;
@@ -130,7 +130,7 @@ export function streamLost(follower: Follower): void {
 }
 
 /** Judges a push; on `append` the run counts as written, so the broker writes it at once. */
-export function pushArrived(follower: Follower, push: Push): PushVerdict {
+export function pushArrived(follower: Follower, push: Push): PushAction {
   if (!isCurrent(follower, push) || follower.phase !== "replicating") return "ignore";
   if (push.baseOffset !== follower.logEnd || push.nextOffset < push.baseOffset) {
     follower.phase = "detached";
@@ -156,6 +156,6 @@ export function followerDurable(follower: Follower, durableEnd: Offset): boolean
   return follower.phase !== "detached";
 }
 
-function isCurrent(follower: Follower, message: AttachAnswer | Push): boolean {
+function isCurrent(follower: Follower, message: AttachResponse | Push): boolean {
   return message.leaderEpoch === follower.leaderEpoch && message.attachId === follower.attachId;
 }

@@ -2,7 +2,7 @@ import { assert, type ErrorName, type Millis, type NodeId } from "@sordini/base"
 import { advanceHighWatermark } from "./high-watermark.ts";
 import { checkLeader } from "./invariants.ts";
 import { awaitedLagMsMax, proposalPauseMs } from "./limits.ts";
-import { forgetPosition, newProgress } from "./follower-progress.ts";
+import { resetPosition, newProgress } from "./follower-progress.ts";
 import type {
   BrokerTable,
   FollowerProgress,
@@ -39,12 +39,12 @@ export function leaderOutput(
  * leader that has such followers, rather than keep a timer for each of thousands of partitions.
  */
 export function checkIsr(leader: Leader, now: Millis): LeaderOutput {
-  for (const follower of leader.followers) awaitIfClose(leader, follower, now);
+  for (const follower of leader.followers) updateIsAwaited(leader, follower, now);
   return leaderOutput(advanceHighWatermark(leader), proposeIsr(leader, now));
 }
 
 /** Decides anew whether the high watermark waits for a follower that is not in the ISR. */
-export function awaitIfClose(leader: Leader, follower: FollowerProgress, now: Millis): void {
+export function updateIsAwaited(leader: Leader, follower: FollowerProgress, now: Millis): void {
   const isClose = now - follower.caughtUpAtMs <= awaitedLagMsMax;
   follower.isAwaited = isClose && !follower.inMaximalIsr && isEligible(leader, follower);
 }
@@ -57,14 +57,14 @@ export function proposeIsr(leader: Leader, now: Millis): IsrProposal | null {
   );
   const isUnchanged =
     members.length === leader.isr.length - 1 && members.every((follower) => follower.inIsr);
-  if (isUnchanged && leader.doubtful.length === 0) return null;
+  if (isUnchanged && leader.uncertainMembers.length === 0) return null;
   const isr = [
     { nodeId: leader.nodeId, brokerEpoch: leader.brokerEpoch },
     ...members.map(({ nodeId, brokerEpoch }) => ({ nodeId, brokerEpoch })),
   ].sort((a, b) => a.nodeId - b.nodeId);
   const { leaderEpoch, partitionEpoch } = leader;
   leader.proposal = { leaderEpoch, partitionEpoch, isr };
-  markMembers(leader);
+  updateMembership(leader);
   return leader.proposal;
 }
 
@@ -127,11 +127,11 @@ export function proposalEnded(
     const uncertain = leader.proposal.isr
       .map((member) => member.nodeId)
       .filter((nodeId) => !leader.isr.includes(nodeId));
-    leader.doubtful = sorted(new Set([...leader.doubtful, ...uncertain]));
+    leader.uncertainMembers = sorted(new Set([...leader.uncertainMembers, ...uncertain]));
   }
   leader.proposal = null;
   leader.proposeNotBeforeMs = now + proposalPauseMs;
-  markMembers(leader);
+  updateMembership(leader);
   return leaderOutput(advanceHighWatermark(leader));
 }
 
@@ -155,14 +155,14 @@ export function assignmentCommitted(
     );
   // Every earlier proposal names an older partition epoch and can no longer be committed.
   leader.proposal = null;
-  leader.doubtful = [];
+  leader.uncertainMembers = [];
   leader.proposeNotBeforeMs = now;
   for (const follower of leader.followers) {
     const joins = !follower.inIsr && leader.isr.includes(follower.nodeId);
     // A new member may trail the log end as the high watermark does: give it a whole lag's time.
     if (joins && follower.caughtUpAtMs < now) follower.caughtUpAtMs = now;
   }
-  markMembers(leader);
+  updateMembership(leader);
   const highWatermarkMoved = advanceHighWatermark(leader);
   return leaderOutput(highWatermarkMoved, proposeIsr(leader, now));
 }
@@ -176,7 +176,7 @@ export function brokersChanged(
     follower.registered = brokers.get(follower.nodeId) ?? null;
     const isReplaced = (follower.registered?.brokerEpoch ?? -1) > follower.brokerEpoch;
     // I17: what an earlier incarnation held says nothing of what the new one found on its disk.
-    if (isReplaced) forgetPosition(follower);
+    if (isReplaced) resetPosition(follower);
   }
   return leaderOutput(false, proposeIsr(leader, now));
 }
@@ -185,14 +185,14 @@ export function brokersChanged(
  * Brings each follower's two flags in line with ISR, proposal and doubts: after each change of
  * them.
  */
-export function markMembers(leader: Leader): void {
+export function updateMembership(leader: Leader): void {
   const proposed = leader.proposal?.isr;
   for (const follower of leader.followers) {
     const { nodeId } = follower;
     follower.inIsr = leader.isr.includes(nodeId);
     follower.inMaximalIsr =
       follower.inIsr ||
-      leader.doubtful.includes(nodeId) ||
+      leader.uncertainMembers.includes(nodeId) ||
       (proposed?.some((member) => member.nodeId === nodeId) ?? false);
     if (follower.inMaximalIsr) follower.isAwaited = false; // a refusal would leave it so
   }

@@ -1,6 +1,6 @@
 import { assert, type Millis, type Offset } from "@sordini/base";
 import { advanceHighWatermark } from "./high-watermark.ts";
-import { leaderOutput, markMembers, sorted } from "./isr.ts";
+import { leaderOutput, updateMembership, sorted } from "./isr.ts";
 import { markCaughtUp, newProgress } from "./follower-progress.ts";
 import { noTombstoneBounds } from "./tombstone-bounds.ts";
 import type {
@@ -34,7 +34,7 @@ export function newLeader(
     replicas: assignment.replicas,
     isr: sorted(assignment.isr),
     proposal: null,
-    doubtful: [],
+    uncertainMembers: [],
     proposeNotBeforeMs: now,
     followers: assignment.replicas
       .filter((nodeId) => nodeId !== context.nodeId)
@@ -48,7 +48,7 @@ export function newLeader(
     highWatermark,
     tombstoneBounds: noTombstoneBounds,
   };
-  markMembers(leader);
+  updateMembership(leader);
   return leader;
 }
 

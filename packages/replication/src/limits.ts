@@ -7,4 +7,4 @@ export const proposalPauseMs: Millis = 100;
 export const awaitedLagMsMax: Millis = 500;
 
 /** How many producers of a snapshot are encoded or restored in one event-loop tick. */
-export const producersPerPieceMax = 2_000;
+export const producersPerTickMax = 2_000;

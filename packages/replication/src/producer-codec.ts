@@ -7,8 +7,8 @@ import {
   producerBatchesMax,
   sequenceAfter,
 } from "@sordini/base";
-import { producersPerPieceMax } from "./limits.ts";
-import type { ProducerEntry, RememberedBatch } from "./producer-entry.ts";
+import { producersPerTickMax } from "./limits.ts";
+import type { ProducerEntry, RecentBatch } from "./producer-entry.ts";
 import type { ProducerSnapshot } from "./producer-state.ts";
 
 // The content of a producer snapshot. The storage layer adds a checksum and identifies the log.
@@ -42,7 +42,7 @@ export function* encodeProducers(snapshot: ProducerSnapshot, nowMs: Millis): Ite
     for (const batch of entry.batches) writeBatch(piece, batch);
     times.int64(Math.max(0, Math.floor(nowMs - entry.lastAppendMs))).int64(entry.lastTimestamp);
     count += 1;
-    if (count % producersPerPieceMax === 0) {
+    if (count % producersPerTickMax === 0) {
       yield piece.written;
       piece = new ByteWriter();
     }
@@ -80,7 +80,7 @@ export function decodeProducers(
   }
 }
 
-function writeBatch(writer: ByteWriter, batch: RememberedBatch): void {
+function writeBatch(writer: ByteWriter, batch: RecentBatch): void {
   const { firstSequence, baseOffset, nextOffset, codec, recordsCrc } = batch;
   writer
     .int32(firstSequence)
@@ -104,14 +104,14 @@ function readEntry(reader: ByteReader, times: ByteReader | null, nowMs: Millis):
   const producerId = reader.saturatedInt64();
   const epoch = reader.int16();
   const end = reader.saturatedInt64();
-  const batches: RememberedBatch[] = [];
+  const batches: RecentBatch[] = [];
   for (let count = reader.int8(); count > 0; count--) batches.push(readBatch(reader));
   const idleMs = times?.saturatedInt64() ?? 0;
   const lastTimestamp = times?.saturatedInt64() ?? -1;
   return { producerId, epoch, end, lastAppendMs: nowMs - idleMs, lastTimestamp, batches };
 }
 
-function readBatch(reader: ByteReader): RememberedBatch {
+function readBatch(reader: ByteReader): RecentBatch {
   const firstSequence = reader.int32();
   const baseOffset = reader.saturatedInt64();
   const lastOffsetDelta = reader.int32();

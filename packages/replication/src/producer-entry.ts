@@ -1,7 +1,7 @@
 import { type Millis, type Offset, producerBatchesMax, sequenceAfter } from "@sordini/base";
 
 /** One of a producer's last batches, with what is needed to recognize a retry of it. */
-export interface RememberedBatch {
+export interface RecentBatch {
   readonly firstSequence: number;
   readonly lastSequence: number;
   readonly baseOffset: Offset;
@@ -21,7 +21,7 @@ export interface ProducerEntry {
   /** The largest record timestamp of its last batch, or -1. It is reported, but never trusted. */
   readonly lastTimestamp: Millis;
   /** At most five, oldest first. Empty after a control batch raised the epoch. */
-  readonly batches: readonly RememberedBatch[];
+  readonly batches: readonly RecentBatch[];
 }
 
 /**
@@ -63,7 +63,7 @@ export function packEntry(entry: ProducerEntry): PackedEntry {
 /** The inverse of `packEntry`. */
 export function unpackEntry(producerId: number, packed: PackedEntry): ProducerEntry {
   for (let i = 0; i < packed.length; i++) words[i] = packed.charCodeAt(i);
-  const batches: RememberedBatch[] = [];
+  const batches: RecentBatch[] = [];
   for (let position = headerBytes; position < packed.length * 2; position += batchBytes) {
     const baseOffset = view.getFloat64(position);
     const lastOffsetDelta = view.getInt32(position + 8);

@@ -11,7 +11,7 @@ import {
   type PackedEntry,
   packEntry,
   type ProducerEntry,
-  type RememberedBatch,
+  type RecentBatch,
   unpackEntry,
 } from "./producer-entry.ts";
 
@@ -35,7 +35,7 @@ export interface LoggedBatch extends ProducerBatch {
   readonly maxTimestamp: Millis;
 }
 
-export type ProducerVerdict = { readonly kind: "append" } | DuplicateBatch;
+export type ProducerCheckResult = { readonly kind: "append" } | DuplicateBatch;
 
 /** The log already has a batch with these sequence numbers. */
 export interface DuplicateBatch {
@@ -66,7 +66,7 @@ export interface ExpiryRule {
   readonly countMax: number;
 }
 
-const append: ProducerVerdict = { kind: "append" };
+const append: ProducerCheckResult = { kind: "append" };
 
 /**
  * The epoch and the last five batches of each idempotent producer of one partition, so that a
@@ -116,7 +116,7 @@ export class ProducerTable {
    * of this producer has written. OUT_OF_ORDER_SEQUENCE_NUMBER means that an earlier batch is
    * missing, or that this is a retry older than the last five batches. Both are definite (I23).
    */
-  check(batch: ProducerBatch): ProducerVerdict | Failure {
+  check(batch: ProducerBatch): ProducerCheckResult | Failure {
     const entry = this.get(batch.producerId);
     // A producer that is new here, or has expired, may be anywhere in its sequence (KIP-360).
     if (entry === undefined) return append;
@@ -182,10 +182,7 @@ export class ProducerTable {
   }
 }
 
-function withBatch(
-  batches: readonly RememberedBatch[],
-  batch: LoggedBatch,
-): readonly RememberedBatch[] {
+function withBatch(batches: readonly RecentBatch[], batch: LoggedBatch): readonly RecentBatch[] {
   const kept = batches.slice(batches.length < producerBatchesMax ? 0 : 1);
   kept.push({
     firstSequence: batch.baseSequence,
@@ -198,7 +195,7 @@ function withBatch(
   return kept;
 }
 
-function duplicateOf(batch: ProducerBatch, entry: ProducerEntry): RememberedBatch | undefined {
+function duplicateOf(batch: ProducerBatch, entry: ProducerEntry): RecentBatch | undefined {
   const lastSequence = sequenceAfter(batch.baseSequence, batch.lastOffsetDelta);
   return entry.batches.find(
     (known) => known.firstSequence === batch.baseSequence && known.lastSequence === lastSequence,
@@ -210,7 +207,7 @@ function duplicateOf(batch: ProducerBatch, entry: ProducerEntry): RememberedBatc
  * nothing about its retry. In that case the sequence numbers alone decide, as they always do in
  * Kafka.
  */
-function crcDiffers(batch: ProducerBatch, known: RememberedBatch): boolean {
+function crcDiffers(batch: ProducerBatch, known: RecentBatch): boolean {
   return batch.codec === known.codec && batch.recordsCrc !== known.recordsCrc;
 }
 

@@ -2,12 +2,12 @@ import { assert, failure, type BrokerEpoch, type Failure, type Millis } from "@s
 import type { NodeId, Offset } from "@sordini/base";
 import { compareLogs } from "./divergence.ts";
 import { advanceHighWatermark } from "./high-watermark.ts";
-import { awaitIfClose, leaderOutput, mayJoin, proposeIsr } from "./isr.ts";
-import { forgetPosition, markCaughtUp, measureLag } from "./follower-progress.ts";
-import { fenceEpoch } from "./client-checks.ts";
+import { updateIsAwaited, leaderOutput, mayJoin, proposeIsr } from "./isr.ts";
+import { resetPosition, markCaughtUp, measureLag } from "./follower-progress.ts";
+import { checkSameEpoch } from "./client-checks.ts";
 import { noCleaningProgress, noTombstoneBounds } from "./tombstone-bounds.ts";
 import type {
-  AttachAnswer,
+  AttachResponse,
   AttachResult,
   CleaningProgress,
   FollowerProgress,
@@ -34,7 +34,7 @@ export interface FollowerPosition {
 
 export interface Attached {
   /** For the follower; after "attached", pushes begin at its log end. */
-  readonly answer: AttachAnswer;
+  readonly response: AttachResponse;
   readonly output: LeaderOutput;
 }
 
@@ -49,14 +49,14 @@ export function attachFollower(
   assert(log.logEnd === leader.logEnd, "I24: `appended` tells of every append");
   const follower = knownFollower(leader, event);
   if ("error" in follower) {
-    return { answer: answerTo(position, { kind: "refused", failure: follower }), output: quiet };
+    return { response: answerTo(position, { kind: "refused", failure: follower }), output: quiet };
   }
   const result = compareLogs(log, position);
-  forgetPosition(follower);
+  resetPosition(follower);
   follower.brokerEpoch = position.brokerEpoch;
   follower.attachId = position.attachId;
   follower.lastEpoch = position.lastEpoch;
-  if (result.kind !== "attached") return { answer: answerTo(position, result), output: quiet };
+  if (result.kind !== "attached") return { response: answerTo(position, result), output: quiet };
   follower.attached = true;
   follower.cursor = position.logEnd;
   follower.highWatermarkSent = -1;
@@ -64,10 +64,10 @@ export function attachFollower(
   follower.tombstoneBoundsSent = noTombstoneBounds;
   follower.markOffset = leader.logEnd;
   follower.markAtMs = now;
-  return { answer: answerTo(position, result), output: takePosition(leader, follower, event) };
+  return { response: answerTo(position, result), output: takePosition(leader, follower, event) };
 }
 
-function answerTo(position: Position, result: AttachResult): AttachAnswer {
+function answerTo(position: Position, result: AttachResult): AttachResponse {
   return { leaderEpoch: position.leaderEpoch, attachId: position.attachId, result };
 }
 
@@ -82,7 +82,7 @@ export function followerPosition(leader: Leader, event: FollowerPosition): Leade
   const { logEnd, durableEnd, attachId, brokerEpoch } = event.position;
   if (!isAttachment(follower, { attachId, brokerEpoch })) return quiet;
   if (logEnd > follower.cursor || durableEnd < follower.durableEnd) {
-    forgetPosition(follower);
+    resetPosition(follower);
     return failure(
       "INVALID_REQUEST",
       `replica ${event.nodeId} reports log end ${logEnd}, durable to ${durableEnd}, but was sent ` +
@@ -102,7 +102,7 @@ function takePosition(
   follower.logEnd = position.logEnd;
   follower.durableEnd = position.durableEnd;
   measureLag(follower, { offset: leader.logEnd, now });
-  awaitIfClose(leader, follower, now);
+  updateIsAwaited(leader, follower, now);
   const highWatermarkMoved = advanceHighWatermark(leader);
   const joins = !follower.inIsr && mayJoin(leader, follower);
   return leaderOutput(highWatermarkMoved, joins ? proposeIsr(leader, now) : null);
@@ -110,7 +110,7 @@ function takePosition(
 
 function knownFollower(leader: Leader, event: FollowerPosition): FollowerProgress | Failure {
   const { nodeId, position } = event;
-  const fenced = fenceEpoch(leader.leaderEpoch, position.leaderEpoch);
+  const fenced = checkSameEpoch(leader.leaderEpoch, position.leaderEpoch);
   if (fenced !== null) return fenced;
   const follower = progressOf(leader, nodeId);
   if (follower === undefined) {
@@ -188,16 +188,16 @@ export function needsPush(leader: Leader, follower: FollowerProgress): boolean {
 export function overtakenByLogStart(
   leader: Leader,
   follower: FollowerProgress,
-): (AttachAnswer & { readonly result: { readonly kind: "restart" } }) | null {
+): (AttachResponse & { readonly result: { readonly kind: "restart" } }) | null {
   if (!follower.attached || follower.cursor >= leader.logStart) return null;
   const { attachId } = follower;
-  forgetPosition(follower);
+  resetPosition(follower);
   const { leaderEpoch, logStart } = leader;
   return { leaderEpoch, attachId, result: { kind: "restart", at: logStart } };
 }
 
 /** Batches that the broker read for one attach, beginning at the cursor of that moment. */
-export interface ReadRun {
+export interface PushRange {
   readonly attachId: number;
   readonly baseOffset: Offset;
   /** Equal to `baseOffset` to push news of the offsets only. */
@@ -208,7 +208,7 @@ export interface ReadRun {
  * The push for `run`, with the newest high watermark; moves the cursor. Null when the follower
  * detached or attached anew while the batches were read: drop them.
  */
-export function makePush(leader: Leader, follower: FollowerProgress, run: ReadRun): Push | null {
+export function makePush(leader: Leader, follower: FollowerProgress, run: PushRange): Push | null {
   const { attachId, baseOffset, nextOffset } = run;
   const isCurrent = follower.attached && follower.attachId === attachId;
   if (!isCurrent || follower.cursor !== baseOffset) return null;

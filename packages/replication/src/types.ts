@@ -39,13 +39,13 @@ export interface PartitionAssignment {
 }
 
 /** What the metadata log says of a broker: who may join an ISR (KIP-841, KIP-903; I18). */
-export interface BrokerFacts {
+export interface BrokerStatus {
   readonly brokerEpoch: BrokerEpoch;
   readonly fenced: boolean;
   readonly shuttingDown: boolean;
 }
 
-export type BrokerTable = ReadonlyMap<NodeId, BrokerFacts>;
+export type BrokerTable = ReadonlyMap<NodeId, BrokerStatus>;
 
 export interface ReplicationConfig {
   /** `min.insync.replicas` of the topic; taken as at most the number of replicas. */
@@ -86,7 +86,7 @@ export interface Leader {
    * Members of proposals for this partition epoch whose answer was lost: the controller may still
    * commit them, so they count as in sync until the partition epoch moves (I19). Sorted.
    */
-  doubtful: readonly NodeId[];
+  uncertainMembers: readonly NodeId[];
   /** After a failed proposal the next one waits until then. */
   proposeNotBeforeMs: Millis;
   /** The other replicas. Few, so an array beats a map. */
@@ -121,7 +121,7 @@ export interface FollowerProgress {
   /** Of the incarnation that attached last; -1 before the first attach. */
   brokerEpoch: BrokerEpoch;
   /** What the metadata log says of its broker; null while that knows no such broker. */
-  registered: BrokerFacts | null;
+  registered: BrokerStatus | null;
   /** True while a stream feeds it: pushes go out from `cursor`. */
   attached: boolean;
   /**
@@ -198,7 +198,7 @@ export interface Position {
 }
 
 /** Leader to follower: the answer to an attach. `leaderEpoch` and `attachId` echo it. */
-export interface AttachAnswer {
+export interface AttachResponse {
   readonly leaderEpoch: Epoch;
   readonly attachId: number;
   readonly result: AttachResult;
@@ -303,7 +303,7 @@ export type FollowerAction =
  * start may be raised to min(push.logStart, follower.highWatermark). `ignore`: of another epoch or
  * an earlier attach. `reattach`: a gap; this follower is detached, attach again.
  */
-export type PushVerdict = "append" | "offsetsOnly" | "ignore" | "reattach";
+export type PushAction = "append" | "offsetsOnly" | "ignore" | "reattach";
 
 /** Required acknowledgements of a produce request: -1 is `all`. */
 export type Acks = -1 | 0 | 1;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { attachAnswered, beginAttach, newFollower, pushArrived } from "../src/follower.ts";
+import { attachResponseArrived, beginAttach, newFollower, pushArrived } from "../src/follower.ts";
 import type { Push } from "../src/index.ts";
 import { SimulatedLog } from "./simulated-log.ts";
 
@@ -29,7 +29,7 @@ test("a high watermark that comes before the truncation is not adopted (B31, I20
   expect(pushArrived(follower, push)).toBe("ignore");
   const result = { kind: "diverging", epoch: 1, end: 6 } as const;
   const answer = { leaderEpoch: 2, attachId: 1, result };
-  const action = attachAnswered(follower, { answer, log });
+  const action = attachResponseArrived(follower, { response: answer, log });
   expect(action).toEqual({ kind: "truncate", to: 6, belowHighWatermark: false });
   expect(pushArrived(follower, push)).toBe("ignore");
   expect(pushArrived(follower, { ...push, nextOffset: 10 })).toBe("ignore");

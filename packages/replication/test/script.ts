@@ -176,7 +176,7 @@ class ScriptRun {
 
   #changeBroker(
     id: NodeId,
-    facts: Partial<replication.BrokerFacts>,
+    facts: Partial<replication.BrokerStatus>,
     unseen: readonly NodeId[],
   ): void {
     this.#partition.setBroker(id, facts);
@@ -237,7 +237,7 @@ class ScriptRun {
     const position = { leaderEpoch, brokerEpoch: 1, attachId: 1, ...ends };
     const event = { nodeId: id, position, logStart: 0, now: this.#partition.now };
     const { log } = this.#partition.node(to);
-    const { result } = replication.attachFollower(leader, { ...event, log }).answer;
+    const { result } = replication.attachFollower(leader, { ...event, log }).response;
     const output = replication.followerPosition(leader, event);
     this.#partition.fact(`attach: ${result.kind === "refused" ? result.failure.error : "taken"}`);
     this.#partition.fact(`position: ${isFailure(output) ? output.error : "taken"}`);

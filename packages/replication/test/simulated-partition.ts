@@ -1,8 +1,8 @@
 import { assert, failure, isFailure, type NodeId, type Offset } from "@sordini/base";
 import * as replication from "../src/index.ts";
 import type {
-  AttachAnswer,
-  BrokerFacts,
+  AttachResponse,
+  BrokerStatus,
   Follower,
   IsrProposal,
   Leader,
@@ -44,7 +44,7 @@ export interface Stream {
 }
 export type Upward = { readonly kind: "attach" | "position"; readonly position: Position };
 export type Downward =
-  | { readonly kind: "answer"; readonly answer: AttachAnswer }
+  | { readonly kind: "answer"; readonly answer: AttachResponse }
   | { readonly kind: "push"; readonly push: Push; readonly entries: readonly Entry[] };
 
 export interface IsrRequest {
@@ -59,7 +59,7 @@ export interface Settings {
 
 export class SimulatedPartition {
   readonly nodes = new Map<NodeId, SimulatedNode>();
-  readonly brokers = new Map<NodeId, BrokerFacts>();
+  readonly brokers = new Map<NodeId, BrokerStatus>();
   readonly assignments: PartitionAssignment[] = [];
   /** Proposals on their way to the controller, oldest first. */
   requests: IsrRequest[] = [];
@@ -184,7 +184,7 @@ export class SimulatedPartition {
       current.partitionEpoch === proposal.partitionEpoch;
     if (!isCurrent) return "INVALID_UPDATE_VERSION";
     for (const { nodeId, brokerEpoch } of proposal.isr) {
-      const broker = this.brokers.get(nodeId) as BrokerFacts;
+      const broker = this.brokers.get(nodeId) as BrokerStatus;
       const isKnown = brokerEpoch === -1 || brokerEpoch === broker.brokerEpoch;
       if (broker.fenced || broker.shuttingDown || !isKnown) return "INELIGIBLE_REPLICA";
     }
@@ -206,8 +206,8 @@ export class SimulatedPartition {
     this.brokers.set(id, { brokerEpoch: node.brokerEpoch, fenced: false, shuttingDown: false });
   }
 
-  setBroker(id: NodeId, facts: Partial<BrokerFacts>): void {
-    this.brokers.set(id, { ...(this.brokers.get(id) as BrokerFacts), ...facts });
+  setBroker(id: NodeId, facts: Partial<BrokerStatus>): void {
+    this.brokers.set(id, { ...(this.brokers.get(id) as BrokerStatus), ...facts });
   }
 
   /** A leader learns what the controller knows of the brokers. */
@@ -317,9 +317,9 @@ export class SimulatedPartition {
       const attached =
         leader.role === "leader"
           ? replication.attachFollower(leader, event)
-          : { answer: refusal(position), output: null };
-      stream.down.push({ kind: "answer", answer: attached.answer });
-      this.fact(`${peer.id} to ${id}: ${describeAnswer(attached.answer)}`);
+          : { response: refusal(position), output: null };
+      stream.down.push({ kind: "answer", answer: attached.response });
+      this.fact(`${peer.id} to ${id}: ${describeAnswer(attached.response)}`);
       if (attached.output !== null) this.#handle(peer, attached.output);
     } else if (leader.role === "leader") {
       const output = replication.followerPosition(leader, event);
@@ -336,9 +336,9 @@ export class SimulatedPartition {
     else this.#takePush(node, node.replica, message);
   }
 
-  #takeAnswer(node: SimulatedNode, follower: Follower, answer: AttachAnswer): void {
+  #takeAnswer(node: SimulatedNode, follower: Follower, answer: AttachResponse): void {
     const { log } = node;
-    const action = replication.attachAnswered(follower, { answer, log });
+    const action = replication.attachResponseArrived(follower, { response: answer, log });
     switch (action.kind) {
       case "truncate":
         this.fact(`${node.id} truncates to ${action.to}${warning(action)}`);
@@ -419,12 +419,12 @@ export class SimulatedPartition {
   }
 }
 
-function refusal({ leaderEpoch, attachId }: Position): AttachAnswer {
+function refusal({ leaderEpoch, attachId }: Position): AttachResponse {
   const reason = failure("NOT_LEADER_OR_FOLLOWER", "not the leader");
   return { leaderEpoch, attachId, result: { kind: "refused", failure: reason } };
 }
 
-function describeAnswer({ result }: AttachAnswer): string {
+function describeAnswer({ result }: AttachResponse): string {
   switch (result.kind) {
     case "attached":
       return "attached";

@@ -60,7 +60,7 @@ export class ClusterView implements MetadataView {
    * False until the image holds all that was committed when this process first reached a
    * controller. What is missing before that may only not have come yet (B24), so it is not denied.
    */
-  isWhole = false;
+  isCaughtUp = false;
   #sorted: SortedTopics | null = null;
 
   constructor(clusterId: Uuid, active: ActiveController, configs: ConfigDefaults) {
@@ -174,11 +174,11 @@ export class ClusterView implements MetadataView {
   }
 
   /** Why this broker, which has no replica that leads, cannot serve the partition. */
-  whyNotHere({ topicId, partition }: PartitionRef): PartitionFailure {
+  notLeaderError({ topicId, partition }: PartitionRef): PartitionFailure {
     const topic = this.image.topics.get(topicId);
     if (topic === undefined) return this.#unknownTopicId(topicId);
     if (!topic.partitions.has(partition)) {
-      if (!this.isWhole) return startingUp();
+      if (!this.isCaughtUp) return startingUp();
       const what = `topic "${topic.name}" has ${topic.partitions.size} partitions, no ${partition}`;
       return failure("UNKNOWN_TOPIC_OR_PARTITION", what);
     }
@@ -195,12 +195,12 @@ export class ClusterView implements MetadataView {
   }
 
   #unknownTopic(name: string): Failure {
-    if (!this.isWhole) return startingUp();
+    if (!this.isCaughtUp) return startingUp();
     return failure("UNKNOWN_TOPIC_OR_PARTITION", `there is no topic ${quoted(name)}`);
   }
 
   #unknownTopicId(topicId: TopicId): Failure {
-    if (!this.isWhole) return startingUp();
+    if (!this.isCaughtUp) return startingUp();
     return failure("UNKNOWN_TOPIC_ID", `there is no topic with the id ${bounded(topicId)}`);
   }
 

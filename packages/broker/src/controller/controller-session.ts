@@ -52,7 +52,7 @@ export interface ControllerSessionOptions {
    * True while this broker can append nothing, but serve what it has: others shall take over what
    * they can, and what only this one can lead stays with it. So do those who are about to stop.
    */
-  readonly leadsOnlyAlone: () => boolean;
+  readonly wantsLeadershipMoved: () => boolean;
   /** A session was accepted under another broker epoch than the one before. */
   readonly onNewBrokerEpoch: (brokerEpoch: BrokerEpoch) => void;
   /** As the log directories remember it; 0 for none. */
@@ -189,7 +189,7 @@ export class ControllerSession {
   }
 
   #heartbeat(attempt: Attempt): SessionHeartbeat {
-    const wantsShutdown = this.#shuttingDown !== undefined || this.#options.leadsOnlyAlone();
+    const wantsShutdown = this.#shuttingDown !== undefined || this.#options.wantsLeadershipMoved();
     return {
       metadataOffset: this.#options.feed.nextOffset,
       wantsUnfenced: attempt.caughtUp && !wantsShutdown,

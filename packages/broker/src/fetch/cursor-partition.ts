@@ -1,13 +1,13 @@
 import type { Offset } from "@sordini/base";
 import type { FetchedPartition, FetchPartition, PartitionFailure } from "../api.ts";
-import type { Readable, ReplicaObserver } from "../replicas/readable-replica.ts";
+import type { ReadableReplica, ReplicaObserver } from "../replicas/readable-replica.ts";
 
 /** One partition of a fetch cursor: its position, and what the current round has read of it. */
 export class CursorPartition<P extends FetchPartition> implements ReplicaObserver {
   readonly asked: P;
   readonly #onChanged: (partition: CursorPartition<P>) => void;
   /** The replica that reports changes; null before the first read. */
-  #replica: Readable | null = null;
+  #replica: ReadableReplica | null = null;
   /** Partitions are read in ascending order of rank. */
   rank: number;
   nextOffset: Offset;
@@ -73,7 +73,7 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
   }
 
   /** Subscribes to the changes of `replica`, instead of those of the previous one. */
-  watch(replica: Readable): void {
+  watch(replica: ReadableReplica): void {
     if (replica === this.#replica) return;
     this.#replica?.unobserve(this);
     this.#replica = replica;
@@ -86,7 +86,7 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
     this.#replica?.unobserve(this);
   }
 
-  onBegun(): void {
+  onEpochStarted(): void {
     this.#onChanged(this);
   }
 

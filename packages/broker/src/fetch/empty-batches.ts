@@ -2,9 +2,9 @@ import type { Offset } from "@sordini/base";
 import { baseOffsetAt, batchSizeAt, nextOffsetAt, recordCountAt } from "@sordini/records";
 import type { ReadRequest, ReadResult } from "@sordini/storage";
 import { emptyBatchesSkippedBytesMax } from "../limits.ts";
-import type { Readable } from "../replicas/readable-replica.ts";
+import type { ReadableReplica } from "../replicas/readable-replica.ts";
 
-type Log = Pick<Readable, "read" | "logStart" | "logEnd">;
+type Log = Pick<ReadableReplica, "read" | "logStart" | "logEnd">;
 
 /**
  * Reads for a consumer, as the log's `read` does, but leaves out batches without records.

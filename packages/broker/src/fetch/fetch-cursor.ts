@@ -12,7 +12,7 @@ import type { CallerBudget } from "../callers/caller-budget.ts";
 import { Deadline, type DeadlineWheel } from "../callers/deadlines.ts";
 import { fetchReadsMax, fetchStarvedBytes, fetchWaitMsMax } from "../limits.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
-import type { Readable } from "../replicas/readable-replica.ts";
+import type { ReadableReplica } from "../replicas/readable-replica.ts";
 import { CursorPartition } from "./cursor-partition.ts";
 import {
   type FetchReader,
@@ -20,7 +20,7 @@ import {
   notYetKnown,
   type PartitionRead,
   readableEnd,
-  type ReaderPlace,
+  type ConsumerLocation,
 } from "./fetch-reader.ts";
 import { ResponseBuilder } from "./response-builder.ts";
 
@@ -82,7 +82,7 @@ interface Pass<P extends FetchPartition> {
  */
 export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking {
   readonly caller: string;
-  readonly #from: ReaderPlace;
+  readonly #from: ConsumerLocation;
   readonly #host: CursorHost;
   readonly #partitions = new Map<string, CursorPartition<P>>();
   /** Partitions that have changed or have unread batches. */
@@ -102,7 +102,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
   isScheduled = false;
   isOpen = true;
 
-  constructor(caller: string, from: ReaderPlace, host: CursorHost) {
+  constructor(caller: string, from: ConsumerLocation, host: CursorHost) {
     this.caller = caller;
     this.#from = from;
     this.#host = host;
@@ -294,14 +294,15 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
     const { reader } = this.#host;
     const { next } = partition;
     const replica = reader.find(next, this.#from);
-    if (isFailure<Readable>(replica)) {
+    if (isFailure<ReadableReplica>(replica)) {
       if (!this.#awaitLeader(partition)) this.#onRead(partition, replica, 0);
       return true;
     }
     partition.watch(replica);
     const bytesMax = mayRead ? Math.max(0, limitBytes) : 0;
     const limit = { bytesMax, isStrict: !(mayRead && isFirst), isolation: round.isolation };
-    const redirect = partition.sizeBytes === 0 ? reader.sendOn(replica, next, this.#from) : null;
+    const redirect =
+      partition.sizeBytes === 0 ? reader.redirectToFollower(replica, next, this.#from) : null;
     const read = redirect ?? reader.look(replica, next, limit);
     if (read instanceof Promise) this.#awaitDiskRead(partition, read, bytesMax);
     else if (this.#onRead(partition, read, bytesMax)) round.pass?.stack.push(partition);
@@ -370,7 +371,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
     }
     if (read === notYetKnown || "error" in read) {
       const failure =
-        read === notYetKnown ? this.#host.reader.whyNotYetKnown(partition.asked) : read;
+        read === notYetKnown ? this.#host.reader.offsetNotAvailableError(partition.asked) : read;
       this.#response.fail(partition, failure);
       round.isUrgent = true;
       return false;

@@ -1,11 +1,11 @@
 import { type Failure, failure, isFailure, type NodeId } from "@sordini/base";
 import { isLive } from "@sordini/metadata";
-import { fenceClient, mayServeReader } from "@sordini/replication";
+import { checkClientEpoch, canServeConsumer } from "@sordini/replication";
 import type { FetchedPartition, FetchPartition, Isolation, PartitionFailure } from "../api.ts";
-import { findLed, type Whereabouts } from "../replicas/find-leader.ts";
-import { followedOf } from "../replicas/follower-replica.ts";
+import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
+import { followerReplicaOf } from "../replicas/follower-replica.ts";
 import { LeaderReplica } from "../replicas/leader-replica.ts";
-import type { Readable } from "../replicas/readable-replica.ts";
+import type { ReadableReplica } from "../replicas/readable-replica.ts";
 import { readSkippingEmptyBatches } from "./empty-batches.ts";
 
 /** One look at one partition: committed batches, nothing yet, or an error. */
@@ -19,7 +19,7 @@ export interface PartitionRead extends FetchedPartition {
 /** The replica cannot say yet what there is (`Readable.knows`). */
 export const notYetKnown = "notYetKnown";
 
-export interface FetchReaderOptions extends Whereabouts {
+export interface FetchReaderOptions extends ReplicaLookup {
   /** `broker.rack`. */
   readonly rack: string | null;
   /** `replica.selector.class`: a reader is sent on to a follower in his rack. */
@@ -27,7 +27,7 @@ export interface FetchReaderOptions extends Whereabouts {
 }
 
 /** Where somebody reads. */
-export interface ReaderPlace {
+export interface ConsumerLocation {
   /** Empty: nobody said, so that only leaders serve him. */
   readonly rack: string;
   /** By which he came, and finds other brokers. */
@@ -43,27 +43,32 @@ export class FetchReader {
   }
 
   /** The replica that serves him here: the leader, or a follower if he is in this broker's rack. */
-  find(asked: FetchPartition, { rack }: ReaderPlace): Readable | PartitionFailure {
+  find(asked: FetchPartition, { rack }: ConsumerLocation): ReadableReplica | PartitionFailure {
     const { partitions, view } = this.#options;
     const isNear = rack !== "" && rack === this.#options.rack;
-    const followed = isNear ? followedOf(partitions.get(asked)) : null;
-    if (followed === null) return findLed(this.#options, asked);
-    const fenced = fenceClient(followed.state, asked.leaderEpoch);
+    const followed = isNear ? followerReplicaOf(partitions.get(asked)) : null;
+    if (followed === null) return findLeaderReplica(this.#options, asked);
+    const fenced = checkClientEpoch(followed.state, asked.leaderEpoch);
     return fenced === null ? followed : view.withLeader(fenced, asked);
   }
 
   /** Sends him on to a follower in his rack, which can serve him from there; null: stay. */
-  sendOn(from: Readable, asked: FetchPartition, place: ReaderPlace): FetchedPartition | null {
+  redirectToFollower(
+    from: ReadableReplica,
+    asked: FetchPartition,
+    place: ConsumerLocation,
+  ): FetchedPartition | null {
     const { rack, selectsByRack } = this.#options;
     if (!selectsByRack || place.rack === "" || place.rack === rack) return null;
     if (!(from instanceof LeaderReplica)) return null;
     const near = from.state.followers.find(
-      (follower) => this.#isNear(follower.nodeId, place) && mayServeReader(follower, asked.offset),
+      (follower) =>
+        this.#isNear(follower.nodeId, place) && canServeConsumer(follower, asked.offset),
     );
     return near === undefined ? null : { ...nothingIn(from, asked), preferredReplica: near.nodeId };
   }
 
-  #isNear(nodeId: NodeId, { rack, listener }: ReaderPlace): boolean {
+  #isNear(nodeId: NodeId, { rack, listener }: ConsumerLocation): boolean {
     const { view } = this.#options;
     const broker = view.image.brokers.get(nodeId);
     const isThere = isLive(broker) && view.endpointOf(nodeId, listener) !== undefined;
@@ -72,11 +77,11 @@ export class FetchReader {
 
   /** A promise where it has to come from a disk; it rejects only on a broken invariant. */
   look(
-    replica: Readable,
+    replica: ReadableReplica,
     asked: FetchPartition,
     limit: ReadLimit,
   ): Look | Promise<PartitionRead | Failure> {
-    if (!replica.knows(asked.offset)) return notYetKnown;
+    if (!replica.knowsOffset(asked.offset)) return notYetKnown;
     const refused = whyNotFrom(replica, asked);
     if (refused !== null) return refused;
     const bounds = boundsOf(replica);
@@ -91,23 +96,23 @@ export class FetchReader {
       return read.then(
         // A disk read pins its segments, so it also succeeds if the records are deleted meanwhile.
         (result) => checkOffset(replica, asked) ?? { ...bounds, ...result },
-        (error: unknown) => replica.whyUnreadable(error),
+        (error: unknown) => replica.toReadError(error),
       );
     } catch (error) {
-      return replica.whyUnreadable(error);
+      return replica.toReadError(error);
     }
   }
 
   /** Where the partition stands, without any of its batches. */
-  standing(asked: FetchPartition, place: ReaderPlace): FetchedPartition | PartitionFailure {
+  standing(asked: FetchPartition, place: ConsumerLocation): FetchedPartition | PartitionFailure {
     const replica = this.find(asked, place);
-    if (isFailure<Readable>(replica)) return replica;
-    const refused = replica.knows(asked.offset) ? whyNotFrom(replica, asked) : null;
+    if (isFailure<ReadableReplica>(replica)) return replica;
+    const refused = replica.knowsOffset(asked.offset) ? whyNotFrom(replica, asked) : null;
     return refused ?? nothingIn(replica, asked);
   }
 
   /** OFFSET_NOT_AVAILABLE, for whoever does not want to wait any longer. */
-  whyNotYetKnown(asked: FetchPartition): Failure {
+  offsetNotAvailableError(asked: FetchPartition): Failure {
     const { partitions } = this.#options;
     const name = partitions.get(asked)?.name ?? `partition ${asked.partition}`;
     const what = `this broker does not know yet what is committed of ${name} at ${asked.offset}`;
@@ -124,7 +129,7 @@ interface ReadLimit {
 
 type Bounds = Pick<FetchedPartition, "highWatermark" | "lastStable" | "logStart">;
 
-function boundsOf({ highWatermark, lastStable, logStart }: Readable): Bounds {
+function boundsOf({ highWatermark, lastStable, logStart }: ReadableReplica): Bounds {
   return { highWatermark, lastStable, logStart };
 }
 
@@ -134,7 +139,7 @@ export function readableEnd({ highWatermark, lastStable }: Bounds, isolation: Is
 }
 
 /** Null: what he asks for is here, or may be soon. */
-function whyNotFrom(replica: Readable, asked: FetchPartition): PartitionFailure | null {
+function whyNotFrom(replica: ReadableReplica, asked: FetchPartition): PartitionFailure | null {
   return checkEpoch(replica, asked) ?? checkOffset(replica, asked);
 }
 
@@ -143,7 +148,7 @@ function whyNotFrom(replica: Readable, asked: FetchPartition): PartitionFailure 
  * it knows nothing. By the epoch of its last record that is seen before its offset is looked at.
  */
 function checkEpoch(
-  replica: Readable,
+  replica: ReadableReplica,
   { offset, lastEpoch = -1 }: FetchPartition,
 ): PartitionFailure | null {
   if (lastEpoch < 0) return null;
@@ -158,12 +163,12 @@ function checkEpoch(
 }
 
 /** Between the high watermark and the log end there is nothing to read yet, but no error either. */
-function checkOffset(replica: Readable, { offset }: FetchPartition): Failure | null {
+function checkOffset(replica: ReadableReplica, { offset }: FetchPartition): Failure | null {
   if (offset >= replica.logStart && offset <= replica.logEnd) return null;
   const range = `${replica.logStart} to ${replica.logEnd}`;
   return failure("OFFSET_OUT_OF_RANGE", `offset ${offset} of ${replica.name} is not in ${range}`);
 }
 
-function nothingIn(replica: Readable, { offset }: FetchPartition): FetchedPartition {
+function nothingIn(replica: ReadableReplica, { offset }: FetchPartition): FetchedPartition {
   return { ...boundsOf(replica), runs: [], sizeBytes: 0, nextOffset: offset };
 }

@@ -15,10 +15,10 @@ import {
   timeLookupsPerTurnMax,
   timeLookupsWaitingMax,
 } from "../limits.ts";
-import { findLed, type Whereabouts } from "../replicas/find-leader.ts";
+import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 
-export interface OffsetListerOptions extends Whereabouts {
+export interface OffsetListerOptions extends ReplicaLookup {
   readonly clock: Clock;
   readonly timers: Timers;
 }
@@ -45,7 +45,7 @@ const nothing: Found = { offset: -1, timestampMs: -1 };
  * loop, and among those few.
  */
 export class OffsetLister {
-  readonly #whereabouts: Whereabouts;
+  readonly #whereabouts: ReplicaLookup;
   readonly #clock: Clock;
   readonly #lookUps: CallerGate;
 
@@ -94,9 +94,9 @@ export class OffsetLister {
   }
 
   async #listOne(asked: ListOffsetsPartition): Promise<ListedOffset | PartitionFailure> {
-    const led = findLed(this.#whereabouts, asked);
+    const led = findLeaderReplica(this.#whereabouts, asked);
     if (isFailure<LeaderReplica>(led)) return led;
-    const highWatermark = led.toldHighWatermark;
+    const highWatermark = led.visibleHighWatermark;
     if (highWatermark === undefined && asked.timestampMs !== earliest) {
       const what = `the new leader of ${led.name} does not know yet what is committed`;
       return failure("OFFSET_NOT_AVAILABLE", what);
@@ -107,7 +107,7 @@ export class OffsetLister {
       const leaderEpoch = found.offset < 0 ? -1 : led.epochOf(found.offset);
       return { ...found, leaderEpoch };
     } catch (error) {
-      return led.whyUnreadable(error);
+      return led.toReadError(error);
     }
   }
 }

@@ -331,6 +331,6 @@ function unconfirmed({ name }: LeaderReplica): Failure {
 }
 
 function notAvailable(led: LeaderReplica): Failure {
-  const why = led.whyNoAppend(-1)?.message ?? `${led.name} may have got another leader`;
+  const why = led.checkAppendable(-1)?.message ?? `${led.name} may have got another leader`;
   return failure("COORDINATOR_NOT_AVAILABLE", `it is not certain to be written down: ${why}`);
 }

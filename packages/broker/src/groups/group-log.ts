@@ -82,7 +82,7 @@ export class GroupLog implements ReplicatedLog<Image>, ReplicaObserver {
 
   append(entry: Uint8Array, done: (end: AppendEnd) => void): void {
     if (this.#isOver) return done(notLeading);
-    if (this.#led.whyNoAppend(-1) !== null) return done(busy);
+    if (this.#led.checkAppendable(-1) !== null) return done(busy);
     const end = this.#led.append(entry, [...iterateBatches(entry)]);
     this.#uncommitted.push({ end, done });
   }
@@ -102,7 +102,7 @@ export class GroupLog implements ReplicatedLog<Image>, ReplicaObserver {
     return isLeader && !this.#isOver ? null : notLeading;
   }
 
-  onBegun(): void {
+  onEpochStarted(): void {
     this.#follow();
   }
 
@@ -177,7 +177,7 @@ export class GroupLog implements ReplicatedLog<Image>, ReplicaObserver {
   }
 
   #unreadable(error: unknown): void {
-    const { message } = this.#led.whyUnreadable(error); // first: it throws a broken invariant
+    const { message } = this.#led.toReadError(error); // first: it throws a broken invariant
     if (this.#isOver) return;
     this.#isOver = true;
     this.#fail();

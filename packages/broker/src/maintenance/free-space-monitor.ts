@@ -7,7 +7,7 @@ import { roomCheckMsMax } from "../limits.ts";
  * opened again in place: what their leaders counted on may be lost, so everything that this process
  * believes of its replicas, its broker epoch too, must go with them (docs/adr/0018).
  */
-export class RoomWatch {
+export class FreeSpaceMonitor {
   readonly #exhausted: () => readonly LogDirectory[];
   readonly #timers: Timers;
   readonly #onRoom: () => void;

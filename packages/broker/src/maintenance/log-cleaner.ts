@@ -15,7 +15,7 @@ import { retainedProducersOf } from "./retained-producers.ts";
 import { Pace } from "./pace.ts";
 import { TombstoneScheduler } from "./tombstone-scheduler.ts";
 
-export interface CleanerKeeperOptions {
+export interface LogCleanerOptions {
   readonly partitions: PartitionTable;
   readonly view: ClusterView;
   readonly clock: Clock;
@@ -34,14 +34,14 @@ interface Candidate {
  * the memory that it takes. Each replica is cleaned by its own broker, and what they leave differs.
  */
 export class LogCleaner {
-  readonly #options: CleanerKeeperOptions;
+  readonly #options: LogCleanerOptions;
   readonly #pace: Pace;
   readonly #tombstones: TombstoneScheduler;
   /** Null during a round. */
   #rest: { readonly ms: Millis; readonly timer: Timer } | null = null;
   #stopped = false;
 
-  constructor(options: CleanerKeeperOptions) {
+  constructor(options: LogCleanerOptions) {
     this.#options = options;
     const bytesPerSecond = () => options.view.setting("log.cleaner.io.max.bytes.per.second");
     this.#pace = new Pace({ ...options, bytesPerSecond });

@@ -22,7 +22,7 @@ import {
 } from "@sordini/metadata";
 import {
   applyAssignment,
-  type BrokerFacts,
+  type BrokerStatus,
   type IsrProposal,
   type PartitionAssignment,
   type ProposalOutcome,
@@ -36,14 +36,14 @@ import type { ReplicationSenders } from "../replicate/senders.ts";
 import { logRetryMsMax, partitionsPerTurnMax } from "../limits.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import { outOfService } from "../replicas/log-outage.ts";
-import { followedOf } from "../replicas/follower-replica.ts";
+import { logOutageError } from "../replicas/log-outage.ts";
+import { followerReplicaOf } from "../replicas/follower-replica.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
-import { ledOf } from "../replicas/leader-replica.ts";
+import { leaderReplicaOf } from "../replicas/leader-replica.ts";
 import { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import { logConfigOf, type ReplicaLogs } from "./replica-logs.ts";
-import { type ReplicaHosts, takeRole } from "../replicas/change-role.ts";
+import { type ReplicaHosts, switchRole } from "../replicas/change-role.ts";
 import { TopicConfigCache } from "./topic-config-cache.ts";
 import { TurnQueue } from "./turn-queue.ts";
 
@@ -72,7 +72,7 @@ export interface PartitionManagerOptions {
  */
 export class PartitionManager {
   readonly #options: PartitionManagerOptions;
-  readonly #brokers = new Map<NodeId, BrokerFacts>();
+  readonly #brokers = new Map<NodeId, BrokerStatus>();
   readonly #configs: TopicConfigCache;
   /** Partitions of which something may have changed. */
   readonly #changed: TurnQueue;
@@ -97,7 +97,7 @@ export class PartitionManager {
     this.#shaken = new TurnQueue({
       timers,
       perTurnMax: partitionsPerTurnMax,
-      work: (ref) => ledOf(this.#options.partitions.get(ref))?.onBrokers(this.#brokers),
+      work: (ref) => leaderReplicaOf(this.#options.partitions.get(ref))?.onBrokers(this.#brokers),
     });
     this.#reconfigured = new TurnQueue({
       timers,
@@ -166,7 +166,7 @@ export class PartitionManager {
   }
 
   /** The partition's log is at rest: look again at what the metadata says. */
-  settled(partition: Partition): void {
+  onPartitionIdle(partition: Partition): void {
     const { partitions, view } = this.#options;
     if (this.#stopped || partitions.get(partition.ref) !== partition) return;
     this.#assign(partition, view.image);
@@ -205,7 +205,7 @@ export class PartitionManager {
       for (const [topicId, numbers] of image.replicasByBroker.get(brokerId) ?? []) {
         for (const partition of numbers) {
           const ref = { topicId, partition };
-          const isLed = ledOf(this.#options.partitions.get(ref)) !== null;
+          const isLed = leaderReplicaOf(this.#options.partitions.get(ref)) !== null;
           if (isLed) this.#shaken.add(ref);
         }
       }
@@ -251,7 +251,7 @@ export class PartitionManager {
     if (this.#stopped || partition === undefined) return;
     partition.config = this.#configs.of(this.#options.view.image, partition.topicName);
     partition.log?.reconfigure(logConfigOf(partition.config));
-    ledOf(partition)?.reconfigure(this.#replicationConfig(partition));
+    leaderReplicaOf(partition)?.reconfigure(this.#replicationConfig(partition));
   }
 
   #replicationConfig({ config }: Partition): ReplicationConfig {
@@ -286,7 +286,7 @@ export class PartitionManager {
     const { log } = partition;
     if (!log.online) {
       this.#takeOffline(partition);
-      const kind = this.#options.logs.troubleOf(partition.ref)?.kind;
+      const kind = this.#options.logs.logOutageOf(partition.ref)?.kind;
       if (kind === "damaged") this.#replace(partition, state);
       const isForReaders = kind === "exhausted" && state.leader === this.#options.nodeId;
       if (!isForReaders) return;
@@ -310,10 +310,10 @@ export class PartitionManager {
     const { replica: state, kind, beginEpoch, output } = change;
     if (beginEpoch !== null && log.online) log.beginEpoch(beginEpoch);
     if (kind === "unchanged" || kind === "isrChanged") {
-      ledOf(partition)?.applied(output);
+      leaderReplicaOf(partition)?.applyOutput(output);
       // A settled log: what was cut attaches again.
       if (state.role === "follower" && state.phase === "detached")
-        followedOf(partition)?.follow(state);
+        followerReplicaOf(partition)?.follow(state);
       return;
     }
     const { role, leaderEpoch } = state;
@@ -321,7 +321,7 @@ export class PartitionManager {
     const what = `this broker does not lead ${partition.name} any more`;
     const over = failure("NOT_LEADER_OR_FOLLOWER", what);
     const why = this.#options.view.withLeader(over, partition.ref);
-    takeRole(partition, change, { hosts: this.#options.hosts, why });
+    switchRole(partition, change, { hosts: this.#options.hosts, why });
   }
 
   /**
@@ -334,22 +334,22 @@ export class PartitionManager {
     const { replica, name, ref } = partition;
     if (replica.role === "offline") return;
     const trouble = this.#noteTrouble(partition);
-    const led = ledOf(partition);
+    const led = leaderReplicaOf(partition);
     if (led !== null) {
       led.stopAppends(trouble);
       const state = partitionOf(view.image, ref);
       if (state?.leader === nodeId && state.leaderEpoch === replica.leaderEpoch) return;
     }
     const why = failure("NOT_LEADER_OR_FOLLOWER", `this broker does not lead ${name} any more`);
-    partition.rest(view.withLeader(why, ref));
+    partition.goOffline(view.withLeader(why, ref));
   }
 
   #noteTrouble(partition: Partition): Failure {
     const { logs, view, nodeId } = this.#options;
     const { name, ref } = partition;
-    const trouble = logs.troubleOf(ref) ?? { kind: "failed", reason: "its log was given up" };
-    partition.trouble = outOfService({ name, nodeId, trouble }, partitionOf(view.image, ref));
-    return partition.trouble;
+    const trouble = logs.logOutageOf(ref) ?? { kind: "failed", reason: "its log was given up" };
+    partition.logError = logOutageError({ name, nodeId, trouble }, partitionOf(view.image, ref));
+    return partition.logError;
   }
 
   #open(partition: Partition, state: PartitionState): void {
@@ -432,7 +432,7 @@ export class PartitionManager {
     if (this.#stopped || partitions.get(ref) !== partition) return;
     if (partitionOf(view.image, ref)?.partitionEpoch !== proposal.partitionEpoch) return;
     const onProposalEnded = (outcome: ProposalOutcome) => {
-      ledOf(partition)?.onProposalEnded(outcome);
+      leaderReplicaOf(partition)?.onProposalEnded(outcome);
     };
     isr.propose({ ref, onProposalEnded }, proposal);
     timers.after(logRetryMsMax, () => this.#proposeUntilChanged(partition, proposal));
@@ -441,7 +441,7 @@ export class PartitionManager {
   #openLater(partition: Partition, why: Failure): void {
     const { log, timers } = this.#options;
     log.error("cannot create a log", { partition: partition.name, ...why });
-    partition.trouble = why;
+    partition.logError = why;
     this.#options.waits.onReplicaChanged(partition.ref);
     partition.exclusively(
       () => new Promise((resolve) => timers.after(logRetryMsMax, () => resolve())),
@@ -452,7 +452,7 @@ export class PartitionManager {
     const { partitions, logs, log } = this.#options;
     partitions.delete(partition.ref);
     const what = `${partition.name} is not a replica of this broker any more`;
-    partition.rest(failure("NOT_LEADER_OR_FOLLOWER", what));
+    partition.goOffline(failure("NOT_LEADER_OR_FOLLOWER", what));
     log.info("deletes a log", { partition: partition.name });
     const deleted = logs.delete(partition.ref);
     partition.exclusively(() => deleted);

@@ -19,7 +19,7 @@ import {
 } from "@sordini/storage";
 import type { TopicConfig } from "@sordini/metadata";
 import type { DirectoryDescription } from "../api.ts";
-import type { LogTrouble } from "../replicas/log-outage.ts";
+import type { LogOutage } from "../replicas/log-outage.ts";
 import { logCreationsMax } from "../limits.ts";
 
 /** Opens one log directory and recovers its logs; the events are this broker's. */
@@ -124,7 +124,7 @@ export class ReplicaLogs {
   }
 
   /** Why the replica's log is out of service; undefined for a healthy or a missing one. */
-  troubleOf(id: LogId): LogTrouble | undefined {
+  logOutageOf(id: LogId): LogOutage | undefined {
     const damage = this.damageOf(id);
     if (damage !== undefined) return { kind: "damaged", reason: damage };
     const directory = this.#directoryOf(id) ?? this.#directories[0];

@@ -1,5 +1,5 @@
 import type { Offset, Timers } from "@sordini/base";
-import { producersPerPieceMax, ProducerTable } from "@sordini/replication";
+import { producersPerTickMax, ProducerTable } from "@sordini/replication";
 import { type RetainedProducers, yieldToEventLoop } from "@sordini/storage";
 import type { ProducerStateManager } from "../replicas/producer-state-manager.ts";
 
@@ -21,7 +21,7 @@ export async function retainedProducersOf(
     const hasExpired = producers.table?.has(entry.producerId) === false;
     if (!hasExpired) retained.restore(entry);
     count += 1;
-    if (count % producersPerPieceMax === 0) await yieldToEventLoop(timers);
+    if (count % producersPerTickMax === 0) await yieldToEventLoop(timers);
   }
   return {
     end: snapshot.end,

@@ -5,7 +5,7 @@ import { partitionLooksPerTurnMax, producersExpiredPerTickMax } from "../limits.
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 
-export interface RetentionKeeperOptions {
+export interface RetentionManagerOptions {
   readonly partitions: PartitionTable;
   readonly view: ClusterView;
   readonly checkMs: Millis;
@@ -19,11 +19,11 @@ export interface RetentionKeeperOptions {
  * Periodically applies retention to every log, one after the other, and expires its idle producers.
  */
 export class RetentionManager {
-  readonly #options: RetentionKeeperOptions;
+  readonly #options: RetentionManagerOptions;
   #timer: Timer | undefined;
   #stopped = false;
 
-  constructor(options: RetentionKeeperOptions) {
+  constructor(options: RetentionManagerOptions) {
     this.#options = options;
   }
 

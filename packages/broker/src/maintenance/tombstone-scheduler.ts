@@ -2,8 +2,8 @@ import type { Clock, LogSink, Millis, Offset } from "@sordini/base";
 import { laggingCleaners } from "@sordini/replication";
 import type { DirtyPart, PartitionLog, TombstoneSummary } from "@sordini/storage";
 import { tombstoneScanDelayMsMax } from "../limits.ts";
-import { followedOf } from "../replicas/follower-replica.ts";
-import { type LeaderReplica, ledOf } from "../replicas/leader-replica.ts";
+import { followerReplicaOf } from "../replicas/follower-replica.ts";
+import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { Partition } from "../replicas/partition.ts";
 
 export interface TombstoneSchedulerOptions {
@@ -44,8 +44,8 @@ export class TombstoneScheduler {
     if (replica.role === "offline") return null;
     const state = this.#stateOf(log);
     const retentionMs = compaction.deleteRetentionMs;
-    followedOf(partition)?.reportCleaning();
-    const leader = ledOf(partition);
+    followerReplicaOf(partition)?.reportCleaning();
+    const leader = leaderReplicaOf(partition);
     if (leader !== null) {
       leader.followers.advanceTombstoneBounds(partition.cleaningProgress);
       this.#logLag(leader, { partition, state, retentionMs });

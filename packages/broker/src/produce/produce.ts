@@ -1,4 +1,4 @@
-import type { CheckedRun, RunChecked } from "../replicas/validation-queue.ts";
+import type { RecordSet, ValidationResult } from "../replicas/validation-queue.ts";
 import type { CallerId } from "../callers/caller.ts";
 import {
   type Clock,
@@ -27,16 +27,16 @@ import {
   produceRunRecordsMax,
   produceTimeoutMsMax,
 } from "../limits.ts";
-import { findLed, type Whereabouts } from "../replicas/find-leader.ts";
+import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
-import type { AppendedRun } from "../replicas/produce-waiters.ts";
+import type { PendingAppend } from "../replicas/produce-waiters.ts";
 import type { ProducerBudget } from "../replicas/producer-budget.ts";
-import type { DuplicateBatches, SequenceVerdict } from "../replicas/sequence-check.ts";
+import type { DuplicateBatches, SequenceCheckResult } from "../replicas/sequence-check.ts";
 import { ProducerAdmission } from "./producer-admission.ts";
-import { checkQuestion, RecordChecks } from "./record-validator.ts";
+import { checkQuestion, RecordValidator } from "./record-validator.ts";
 import { RetryComparer } from "./retry-comparer.ts";
 
 export interface ProducePathOptions {
@@ -75,11 +75,11 @@ interface Request {
  * that are compressed are looked into elsewhere, and what stands behind them waits for its turn.
  */
 export class ProducePath {
-  readonly #whereabouts: Whereabouts;
+  readonly #whereabouts: ReplicaLookup;
   readonly #waits: LeaderWaits;
   readonly #budget: CallerBudget;
   readonly #crc32c: Crc32c;
-  readonly #checks: RecordChecks;
+  readonly #checks: RecordValidator;
   readonly #admission: ProducerAdmission;
   readonly #comparer: RetryComparer;
   readonly #clock: Clock;
@@ -91,7 +91,7 @@ export class ProducePath {
     this.#waits = options.waits;
     this.#budget = budget;
     this.#crc32c = crc32c;
-    this.#checks = new RecordChecks({ inspector, crc32c });
+    this.#checks = new RecordValidator({ inspector, crc32c });
     this.#admission = new ProducerAdmission(options.producerBudget, clock);
     this.#comparer = new RetryComparer(inspector);
     this.#clock = clock;
@@ -133,7 +133,7 @@ export class ProducePath {
   #append(asked: ProducePartition, index: number, request: Request): PartitionFailure | null {
     const led = this.#placeOf(asked, request);
     if (isFailure<LeaderReplica>(led)) return led;
-    const { config, inCheck } = led;
+    const { config, validationQueue: inCheck } = led;
     const batches = validateProduced(asked.batches, this.#crc32c, {
       batchBytesMax: config.maxMessageBytes,
       batchCountMax: Math.min(produceBatchCountMax, request.allowance.batches),
@@ -153,13 +153,17 @@ export class ProducePath {
   }
 
   /** In its turn, when its records have been looked into, and while its producer waits for that. */
-  #takeLater(run: ValidRun, checked: RunChecked | Promise<RunChecked>, led: LeaderReplica): void {
+  #takeLater(
+    run: ValidRun,
+    checked: ValidationResult | Promise<ValidationResult>,
+    led: LeaderReplica,
+  ): void {
     const { asked, index, caller, acks, timeoutMs, done } = run;
     let heldBytes = asked.batches.length + produceOverheadBytes;
     this.#budget.take(caller, heldBytes);
     /** A few bytes may be a megabyte when they are packed anew (I47). */
-    const keep = (found: RunChecked): RunChecked => {
-      if (isFailure<CheckedRun>(found) || found.bytes === asked.batches) return found;
+    const keep = (found: ValidationResult): ValidationResult => {
+      if (isFailure<RecordSet>(found) || found.bytes === asked.batches) return found;
       const why = this.#overrun(caller);
       if (why !== null) return why;
       heldBytes += found.bytes.length;
@@ -168,7 +172,7 @@ export class ProducePath {
     };
     const patience = new Patience(() => done(index, notCheckedInTime(timeoutMs)));
     if (acks !== 0) this.#wheel.add(patience, timeoutMs);
-    const take = (found: RunChecked): void => {
+    const take = (found: ValidationResult): void => {
       this.#budget.release(caller, heldBytes);
       if (patience.isOver) return;
       this.#wheel.remove(patience);
@@ -176,7 +180,7 @@ export class ProducePath {
       const why = this.#whyNotAnyMore(run, led) ?? this.#take({ ...run, ...left }, found, led);
       if (why !== null) done(index, why);
     };
-    led.inCheck.add(caller, checked, { batches: run.batches, keep, take });
+    led.validationQueue.add(caller, checked, { batches: run.batches, keep, take });
   }
 
   /**
@@ -192,18 +196,18 @@ export class ProducePath {
 
   /** Where the run may be appended, as things stand. */
   #placeOf(asked: ProducePartition, { acks }: Request): LeaderReplica | PartitionFailure {
-    const led = findLed(this.#whereabouts, asked);
+    const led = findLeaderReplica(this.#whereabouts, asked);
     return isFailure<LeaderReplica>(led)
       ? led
-      : (led.whyNotForClients ?? led.whyNoAppend(acks) ?? led);
+      : (led.checkClientWritable() ?? led.checkAppendable(acks) ?? led);
   }
 
-  #take(run: ValidRun, checked: RunChecked, led: LeaderReplica): Failure | null {
-    if (isFailure<CheckedRun>(checked)) return this.#refuse(run, checked, led);
+  #take(run: ValidRun, checked: ValidationResult, led: LeaderReplica): Failure | null {
+    if (isFailure<RecordSet>(checked)) return this.#refuse(run, checked, led);
     const { batches } = checked;
     // As they were sent: a retry is known by that, whatever the topic's settings made of it.
     const verdict = isIdempotent(run.batches) ? checkSequences(led, run.batches) : newRun;
-    if (isFailure<SequenceVerdict>(verdict)) return unlessInCheck(led, run.batches, verdict);
+    if (isFailure<SequenceCheckResult>(verdict)) return unlessInCheck(led, run.batches, verdict);
     if (verdict.kind === "duplicate") return this.#acknowledgeRetry(run, verdict, led);
     const count = batches.reduce((sum, { header }) => sum + header.recordCount, 0);
     const left = Math.min(produceRunRecordsMax, Number.MAX_SAFE_INTEGER - led.logEnd);
@@ -241,7 +245,7 @@ export class ProducePath {
   }
 
   /** Appends the run. */
-  #place(checked: CheckedRun, led: LeaderReplica): Place {
+  #place(checked: RecordSet, led: LeaderReplica): Place {
     const isTimed = led.config.timestampType === "LogAppendTime";
     const appendTimeMs = isTimed ? this.#clock.wallMs() : -1;
     const run = isTimed ? this.#checks.appendedAt(checked, appendTimeMs) : checked;
@@ -260,7 +264,7 @@ export class ProducePath {
     const batches = validateProduced(run.asked.batches, this.#crc32c, limits);
     if (isFailure<readonly LocatedBatch[]>(batches) || !isIdempotent(batches)) return why;
     const verdict = checkSequences(led, batches);
-    if (isFailure<SequenceVerdict>(verdict) || verdict.kind === "append") {
+    if (isFailure<SequenceCheckResult>(verdict) || verdict.kind === "append") {
       return unlessInCheck(led, batches, why);
     }
     return this.#acknowledgeRetry({ ...run, batches }, verdict, led);
@@ -291,7 +295,7 @@ interface ValidRun extends ProducedRun {
 }
 
 /** Where a run stands in the log. */
-type Place = Pick<AppendedRun, "baseOffset" | "end" | "sizeBytes" | "appendTimeMs">;
+type Place = Pick<PendingAppend, "baseOffset" | "end" | "sizeBytes" | "appendTimeMs">;
 
 /** How long a producer waits for its run to be appended. */
 class Patience extends Deadline {
@@ -320,7 +324,7 @@ function unlessInCheck(
   batches: readonly LocatedBatch[],
   why: Failure,
 ): Failure {
-  if (!batches.some(({ header }) => led.inCheck.hasCopyOf(header))) return why;
+  if (!batches.some(({ header }) => led.validationQueue.hasCopyOf(header))) return why;
   return failure("REQUEST_TIMED_OUT", "these records came before and may be stored yet: ask again");
 }
 
@@ -349,12 +353,12 @@ function answerWhenSafe(run: ProducedRun, place: Place, led: LeaderReplica): voi
   led.waitFor({ caller, acks, index, done, ...place }, run.timeoutMs);
 }
 
-const newRun: SequenceVerdict = { kind: "append", isNewProducer: false };
+const newRun: SequenceCheckResult = { kind: "append", isNewProducer: false };
 
 function checkSequences(
   led: LeaderReplica,
   batches: readonly LocatedBatch[],
-): SequenceVerdict | Failure {
+): SequenceCheckResult | Failure {
   return led.checkSequences(batches.map(({ header }) => header));
 }
 

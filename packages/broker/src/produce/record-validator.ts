@@ -18,7 +18,7 @@ import {
 } from "@sordini/records";
 import type { RecordInspector } from "@sordini/storage";
 import type { CallerId } from "../callers/caller.ts";
-import type { CheckedRun, RunChecked } from "../replicas/validation-queue.ts";
+import type { RecordSet, ValidationResult } from "../replicas/validation-queue.ts";
 
 interface Asking {
   readonly question: CheckQuestion;
@@ -27,7 +27,7 @@ interface Asking {
 
 type Checked = CheckedRecords | RecordsFailure;
 
-export interface RecordChecksOptions {
+export interface RecordValidatorOptions {
   readonly inspector: RecordInspector;
   readonly crc32c: Crc32c;
 }
@@ -36,17 +36,17 @@ export interface RecordChecksOptions {
  * Looks into the batches of a produced run: nothing is stored that a consumer could not read. A
  * follower takes what its leader has, so this happens once in the life of a batch.
  */
-export class RecordChecks {
+export class RecordValidator {
   readonly #inspector: RecordInspector;
   readonly #crc32c: Crc32c;
 
-  constructor({ inspector, crc32c }: RecordChecksOptions) {
+  constructor({ inspector, crc32c }: RecordValidatorOptions) {
     this.#inspector = inspector;
     this.#crc32c = crc32c;
   }
 
   /** At once where that costs next to nothing: so it is for what is not compressed. */
-  check(run: CheckedRun, asking: Asking): RunChecked | Promise<RunChecked> {
+  check(run: RecordSet, asking: Asking): ValidationResult | Promise<ValidationResult> {
     const { bytes, batches } = run;
     const { question, caller } = asking;
     const checked: (Checked | Promise<Checked>)[] = [];
@@ -63,7 +63,11 @@ export class RecordChecks {
     );
   }
 
-  #verdict(run: CheckedRun, checked: readonly Checked[], { packing }: CheckQuestion): RunChecked {
+  #verdict(
+    run: RecordSet,
+    checked: readonly Checked[],
+    { packing }: CheckQuestion,
+  ): ValidationResult {
     const sound: CheckedRecords[] = [];
     for (const [i, each] of checked.entries()) {
       if (isFailure<CheckedRecords>(each)) return inRun(each, run.batches.slice(0, i));
@@ -76,10 +80,10 @@ export class RecordChecks {
   }
 
   #repacked(
-    { bytes, batches }: CheckedRun,
+    { bytes, batches }: RecordSet,
     checked: readonly CheckedRecords[],
     codec: CompressionCodec,
-  ): CheckedRun {
+  ): RecordSet {
     const crc32c = this.#crc32c;
     const parts = batches.map((batch, i) => {
       const { position, header } = batch;
@@ -92,7 +96,7 @@ export class RecordChecks {
   }
 
   /** A header that names another largest timestamp than its records have is set right. */
-  #timed({ bytes, batches }: CheckedRun, checked: readonly CheckedRecords[]): CheckedRun {
+  #timed({ bytes, batches }: RecordSet, checked: readonly CheckedRecords[]): RecordSet {
     let right: LocatedBatch[] | null = null;
     for (const [i, { maxTimestamp }] of checked.entries()) {
       const { position, header } = batches[i] as LocatedBatch;
@@ -105,7 +109,7 @@ export class RecordChecks {
   }
 
   /** Gives a run that is about to be appended the time at which it is. */
-  appendedAt({ bytes, batches }: CheckedRun, appendTimeMs: Millis): CheckedRun {
+  appendedAt({ bytes, batches }: RecordSet, appendTimeMs: Millis): RecordSet {
     for (const { position } of batches) {
       stampAppendTime(bytes, position, { appendTimeMs, crc32c: this.#crc32c });
     }

@@ -9,7 +9,7 @@ import {
 } from "@sordini/records";
 import { JobLimiter, type RecordInspector } from "@sordini/storage";
 import type { CallerId } from "../callers/caller.ts";
-import type { Readable } from "../replicas/readable-replica.ts";
+import type { ReadableReplica } from "../replicas/readable-replica.ts";
 import type { StoredCopy } from "../replicas/sequence-check.ts";
 
 /** Batches whose sequence numbers the log already has. */
@@ -21,7 +21,7 @@ export interface Retry {
 }
 
 export interface ComparisonSource {
-  readonly log: Pick<Readable, "read" | "logStart" | "logEnd" | "whyUnreadable">;
+  readonly log: Pick<ReadableReplica, "read" | "logStart" | "logEnd" | "toReadError">;
   /** False once the leadership has ended. The log is then not read, and the result is ignored. */
   isWanted(): boolean;
 }
@@ -91,7 +91,7 @@ async function readBatch(
     const [batch] = iterateBatches(bytes);
     return batch?.header.baseOffset === offset ? closedBatch(bytes, batch) : null;
   } catch (error) {
-    return log.whyUnreadable(error);
+    return log.toReadError(error);
   }
 }
 

@@ -1,20 +1,20 @@
 import type { ErrorName } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
-import { type AttachAnswer, type AttachResult, noTombstoneBounds } from "@sordini/replication";
+import { type AttachResponse, type AttachResult, noTombstoneBounds } from "@sordini/replication";
 import type { ReplicaPush } from "../replication-stream.ts";
 
 // The answer to an attach travels in the form of a push: the first push without an error says
 // "attached", `diverging` and OFFSET_OUT_OF_RANGE say where to cut, any other error refuses.
 
 /** Names an attach and its partition. */
-export interface AskedAttach extends PartitionRef {
+export interface AttachKey extends PartitionRef {
   readonly leaderEpoch: number;
   readonly attachId: number;
 }
 
 /** Leader: what the follower asked for cannot be, and why. */
 export function attachPush(
-  { topicId, partition, leaderEpoch, attachId }: AskedAttach,
+  { topicId, partition, leaderEpoch, attachId }: AttachKey,
   result: Exclude<AttachResult, { readonly kind: "attached" }>,
 ): ReplicaPush {
   const offsets = {
@@ -47,7 +47,7 @@ export const snapshotTooLarge = {
 } as const;
 
 /** Follower: what a push says about the attach that it names. */
-export function attachAnswerOf(push: ReplicaPush): AttachAnswer {
+export function attachResponseOf(push: ReplicaPush): AttachResponse {
   const { leaderEpoch, attachId, error, diverging, logStart } = push;
   return { leaderEpoch, attachId, result: resultOf({ error, diverging, logStart }) };
 }

@@ -1,15 +1,15 @@
 import { unreachable } from "@sordini/base";
 import type { RoleChange } from "@sordini/replication";
 import type { PartitionFailure } from "../api.ts";
-import { FollowerReplica, type FollowedHost, followedOf } from "./follower-replica.ts";
-import { LeaderReplica, type LedHost, ledOf } from "./leader-replica.ts";
-import { Idle, type Partition, type PartitionHost } from "./partition.ts";
+import { FollowerReplica, type FollowerHost, followerReplicaOf } from "./follower-replica.ts";
+import { LeaderReplica, type LeaderHost, leaderReplicaOf } from "./leader-replica.ts";
+import { IdleRole, type Partition, type PartitionHost } from "./partition.ts";
 
 /** What replicas and their roles ask of the broker around them. */
 export interface ReplicaHosts {
   readonly partition: PartitionHost;
-  readonly led: LedHost;
-  readonly followed: FollowedHost;
+  readonly led: LeaderHost;
+  readonly followed: FollowerHost;
 }
 
 /**
@@ -17,29 +17,29 @@ export interface ReplicaHosts {
  * and a follower that gets another leader stay what they are; any other role ends, with `why` for
  * whoever waits there.
  */
-export function takeRole(
+export function switchRole(
   partition: Partition,
   { replica: state, output }: RoleChange,
   { hosts, why }: { readonly hosts: ReplicaHosts; readonly why: PartitionFailure },
 ): void {
   switch (state.role) {
     case "leader": {
-      const before = ledOf(partition);
-      before?.electedAgain(state, why);
+      const before = leaderReplicaOf(partition);
+      before?.onReelected(state, why);
       const led = before ?? new LeaderReplica(partition, state, hosts.led);
-      if (before === null) partition.take(led, why);
+      if (before === null) partition.setRole(led, why);
       led.begin(output);
       return;
     }
     case "follower": {
-      const before = followedOf(partition);
+      const before = followerReplicaOf(partition);
       const followed = before ?? new FollowerReplica(partition, state, hosts.followed);
-      if (before === null) partition.take(followed, why);
+      if (before === null) partition.setRole(followed, why);
       followed.follow(state);
       return;
     }
     case "offline":
-      partition.take(new Idle(state), why);
+      partition.setRole(new IdleRole(state), why);
       return;
     default:
       unreachable(state);

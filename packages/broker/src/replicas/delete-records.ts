@@ -4,10 +4,10 @@ import type { Call, CallerId } from "../callers/caller.ts";
 import { CallerBudget } from "../callers/caller-budget.ts";
 import { Deadline, type DeadlineWheel } from "../callers/deadlines.ts";
 import { deletionsMax, deletionsPerCallerMax, deletionWaitMsMax } from "../limits.ts";
-import { findLed, type Whereabouts } from "./find-leader.ts";
-import type { DeletionUnderWay, LeaderReplica } from "./leader-replica.ts";
+import { findLeaderReplica, type ReplicaLookup } from "./find-leader.ts";
+import type { PendingDeletion, LeaderReplica } from "./leader-replica.ts";
 
-export interface RecordDeleterOptions extends Whereabouts {
+export interface RecordDeleterOptions extends ReplicaLookup {
   readonly wheel: DeadlineWheel;
 }
 
@@ -18,7 +18,7 @@ const highWatermarkAsked = -1;
  * answer with their positions; until then one of them could lead and show what was deleted.
  */
 export class RecordDeleter {
-  readonly #whereabouts: Whereabouts;
+  readonly #whereabouts: ReplicaLookup;
   readonly #wheel: DeadlineWheel;
   readonly #underWay = new CallerBudget({
     totalMax: deletionsMax,
@@ -43,12 +43,12 @@ export class RecordDeleter {
     asked: DeleteRecordsPartition,
     { caller, waitMs }: { readonly caller: CallerId; readonly waitMs: number },
   ): Promise<DeletedRecords> {
-    const led = findLed(this.#whereabouts, asked);
+    const led = findLeaderReplica(this.#whereabouts, asked);
     if (isFailure<LeaderReplica>(led)) return led;
-    if (led.whyNotForClients !== null) return led.whyNotForClients;
-    if (led.whyNotDeletable !== null) return led.whyNotDeletable;
+    const refusal = led.checkClientWritable() ?? led.checkDeletable();
+    if (refusal !== null) return refusal;
     // Of a damaged log a person may keep what can be read: it is not the time to remove files.
-    if (!led.isWritable) return led.whyUnchanging();
+    if (!led.isWritable) return led.logOfflineError();
     const start = startFor(led, asked.beforeOffset);
     if (typeof start !== "number") return start;
     if (!this.#underWay.hasRoom(caller)) return tooMany;
@@ -79,7 +79,7 @@ const tooMany = failure(
 
 /** I43: what is not committed may yet be, and then it must be there. */
 function startFor(led: LeaderReplica, asked: Offset): Offset | Failure {
-  const highWatermark = led.toldHighWatermark;
+  const highWatermark = led.visibleHighWatermark;
   if (highWatermark === undefined) {
     const what = `the new leader of ${led.name} does not know yet what is committed`;
     return failure("OFFSET_NOT_AVAILABLE", what);
@@ -91,7 +91,7 @@ function startFor(led: LeaderReplica, asked: Offset): Offset | Failure {
 }
 
 /** Waits until no replica that may lead has records below an offset. */
-class Deletion extends Deadline implements DeletionUnderWay {
+class Deletion extends Deadline implements PendingDeletion {
   readonly #led: LeaderReplica;
   readonly #start: Offset;
   readonly #done: (result: DeletedRecords) => void;

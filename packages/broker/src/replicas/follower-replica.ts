@@ -14,7 +14,7 @@ import {
 import type { PartitionRef } from "@sordini/metadata";
 import { iterateBatches } from "@sordini/records";
 import {
-  attachAnswered,
+  attachResponseArrived,
   beginAttach,
   type Follower,
   type FollowerAction,
@@ -35,16 +35,16 @@ import {
   storageErrorOr,
 } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
-import { attachAnswerOf } from "./attach-responses.ts";
-import { baseWithin, endsOfRuns } from "./pushed-batches.ts";
+import { attachResponseOf } from "./attach-responses.ts";
+import { firstBatchOffset, validatePushedBatches } from "./pushed-batches.ts";
 import { pushSizeBytes, type ReplicaPosition, type ReplicaPush } from "../replication-stream.ts";
-import { whyUnreadable } from "./log-outage.ts";
+import { readErrorMessage } from "./log-outage.ts";
 import type { Partition, Role } from "./partition.ts";
 import type { ProducerStateManager } from "./producer-state-manager.ts";
-import type { Readable, ReplicaObserver } from "./readable-replica.ts";
+import type { ReadableReplica, ReplicaObserver } from "./readable-replica.ts";
 
 /** What a follower asks of the broker around it: the stream to its leader. */
-export interface FollowedHost {
+export interface FollowerHost {
   readonly crc32c: Crc32c;
   readonly log: LogSink;
   /** Attaches it to the leader that it names now, again if it was attached. */
@@ -66,11 +66,11 @@ export type PushOutcome = "kept" | "done" | "reattach" | Failure;
  * with pushes from there on, or says where the two logs part, and then the log is cut before
  * anything else (I20). The stream itself is replicate/receiver.ts.
  */
-export class FollowerReplica implements Role, Readable {
+export class FollowerReplica implements Role, ReadableReplica {
   readonly #partition: Partition;
   readonly #log: PartitionLog;
   readonly #producers: ProducerStateManager;
-  readonly #host: FollowedHost;
+  readonly #host: FollowerHost;
   #state: Follower;
   /** Credit of pushes that are appended but not durable: given back as they become so. */
   readonly #undurable = new Fifo<{ readonly end: Offset; readonly bytes: number }>();
@@ -85,7 +85,7 @@ export class FollowerReplica implements Role, Readable {
   #isOver = false;
   readonly #observers = new Set<ReplicaObserver>();
 
-  constructor(partition: Partition, state: Follower, host: FollowedHost) {
+  constructor(partition: Partition, state: Follower, host: FollowerHost) {
     assert(
       partition.log !== null && partition.producers !== null,
       "only a replica with a log follows",
@@ -119,7 +119,7 @@ export class FollowerReplica implements Role, Readable {
   follow(state: Follower): void {
     this.#state = state;
     this.#host.follow(this);
-    for (const observer of this.#observers) observer.onBegun();
+    for (const observer of this.#observers) observer.onEpochStarted();
   }
 
   end(why: PartitionFailure): void {
@@ -218,8 +218,8 @@ export class FollowerReplica implements Role, Readable {
 
   /** Goes by the answer, which may mean to cut the log. A failure: attach again after a pause. */
   onAnswer(push: ReplicaPush): Failure | null {
-    const answer = attachAnswerOf(push);
-    const action = attachAnswered(this.#state, { answer, log: this.#log });
+    const answer = attachResponseOf(push);
+    const action = attachResponseArrived(this.#state, { response: answer, log: this.#log });
     if (action.kind === "retry") return action.failure;
     if (action.kind === "replicate") this.#tellReaders();
     if (action.kind === "truncate" || action.kind === "restart") {
@@ -236,8 +236,8 @@ export class FollowerReplica implements Role, Readable {
     this.#echoProbe(push);
     const { runs, leaderEpoch, attachId, baseOffset, highWatermark, logStart } = push;
     const { tombstoneBounds } = push;
-    const base = baseWithin(push, this.#log);
-    const ends = endsOfRuns(runs, { baseOffset: base, leaderEpoch }, this.#host.crc32c);
+    const base = firstBatchOffset(push, this.#log);
+    const ends = validatePushedBatches(runs, { baseOffset: base, leaderEpoch }, this.#host.crc32c);
     if ("error" in ends) {
       this.#host.log.error("replicated batches refused", { partition: this.name, ...ends });
       return this.#letGo(ends);
@@ -294,7 +294,7 @@ export class FollowerReplica implements Role, Readable {
   /** A log without records moves its start to where the first batch begins. */
   #beginWith({ runs, leaderEpoch, attachId }: ReplicaPush, at: Offset, ends: Offset[]): void {
     const answer = { leaderEpoch, attachId, result: { kind: "restart", at } } as const;
-    const action = attachAnswered(this.#state, { answer, log: this.#log });
+    const action = attachResponseArrived(this.#state, { response: answer, log: this.#log });
     assert(action.kind === "restart", "who replicates can begin anew");
     this.#cut(action, { fill: () => this.#append(runs, at, ends) });
   }
@@ -368,7 +368,7 @@ export class FollowerReplica implements Role, Readable {
    * Only while it is fed; and what its own retention took, its leader may still have. Who is told
    * "out of range" here should ask there, but kafkajs begins anew at once.
    */
-  knows(offset: Offset): boolean {
+  knowsOffset(offset: Offset): boolean {
     const isAtLeader = offset >= this.#leaderStart && offset < this.logStart;
     return this.isReplicating && offset <= this.highWatermark && !isAtLeader;
   }
@@ -381,8 +381,8 @@ export class FollowerReplica implements Role, Readable {
     return this.#log.epochs.endOf({ epoch, logEnd: this.logEnd });
   }
 
-  whyUnreadable(error: unknown): Failure {
-    const message = whyUnreadable(this.#partition, storageErrorOr(error));
+  toReadError(error: unknown): Failure {
+    const message = readErrorMessage(this.#partition, storageErrorOr(error));
     return failure("KAFKA_STORAGE_ERROR", message);
   }
 
@@ -403,6 +403,6 @@ export class FollowerReplica implements Role, Readable {
 type Cut = Extract<FollowerAction, { readonly kind: "truncate" | "restart" }>;
 
 /** Null: the replica does something else. */
-export function followedOf(partition: Partition | undefined): FollowerReplica | null {
+export function followerReplicaOf(partition: Partition | undefined): FollowerReplica | null {
   return partition?.role instanceof FollowerReplica ? partition.role : null;
 }

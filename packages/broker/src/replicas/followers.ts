@@ -33,9 +33,9 @@ import { LeadershipProbes } from "./leadership-probes.ts";
 export interface PushSender {
   readonly followerId: NodeId;
   /** There are records to push. */
-  hasRecords(followers: Followers): void;
+  onNewRecords(followers: Followers): void;
   /** Only the high watermark or the log start is news: that can wait for the next records. */
-  hasOffsets(followers: Followers): void;
+  onNewOffsets(followers: Followers): void;
   /** The partition is not led here any more, or in another epoch: the follower attaches anew. */
   drop(followers: Followers, why: Failure): void;
 }
@@ -59,7 +59,7 @@ export interface Leadership {
   readonly name: string;
   readonly state: Leader;
   /** Carries out what a transition of the state asked for. */
-  applied(output: LeaderOutput): void;
+  applyOutput(output: LeaderOutput): void;
 }
 
 /** The followers of one partition that this broker leads, each fed by the sender of its stream. */
@@ -97,12 +97,15 @@ export class Followers {
   /** From now on the sender hears what is new; unless the result says that its log does not fit. */
   attach(sender: PushSender, reported: FollowerPosition): AttachResult {
     if (!this.#log.online) return notInService;
-    const { answer, output } = attachFollower(this.#led.state, { ...reported, log: this.#log });
+    const { response: answer, output } = attachFollower(this.#led.state, {
+      ...reported,
+      log: this.#log,
+    });
     if (answer.result.kind === "attached") {
       this.#senders.add(sender);
-      sender.hasRecords(this); // the first push, empty or not, says that it is attached
+      sender.onNewRecords(this); // the first push, empty or not, says that it is attached
     }
-    this.#led.applied(output);
+    this.#led.applyOutput(output);
     return answer.result;
   }
 
@@ -113,7 +116,7 @@ export class Followers {
       this.#senders.delete(sender);
       return output;
     }
-    this.#led.applied(output);
+    this.#led.applyOutput(output);
     return null;
   }
 
@@ -155,7 +158,7 @@ export class Followers {
   }
 
   /** Who wrote what is deleted, for a follower that starts anew; null: nobody, or nothing is. */
-  producersBelow(): Promise<LogSnapshot | null> {
+  loadProducerSnapshot(): Promise<LogSnapshot | null> {
     return this.#log.logStart > 0 ? this.#log.loadSnapshot() : Promise.resolve(null);
   }
 
@@ -195,22 +198,22 @@ export class Followers {
   // What the leadership tells.
 
   /** The log has grown, or its start or the high watermark moved. */
-  onNews(): void {
+  onLeaderChanged(): void {
     for (const sender of this.#senders) {
-      if (this.hasMoreFor(sender)) sender.hasRecords(this);
-      else sender.hasOffsets(this);
+      if (this.hasMoreFor(sender)) sender.onNewRecords(this);
+      else sender.onNewOffsets(this);
     }
   }
 
   /** Sends a leadership probe to every attached follower in this tick, and returns its id. */
   probe(): number {
-    for (const sender of this.#senders) sender.hasRecords(this);
+    for (const sender of this.#senders) sender.onNewRecords(this);
     return this.probes.start();
   }
 
   /** Recomputes the tombstone bounds with the leader's `own` progress, and sends new ones. */
   advanceTombstoneBounds(own: CleaningProgress): void {
-    if (advanceTombstoneBounds(this.#led.state, own)) this.onNews();
+    if (advanceTombstoneBounds(this.#led.state, own)) this.onLeaderChanged();
   }
 
   /** The epoch is over: all attach anew, here or elsewhere. */

@@ -40,29 +40,29 @@ import {
 import type { Acks, ActiveProducer, PartitionFailure } from "../api.ts";
 import type { CallerBudget } from "../callers/caller-budget.ts";
 import type { DeadlineWheel } from "../callers/deadlines.ts";
-import { type AppendedRun, ProduceWaiters } from "./produce-waiters.ts";
+import { type PendingAppend, ProduceWaiters } from "./produce-waiters.ts";
 import type { ProducerStateManager } from "./producer-state-manager.ts";
-import { checkSequences, type SequenceVerdict } from "./sequence-check.ts";
-import { type RunChecked, RunsInCheck } from "./validation-queue.ts";
+import { checkSequences, type SequenceCheckResult } from "./sequence-check.ts";
+import { type ValidationResult, ValidationQueue } from "./validation-queue.ts";
 import { Followers, type Leadership } from "./followers.ts";
-import { whyUnchanging, whyUnreadable } from "./log-outage.ts";
+import { logOfflineError, readErrorMessage } from "./log-outage.ts";
 import type { Partition, Role } from "./partition.ts";
-import type { Readable, ReplicaObserver } from "./readable-replica.ts";
+import type { ReadableReplica, ReplicaObserver } from "./readable-replica.ts";
 
 /** What a leadership asks of the broker around it. */
-export interface LedHost {
+export interface LeaderHost {
   readonly clock: Clock;
   readonly wheel: DeadlineWheel;
   readonly produceBudget: CallerBudget;
   /** It leads from now on, or again in a later epoch. Whoever stands on leaderships begins here. */
-  onBegun(led: LeaderReplica): void;
+  onEpochStarted(led: LeaderReplica): void;
   /** A follower may lag from now on: look at it with the next tick. */
   watchIsr(led: LeaderReplica): void;
   propose(led: LeaderReplica, proposal: IsrProposal): void;
 }
 
 /** Somebody waits until records are deleted on every replica that may lead. */
-export interface DeletionUnderWay {
+export interface PendingDeletion {
   /** A log start rose, or others may lead now. */
   onNews(): void;
   fail(why: PartitionFailure): void;
@@ -73,23 +73,23 @@ export interface DeletionUnderWay {
  * replica leads, however often it is elected again meanwhile. Whatever advances log or state comes
  * through here, so that nobody who waits misses it.
  */
-export class LeaderReplica implements Role, Leadership, Readable {
+export class LeaderReplica implements Role, Leadership, ReadableReplica {
   readonly #partition: Partition;
   readonly #log: PartitionLog;
   readonly #producers: ProducerStateManager;
-  readonly #host: LedHost;
+  readonly #host: LeaderHost;
   #state: Leader;
   #isOver = false;
   readonly #waiters: ProduceWaiters;
   /** Produced runs that are not appended yet. */
-  readonly inCheck = new RunsInCheck<RunChecked>();
+  readonly validationQueue = new ValidationQueue<ValidationResult>();
   readonly followers: Followers;
   readonly #observers = new Set<ReplicaObserver>();
-  readonly #deletions = new Set<DeletionUnderWay>();
+  readonly #deletions = new Set<PendingDeletion>();
   /** The highest log start that was asked for; null unless the start is being raised. */
   #wantedStart: Offset | null = null;
 
-  constructor(partition: Partition, state: Leader, host: LedHost) {
+  constructor(partition: Partition, state: Leader, host: LeaderHost) {
     assert(
       partition.log !== null && partition.producers !== null,
       "only a replica with a log leads",
@@ -127,15 +127,15 @@ export class LeaderReplica implements Role, Leadership, Readable {
 
   /** Carries out what its election asked for. */
   begin(output: LeaderOutput): void {
-    this.applied(output);
-    this.#host.onBegun(this);
+    this.applyOutput(output);
+    this.#host.onEpochStarted(this);
   }
 
   /** Its log was not cut, so that who waits for a commit goes on to; followers attach anew. */
-  electedAgain(state: Leader, why: Failure): void {
+  onReelected(state: Leader, why: Failure): void {
     this.#state = state;
     this.followers.drop(why);
-    for (const observer of this.#observers) observer.onBegun();
+    for (const observer of this.#observers) observer.onEpochStarted();
   }
 
   end(why: PartitionFailure): void {
@@ -164,18 +164,18 @@ export class LeaderReplica implements Role, Leadership, Readable {
     const log = this.#log;
     this.#waiters.onWritten(log.writtenEnd, log.logStart);
     if (logStartRaised(this.#state, log.logStart)) {
-      this.followers.onNews();
+      this.followers.onLeaderChanged();
       for (const observer of this.#observers) observer.onLogStartRaised?.();
     }
-    this.applied(leaderDurable(this.#state, log.durableEnd));
+    this.applyOutput(leaderDurable(this.#state, log.durableEnd));
   }
 
   /** Carries out what a transition of the leader's state asked for. */
-  applied(output: LeaderOutput): void {
+  applyOutput(output: LeaderOutput): void {
     if (output.highWatermarkMoved) {
       this.#waiters.onCommitted(this.highWatermark, this.logStart);
       for (const observer of this.#observers) observer.onCommitted();
-      this.followers.onNews();
+      this.followers.onLeaderChanged();
     }
     // A leader whose disk failed must not vote its healthy followers out: one of them leads next.
     if (output.propose !== null && this.#log.online) this.#host.propose(this, output.propose);
@@ -183,14 +183,14 @@ export class LeaderReplica implements Role, Leadership, Readable {
   }
 
   /** Null: clients may change it. */
-  get whyNotForClients(): Failure | null {
+  checkClientWritable(): Failure | null {
     if (!this.#partition.isInternal) return null;
     const message = `${this.name} is written by the brokers themselves: clients may only read it`;
     return failure("INVALID_TOPIC_EXCEPTION", message);
   }
 
   /** As in Kafka: a topic that is only compacted promises the last value of every key. */
-  get whyNotDeletable(): Failure | null {
+  checkDeletable(): Failure | null {
     if (this.#partition.config.cleanupPolicy !== "compact") return null;
     const what = `${this.name} has cleanup.policy=compact: records may go with compact,delete`;
     return failure("POLICY_VIOLATION", what);
@@ -199,8 +199,8 @@ export class LeaderReplica implements Role, Leadership, Readable {
   // What producers ask.
 
   /** Why nothing can be appended now with these `acks`; a definite error (I23). */
-  whyNoAppend(acks: Acks): Failure | null {
-    return this.isWritable ? appendFailure(this.#state, acks) : this.whyUnchanging();
+  checkAppendable(acks: Acks): Failure | null {
+    return this.isWritable ? appendFailure(this.#state, acks) : this.logOfflineError();
   }
 
   /** False: the log is out of service, though what is committed may be read. */
@@ -209,12 +209,12 @@ export class LeaderReplica implements Role, Leadership, Readable {
   }
 
   /** What to answer who wants to change a log that is out of service. */
-  whyUnchanging(): Failure {
-    return whyUnchanging(this.#partition);
+  logOfflineError(): Failure {
+    return logOfflineError(this.#partition);
   }
 
   /** Checks the batches of one idempotent producer against the log. The log must be writable. */
-  checkSequences(batches: readonly BatchHeader[]): SequenceVerdict | Failure {
+  checkSequences(batches: readonly BatchHeader[]): SequenceCheckResult | Failure {
     const { table } = this.#producers;
     assert(table !== null, "I28: a leader accepts records only with its producer state loaded");
     return checkSequences(table, batches);
@@ -223,7 +223,7 @@ export class LeaderReplica implements Role, Leadership, Readable {
   /** The idempotent producers that have not expired, the longest idle first. */
   activeProducers(): readonly ActiveProducer[] | Failure {
     const { table } = this.#producers;
-    if (table === null) return this.whyUnchanging();
+    if (table === null) return this.logOfflineError();
     return Array.from(table.snapshot().entries(), (entry) => ({
       producerId: entry.producerId,
       producerEpoch: entry.epoch,
@@ -245,12 +245,12 @@ export class LeaderReplica implements Role, Leadership, Readable {
     this.#log.append({ bytes, baseOffset, nextOffset: end });
     appended(this.#state, { logEnd: end, now: this.#host.clock.monotonicMs() });
     if (followers.length > 0) this.#host.watchIsr(this);
-    this.followers.onNews();
+    this.followers.onLeaderChanged();
     return end;
   }
 
   /** Tells the run's producer once it is as safe as its `acks` ask; a duplicate may be already. */
-  waitFor(run: AppendedRun, timeoutMs: Millis): void {
+  waitFor(run: PendingAppend, timeoutMs: Millis): void {
     // With one replica Kafka's acks=1 record is readable when it is acknowledged, and clients rely
     // on that. Here it becomes readable when it is durable, so the response waits until then.
     const waitsForCommit = run.acks === 1 && this.#state.replicas.length === 1;
@@ -280,7 +280,7 @@ export class LeaderReplica implements Role, Leadership, Readable {
   }
 
   /** The high watermark, where it may be told: a new leader's may be older than the last one's. */
-  get toldHighWatermark(): Offset | undefined {
+  get visibleHighWatermark(): Offset | undefined {
     return clientHighWatermark(this.#state);
   }
 
@@ -292,8 +292,8 @@ export class LeaderReplica implements Role, Leadership, Readable {
    * I15, KIP-207: the high watermark of a new leader may be older than what clients have seen, and
    * an exit at what seems to be the end of the log would lose records.
    */
-  knows(offset: Offset): boolean {
-    return offset < this.highWatermark || this.toldHighWatermark !== undefined;
+  knowsOffset(offset: Offset): boolean {
+    return offset < this.highWatermark || this.visibleHighWatermark !== undefined;
   }
 
   /** As a log's `read`. */
@@ -319,8 +319,8 @@ export class LeaderReplica implements Role, Leadership, Readable {
   }
 
   /** What to answer whose read was rejected. Throws what is no error of a disk. */
-  whyUnreadable(error: unknown): Failure {
-    const message = whyUnreadable(this.#partition, storageErrorOr(error));
+  toReadError(error: unknown): Failure {
+    const message = readErrorMessage(this.#partition, storageErrorOr(error));
     return failure("KAFKA_STORAGE_ERROR", message);
   }
 
@@ -332,7 +332,7 @@ export class LeaderReplica implements Role, Leadership, Readable {
   }
 
   /** Deletes what lies below `start`, which is committed; `deletion` hears how that goes on. */
-  deleteBelow(start: Offset, deletion: DeletionUnderWay): void {
+  deleteBelow(start: Offset, deletion: PendingDeletion): void {
     this.#deletions.add(deletion);
     deletion.onNews();
     const isRaising = this.#wantedStart !== null;
@@ -352,14 +352,14 @@ export class LeaderReplica implements Role, Leadership, Readable {
         if (this.#wantedStart === start) break;
       }
     } catch (error) {
-      const why = this.whyUnreadable(error);
+      const why = this.toReadError(error);
       for (const each of [...this.#deletions]) each.fail(why);
     }
     this.#wantedStart = null;
   }
 
   /** False: the deletion was over. */
-  endDeletion(deletion: DeletionUnderWay): boolean {
+  endDeletion(deletion: PendingDeletion): boolean {
     return this.#deletions.delete(deletion);
   }
 
@@ -367,16 +367,16 @@ export class LeaderReplica implements Role, Leadership, Readable {
 
   onBrokers(brokers: BrokerTable): void {
     const now = this.#host.clock.monotonicMs();
-    this.applied(brokersChanged(this.#state, { brokers, now }));
+    this.applyOutput(brokersChanged(this.#state, { brokers, now }));
   }
 
   reconfigure(config: ReplicationConfig): void {
-    this.applied(reconfigureLeader(this.#state, config));
+    this.applyOutput(reconfigureLeader(this.#state, config));
   }
 
   onProposalEnded(outcome: ProposalOutcome): void {
     if (this.#isOver) return;
-    this.applied(proposalEnded(this.#state, { outcome, now: this.#host.clock.monotonicMs() }));
+    this.applyOutput(proposalEnded(this.#state, { outcome, now: this.#host.clock.monotonicMs() }));
     this.#host.watchIsr(this);
   }
 
@@ -384,15 +384,15 @@ export class LeaderReplica implements Role, Leadership, Readable {
   checkIsr(): boolean {
     if (this.#isOver || !this.#log.online) return false;
     const leader = this.#state;
-    this.applied(checkIsr(leader, this.#host.clock.monotonicMs()));
+    this.applyOutput(checkIsr(leader, this.#host.clock.monotonicMs()));
     return (
-      leader.doubtful.length > 0 ||
+      leader.uncertainMembers.length > 0 ||
       leader.followers.some(({ inIsr, durableEnd }) => !inIsr || durableEnd < leader.logEnd)
     );
   }
 }
 
 /** Null: the replica does something else. */
-export function ledOf(partition: Partition | undefined): LeaderReplica | null {
+export function leaderReplicaOf(partition: Partition | undefined): LeaderReplica | null {
   return partition?.role instanceof LeaderReplica ? partition.role : null;
 }

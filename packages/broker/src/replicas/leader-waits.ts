@@ -12,9 +12,9 @@ import { CallerBudget } from "../callers/caller-budget.ts";
 import { Deadline, type DeadlineWheel } from "../callers/deadlines.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
 import { leaderWaitMsMax, leaderWaitsMax, leaderWaitsPerCallerMax } from "../limits.ts";
-import type { AskedPartition, Whereabouts } from "./find-leader.ts";
+import type { PartitionWithEpoch, ReplicaLookup } from "./find-leader.ts";
 
-export interface LeaderWaitsOptions extends Whereabouts {
+export interface LeaderWaitsOptions extends ReplicaLookup {
   readonly nodeId: NodeId;
   readonly sync: Pick<MetadataSync, "canCatchUp" | "catchUp">;
   readonly wheel: DeadlineWheel;
@@ -53,7 +53,7 @@ export class LeaderWaits {
   }
 
   /** Whether a request for the partition must go through `wait` before it is served or refused. */
-  mustWait(asked: AskedPartition, caller: CallerId): boolean {
+  mustWait(asked: PartitionWithEpoch, caller: CallerId): boolean {
     if (this.#waits.size > 0 && this.#waits.get(keyOf(asked))?.has(caller) === true) return true;
     return this.#obstacleOf(asked) !== null && this.#budget.hasRoom(caller);
   }
@@ -63,7 +63,7 @@ export class LeaderWaits {
    * after `timeoutMs`, or after `leaderWaitMsMax`.
    */
   wait(
-    asked: AskedPartition,
+    asked: PartitionWithEpoch,
     { caller, timeoutMs }: { readonly caller: CallerId; readonly timeoutMs: Millis },
     resume: () => void,
   ): void {
@@ -83,7 +83,7 @@ export class LeaderWaits {
   }
 
   /** Resolves when none of the partitions has to wait any more. Returns null if none has to. */
-  waitForAll(partitions: readonly AskedPartition[], call: Call): Promise<unknown> | null {
+  waitForAll(partitions: readonly PartitionWithEpoch[], call: Call): Promise<unknown> | null {
     const { timeoutMs } = call;
     const caller = call.caller.address;
     const waits: Promise<void>[] = [];
@@ -124,7 +124,7 @@ export class LeaderWaits {
     await this.waitForAll(opening, call);
   }
 
-  #partitionsOf({ name, topicId = "", partitions }: RequestedTopic): readonly AskedPartition[] {
+  #partitionsOf({ name, topicId = "", partitions }: RequestedTopic): readonly PartitionWithEpoch[] {
     const id = this.#options.view.image.topicIds.get(name) ?? topicId;
     return partitions.map((partition) => ({ topicId: id, partition, leaderEpoch: -1 }));
   }
@@ -136,7 +136,7 @@ export class LeaderWaits {
     return allowsFollower ? state.replicas.includes(nodeId) : state.leader === nodeId;
   }
 
-  #obstacleOf(asked: AskedPartition): Obstacle | null {
+  #obstacleOf(asked: PartitionWithEpoch): Obstacle | null {
     const { partitions, view, nodeId } = this.#options;
     const partition = partitions.get(asked);
     const replica = partition?.replica;
@@ -148,7 +148,7 @@ export class LeaderWaits {
     const isFenced = asked.leaderEpoch !== -1 && asked.leaderEpoch < state.leaderEpoch;
     if (state.leader !== nodeId || isFenced) return null;
     if (partition === undefined) return "log";
-    if (partition.trouble !== null || partition.log?.online === false) return null;
+    if (partition.logError !== null || partition.log?.online === false) return null;
     return partition.log === null || partition.replica.leaderEpoch < state.leaderEpoch
       ? "log"
       : null;
@@ -200,13 +200,13 @@ export class LeaderWaits {
 }
 
 class Wait extends Deadline {
-  readonly asked: AskedPartition;
+  readonly asked: PartitionWithEpoch;
   readonly resume: () => void;
   readonly #expire: () => void;
   /** True while the broker catches up with the controller on behalf of this request. */
   isSyncing = false;
 
-  constructor(asked: AskedPartition, resume: () => void, expire: () => void) {
+  constructor(asked: PartitionWithEpoch, resume: () => void, expire: () => void) {
     super();
     this.asked = asked;
     this.resume = resume;

@@ -2,14 +2,14 @@ import { type Failure, failure, type NodeId } from "@sordini/base";
 import type { PartitionState } from "@sordini/metadata";
 
 /** Why a replica's log takes no records; `damaged` and `failed` do not pass by themselves. */
-export interface LogTrouble {
+export interface LogOutage {
   readonly kind: "damaged" | "exhausted" | "failed";
   readonly reason: string;
 }
 
 /** What clients are told of a replica whose log is out of service: what for they would wait. */
-export function outOfService(
-  replica: { readonly name: string; readonly nodeId: NodeId; readonly trouble: LogTrouble },
+export function logOutageError(
+  replica: { readonly name: string; readonly nodeId: NodeId; readonly trouble: LogOutage },
   state: PartitionState | undefined,
 ): Failure {
   const { name, nodeId, trouble } = replica;
@@ -19,7 +19,7 @@ export function outOfService(
 
 function prospectOf(
   nodeId: NodeId,
-  { kind }: LogTrouble,
+  { kind }: LogOutage,
   state: PartitionState | undefined,
 ): string {
   const { isr = [], replicas = [] } = state ?? {};
@@ -31,21 +31,21 @@ function prospectOf(
 }
 
 /** Of a replica that still leads and is read, though nothing may change its log any more. */
-export function whyUnchanging({
+export function logOfflineError({
   name,
-  trouble,
+  logError,
 }: {
   readonly name: string;
-  readonly trouble: Failure | null;
+  readonly logError: Failure | null;
 }): Failure {
   const what = `the log of ${name} is out of service on this broker`;
-  return trouble ?? failure("KAFKA_STORAGE_ERROR", what);
+  return logError ?? failure("KAFKA_STORAGE_ERROR", what);
 }
 
 /** A read failed: what was damaged is known here, and what to do about it once it was looked at. */
-export function whyUnreadable(
-  { name, trouble }: { readonly name: string; readonly trouble: Failure | null },
+export function readErrorMessage(
+  { name, logError }: { readonly name: string; readonly logError: Failure | null },
   { message }: Error,
 ): string {
-  return trouble?.message ?? `${name} cannot be read: ${message}`;
+  return logError?.message ?? `${name} cannot be read: ${message}`;
 }

@@ -16,9 +16,9 @@ import { type ProducerStateContext, ProducerStateManager } from "./producer-stat
 export interface PartitionHost {
   readonly producerState: ProducerStateContext;
   /** No work changes the log any more: look at the metadata again. */
-  settled(partition: Partition): void;
+  onIdle(partition: Partition): void;
   /** The partition's log was found damaged and is out of service. */
-  damaged(partition: Partition): void;
+  onCorrupt(partition: Partition): void;
   failed(partition: Partition, reason: unknown): void;
 }
 
@@ -59,9 +59,9 @@ export class Partition implements ReplicaView {
   log: PartitionLog | null = null;
   /** The producer state of `log`. It is null exactly when `log` is. */
   producers: ProducerStateManager | null = null;
-  role: Role = new Idle(newReplica(0));
+  role: Role = new IdleRole(newReplica(0));
   /** Why the log is out of service, or could not be opened: what clients are told. */
-  trouble: Failure | null = null;
+  logError: Failure | null = null;
   config: TopicConfig;
   /** The last leader epoch in which a leader was told what this replica's log holds; -1: none. */
   attachedEpoch = -1;
@@ -105,8 +105,8 @@ export class Partition implements ReplicaView {
   open(log: PartitionLog): void {
     assert(this.log === null, "a replica has one log");
     this.log = log;
-    this.trouble = null;
-    this.role = new Idle(newReplica(log.logStart));
+    this.logError = null;
+    this.role = new IdleRole(newReplica(log.logStart));
     this.producers = new ProducerStateManager(log, this, this.#host.producerState);
   }
 
@@ -118,15 +118,15 @@ export class Partition implements ReplicaView {
   }
 
   /** Another role from now on; who waits in the one before is told `why` it is over. */
-  take(role: Role, why: PartitionFailure): void {
+  setRole(role: Role, why: PartitionFailure): void {
     const before = this.role;
     this.role = role;
     before.end(why);
   }
 
   /** Does nothing any more until the metadata names a later epoch. */
-  rest(why: PartitionFailure): void {
-    this.take(new Idle(takeOffline(this.replica).replica), why);
+  goOffline(why: PartitionFailure): void {
+    this.setRole(new IdleRole(takeOffline(this.replica).replica), why);
     this.producers?.unload();
   }
 
@@ -143,7 +143,7 @@ export class Partition implements ReplicaView {
       .catch((error: unknown) => this.failed(error))
       .then(() => {
         this.#workCount -= 1;
-        if (this.#workCount === 0) this.#host.settled(this);
+        if (this.#workCount === 0) this.#host.onIdle(this);
       });
   }
 
@@ -171,7 +171,7 @@ export class Partition implements ReplicaView {
   onProgress(): void {
     const { log } = this;
     if (log === null) return;
-    if (!log.online && this.trouble === null) this.#host.damaged(this);
+    if (!log.online && this.logError === null) this.#host.onCorrupt(this);
     this.role.onProgress();
     this.loadProducersAsFollower();
     this.producers?.onProgress()?.catch((error: unknown) => this.failed(error));
@@ -210,7 +210,7 @@ export class Partition implements ReplicaView {
 }
 
 /** Knows no leader yet, or has to wait for a later epoch. */
-export class Idle implements Role {
+export class IdleRole implements Role {
   readonly state: Replica;
 
   constructor(state: Replica) {

@@ -5,7 +5,7 @@ import type { CallerBudget } from "../callers/caller-budget.ts";
 import { Deadline, type DeadlineWheel } from "../callers/deadlines.ts";
 import { produceOverheadBytes } from "../limits.ts";
 
-export interface AppendedRun {
+export interface PendingAppend {
   readonly caller: CallerId;
   readonly acks: Acks;
   /** What a success answers. */
@@ -47,7 +47,7 @@ export class ProduceWaiters {
     this.#whyLate = whyLate;
   }
 
-  add(run: AppendedRun, timeoutMs: number): void {
+  add(run: PendingAppend, timeoutMs: number): void {
     const waiter = new Waiter(run, this.#whyLate);
     this.#budget.take(run.caller, run.sizeBytes + produceOverheadBytes);
     this.#unwritten.push(waiter);
@@ -114,11 +114,11 @@ export class ProduceWaiters {
 }
 
 class Waiter extends Deadline {
-  readonly run: AppendedRun;
+  readonly run: PendingAppend;
   readonly #whyLate: (acks: Acks) => Failure;
   #answered: boolean;
 
-  constructor(run: AppendedRun, whyLate: (acks: Acks) => Failure) {
+  constructor(run: PendingAppend, whyLate: (acks: Acks) => Failure) {
     super();
     this.run = run;
     this.#whyLate = whyLate;

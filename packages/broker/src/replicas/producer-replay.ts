@@ -9,7 +9,7 @@ import {
 import {
   decodeProducers,
   type LoggedBatch,
-  producersPerPieceMax,
+  producersPerTickMax,
   ProducerTable,
 } from "@sordini/replication";
 import { type LogSnapshot, type PartitionLog, yieldToEventLoop } from "@sordini/storage";
@@ -87,7 +87,7 @@ async function restore(stored: LogSnapshot | null, job: ReplayJob): Promise<Prod
   for (const entry of snapshot.entries()) {
     table.restore(entry);
     count += 1;
-    if (count % producersPerPieceMax === 0) await yieldToEventLoop(job.timers);
+    if (count % producersPerTickMax === 0) await yieldToEventLoop(job.timers);
   }
   return table;
 }

@@ -18,7 +18,7 @@ export interface ExpectedRun {
 }
 
 /** Where each run ends; they ascend from `baseOffset` on. Errors as of `endOfRun`. */
-export function endsOfRuns(
+export function validatePushedBatches(
   runs: readonly Uint8Array[],
   { baseOffset, leaderEpoch }: ExpectedRun,
   crc32c: Crc32c,
@@ -69,7 +69,7 @@ function endOfRun(
  * deleted up to the middle of a batch, and a follower without any begins there: it is given the
  * whole batch. Kafka's followers do the same (KAFKA-6975).
  */
-export function baseWithin(
+export function firstBatchOffset(
   { runs: [first], baseOffset }: Pick<ReplicaPush, "runs" | "baseOffset">,
   log: PartitionLog,
 ): Offset {

@@ -1,10 +1,10 @@
 import { type Failure, failure, isFailure, type Offset, sequenceAfter } from "@sordini/base";
 import type { BatchHeader } from "@sordini/records";
-import type { ProducerTable, ProducerVerdict } from "@sordini/replication";
+import type { ProducerTable, ProducerCheckResult } from "@sordini/replication";
 import { loggedBatchOf } from "./producer-replay.ts";
 
 /** How the batches that a producer sent for one partition relate to the log. */
-export type SequenceVerdict =
+export type SequenceCheckResult =
   /** `isNewProducer` is true if the append would add an entry to the producer state. */
   { readonly kind: "append"; readonly isNewProducer: boolean } | DuplicateBatches;
 
@@ -34,14 +34,14 @@ export interface StoredCopy {
 export function checkSequences(
   table: Pick<ProducerTable, "check" | "has">,
   batches: readonly BatchHeader[],
-): SequenceVerdict | Failure {
+): SequenceCheckResult | Failure {
   if (batches.some((batch, i) => i > 0 && !follows(batches[i - 1] as BatchHeader, batch))) {
     const message = "the batches for one partition must follow each other in a producer's sequence";
     return failure("INVALID_RECORD", message);
   }
   const first = batches[0] as BatchHeader;
   const verdict = table.check(loggedBatchOf(first));
-  if (isFailure<ProducerVerdict>(verdict)) return verdict;
+  if (isFailure<ProducerCheckResult>(verdict)) return verdict;
   if (verdict.kind === "append") {
     return { kind: "append", isNewProducer: !table.has(first.producerId) };
   }
@@ -49,7 +49,7 @@ export function checkSequences(
   let nextOffset = verdict.baseOffset;
   for (const [index, batch] of batches.entries()) {
     const stored = table.check(loggedBatchOf(batch));
-    const isDuplicate = !isFailure<ProducerVerdict>(stored) && stored.kind === "duplicate";
+    const isDuplicate = !isFailure<ProducerCheckResult>(stored) && stored.kind === "duplicate";
     if (!isDuplicate || stored.baseOffset !== nextOffset) return notConsecutive(batch);
     if (stored.crcDiffers) toCompare.push({ index, baseOffset: stored.baseOffset });
     nextOffset = stored.nextOffset;

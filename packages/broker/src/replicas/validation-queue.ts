@@ -3,12 +3,12 @@ import type { CallerId } from "../callers/caller.ts";
 import { Fifo } from "@sordini/base";
 
 /** A run as it may be appended: mostly the very bytes that were sent. */
-export interface CheckedRun {
+export interface RecordSet {
   readonly bytes: Uint8Array;
   readonly batches: readonly LocatedBatch[];
 }
 
-export type RunChecked = CheckedRun | RecordsFailure;
+export type ValidationResult = RecordSet | RecordsFailure;
 
 /**
  * The produced runs of one partition whose records are still looked into, and those that their
@@ -16,7 +16,7 @@ export type RunChecked = CheckedRun | RecordsFailure;
  * the same connection waits here, so that a producer's runs are appended in the order in which they
  * were sent (I27). Others do not wait: no order is promised between them.
  */
-export class RunsInCheck<Verdict> {
+export class ValidationQueue<Verdict> {
   /** Nobody is in here without a run. */
   readonly #callers = new Map<CallerId, Fifo<RunInCheck<Verdict>>>();
 

@@ -10,7 +10,7 @@ import {
 } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 
-export interface IsrKeeperOptions {
+export interface IsrManagerOptions {
   readonly nodeId: NodeId;
   readonly incarnationId: Uuid;
   readonly brokerEpoch: () => BrokerEpoch;
@@ -37,13 +37,13 @@ interface Proposed {
  * answer.
  */
 export class IsrManager {
-  readonly #options: IsrKeeperOptions;
+  readonly #options: IsrManagerOptions;
   readonly #watched = new Set<LeaderReplica>();
   #gathered: Proposed[] = [];
   #isTicking = false;
   #stopped = false;
 
-  constructor(options: IsrKeeperOptions) {
+  constructor(options: IsrManagerOptions) {
     this.#options = options;
   }
 

@@ -8,12 +8,12 @@ import { type Failure, failure, type Timer, type Timers } from "@sordini/base";
 import type { CallerBudget } from "../callers/caller-budget.ts";
 import { waitingFollowerMs, waitingUpdatesMax } from "../limits.ts";
 
-export interface WaitingFollowerOptions {
+export interface PendingFollowerOptions {
   readonly timers: Timers;
   /** What all that wait may say; the caller is who a follower says it is. */
   readonly positions: CallerBudget;
   /** It was admitted, refused or has gone. */
-  readonly onEnd: (waiting: WaitingFollower) => void;
+  readonly onEnd: (waiting: PendingFollower) => void;
 }
 
 /**
@@ -21,17 +21,17 @@ export interface WaitingFollowerOptions {
  * controllers told the follower first, so that the news is on its way here; a stranger's never
  * comes. What it says meanwhile is kept for the sender that it gets.
  */
-export class WaitingFollower implements SenderEvents {
+export class PendingFollower implements SenderEvents {
   readonly hello: ReplicationHello;
   readonly stream: SenderStream;
-  readonly #options: WaitingFollowerOptions;
+  readonly #options: PendingFollowerOptions;
   readonly #timer: Timer;
   #updates: ReplicationUpdate[] = [];
   #positionCount = 0;
   #admitted: SenderEvents | null = null;
   #isOver = false;
 
-  constructor(hello: ReplicationHello, stream: SenderStream, options: WaitingFollowerOptions) {
+  constructor(hello: ReplicationHello, stream: SenderStream, options: PendingFollowerOptions) {
     this.hello = hello;
     this.stream = stream;
     this.#options = options;

@@ -18,7 +18,7 @@ import {
   replicationWindowBytesMax,
 } from "../limits.ts";
 import type { Endpoint, Peers } from "../ports.ts";
-import { type FollowerReplica, followedOf } from "../replicas/follower-replica.ts";
+import { type FollowerReplica, followerReplicaOf } from "../replicas/follower-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import {
   pushSizeBytes,
@@ -213,7 +213,7 @@ export class ReplicationReceiver {
   #onPushes(pushes: readonly ReplicaPush[]): void {
     this.#backoff.reset();
     for (const push of pushes) {
-      const followed = followedOf(this.#options.partitions.get(push));
+      const followed = followerReplicaOf(this.#options.partitions.get(push));
       const isKept = followed !== null && this.#onPush(followed, push);
       if (!isKept) this.#creditToGrant += pushSizeBytes(push);
     }

@@ -12,7 +12,7 @@ import {
   pushPartitionBytesMax,
   pushPartitionCountMax,
 } from "../limits.ts";
-import { type LeaderReplica, ledOf } from "../replicas/leader-replica.ts";
+import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import {
   pushSizeBytes,
@@ -22,7 +22,7 @@ import {
   type SenderEvents,
   type SenderStream,
 } from "../replication-stream.ts";
-import { type AskedAttach, attachPush, snapshotTooLarge } from "../replicas/attach-responses.ts";
+import { type AttachKey, attachPush, snapshotTooLarge } from "../replicas/attach-responses.ts";
 import type { DiskRead, Feed, Followers, PushSender } from "../replicas/followers.ts";
 
 export interface ReplicationSenderOptions {
@@ -125,7 +125,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
   // What partitions tell.
 
   /** This broker leads the partition from now on, or in another epoch. */
-  begun({ ref, followers }: LeaderReplica): void {
+  onLeadershipStarted({ ref, followers }: LeaderReplica): void {
     const asked = this.#early.get(keyOf(ref));
     if (asked === undefined) return;
     this.#attach(followers, asked);
@@ -133,7 +133,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
   }
 
   /** Records leave in this turn. */
-  hasRecords(followers: Followers): void {
+  onNewRecords(followers: Followers): void {
     const feed = this.#feeds.get(followers);
     if (feed !== undefined) this.#enqueue(feed);
   }
@@ -142,7 +142,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
    * A high watermark alone can wait for the next records, whosever they are: a message costs as
    * much without records as with. But whoever reads from the follower waits with it.
    */
-  hasOffsets(followers: Followers): void {
+  onNewOffsets(followers: Followers): void {
     const feed = this.#feeds.get(followers);
     if (feed === undefined || feed.isReading) return;
     this.#put(feed);
@@ -161,7 +161,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
   }
 
   #followersOf(ref: PartitionRef): Followers | null {
-    return ledOf(this.#options.partitions.get(ref))?.followers ?? null;
+    return leaderReplicaOf(this.#options.partitions.get(ref))?.followers ?? null;
   }
 
   #attach(followers: Followers | null, asked: ReplicaPosition): void {
@@ -191,7 +191,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
       this.#answers.push(told);
       this.#flushSoon();
     };
-    followers.producersBelow().then(
+    followers.loadProducerSnapshot().then(
       (producers) => {
         // A message above the transport's limit would break the stream for all of its partitions.
         const isTooLarge = (producers?.content.length ?? 0) > pushedSnapshotBytesMax;
@@ -366,6 +366,6 @@ function keyOf({ topicId, partition }: PartitionRef): PartitionKey {
   return partitionKey(topicId, partition);
 }
 
-function attachOf({ followers, leaderEpoch, attachId }: SenderFeed): AskedAttach {
+function attachOf({ followers, leaderEpoch, attachId }: SenderFeed): AttachKey {
   return { ...followers.ref, leaderEpoch, attachId };
 }

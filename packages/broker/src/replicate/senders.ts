@@ -20,7 +20,7 @@ import {
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
-import { notKnown, WaitingFollower } from "./pending-follower.ts";
+import { notKnown, PendingFollower } from "./pending-follower.ts";
 
 export interface ReplicationSendersOptions {
   readonly nodeId: NodeId;
@@ -36,7 +36,7 @@ export class ReplicationSenders {
   readonly #options: ReplicationSendersOptions;
   readonly #senders = new Map<NodeId, ReplicationSender>();
   /** Those of which our metadata has not heard yet. */
-  readonly #waiting = new Set<WaitingFollower>();
+  readonly #waiting = new Set<PendingFollower>();
   readonly #waitingPositions = new CallerBudget({
     totalMax: waitingPositionsMax,
     callerMax: waitingPositionsPerFollowerMax,
@@ -58,7 +58,7 @@ export class ReplicationSenders {
     if (this.#waiting.size >= waitingFollowersMax) {
       return failure("BROKER_ID_NOT_REGISTERED", `${notKnown(hello)}; too many others wait for it`);
     }
-    const waiting = new WaitingFollower(hello, stream, {
+    const waiting = new PendingFollower(hello, stream, {
       timers: this.#options.timers,
       positions: this.#waitingPositions,
       onEnd: (ended) => this.#waiting.delete(ended),
@@ -100,8 +100,8 @@ export class ReplicationSenders {
   }
 
   /** This broker leads the partition from now on: who asked to follow it too early is answered. */
-  begun(led: LeaderReplica): void {
-    for (const sender of this.#senders.values()) sender.begun(led);
+  onLeadershipStarted(led: LeaderReplica): void {
+    for (const sender of this.#senders.values()) sender.onLeadershipStarted(led);
   }
 
   closeAll(why: Failure): void {
@@ -109,7 +109,7 @@ export class ReplicationSenders {
     for (const waiting of [...this.#waiting]) waiting.refuse(why);
   }
 
-  #judgeAgain(waiting: WaitingFollower): void {
+  #judgeAgain(waiting: PendingFollower): void {
     const verdict = this.#judge(waiting.hello);
     if (verdict === "known") waiting.admit(this.#admit(waiting.hello, waiting.stream));
     else if (verdict !== "ahead") waiting.refuse(verdict);

@@ -288,7 +288,7 @@ describe("the ISR", () => {
     world.propose([1, 2, 3]);
     const { leader } = world.broker(1);
     leader.proposal = null;
-    leader.doubtful = [];
+    leader.uncertainMembers = [];
     world.look(world.broker(1));
     world.impose({ isr: [1, 2, 3] });
   });

@@ -234,9 +234,9 @@ export class ReplicationWorld {
       const { nodeId } = broker;
       const position = replication.beginAttach(follower, { log, brokerEpoch });
       const event = { nodeId, position, logStart: 0, now: 0, log: this.#leader.log };
-      const { answer } = replication.attachFollower(this.#leader.leader, event);
+      const { response: answer } = replication.attachFollower(this.#leader.leader, event);
       this.look(this.#leader);
-      const action = replication.attachAnswered(follower, { answer, log });
+      const action = replication.attachResponseArrived(follower, { response: answer, log });
       if (action.kind === "replicate") break;
       assert(action.kind === "truncate", `unexpected ${action.kind}`);
       log.cut(action.to);

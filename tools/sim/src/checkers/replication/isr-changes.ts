@@ -44,7 +44,7 @@ export function checkCounted({ name, state, replicas }: PartitionGhost): void {
   const leader = state === null ? undefined : replicas.get(state.leader)?.replica;
   if (leader?.role !== "leader" || leader.leaderEpoch !== state?.leaderEpoch) return;
   const proposed = leader.proposal?.isr.map(({ nodeId }) => nodeId) ?? [];
-  const counted = new Set([...leader.isr, ...proposed, ...leader.doubtful]);
+  const counted = new Set([...leader.isr, ...proposed, ...leader.uncertainMembers]);
   const uncounted = state.isr.find((member) => !counted.has(member));
   if (uncounted === undefined) return;
   const text = `${name}: broker ${uncounted} is in sync by epoch ${state.partitionEpoch}`;

@@ -88,5 +88,5 @@ function isKnown(
 function maximalIsrOf(leader: Leader, { state }: PartitionGhost): ReadonlySet<NodeId> {
   const proposed = leader.proposal?.isr.map(({ nodeId }) => nodeId) ?? [];
   const committed = state?.leaderEpoch === leader.leaderEpoch ? state.isr : [];
-  return new Set([...leader.isr, ...proposed, ...leader.doubtful, ...committed]);
+  return new Set([...leader.isr, ...proposed, ...leader.uncertainMembers, ...committed]);
 }

@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/broker/src/fetch/fetch-reader.ts",
-      fragment: "{ highWatermark, lastStable, logStart }: Readable",
-      replacement: "{ logEnd: highWatermark, lastStable, logStart }: Readable",
+      fragment: "{ highWatermark, lastStable, logStart }: ReadableReplica",
+      replacement: "{ logEnd: highWatermark, lastStable, logStart }: ReadableReplica",
     },
   ],
 } satisfies Mutant;

@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/broker/src/groups/group-log.ts",
-      fragment: "whyNoAppend(-1)",
-      replacement: "whyNoAppend(1)",
+      fragment: "checkAppendable(-1)",
+      replacement: "checkAppendable(1)",
     },
   ],
 } satisfies Mutant;

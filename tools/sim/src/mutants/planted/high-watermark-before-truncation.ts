@@ -14,9 +14,9 @@ export default {
     },
     {
       file: "packages/broker/src/replicas/follower-replica.ts",
-      fragment: "const answer = attachAnswerOf(push);",
+      fragment: "const answer = attachResponseOf(push);",
       replacement:
-        "const answer = attachAnswerOf(push);\n    " +
+        "const answer = attachResponseOf(push);\n    " +
         "const told = Math.min(push.highWatermark, this.#log.logEnd);\n    " +
         "if (told > this.#state.highWatermark) this.#state.highWatermark = told;",
     },

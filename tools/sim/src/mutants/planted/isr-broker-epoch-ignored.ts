@@ -14,7 +14,7 @@ export default {
     },
     {
       file: "packages/replication/src/isr.ts",
-      fragment: "if (isReplaced) forgetPosition(follower);",
+      fragment: "if (isReplaced) resetPosition(follower);",
       replacement: "",
     },
     {

@@ -9,15 +9,16 @@ export default {
   edits: [
     {
       file: "packages/broker/src/replicas/change-role.ts",
-      fragment: "const before = ledOf(partition);",
+      fragment: "const before = leaderReplicaOf(partition);",
       replacement:
         "const kept = partition as unknown as { led?: LeaderReplica };\n      " +
         "const before = kept.led ?? null;",
     },
     {
       file: "packages/broker/src/replicas/change-role.ts",
-      fragment: "if (before === null) partition.take(led, why);",
-      replacement: "kept.led = led;\n      if (partition.role !== led) partition.take(led, why);",
+      fragment: "if (before === null) partition.setRole(led, why);",
+      replacement:
+        "kept.led = led;\n      if (partition.role !== led) partition.setRole(led, why);",
     },
     {
       file: "packages/broker/src/replicas/leader-replica.ts",
