@@ -104,7 +104,7 @@ export const roomRows: Readonly<Record<string, readonly (readonly string[])[]>> 
     ["maintenance"],
     ["produce", "fetch", "replicate", "groups"],
     ["replicas"],
-    ["callers", "controller"],
+    ["admission", "controller"],
   ],
   client: [
     ["run"],

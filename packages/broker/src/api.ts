@@ -1,5 +1,5 @@
 import type { ReplicationHello, SenderEvents, SenderStream } from "./replication-stream.ts";
-import type { Call, Caller } from "./callers/caller.ts";
+import type { Call, Caller } from "./admission/caller.ts";
 import type {
   Epoch,
   EpochEnd,
@@ -27,7 +27,7 @@ import type { DiskSpace } from "@sordini/storage";
 import type { RecordError } from "@sordini/records";
 import type { GroupsApi } from "./groups/api.ts";
 import type { Endpoint } from "./ports.ts";
-import type { WideWork } from "./callers/wide-work.ts";
+import type { WideWork } from "./admission/wide-work.ts";
 
 // The broker core as its listeners see it. A listener translates its protocol into these values and
 // back; nothing here knows of gRPC, of Kafka's wire protocol or of a protocol version.

@@ -1,5 +1,5 @@
 import type { SenderEvents, SenderStream, ReplicationHello } from "./replication-stream.ts";
-import type { Call, Caller } from "./callers/caller.ts";
+import type { Call, Caller } from "./admission/caller.ts";
 import {
   type BrokerEpoch,
   type EpochEnd,
@@ -41,10 +41,10 @@ import type {
   RequestedTopic,
 } from "./api.ts";
 import type { BrokerOptions } from "./broker-options.ts";
-import { CallerBudget } from "./callers/caller-budget.ts";
+import { CallerBudget } from "./admission/caller-budget.ts";
 import { ControllerClient } from "./controller/controller-client.ts";
 import { ControllerSession } from "./controller/controller-session.ts";
-import { DeadlineWheel } from "./callers/deadlines.ts";
+import { DeadlineWheel } from "./admission/deadlines.ts";
 import { RecordDeleter } from "./replicas/delete-records.ts";
 import { type PartitionWithEpoch, findLeaderReplica } from "./replicas/find-leader.ts";
 import { LeaderWaits } from "./replicas/leader-waits.ts";
@@ -81,7 +81,7 @@ import { ReplicaLogs } from "./maintenance/replica-logs.ts";
 import { RetentionManager } from "./maintenance/retention-manager.ts";
 import { FreeSpaceMonitor } from "./maintenance/free-space-monitor.ts";
 import { startShutdownSnapshots } from "./maintenance/shutdown-snapshots.ts";
-import { WideWork } from "./callers/wide-work.ts";
+import { WideWork } from "./admission/wide-work.ts";
 
 /** The broker core: wires its parts together, each of which is a file of its own. */
 export class Broker implements BrokerApi {

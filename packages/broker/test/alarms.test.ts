@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { DeadlineWheel } from "../src/callers/deadlines.ts";
+import { DeadlineWheel } from "../src/admission/deadlines.ts";
 import { Alarms } from "../src/groups/alarms.ts";
 import { VirtualTime } from "./virtual-time.ts";
 

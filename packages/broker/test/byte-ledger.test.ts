@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Account, ByteLedger, type Holder } from "../src/callers/byte-ledger.ts";
+import { Account, ByteLedger, type Holder } from "../src/admission/byte-ledger.ts";
 
 // Three connections and a ledger of 100 bytes, 60 a connection, room below 30 and 50.
 

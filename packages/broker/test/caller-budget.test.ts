@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { CallerBudget } from "../src/callers/caller-budget.ts";
+import { CallerBudget } from "../src/admission/caller-budget.ts";
 
 function waitFor(budget: CallerBudget, caller: string): string[] {
   const calls: string[] = [];

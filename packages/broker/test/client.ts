@@ -1,5 +1,5 @@
 import type { PartitionRef } from "@sordini/metadata";
-import { anonymousPrincipal, type Call, type Caller } from "../src/callers/caller.ts";
+import { anonymousPrincipal, type Call, type Caller } from "../src/admission/caller.ts";
 import { crc32c } from "@sordini/base";
 import { BatchBuilder, iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
 import {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { CommandsUnderWay } from "../src/callers/commands-under-way.ts";
-import { WideWork } from "../src/callers/wide-work.ts";
+import { CommandsUnderWay } from "../src/admission/commands-under-way.ts";
+import { WideWork } from "../src/admission/wide-work.ts";
 import { commandCostPerCallerMax } from "../src/limits.ts";
 
 const done = {};

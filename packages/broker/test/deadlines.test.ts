@@ -1,6 +1,6 @@
 import { Prng, randomBelow } from "@sordini/base";
 import { expect, test } from "vitest";
-import { Deadline, DeadlineWheel } from "../src/callers/deadlines.ts";
+import { Deadline, DeadlineWheel } from "../src/admission/deadlines.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
 class Note extends Deadline {

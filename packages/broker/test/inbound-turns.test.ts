@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { InboundTurns, type Source } from "../src/callers/inbound-turns.ts";
+import { InboundTurns, type Source } from "../src/admission/inbound-turns.ts";
 
 /** Connections that tell what is delivered, and a clock that only they move. */
 function inboundOf({ bytesPerTurn = 10, msPerTurn = 10 }) {

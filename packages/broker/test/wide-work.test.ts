@@ -1,7 +1,7 @@
 import { isFailure } from "@sordini/base";
 import { expect, test } from "vitest";
 import { wideEntriesPerCallerMax, wideStepsPerTurnMax } from "../src/limits.ts";
-import { type WideTurn, WideWork } from "../src/callers/wide-work.ts";
+import { type WideTurn, WideWork } from "../src/admission/wide-work.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
 function start() {

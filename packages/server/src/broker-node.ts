@@ -30,7 +30,7 @@ import {
   openLogDirectory,
 } from "@sordini/storage";
 import type { ServerConfig } from "./config/server-config.ts";
-import { clientLimitsOf, type Reception } from "./connections/reception.ts";
+import { clientLimitsOf, type Reception } from "./connections/listener-context.ts";
 import { NodeFiles } from "./files-node.ts";
 import {
   type Audience,

@@ -12,7 +12,7 @@ import { identify, nodeHandlers } from "@sordini/grpc-listener";
 import { nodeService, toCallError } from "@sordini/rpc";
 import type { Voter } from "@sordini/configs";
 import type { ServerConfig } from "./config/server-config.ts";
-import type { Reception } from "./connections/reception.ts";
+import type { Reception } from "./connections/listener-context.ts";
 import { closeListeners, openListeners } from "./listen.ts";
 import { systemClock } from "./ports/time.ts";
 import { ServerError } from "./server-error.ts";

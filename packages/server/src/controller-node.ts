@@ -29,7 +29,7 @@ import {
 import { adviceOn, FileError, KeyValueStoreError } from "@sordini/storage";
 import { advertisedEndpoint } from "./config/controllers.ts";
 import type { ServerConfig } from "./config/server-config.ts";
-import type { Reception } from "./connections/reception.ts";
+import type { Reception } from "./connections/listener-context.ts";
 import { LevelStorePlace } from "./level-store.ts";
 import { NodeFiles } from "./files-node.ts";
 import { connectionProbe } from "./ports/connection-probe.ts";

@@ -4,9 +4,9 @@ import type { Endpoint } from "@sordini/broker";
 import { GrpcServer } from "@sordini/grpc-listener";
 import { opennessOf } from "./config/peer-places.ts";
 import { serveBoth } from "./connections/both-protocols.ts";
-import { type ConnectionPool, FrontDoor } from "./connections/front-door.ts";
+import { type ConnectionPool, FrontDoor } from "./connections/acceptor.ts";
 import { KafkaOnDemand } from "./connections/kafka-on-demand.ts";
-import type { Reception } from "./connections/reception.ts";
+import type { Reception } from "./connections/listener-context.ts";
 import { ServerError } from "./server-error.ts";
 
 /** A listener that is open, and who serves what arrives there. */

@@ -8,8 +8,8 @@ import type {
   FetchRound,
   PartitionFailure,
 } from "../api.ts";
-import type { CallerBudget } from "../callers/caller-budget.ts";
-import { Deadline, type DeadlineWheel } from "../callers/deadlines.ts";
+import type { CallerBudget } from "../admission/caller-budget.ts";
+import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import { fetchReadsMax, fetchStarvedBytes, fetchWaitMsMax } from "../limits.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import type { ReadableReplica } from "../replicas/readable-replica.ts";

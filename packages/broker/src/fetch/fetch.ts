@@ -1,4 +1,4 @@
-import type { Caller } from "../callers/caller.ts";
+import type { Caller } from "../admission/caller.ts";
 import { type Failure, failure, isFailure, type Timers } from "@sordini/base";
 import type {
   FetchCursor,
@@ -8,8 +8,8 @@ import type {
   FetchResponse,
   PartitionFailure,
 } from "../api.ts";
-import { CallerBudget } from "../callers/caller-budget.ts";
-import type { DeadlineWheel } from "../callers/deadlines.ts";
+import { CallerBudget } from "../admission/caller-budget.ts";
+import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { Cursor, type CursorHost, type Looking } from "./fetch-cursor.ts";
 import { FetchReader, type FetchReaderOptions } from "./fetch-reader.ts";
 import {

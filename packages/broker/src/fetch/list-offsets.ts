@@ -1,4 +1,4 @@
-import type { Call } from "../callers/caller.ts";
+import type { Call } from "../admission/caller.ts";
 import {
   type Clock,
   type Failure,
@@ -8,7 +8,7 @@ import {
   type Timers,
 } from "@sordini/base";
 import type { ListedOffset, ListOffsetsPartition, PartitionFailure } from "../api.ts";
-import { CallerGate } from "../callers/caller-gate.ts";
+import { CallerGate } from "../admission/caller-gate.ts";
 import {
   timeLookupsMax,
   timeLookupsPerCallerMax,

@@ -1,6 +1,6 @@
 import type { Offset } from "@sordini/base";
 import type { FetchPartition, PartitionFailure } from "../api.ts";
-import type { CallerBudget } from "../callers/caller-budget.ts";
+import type { CallerBudget } from "../admission/caller-budget.ts";
 import type { CursorPartition } from "./cursor-partition.ts";
 import type { PartitionRead } from "./fetch-reader.ts";
 

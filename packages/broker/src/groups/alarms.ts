@@ -1,5 +1,5 @@
 import type { Clock, Millis } from "@sordini/base";
-import { Deadline, type DeadlineWheel } from "../callers/deadlines.ts";
+import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 
 export interface AlarmsOptions {
   readonly clock: Clock;

@@ -22,7 +22,7 @@ import type {
   SyncGroup,
   SyncGroupReply,
 } from "@sordini/coordinators";
-import type { Call } from "../callers/caller.ts";
+import type { Call } from "../admission/caller.ts";
 
 /**
  * Consumer groups, as far as this broker coordinates them. Whatever is asked of a group is asked of

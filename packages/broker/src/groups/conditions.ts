@@ -1,5 +1,5 @@
 import type { Millis } from "@sordini/base";
-import { Deadline, type DeadlineWheel } from "../callers/deadlines.ts";
+import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 
 /** Those who wait until something is so, each for a while. */
 export class Conditions {

@@ -27,7 +27,7 @@ import {
   unlessOvertaken,
 } from "@sordini/coordinators";
 import { type Answer, type Decision, Pipeline } from "@sordini/pipeline";
-import type { DeadlineWheel } from "../callers/deadlines.ts";
+import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { groupBytesInFlightMax, groupCommandsInFlightMax, groupRetryMs } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import { Alarms } from "./alarms.ts";

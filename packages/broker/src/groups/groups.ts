@@ -29,8 +29,8 @@ import {
   stateOf,
 } from "@sordini/coordinators";
 import { compareText, type TopicDelta } from "@sordini/metadata";
-import type { Call } from "../callers/caller.ts";
-import type { DeadlineWheel } from "../callers/deadlines.ts";
+import type { Call } from "../admission/caller.ts";
+import type { DeadlineWheel } from "../admission/deadlines.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";

@@ -2,7 +2,7 @@ import { type Failure, failure, isFailure, type Millis, type NodeId } from "@sor
 import { type CreateTopics, type PartitionState, topicByName } from "@sordini/metadata";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { ControllerClient } from "../controller/controller-client.ts";
-import type { DeadlineWheel } from "../callers/deadlines.ts";
+import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { coordinatorWaitMsMax, groupBatchBytesMax, offsetsTopicCreationMsMax } from "../limits.ts";
 import { Conditions } from "./conditions.ts";
 

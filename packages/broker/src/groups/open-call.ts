@@ -1,6 +1,6 @@
 import { type Failure, failure, type Millis } from "@sordini/base";
 import type { CallId, GroupReply } from "@sordini/coordinators";
-import { Deadline, type DeadlineWheel } from "../callers/deadlines.ts";
+import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 
 /** Somebody who asked something of a group. The first answer counts. */
 export class OpenCall<R = GroupReply> extends Deadline {

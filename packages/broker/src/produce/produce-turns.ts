@@ -1,4 +1,4 @@
-import type { CallerId } from "../callers/caller.ts";
+import type { CallerId } from "../admission/caller.ts";
 import { Fifo, type Timers } from "@sordini/base";
 import { batchLengthAtByte, batchLengthEndsAtByte } from "@sordini/records";
 import type { ProduceDone, ProducePartition, ProduceRequest } from "../api.ts";

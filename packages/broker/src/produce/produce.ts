@@ -1,5 +1,5 @@
 import type { RecordSet, ValidationResult } from "../replicas/validation-queue.ts";
-import type { CallerId } from "../callers/caller.ts";
+import type { CallerId } from "../admission/caller.ts";
 import {
   type Clock,
   type Crc32c,
@@ -17,8 +17,8 @@ import type {
   ProducePartition,
   ProduceRequest,
 } from "../api.ts";
-import type { CallerBudget } from "../callers/caller-budget.ts";
-import { Deadline, type DeadlineWheel } from "../callers/deadlines.ts";
+import type { CallerBudget } from "../admission/caller-budget.ts";
+import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import {
   produceBatchCountMax,
   produceInFlightOverrunMax,

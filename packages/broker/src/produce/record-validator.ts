@@ -17,7 +17,7 @@ import {
   producedUnpackedBytesDefault,
 } from "@sordini/records";
 import type { RecordInspector } from "@sordini/storage";
-import type { CallerId } from "../callers/caller.ts";
+import type { CallerId } from "../admission/caller.ts";
 import type { RecordSet, ValidationResult } from "../replicas/validation-queue.ts";
 
 interface Asking {

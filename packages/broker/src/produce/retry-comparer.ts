@@ -8,7 +8,7 @@ import {
   type LocatedBatch,
 } from "@sordini/records";
 import { JobLimiter, type RecordInspector } from "@sordini/storage";
-import type { CallerId } from "../callers/caller.ts";
+import type { CallerId } from "../admission/caller.ts";
 import type { ReadableReplica } from "../replicas/readable-replica.ts";
 import type { StoredCopy } from "../replicas/sequence-check.ts";
 

@@ -1,8 +1,8 @@
 import { type Failure, failure, isFailure, type Millis, type Offset } from "@sordini/base";
 import type { DeletedRecords, DeleteRecordsPartition, PartitionFailure } from "../api.ts";
-import type { Call, CallerId } from "../callers/caller.ts";
-import { CallerBudget } from "../callers/caller-budget.ts";
-import { Deadline, type DeadlineWheel } from "../callers/deadlines.ts";
+import type { Call, CallerId } from "../admission/caller.ts";
+import { CallerBudget } from "../admission/caller-budget.ts";
+import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import { deletionsMax, deletionsPerCallerMax, deletionWaitMsMax } from "../limits.ts";
 import { findLeaderReplica, type ReplicaLookup } from "./find-leader.ts";
 import type { PendingDeletion, LeaderReplica } from "./leader-replica.ts";

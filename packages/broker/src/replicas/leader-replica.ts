@@ -38,8 +38,8 @@ import {
   type TimedOffset,
 } from "@sordini/storage";
 import type { Acks, ActiveProducer, PartitionFailure } from "../api.ts";
-import type { CallerBudget } from "../callers/caller-budget.ts";
-import type { DeadlineWheel } from "../callers/deadlines.ts";
+import type { CallerBudget } from "../admission/caller-budget.ts";
+import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { type PendingAppend, ProduceWaiters } from "./produce-waiters.ts";
 import type { ProducerStateManager } from "./producer-state-manager.ts";
 import { checkSequences, type SequenceCheckResult } from "./sequence-check.ts";

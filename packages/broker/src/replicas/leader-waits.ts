@@ -7,9 +7,9 @@ import {
 } from "@sordini/base";
 import { partitionOf, type PartitionRef } from "@sordini/metadata";
 import type { RequestedTopic } from "../api.ts";
-import type { Call, CallerId } from "../callers/caller.ts";
-import { CallerBudget } from "../callers/caller-budget.ts";
-import { Deadline, type DeadlineWheel } from "../callers/deadlines.ts";
+import type { Call, CallerId } from "../admission/caller.ts";
+import { CallerBudget } from "../admission/caller-budget.ts";
+import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
 import { leaderWaitMsMax, leaderWaitsMax, leaderWaitsPerCallerMax } from "../limits.ts";
 import type { PartitionWithEpoch, ReplicaLookup } from "./find-leader.ts";

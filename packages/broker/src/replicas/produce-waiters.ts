@@ -1,8 +1,8 @@
-import type { CallerId } from "../callers/caller.ts";
+import type { CallerId } from "../admission/caller.ts";
 import { type Failure, Fifo, type Millis, type Offset } from "@sordini/base";
 import type { Acks, PartitionFailure, ProduceDone, ProduceSuccess } from "../api.ts";
-import type { CallerBudget } from "../callers/caller-budget.ts";
-import { Deadline, type DeadlineWheel } from "../callers/deadlines.ts";
+import type { CallerBudget } from "../admission/caller-budget.ts";
+import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import { produceOverheadBytes } from "../limits.ts";
 
 export interface PendingAppend {

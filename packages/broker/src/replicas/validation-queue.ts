@@ -1,5 +1,5 @@
 import type { BatchHeader, LocatedBatch, RecordsFailure } from "@sordini/records";
-import type { CallerId } from "../callers/caller.ts";
+import type { CallerId } from "../admission/caller.ts";
 import { Fifo } from "@sordini/base";
 
 /** A run as it may be appended: mostly the very bytes that were sent. */

@@ -5,7 +5,7 @@ import type {
   ReplicationUpdate,
 } from "../replication-stream.ts";
 import { type Failure, failure, type Timer, type Timers } from "@sordini/base";
-import type { CallerBudget } from "../callers/caller-budget.ts";
+import type { CallerBudget } from "../admission/caller-budget.ts";
 import { waitingFollowerMs, waitingUpdatesMax } from "../limits.ts";
 
 export interface PendingFollowerOptions {

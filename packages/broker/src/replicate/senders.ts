@@ -10,7 +10,7 @@ import {
   type Timers,
 } from "@sordini/base";
 import type { BrokerDelta } from "@sordini/metadata";
-import { CallerBudget } from "../callers/caller-budget.ts";
+import { CallerBudget } from "../admission/caller-budget.ts";
 import { ReplicationSender } from "./sender.ts";
 import {
   waitingFollowersMax,

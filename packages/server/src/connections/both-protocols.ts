@@ -2,12 +2,12 @@ import type { Socket } from "node:net";
 import { RareLines, type Timer } from "@sordini/base";
 import type { GrpcServer } from "@sordini/grpc-listener";
 import { systemTimers } from "../ports/time.ts";
-import { speechOf } from "./first-bytes.ts";
-import { readIntoFixedBuffer } from "./fixed-buffer.ts";
-import type { Serve } from "./front-door.ts";
+import { speechOf } from "./detect-protocol.ts";
+import { readIntoFixedBuffer } from "./socket-internals.ts";
+import type { Serve } from "./acceptor.ts";
 import type { KafkaOnDemand } from "./kafka-on-demand.ts";
 import { refusalLogMs } from "./limits.ts";
-import type { Reception } from "./reception.ts";
+import type { Reception } from "./listener-context.ts";
 
 export interface ClientServers {
   readonly grpc: Pick<GrpcServer, "serve">;

@@ -1,7 +1,7 @@
 import { Socket } from "node:net";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { type ClientServers, serveBoth } from "../../src/connections/both-protocols.ts";
-import type { Reception } from "../../src/connections/reception.ts";
+import type { Reception } from "../../src/connections/listener-context.ts";
 
 // One timer of Node's takes anything above 2^31-1 ms for a single millisecond.
 test.each([1_000, 2 ** 32])(

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { speechOf, type Stranger } from "../../src/connections/first-bytes.ts";
+import { speechOf, type Stranger } from "../../src/connections/detect-protocol.ts";
 
 const bytesMax = 1_000;
 

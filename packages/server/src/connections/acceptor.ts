@@ -1,7 +1,7 @@
 import { lookup } from "node:dns/promises";
 import { createServer, type ListenOptions, type Server, type Socket } from "node:net";
 import type { Endpoint } from "@sordini/broker";
-import type { Admission } from "./admission.ts";
+import type { Admission } from "./connection-quota.ts";
 import { backlogMax } from "./limits.ts";
 
 /**

@@ -2,7 +2,7 @@ import type { LogSink } from "@sordini/base";
 import { type Budgets, createBudgets } from "@sordini/grpc-listener";
 import type { ServerConfig } from "../config/server-config.ts";
 import { descriptorShares } from "../ports/descriptors.ts";
-import { Admission } from "./admission.ts";
+import { Admission } from "./connection-quota.ts";
 import { addressShareMax, peerConnectionsMax, peerShareMax } from "./limits.ts";
 
 /** What all listeners of one process share: how many may come in, and how much they may hold. */

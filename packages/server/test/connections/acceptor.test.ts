@@ -4,9 +4,9 @@ import { networkInterfaces } from "node:os";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { expect, onTestFinished, test } from "vitest";
-import { Admission } from "../../src/connections/admission.ts";
-import { readIntoFixedBuffer } from "../../src/connections/fixed-buffer.ts";
-import { FrontDoor, type Serve } from "../../src/connections/front-door.ts";
+import { Admission } from "../../src/connections/connection-quota.ts";
+import { readIntoFixedBuffer } from "../../src/connections/socket-internals.ts";
+import { FrontDoor, type Serve } from "../../src/connections/acceptor.ts";
 
 const silent = (): void => undefined;
 const log = { debug: silent, info: silent, warn: silent, error: silent };

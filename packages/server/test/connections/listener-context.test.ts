@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { openReception } from "../../src/connections/reception.ts";
+import { openReception } from "../../src/connections/listener-context.ts";
 import { loadConfig } from "../../src/config/load.ts";
 import { parseProperties } from "../../src/config/properties.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Admission, type Admitted } from "../../src/connections/admission.ts";
+import { Admission, type Admitted } from "../../src/connections/connection-quota.ts";
 
 // A house of four, three of one address.
 
