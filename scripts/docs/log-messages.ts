@@ -9,11 +9,11 @@ const outside = /^packages\/(cli|client|testing)\//;
 
 /**
  * Calls whose message cannot be read off the call, as `FILE: FIRST ARGUMENT`, with the messages
- * they stand for. `...` is a part that varies. None: it passes on a `fact` found elsewhere.
+ * they stand for. `...` is a part that varies. None: it passes on a `logMessage` found elsewhere.
  */
 export const computedMessages: Readonly<Record<string, readonly string[]>> = {
-  "lasting-trouble.ts: trouble.fact": [],
-  "rare-lines.ts: fact": [],
+  "persistent-problem-logger.ts: problem.logMessage": [],
+  "rate-limited-logger.ts: logMessage": [],
   "log.ts: fields ?? {}": [],
   "log.ts: { lines }": ["log lines were lost"],
   "raft-node.ts: opened.reason": ["the Raft log is damaged ...", "the Raft log was damaged ..."],
@@ -37,8 +37,8 @@ export function serverSources(): Map<string, string> {
 
 /** The messages of one file. Throws for a call that neither it nor `computedMessages` explains. */
 export function messagesIn(path: string, source: string): string[] {
-  // `log.warn(X`, `log.error(X`, `log[level](X`, and `fact: X` for RareLines and LastingTrouble.
-  const call = /(?<![lL]ines)\.(?:warn|error)\(|\blog\[[^\]]+\]\(|(?<!readonly |\()\bfact: /;
+  // `log.warn(X`, `log.error(X`, `log[level](X`, and the `logMessage: X` of a LogLine.
+  const call = /\.(?:warn|error)\(|\blog\[[^\]]+\]\(|(?<!readonly |\()\blogMessage: /;
   const argument = /\s*("[^"]*"|`[^`]*`|[^,)\n]+)/;
   const named = (name: string): string[] =>
     [...source.matchAll(new RegExp(`const ${name} =([^]*?);\\n`, "g"))].flatMap(([, value = ""]) =>
@@ -52,7 +52,7 @@ export function messagesIn(path: string, source: string): string[] {
     if (found.length > 0) return found;
     throw new Error(`${path}: add "${key}" to computedMessages in scripts/docs/log-messages.ts`);
   });
-  return [...messages, ...named("fact")];
+  return [...messages, ...named("logMessage")];
 }
 
 function literalsIn(code: string): string[] {

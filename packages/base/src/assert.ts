@@ -4,15 +4,16 @@ export class AssertionError extends Error {
 }
 
 /**
- * Stops the caller when an invariant is broken. What can happen in a healthy program (bad input,
- * a lost race, a full disk) is a value or a typed error instead; nobody goes on after this one.
- * (The recovery of a quorum reads logs at which replay stopped: it goes on without the rest.)
+ * Throws AssertionError if an invariant is broken, which normally ends the process. Errors that a
+ * correct program can meet (bad input, a lost race, a full disk) are values or typed errors
+ * instead. Only quorum recovery catches this error, in order to use the part of a log that precedes
+ * it.
  */
 export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) throw new AssertionError(message);
 }
 
-/** Ends a switch over a union: a forgotten case is a compile error, a foreign value a crash. */
+/** Marks the end of an exhaustive switch, so that a forgotten case fails to compile. */
 export function unreachable(value: never): never {
   throw new AssertionError(`unreachable: ${JSON.stringify(value)}`);
 }

@@ -1,11 +1,11 @@
 import { AssertionError, assert } from "./assert.ts";
 
-/** Input bytes that do not follow their format. A peer's or a disk's fault, never ours. */
+/** Thrown when bytes from a peer or a disk do not follow their format. */
 export class MalformedError extends Error {
   override readonly name = "MalformedError";
 }
 
-// The encoder and decoder are part of every JS runtime but of no ECMAScript lib file.
+// Every JavaScript runtime has these classes, but TypeScript's ECMAScript libraries lack them.
 declare class TextEncoder {
   encode(text: string): Uint8Array;
   encodeInto(text: string, into: Uint8Array): { read: number; written: number };
@@ -15,17 +15,19 @@ declare class TextDecoder {
   decode(bytes: Uint8Array): string;
 }
 const encoder = new TextEncoder();
-// "Ignoring" the byte order mark means to keep it: a key may well begin with U+FEFF.
+// `ignoreBOM` preserves a leading byte order mark, which matters because a key may start with one.
 const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
 
-/** As long as ids, names and most keys: a loop takes a fifth of the time of the encoder there. */
+/**
+ * Up to this length, which covers most ids and keys, a loop is five times faster than TextEncoder.
+ */
 const shortTextMax = 64;
 
 export function utf8Encode(text: string): Uint8Array {
   return (text.length <= shortTextMax ? asciiEncode(text) : null) ?? encoder.encode(text);
 }
 
-/** Null for text that is not ASCII. */
+/** Returns null if the text is not ASCII. */
 function asciiEncode(text: string): Uint8Array | null {
   const bytes = new Uint8Array(text.length);
   for (let i = 0; i < text.length; i++) {
@@ -36,7 +38,9 @@ function asciiEncode(text: string): Uint8Array | null {
   return bytes;
 }
 
-/** Writes what fits of `text`: `read` counts UTF-16 units, `written` bytes. */
+/**
+ * Encodes as much of `text` as fits. `read` counts UTF-16 code units, and `written` counts bytes.
+ */
 export function utf8EncodeInto(
   text: string,
   into: Uint8Array,
@@ -44,12 +48,12 @@ export function utf8EncodeInto(
   return encoder.encodeInto(text, into);
 }
 
-/** Invalid sequences become U+FFFD, as in Kafka's Java clients. */
+/** Decodes UTF-8. Invalid sequences become U+FFFD, as in Kafka's Java clients. */
 export function utf8Decode(bytes: Uint8Array): string {
   return bytes.length === 0 ? "" : decoder.decode(bytes);
 }
 
-/** All parts in a row. A single one is given back as it is, not copied. */
+/** Concatenates `parts`. A single part is returned without being copied. */
 export function joinBytes(parts: readonly Uint8Array[]): Uint8Array {
   const [first] = parts;
   if (parts.length === 1 && first !== undefined) return first;
@@ -62,12 +66,12 @@ export function joinBytes(parts: readonly Uint8Array[]): Uint8Array {
   return whole;
 }
 
-/** A DataView over exactly the bytes of `bytes`. */
+/** Returns a DataView that covers exactly `bytes`. */
 export function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
 
-/** Four bytes as a signed little-endian word, as hashes read them. The caller checks the bounds. */
+/** Reads a signed little-endian 32-bit word, for hashing. The caller must check the bounds. */
 export function wordAt(bytes: Uint8Array, at: number): number {
   return (
     (bytes[at] as number) |
@@ -92,23 +96,23 @@ function safeInt64(value: number, position: number): number {
 
 /** Writes a safe integer as a big-endian int64. */
 export function writeInt64(view: DataView, position: number, value: number): void {
-  if (!Number.isSafeInteger(value)) refuseNumber(value, "a safe integer");
+  if (!Number.isSafeInteger(value)) throwInvalidNumber(value, "a safe integer");
   view.setInt32(position, Math.floor(value / 0x1_0000_0000));
   view.setUint32(position + 4, value >>> 0);
 }
 
-// Instead of `assert`, whose message would be put together for each number that is written.
-function refuseNumber(value: number, expected: string): never {
+// This replaces `assert`, which would build its message for every number that is written.
+function throwInvalidNumber(value: number, expected: string): never {
   throw new AssertionError(`not ${expected}: ${value}`);
 }
 
 /**
- * Reads big-endian fields in order; every read checks the remaining bytes first. It has no
- * DataView: most readers are made for a few fields, which take less time than to make one.
+ * Reads big-endian fields in sequence, and throws MalformedError if too few bytes remain. It avoids
+ * DataView, because creating one takes longer than the few reads that most readers perform.
  */
 export class ByteReader {
   readonly bytes: Uint8Array;
-  /** Index of the next byte to read. */
+  /** The index of the next byte to read. */
   position: number;
 
   constructor(bytes: Uint8Array, position = 0) {
@@ -146,19 +150,22 @@ export class ByteReader {
     return safeInt64(this.#int32At(at) * 0x1_0000_0000 + (this.#int32At(at + 4) >>> 0), at);
   }
 
-  /** The safe integer that is nearest: who says Long.MAX_VALUE means "later than everything". */
+  /**
+   * Reads an int64 and clamps it to a safe integer, because clients send Long.MAX_VALUE as
+   * infinity.
+   */
   saturatedInt64(): number {
     const value = this.int32() * 0x1_0000_0000 + (this.int32() >>> 0);
     return Math.max(Number.MIN_SAFE_INTEGER, Math.min(value, Number.MAX_SAFE_INTEGER));
   }
 
-  /** Zigzag varint of at most 32 bits. */
+  /** Reads a zigzag varint of at most 32 bits. */
   varint(): number {
     const raw = this.uvarint();
     return (raw >>> 1) ^ -(raw & 1);
   }
 
-  /** Varint of at most 32 bits, not zigzag. */
+  /** Reads an unsigned varint of at most 32 bits. */
   uvarint(): number {
     const low = this.#upTo28Bits();
     if (low >= 0) return low;
@@ -167,14 +174,14 @@ export class ByteReader {
     throw new MalformedError(`varint beyond 32 bits before byte ${this.position}`);
   }
 
-  /** Zigzag varint whose value is a safe integer. */
+  /** Reads a zigzag varint whose value must be a safe integer. */
   varlong(): number {
     const low = this.#upTo28Bits();
     if (low >= 0) return (low >>> 1) ^ -(low & 1);
     return this.#longVarlong(~low);
   }
 
-  /** A view of the next `length` bytes, not a copy. */
+  /** Returns the next `length` bytes without copying them. */
   view(length: number): Uint8Array {
     const start = this.#take(length);
     return this.bytes.subarray(start, start + length);
@@ -199,7 +206,7 @@ export class ByteReader {
   }
 
   #take(length: number): number {
-    if (length < 0 || length > this.remaining) this.#refuse(length);
+    if (length < 0 || length > this.remaining) this.#throwUnderflow(length);
     const start = this.position;
     this.position += length;
     return start;
@@ -207,19 +214,19 @@ export class ByteReader {
 
   #byte(): number {
     const byte = this.bytes[this.position];
-    if (byte === undefined) return this.#refuse(1);
+    if (byte === undefined) return this.#throwUnderflow(1);
     this.position += 1;
     return byte;
   }
 
-  #refuse(length: number): never {
+  #throwUnderflow(length: number): never {
     throw new MalformedError(
       `needs ${length} bytes at ${this.position}, only ${this.remaining} are left`,
     );
   }
 
-  // Nearly all varints end here. When a fifth byte follows, the bits so far come back inverted,
-  // which makes them negative.
+  // Nearly all varints fit into four bytes. If a fifth byte follows, this returns the bits so far
+  // inverted, so that the negative result tells the caller to continue.
   #upTo28Bits(): number {
     let value = 0;
     for (let shift = 0; shift < 28; shift += 7) {
@@ -230,7 +237,7 @@ export class ByteReader {
     return ~value;
   }
 
-  // The first 28 bits apart from the rest, since zigzag makes 54 bits of a safe integer.
+  // The low 28 bits are kept separate, because a zigzag-encoded safe integer needs 54 bits.
   #longVarlong(low: number): number {
     let high = 0;
     for (let i = 0, scale = 1; i < 6; i++, scale *= 0x80) {
@@ -253,7 +260,7 @@ export class ByteReader {
 export class ByteWriter {
   #bytes: Uint8Array;
   #view: DataView;
-  /** Bytes written so far. */
+  /** The number of bytes written so far. */
   length = 0;
 
   constructor(capacity = 256) {
@@ -291,19 +298,19 @@ export class ByteWriter {
     return this;
   }
 
-  /** Zigzag varint of a 32-bit signed integer. */
+  /** Writes a signed 32-bit integer as a zigzag varint. */
   varint(value: number): this {
-    if ((value | 0) !== value) refuseNumber(value, "a 32-bit integer");
+    if ((value | 0) !== value) throwInvalidNumber(value, "a 32-bit integer");
     return this.uvarint(((value << 1) ^ (value >> 31)) >>> 0);
   }
 
-  /** Zigzag varint of a safe integer. */
+  /** Writes a safe integer as a zigzag varint. */
   varlong(value: number): this {
     if (value >= -0x4000_0000 && value < 0x4000_0000) return this.varint(value);
-    if (!Number.isSafeInteger(value)) refuseNumber(value, "a safe integer");
+    if (!Number.isSafeInteger(value)) throwInvalidNumber(value, "a safe integer");
     const half = value < 0 ? -(value + 1) : value;
     const low = (half % 0x40) * 2 + (value < 0 ? 1 : 0);
-    this.#byte(low | 0x80); // never the last one: small values went the short way
+    this.#byte(low | 0x80); // More bytes always follow, because small values were handled above.
     let rest = Math.floor(half / 0x40);
     while (rest >= 0x80) {
       this.#byte((rest % 0x80) | 0x80);
@@ -312,9 +319,9 @@ export class ByteWriter {
     return this.#byte(rest);
   }
 
-  /** Varint of an unsigned 32-bit integer, not zigzag. */
+  /** Writes an unsigned 32-bit integer as a varint. */
   uvarint(value: number): this {
-    if (value >>> 0 !== value) refuseNumber(value, "an unsigned 32-bit integer");
+    if (value >>> 0 !== value) throwInvalidNumber(value, "an unsigned 32-bit integer");
     let rest = value;
     while (rest >= 0x80) {
       this.#byte((rest & 0x7f) | 0x80);
@@ -329,13 +336,15 @@ export class ByteWriter {
     return this;
   }
 
-  /** Makes room for `length` bytes and gives it back to be filled before the next write. */
+  /**
+   * Appends `length` bytes and returns a view of them, which must be filled before the next write.
+   */
   reserve(length: number): Uint8Array {
     const start = this.#grow(length);
     return this.#bytes.subarray(start, start + length);
   }
 
-  /** What was written: a view that the next write may leave behind, so use it before writing on. */
+  /** A view of the written bytes. The next write may invalidate it by reallocating the buffer. */
   get written(): Uint8Array {
     return this.#bytes.subarray(0, this.length);
   }
@@ -345,34 +354,34 @@ export class ByteWriter {
     return viewOf(this.written);
   }
 
-  /** Forgets what was written from `length` on, and keeps the buffer. */
+  /** Discards the bytes from `length` on, and keeps the buffer. */
   truncate(length: number): void {
     assert(length >= 0 && length <= this.length, `cannot truncate ${this.length} to ${length}`);
     this.length = length;
   }
 
-  /** Starts over and keeps the buffer. */
+  /** Discards all bytes, and keeps the buffer. */
   reset(): void {
     this.truncate(0);
   }
 
   #byte(value: number): this {
-    if (this.length === this.#bytes.length) this.#replace(this.length + 1);
+    if (this.length === this.#bytes.length) this.#reallocate(this.length + 1);
     this.#bytes[this.length] = value;
     this.length += 1;
     return this;
   }
 
-  // Comes before the buffer is touched, since it may replace both #bytes and #view.
+  // Call this before accessing #bytes or #view, because it may replace both.
   #grow(extra: number): number {
     const start = this.length;
     const needed = start + extra;
-    if (needed > this.#bytes.length) this.#replace(needed);
+    if (needed > this.#bytes.length) this.#reallocate(needed);
     this.length = needed;
     return start;
   }
 
-  #replace(needed: number): void {
+  #reallocate(needed: number): void {
     const bigger = new Uint8Array(Math.max(needed, this.#bytes.length * 2));
     bigger.set(this.#bytes.subarray(0, this.length));
     this.#bytes = bigger;

@@ -1,11 +1,11 @@
 import type { Crc32c } from "./ports.ts";
 
-// CRC-32C, polynomial 0x1EDC6F41 reflected. Slicing by eight: eight tables turn eight bytes a step
-// into eight independent look-ups. The servers plug in a native one for batches (docs/adr/0004);
-// below about 200 bytes this one is quicker than the call into it.
+// CRC-32C uses the reflected polynomial 0x1EDC6F41. This implementation is "slicing-by-8": each
+// step processes eight bytes with eight independent table lookups. Servers use a native CRC for
+// batches (docs/adr/0004), but below about 200 bytes this one is faster than the native call.
 const polynomial = 0x82f63b78;
 const tables = buildTables();
-/** What 2^i bytes of zeros make of a CRC: a factor. */
+/** Entry i is the factor by which appending 2^i zero bytes multiplies a CRC. */
 const zeroBytes = buildZeroBytes();
 
 /** The portable CRC-32C. `crc32c(b, crc32c(a))` equals the CRC of a followed by b. */
@@ -35,10 +35,10 @@ export const crc32c: Crc32c = (bytes, seed = 0) => {
 };
 
 /**
- * The CRC of what follows a start: from that of both together, that of the start, and how many
- * bytes follow. A CRC is linear, so no byte is read for it: some hundred steps at any length.
+ * Returns the CRC of a suffix, given the CRC of the whole, the CRC of the prefix (`start`) and the
+ * suffix's length. Because a CRC is linear, this takes a few hundred steps and reads no data.
  */
-export function crc32cOfRest(
+export function crc32cOfSuffix(
   whole: number,
   start: { readonly crc: number; readonly followedByBytes: number },
 ): number {
@@ -49,7 +49,7 @@ export function crc32cOfRest(
   return (whole ^ shifted) >>> 0;
 }
 
-/** Of two polynomials modulo that of the CRC; the highest bit stands for 1. */
+/** Multiplies two polynomials modulo the CRC polynomial. The highest bit represents x^0. */
 function product(a: number, b: number): number {
   let sum = 0;
   for (let bits = a | 0, shifted = b; bits !== 0; bits <<= 1) {

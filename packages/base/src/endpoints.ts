@@ -12,7 +12,9 @@ export interface ControllerAddress extends Endpoint {
   readonly nodeId: NodeId;
 }
 
-/** Compares host and port as text; it does not resolve names. Undefined equals nothing. */
+/**
+ * Compares host and port as text, without resolving names. Returns false if either is undefined.
+ */
 export function isSameEndpoint(a: Endpoint | undefined, b: Endpoint | undefined): boolean {
   return a !== undefined && b !== undefined && a.host === b.host && a.port === b.port;
 }
@@ -22,12 +24,14 @@ export function formatEndpoint({ host, port }: Endpoint): string {
   return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
-/** True for a host name or IP address of at most 255 characters and a port from 1 to 65535. */
+/**
+ * Returns true if the host is a name or IP address of up to 255 characters and the port is valid.
+ */
 export function isValidEndpoint({ host, port }: Endpoint): boolean {
   return /^[\w.:%-]{1,255}$/.test(host) && Number.isInteger(port) && port >= 1 && port <= 65_535;
 }
 
-/** Reads what `formatEndpoint` writes. Returns null for anything else. */
+/** Parses the format of `formatEndpoint`. Returns null if the text is not a valid endpoint. */
 export function parseEndpoint(text: string): Endpoint | null {
   const match = /^(?:\[([^\]]+)\]|([^:]+)):(\d{1,5})$/.exec(text);
   if (match === null) return null;
@@ -35,7 +39,7 @@ export function parseEndpoint(text: string): Endpoint | null {
   return isValidEndpoint(endpoint) ? endpoint : null;
 }
 
-/** Keeps the first of each endpoint, in order, and drops undefined items. */
+/** Removes duplicates and undefined items, and preserves the order. */
 export function distinctEndpoints<E extends Endpoint>(endpoints: readonly (E | undefined)[]): E[] {
   const distinct: E[] = [];
   for (const endpoint of endpoints) {

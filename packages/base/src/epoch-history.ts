@@ -1,25 +1,25 @@
 import { assert } from "./assert.ts";
 import type { Epoch, Offset } from "./types.ts";
 
-/** `epoch` wrote from `start` on, up to the start of the next entry or the log end. */
+/** A leader epoch and its first offset. It ends at the next entry's start, or at the log end. */
 export interface EpochStart {
   readonly epoch: Epoch;
   readonly start: Offset;
 }
 
-/** The last offset + 1 that a log holds for the largest epoch at or below the one asked for. */
+/** A leader epoch and its end offset (exclusive), as in an OffsetForLeaderEpoch response. */
 export interface EpochEnd {
   readonly epoch: Epoch;
   readonly end: Offset;
 }
 
 /**
- * Which leader epoch wrote which offsets of one log: Kafka's leader epoch cache (KIP-101, KIP-279)
- * and Raft's term index in one shape. An immutable value; each change returns a new history.
+ * Records which leader epoch wrote which offsets of a log. It serves both as Kafka's leader epoch
+ * cache (KIP-101, KIP-279) and as Raft's term index. It is immutable: a change returns a new
+ * history.
  *
- * Invariant I21: epochs and starts both strictly increase, and no start lies beyond the log end.
- * An epoch that wrote nothing is still recorded (B29), and replaced when another one starts at the
- * same offset, since it can then own no record.
+ * Epochs and start offsets both strictly increase, and no start is beyond the log end (I21). An
+ * epoch that wrote nothing is still recorded (B29) until another one starts at the same offset.
  */
 export class EpochHistory {
   static readonly empty = new EpochHistory([]);
@@ -36,16 +36,17 @@ export class EpochHistory {
     this.entries = entries;
   }
 
-  /** The newest epoch, or -1 when nothing was ever written. */
+  /** The latest epoch, or -1 if the history is empty. */
   get lastEpoch(): Epoch {
     return this.entries.at(-1)?.epoch ?? -1;
   }
 
   /**
-   * Records that `epoch` writes from `start` on. The newest epoch again changes nothing. One that
-   * began at `start` gives way, also to an older one: it owns no record there, and a follower may
-   * be given what an older epoch wrote where its own wrote nothing. Only that may make the newest
-   * epoch an older one.
+   * Records that `epoch` starts at `start`. Assigning the latest epoch again changes nothing.
+   *
+   * An entry that already starts at `start` has no records, so it is replaced, even by an older
+   * epoch: a follower may fetch records of an older epoch at an offset where its own epoch wrote
+   * nothing. This is the only case in which the latest epoch decreases.
    */
   assign({ epoch, start }: EpochStart): EpochHistory {
     const last = this.entries.at(-1);
@@ -58,14 +59,14 @@ export class EpochHistory {
     return new EpochHistory([...kept.entries, { epoch, start }]);
   }
 
-  /** The epoch that wrote `offset`; -1 when it lies before the first known start. */
+  /** Returns the epoch that wrote `offset`, or -1 if the offset precedes the first entry. */
   epochOf(offset: Offset): Epoch {
     return this.entries.findLast((entry) => entry.start <= offset)?.epoch ?? -1;
   }
 
   /**
-   * KIP-279's answer to a follower whose newest epoch is `epoch`: the largest epoch of ours that is
-   * not above it, and where it ends. `{ epoch: -1, end: -1 }` when we know none that low.
+   * Returns the largest known epoch that is at most `epoch`, with its end offset. A follower uses
+   * this to find where its log diverges (KIP-279). Both fields are -1 if there is no such epoch.
    */
   endOf({ epoch, logEnd }: { epoch: Epoch; logEnd: Offset }): EpochEnd {
     const index = this.entries.findLastIndex((entry) => entry.epoch <= epoch);
@@ -74,13 +75,13 @@ export class EpochHistory {
     return { epoch: found.epoch, end: this.entries[index + 1]?.start ?? logEnd };
   }
 
-  /** Forgets what was written at or after `end`: the log was truncated there. */
+  /** Removes the entries that start at or after `end`, after a truncation of the log. */
   truncateTo(end: Offset): EpochHistory {
     if ((this.entries.at(-1)?.start ?? -1) < end) return this;
     return new EpochHistory(this.entries.filter((entry) => entry.start < end));
   }
 
-  /** Forgets what ended before `start`: the log's prefix was deleted. */
+  /** Removes the history before `start`, after the log start offset has advanced. */
   startFrom(start: Offset): EpochHistory {
     const first = this.entries.findLastIndex((entry) => entry.start <= start);
     if (first < 0) return this;

@@ -1,13 +1,13 @@
-// Kafka's error names and numbers, so that a code means the same over gRPC, over Kafka's protocol
-// and in the SDK. Only those that Sordini can answer; numbers are never reused.
+// Sordini uses Kafka's error names and codes in its Kafka listener, its gRPC listener and its SDK.
+// The table lists only the errors that Sordini can return. A code is never reused.
 
-interface ErrorFacts {
+interface ErrorDefinition {
   readonly code: number;
-  /** A client may send the same request again, after a metadata refresh where that helps. */
+  /** True if a client may retry the request, possibly after refreshing its metadata. */
   readonly retriable: boolean;
 }
 
-const facts = {
+const errorTable = {
   UNKNOWN_SERVER_ERROR: { code: -1, retriable: false },
   NONE: { code: 0, retriable: false },
   OFFSET_OUT_OF_RANGE: { code: 1, retriable: false },
@@ -90,31 +90,32 @@ const facts = {
   DUPLICATE_VOTER: { code: 126, retriable: false },
   VOTER_NOT_FOUND: { code: 127, retriable: false },
   INVALID_REGULAR_EXPRESSION: { code: 128, retriable: false },
-} as const satisfies Record<string, ErrorFacts>;
+} as const satisfies Record<string, ErrorDefinition>;
 
-export type ErrorName = keyof typeof facts;
+export type ErrorName = keyof typeof errorTable;
 
 const namesByCode = new Map<number, ErrorName>(
-  Object.entries(facts).map(([name, { code }]) => [code, name as ErrorName]),
+  Object.entries(errorTable).map(([name, { code }]) => [code, name as ErrorName]),
 );
 
-/** Kafka's number of an error name. */
+/** Returns Kafka's numeric code for an error. */
 export function errorCode(name: ErrorName): number {
-  return facts[name].code;
+  return errorTable[name].code;
 }
 
-/** The name of a number; UNKNOWN_SERVER_ERROR for one that we do not know. */
+/** Returns the name of an error code, or UNKNOWN_SERVER_ERROR if the code is unknown. */
 export function errorName(code: number): ErrorName {
   return namesByCode.get(code) ?? "UNKNOWN_SERVER_ERROR";
 }
 
+/** Returns true if a request that failed with this error may be retried. */
 export function isRetriable(name: ErrorName): boolean {
-  return facts[name].retriable;
+  return errorTable[name].retriable;
 }
 
 /**
- * An error as a value (docs/adr/0002): Kafka's name and a sentence that a person can act on. What
- * can go wrong in a healthy cluster travels as one of these, never as an exception.
+ * An error that is returned as a value (docs/adr/0002), with Kafka's error name and a message that
+ * the user can act on. Errors that can occur in a healthy cluster are Failures, not exceptions.
  */
 export interface Failure {
   readonly error: ErrorName;
@@ -125,7 +126,7 @@ export function failure(error: ErrorName, message: string): Failure {
   return { error, message };
 }
 
-/** True for a Failure among the values of a union whose other members have no `error` name. */
+/** Narrows a union to Failure. Its other members must not have both `error` and `message`. */
 export function isFailure<T extends object>(value: T | Failure): value is Failure {
   return "error" in value && typeof value.error === "string" && "message" in value;
 }

@@ -1,6 +1,6 @@
 /**
- * First in, first out, in constant time: `Array.shift` moves everything once an array is large.
- * Here the front only advances, and its dead part is cut off when it is half of the array.
+ * A queue with amortized constant-time operations, unlike a large array, whose `shift` moves every
+ * item. This class advances a head index, and compacts its array when half of it is unused.
  */
 export class Fifo<T> {
   #items: (T | undefined)[] = [];
@@ -10,17 +10,17 @@ export class Fifo<T> {
     return this.#items.length - this.#head;
   }
 
-  /** Whoever goes next. */
+  /** The oldest item. */
   get first(): T | undefined {
     return this.#items[this.#head];
   }
 
-  /** Whoever came last. */
+  /** The newest item. */
   get last(): T | undefined {
     return this.#items[this.#items.length - 1];
   }
 
-  /** The item at `index` from the front, for 0 <= index < length. */
+  /** Returns the item at `index` from the front. The index must be within the queue. */
   at(index: number): T {
     return this.#items[this.#head + index] as T;
   }
@@ -32,19 +32,20 @@ export class Fifo<T> {
   shift(): T | undefined {
     if (this.length === 0) return undefined;
     const item = this.#items[this.#head];
-    this.#items[this.#head] = undefined; // let go of it now, not when the front is cut off
+    // This lets the item be collected before the array is compacted.
+    this.#items[this.#head] = undefined;
     this.#head += 1;
     if (this.length === 0) {
       this.#items.length = 0;
       this.#head = 0;
-    } else if (this.#head >= deadCountMin && this.#head * 2 >= this.#items.length) {
+    } else if (this.#head >= unusedSlotsMin && this.#head * 2 >= this.#items.length) {
       this.#items = this.#items.slice(this.#head);
       this.#head = 0;
     }
     return item;
   }
 
-  /** Takes everything out, oldest first. */
+  /** Removes and returns all items, oldest first. */
   drain(): T[] {
     const rest = [...this];
     this.#items.length = 0;
@@ -53,7 +54,8 @@ export class Fifo<T> {
   }
 
   /**
-   * Index of the first item for which `isPast` holds, when it holds for all behind it; or length.
+   * Returns the index of the first item that satisfies `isPast`, or `length` if none does. This is
+   * a binary search, so all later items must satisfy it too.
    */
   partitionPoint(isPast: (item: T) => boolean): number {
     let low = 0;
@@ -66,11 +68,11 @@ export class Fifo<T> {
     return low;
   }
 
-  /** Of those that are there now, oldest first. */
+  /** Iterates over a snapshot of the queue, oldest first. */
   [Symbol.iterator](): Iterator<T> {
     return (this.#items.slice(this.#head) as T[]).values();
   }
 }
 
-/** A dead front that is shorter than this is not worth the copy. */
-const deadCountMin = 64;
+/** Compacting the array is not worth the copy for fewer unused slots than this. */
+const unusedSlotsMin = 64;

@@ -1,12 +1,12 @@
 import type { Millis } from "./types.ts";
 import type { Timers } from "./ports.ts";
 
-/** What one timer of Node holds. It takes a longer wait for one of a single millisecond. */
+/** The longest delay of a Node timer. Node treats a longer delay as one millisecond. */
 const timerMsMax: Millis = 2 ** 31 - 1;
 
 /**
- * Timers that wait for as long as they are told, also for ever, over Node's: a wait that is too
- * long for one timer is made of several. Settings such as Java's Long.MAX_VALUE mean "never".
+ * Wraps `timers` so that they support any delay, including Infinity, by chaining several timers.
+ * Settings often use Java's Long.MAX_VALUE to mean "never".
  */
 export function withLongWaits(timers: Timers): Timers {
   return {

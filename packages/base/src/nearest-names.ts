@@ -1,4 +1,4 @@
-/** At most three of the `known` names that a slip of the hand may have turned into `name`. */
+/** Returns up to three of the `known` names of which `name` may be a misspelling, closest first. */
 export function nearestNames(name: string, known: readonly string[]): readonly string[] {
   const distanceMax = Math.max(2, Math.floor(name.length / 4));
   return known
@@ -12,8 +12,8 @@ export function nearestNames(name: string, known: readonly string[]): readonly s
 }
 
 /**
- * Levenshtein's distance, one row of the table at a time; Infinity as soon as it must be above
- * `distanceMax`. One request may have thousands of unknown names.
+ * Returns the Levenshtein distance, or Infinity as soon as it must exceed `distanceMax`. The early
+ * exit matters because one request may contain thousands of unknown names.
  */
 function editDistance(from: string, to: string, distanceMax: number): number {
   const row: number[] = [];

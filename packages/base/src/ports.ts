@@ -1,39 +1,45 @@
 import type { Millis } from "./types.ts";
 
-/** Where `ported` code reads time. Sessions, leases and waits use the monotonic clock only. */
+/** The source of time for ported code. Sessions, leases and timeouts use the monotonic clock. */
 export interface Clock {
-  /** Milliseconds since an arbitrary start; never goes back. */
+  /** Returns the milliseconds since an arbitrary point. The value never decreases. */
   monotonicMs(): Millis;
-  /** Milliseconds since 1970-01-01 UTC; may jump. For record timestamps and retention. */
+  /** Returns Unix time, which may jump. It is meant for record timestamps and retention. */
   wallMs(): Millis;
 }
 
-/** A pending call; `cancel` after the call has happened does nothing. */
+/** A scheduled callback. Cancelling it after it has run does nothing. */
 export interface Timer {
   cancel(): void;
 }
 
-/** Where `ported` code waits. */
+/** The timers of ported code. */
 export interface Timers {
   /** Calls `callback` once, `delayMs` (>= 0) from now, never before `after` has returned. */
   after(delayMs: Millis, callback: () => void): Timer;
-  /** Calls `callback` once at the end of the current event-loop turn: where to coalesce work. */
+  /** Calls `callback` once at the end of the current event-loop tick, to coalesce work. */
   soon(callback: () => void): void;
 }
 
 /** A source of random 32-bit words: seeded in tests, drawn from the system in production. */
 export interface Rng {
-  /** A uniformly distributed integer in [0, 2^32). */
+  /** Returns a uniformly distributed integer in [0, 2^32). */
   uint32(): number;
 }
 
-/** One fact worth a log line. Cores and ported code return or emit facts; the edge formats them. */
+/** Receives log messages with their structured fields. The server formats and writes them. */
 export interface LogSink {
-  debug(fact: string, fields?: Readonly<Record<string, unknown>>): void;
-  info(fact: string, fields?: Readonly<Record<string, unknown>>): void;
-  warn(fact: string, fields?: Readonly<Record<string, unknown>>): void;
-  error(fact: string, fields?: Readonly<Record<string, unknown>>): void;
+  debug(message: string, fields?: Readonly<Record<string, unknown>>): void;
+  info(message: string, fields?: Readonly<Record<string, unknown>>): void;
+  warn(message: string, fields?: Readonly<Record<string, unknown>>): void;
+  error(message: string, fields?: Readonly<Record<string, unknown>>): void;
 }
 
-/** CRC-32C (Castagnoli) of `bytes`, continuing from `seed`, the result of an earlier call. */
+/** A message that is logged later, if at all. The docs check finds it by the name `logMessage`. */
+export interface LogLine {
+  readonly logMessage: string;
+  readonly fields: Readonly<Record<string, unknown>>;
+}
+
+/** Returns the CRC-32C of `bytes`. Pass an earlier result as `seed` to continue that checksum. */
 export type Crc32c = (bytes: Uint8Array, seed?: number) => number;

@@ -3,8 +3,8 @@ import type { Rng } from "./ports.ts";
 import type { Uuid } from "./types.ts";
 
 /**
- * A seeded generator (sfc32 by Chris Doty-Humphrey): 128 bits of state, passes PractRand, a few
- * nanoseconds a word. Same seed, same sequence, on every machine.
+ * A seeded generator (sfc32 by Chris Doty-Humphrey) with 128 bits of state. It passes PractRand and
+ * takes a few nanoseconds per word. A seed produces the same sequence on every machine.
  */
 export class Prng implements Rng {
   #a: number;
@@ -31,7 +31,7 @@ export class Prng implements Rng {
   }
 }
 
-/** An integer in [0, bound), for 1 <= bound <= 2^32. Rejection keeps it uniform. */
+/** Returns a uniform integer in [0, bound) by rejection sampling, for 1 <= bound <= 2^32. */
 export function randomBelow(rng: Rng, bound: number): number {
   assert(Number.isInteger(bound) && bound >= 1 && bound <= 0x1_0000_0000, `bad bound ${bound}`);
   const limit = 0x1_0000_0000 - (0x1_0000_0000 % bound);
@@ -41,7 +41,7 @@ export function randomBelow(rng: Rng, bound: number): number {
   }
 }
 
-/** A shuffled copy (Fisher-Yates). */
+/** Returns a shuffled copy (Fisher-Yates). */
 export function shuffled<T>(rng: Rng, items: readonly T[]): T[] {
   const result = [...items];
   for (let i = result.length - 1; i > 0; i--) {
@@ -53,14 +53,15 @@ export function shuffled<T>(rng: Rng, items: readonly T[]): T[] {
 
 const uuidAlphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
-/** A random id in Kafka's form: 16 bytes as 22 base64url characters, never "-" first. */
+/** Returns a random id in Kafka's format: 22 base64url characters that do not start with "-". */
 export function randomUuid(rng: Rng): Uuid {
   let text = uuidAlphabet.charAt(randomBelow(rng, 62));
   for (let i = 1; i < 21; i++) text += uuidAlphabet.charAt(randomBelow(rng, 64));
-  return text + uuidAlphabet.charAt(randomBelow(rng, 4) * 16); // 128 bits end inside the last digit
+  // The last character carries only two of the 128 bits.
+  return text + uuidAlphabet.charAt(randomBelow(rng, 4) * 16);
 }
 
-/** True for 22 base64url characters that decode to exactly 16 bytes. */
+/** Returns true if `text` is 22 base64url characters that encode exactly 16 bytes. */
 export function isUuid(text: string): boolean {
   return /^[A-Za-z0-9_-]{21}[AQgw]$/.test(text);
 }

@@ -1,17 +1,17 @@
-// How idempotent producers count, for those who send and for those who check.
+// The rules for idempotent producers that the SDK and the broker share.
 
-/** Largest epoch of a producer id; after it comes another id (I29). */
+/** The largest producer epoch. A producer that reaches it is given a new producer id (I29). */
 export const producerEpochMax = 0x7fff;
 
 /**
- * Batches of each producer that a partition remembers, to know one that comes again. So a producer
- * has no more of them under way (I27).
+ * The number of batches per producer that a partition remembers in order to detect duplicates. A
+ * producer must not have more batches than this in flight to one partition (I27).
  */
 export const producerBatchesMax = 5;
 
 const sequenceMax = 0x7fff_ffff;
 
-/** Sequences are counted modulo 2^31: after 2147483647 comes 0 (I27). */
+/** Adds `count` to a sequence number, which wraps from 2^31 - 1 to 0 (I27). */
 export function sequenceAfter(sequence: number, count: number): number {
   return (sequence + count) % (sequenceMax + 1);
 }

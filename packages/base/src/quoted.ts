@@ -1,27 +1,28 @@
-/** Characters of what somebody else wrote that a sentence repeats: a topic's name as a whole. */
+/** The most characters of client input that a message repeats. Any valid topic name fits. */
 export const quotedLengthMax = 250;
 
 /**
- * What a stranger wrote, no longer than a sentence has room for. An answer, and a line of the log,
- * would otherwise be as long as what he sent, and a name may be as long as a message.
+ * Shortens untrusted text for use in an error or a log message. Otherwise a client could make a
+ * response or a log line as long as its whole request.
  */
 export function bounded(text: string): string {
   if (text.length <= quotedLengthMax) return text;
-  return `${text.slice(0, quotedLengthMax).toWellFormed()}...`; // no half of a character
+  // The slice may split a surrogate pair.
+  return `${text.slice(0, quotedLengthMax).toWellFormed()}...`;
 }
 
-/** The same in quotes and on one line. */
+/** Shortens untrusted text like `bounded`, and quotes it so that it stays on one line. */
 export function quoted(text: string): string {
   return JSON.stringify(bounded(text));
 }
 
-/** Characters of a directory id that are shown outside of the quorum: 48 of its 128 bits. */
-const shownDirectoryLength = 8;
+/** Only 48 of the 128 bits of a directory id are revealed outside the quorum. */
+const publicPrefixLength = 8;
 
 /**
- * What anybody may see of a directory id: enough to tell a node's new disk from its old one, and
- * too little to pass for who has it (docs/adr/0021).
+ * Returns the public prefix of a directory id. It is long enough to distinguish a node's new disk
+ * from its old one, but too short to impersonate the node (docs/adr/0021).
  */
-export function shownDirectory(directoryId: string): string {
-  return directoryId.slice(0, shownDirectoryLength);
+export function abbreviateDirectoryId(directoryId: string): string {
+  return directoryId.slice(0, publicPrefixLength);
 }

@@ -1,11 +1,11 @@
-// Work that may be too much for one turn of an event loop says where it can be interrupted, and
-// stays a function of values: who runs it decides whether to pause there.
+// A pure computation that may be too long for one event-loop tick is written as a generator. Its
+// caller decides whether to pause at each `yield`.
 
-/** Yields where others may have their turn; returns what it is for. */
+/** A computation that yields wherever it can be paused, and finally returns its result. */
 export type Steps<T> = Generator<undefined, T, undefined>;
 
-/** Takes every step at once. */
-export function withoutPause<T>(steps: Steps<T>): T {
+/** Runs all steps without pausing, and returns the result. */
+export function runToCompletion<T>(steps: Steps<T>): T {
   for (;;) {
     const step = steps.next();
     if (step.done === true) return step.value;

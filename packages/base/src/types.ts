@@ -1,23 +1,23 @@
-// The nouns that every package shares. They are plain numbers and strings: an offset is a JS number
-// (docs/adr/0003), checked safe where it enters (see bytes.ts).
+// Type aliases that all packages share. 64-bit values such as offsets are JavaScript numbers
+// (docs/adr/0003), and bytes.ts checks that they are safe integers when it decodes them.
 
-/** Position of a record in a partition log, or of an entry in the Raft log. Counts from 0. */
+/** The offset of a record in a partition log, or the index of a Raft entry, starting at 0. */
 export type Offset = number;
-/** Leader epoch of a partition (Raft's term, outside raft): grows with every new leader. */
+/** The leader epoch of a partition, or a Raft term. It increases with every new leader. */
 export type Epoch = number;
-/** Milliseconds of a monotonic or a wall clock; the field's name says which. */
+/** A duration or a time in milliseconds. A field's name or comment says which clock it uses. */
 export type Millis = number;
-/** `node.id` of a controller or broker; the two roles share one numbering, as in KRaft. */
+/** The `node.id` of a controller or broker. The two roles share one id space, as in KRaft. */
 export type NodeId = number;
-/** Given by the active controller at registration; after a restart it is higher (KIP-903). */
+/** Assigned by the active controller at registration, and higher after each restart (KIP-903). */
 export type BrokerEpoch = number;
 /** 128 random bits in base64url, 22 characters, as Kafka prints topic and cluster ids. */
 export type Uuid = string;
 export type TopicId = Uuid;
-/** Identity of one log directory; an emptied disk is a new directory (KIP-853, invariant I14). */
+/** The id of a log directory. A disk that has been wiped gets a new one (KIP-853, I14). */
 export type DirectoryId = Uuid;
 
-/** Key of a partition in maps and between brokers: topic names may be reused, ids not. */
+/** Identifies a partition in maps and between brokers. Unlike topic names, ids are never reused. */
 export type PartitionKey = `${TopicId}:${number}`;
 
 export function partitionKey(topicId: TopicId, partition: number): PartitionKey {

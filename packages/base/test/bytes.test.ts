@@ -19,7 +19,7 @@ const safeInteger = fc.oneof(
 const int32 = fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 });
 const uint32 = fc.integer({ min: 0, max: 2 ** 32 - 1 });
 
-/** One way to write a value, the way to read it back, and the values that it takes. */
+/** The valid values of each field type, by the name of its read and write method. */
 const fields = {
   int8: fc.integer({ min: -128, max: 127 }),
   int16: fc.integer({ min: -32_768, max: 32_767 }),
@@ -48,7 +48,7 @@ function unhex(text: string): Uint8Array {
 }
 
 describe("fields", () => {
-  test("what is written in any order, into a buffer of any size, is read back", () => {
+  test("any sequence of fields round-trips, whatever the initial capacity", () => {
     fc.assert(
       fc.property(fc.array(anyField), fc.integer({ min: 0, max: 40 }), (written, capacity) => {
         const writer = new ByteWriter(capacity);
@@ -60,7 +60,7 @@ describe("fields", () => {
     );
   });
 
-  test("cut at every byte, the field that was cut is refused", () => {
+  test("a field that is truncated at any byte is malformed", () => {
     fc.assert(
       fc.property(anyField, ({ type, value }) => {
         const whole = new ByteWriter()[type](value).written;
@@ -73,7 +73,7 @@ describe("fields", () => {
 });
 
 describe("varints", () => {
-  // Vectors of the Protocol Buffers encoding, which Kafka's zigzag varints follow.
+  // These vectors are from the Protocol Buffers encoding, which Kafka's zigzag varints follow.
   test.each([
     [0, "00"],
     [-1, "01"],
@@ -102,7 +102,7 @@ describe("varints", () => {
     );
   });
 
-  test("longer forms of a small number are read, as other clients do", () => {
+  test("accepts non-minimal encodings, as other clients do", () => {
     expect(new ByteReader(unhex("828000")).varint()).toBe(1);
     expect(new ByteReader(unhex("82808080808080808000")).varlong()).toBe(1);
   });
@@ -118,7 +118,7 @@ describe("varints", () => {
     expect(() => new ByteReader(unhex(bytes))[type]()).toThrow(MalformedError);
   });
 
-  test("a value that does not fit is a bug of the writer", () => {
+  test("writing an out-of-range value fails an assertion", () => {
     expect(() => new ByteWriter().varint(2 ** 31)).toThrow(AssertionError);
     expect(() => new ByteWriter().uvarint(-1)).toThrow(AssertionError);
     expect(() => new ByteWriter().varlong(2 ** 53)).toThrow(AssertionError);
@@ -143,14 +143,14 @@ describe("int64", () => {
     },
   );
 
-  test("a number that is not safe is never written", () => {
+  test("writing an unsafe integer fails an assertion", () => {
     expect(() => new ByteWriter().int64(2 ** 53)).toThrow(AssertionError);
     expect(() => new ByteWriter().int64(Number.NaN)).toThrow(AssertionError);
   });
 });
 
 describe("ByteReader", () => {
-  test("starts where it is told and counts what is left", () => {
+  test("starts at the given position and tracks the remaining bytes", () => {
     const reader = new ByteReader(Uint8Array.of(1, 2, 3, 4), 2);
     expect(reader.remaining).toBe(2);
     expect(reader.uint8()).toBe(3);
@@ -158,7 +158,7 @@ describe("ByteReader", () => {
     expect(reader.remaining).toBe(0);
   });
 
-  test("a view shares the bytes and may not be longer than they are", () => {
+  test("a view shares memory with the input and cannot exceed it", () => {
     const bytes = Uint8Array.of(1, 2, 3, 4);
     const reader = new ByteReader(bytes);
     const view = reader.view(3);
@@ -172,7 +172,7 @@ describe("ByteReader", () => {
 });
 
 describe("ByteWriter", () => {
-  test("keeps what was written when any field makes the buffer grow", () => {
+  test("preserves its content when any field makes the buffer grow", () => {
     for (const type of Object.keys(fields) as FieldType[]) {
       const writer = new ByteWriter(1).int8(7)[type](1);
       const reader = new ByteReader(writer.written);
@@ -180,7 +180,7 @@ describe("ByteWriter", () => {
     }
   });
 
-  test("reserves, patches, truncates and starts over", () => {
+  test("supports reserve, patch, truncate and reset", () => {
     const writer = new ByteWriter(2);
     writer.reserve(4).fill(0xaa);
     writer.raw(Uint8Array.of(1, 2));
@@ -195,8 +195,8 @@ describe("ByteWriter", () => {
 });
 
 describe("utf8", () => {
-  test("every well-formed text comes back, a leading byte order mark too", () => {
-    // Any character; fast-check's own "binary" needs seconds to begin.
+  test("well-formed text round-trips, including a leading byte order mark", () => {
+    // This generates any code point. fast-check's own "binary" unit takes seconds to start.
     const unit = fc
       .integer({ min: 0, max: 0x10_ffff - 0x800 })
       .map((n) => String.fromCodePoint(n < 0xd800 ? n : n + 0x800));
@@ -210,7 +210,7 @@ describe("utf8", () => {
   });
 
   test.each(["", "a", "aé", "\ud800", "x".repeat(64), "x".repeat(65)])(
-    "%j has the bytes that the platform gives it",
+    "%j is encoded as TextEncoder encodes it",
     (text) => {
       expect(utf8Encode(text)).toEqual(new TextEncoder().encode(text));
     },
@@ -220,7 +220,7 @@ describe("utf8", () => {
     expect(utf8Decode(Uint8Array.of(0x61, 0xff, 0x62))).toBe("a\ufffdb");
   });
 
-  test("encoding into a buffer says what did not fit", () => {
+  test("encoding into a small buffer reports how much fitted", () => {
     const into = new Uint8Array(3);
     expect(utf8EncodeInto("aéx", into)).toEqual({ read: 2, written: 3 });
     expect(hex(into)).toBe("61c3a9");

@@ -2,12 +2,12 @@ import { crc32c as nativeCrc32c } from "@node-rs/crc32";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { utf8Encode } from "../src/bytes.ts";
-import { crc32c, crc32cOfRest } from "../src/crc32c.ts";
+import { crc32c, crc32cOfSuffix } from "../src/crc32c.ts";
 
 const bytes = fc.uint8Array({ maxLength: 300 });
 
 describe("crc32c", () => {
-  // The check value of the CRC catalogue, and the vectors of RFC 3720 (iSCSI), appendix B.4.
+  // The vectors are the check value from the CRC catalogue, and those of RFC 3720, appendix B.4.
   test.each([
     ["", utf8Encode(""), 0x00000000],
     ["123456789", utf8Encode("123456789"), 0xe3069283],
@@ -19,7 +19,7 @@ describe("crc32c", () => {
     expect(crc32c(input)).toBe(expected);
   });
 
-  test("continues from the CRC of what came before", () => {
+  test("can continue from the CRC of a prefix", () => {
     fc.assert(
       fc.property(bytes, bytes, (a, b) => {
         expect(crc32c(b, crc32c(a))).toBe(crc32c(Uint8Array.of(...a, ...b)));
@@ -27,20 +27,20 @@ describe("crc32c", () => {
     );
   });
 
-  test("of the rest follows from that of the whole and of the start", () => {
-    const rests = fc.oneof(
+  test("derives the CRC of a suffix from those of the whole and the prefix", () => {
+    const suffixes = fc.oneof(
       bytes,
       fc.nat(70_000).map((length) => new Uint8Array(length).fill(7)),
     );
     fc.assert(
-      fc.property(bytes, rests, (a, b) => {
+      fc.property(bytes, suffixes, (a, b) => {
         const start = { crc: crc32c(a), followedByBytes: b.length };
-        expect(crc32cOfRest(crc32c(b, start.crc), start)).toBe(crc32c(b));
+        expect(crc32cOfSuffix(crc32c(b, start.crc), start)).toBe(crc32c(b));
       }),
     );
   });
 
-  test("equals the native one, at any alignment, continued or not", () => {
+  test("equals the native CRC at any alignment, with or without a seed", () => {
     fc.assert(
       fc.property(bytes, fc.nat(9), fc.nat(), (input, start, seed) => {
         const part = input.subarray(start);

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { AssertionError } from "../src/assert.ts";
 import { EpochHistory, type EpochStart } from "../src/epoch-history.ts";
 
-/** "1@0 3@10": epoch 1 wrote from offset 0, epoch 3 from 10. */
+/** Parses text such as "1@0 3@10": epoch 1 starts at offset 0, and epoch 3 at offset 10. */
 function parse(text: string): EpochHistory {
   if (text === "") return EpochHistory.empty;
   const entries = text.split(" ").map((entry): EpochStart => {
@@ -17,7 +17,7 @@ function render(history: EpochHistory): string {
   return history.entries.map(({ epoch, start }) => `${epoch}@${start}`).join(" ");
 }
 
-/** Runs one command, as in "assign 3@10", on the history and gives what it renders to. */
+/** Applies a command such as "assign 3@10" to the history, and renders the result. */
 function run(history: EpochHistory, command: string): string {
   const [verb, argument] = command.split(" ") as [string, string];
   switch (verb) {
@@ -48,11 +48,11 @@ describe("assign", () => {
   check("the first epoch", "| assign 4@0", "4@0");
   check("a log that does not begin at 0", "| assign 4@17", "4@17");
   check("a newer epoch", "1@0 | assign 3@10", "1@0 3@10");
-  check("the newest again, further on, changes nothing", "1@0 3@10 | assign 3@12", "1@0 3@10");
-  check("an epoch that wrote nothing gives way (B29)", "1@0 3@10 | assign 4@10", "1@0 4@10");
-  check("even when it is the only one", "1@0 | assign 2@0", "2@0");
+  check("the latest epoch at a later offset changes nothing", "1@0 3@10 | assign 3@12", "1@0 3@10");
+  check("replaces an epoch that wrote nothing (B29)", "1@0 3@10 | assign 4@10", "1@0 4@10");
+  check("replaces it even if it is the only entry", "1@0 | assign 2@0", "2@0");
 
-  test("neither epochs nor offsets go back (I21)", () => {
+  test("rejects a decreasing epoch or offset (I21)", () => {
     expect(() => parse("3@10").assign({ epoch: 2, start: 12 })).toThrow(AssertionError);
     expect(() => parse("3@10").assign({ epoch: 4, start: 9 })).toThrow(AssertionError);
     expect(() => parse("3@10 3@12")).toThrow(AssertionError);
@@ -60,18 +60,18 @@ describe("assign", () => {
   });
 });
 
-describe("endOf: where a follower's newest epoch ends here, with log end 20 (KIP-279)", () => {
-  check("our newest epoch ends at the log end", "1@0 3@10 | endOf 3", "3 ends 20");
-  check("an older one where the next began", "1@0 3@10 | endOf 1", "1 ends 10");
-  check("for one that we skipped, the largest below it", "1@0 3@10 | endOf 2", "1 ends 10");
-  check("for one newer than all of ours, our newest", "1@0 3@10 | endOf 9", "3 ends 20");
-  check("one older than all we know", "3@10 | endOf 2", "-1 ends -1");
+describe("endOf, with log end offset 20 (KIP-279)", () => {
+  check("the latest epoch ends at the log end", "1@0 3@10 | endOf 3", "3 ends 20");
+  check("an older epoch ends where the next starts", "1@0 3@10 | endOf 1", "1 ends 10");
+  check("a skipped epoch maps to the one below it", "1@0 3@10 | endOf 2", "1 ends 10");
+  check("a future epoch maps to the latest one", "1@0 3@10 | endOf 9", "3 ends 20");
+  check("an epoch older than the history is unknown", "3@10 | endOf 2", "-1 ends -1");
   check("an empty history", "| endOf 2", "-1 ends -1");
 });
 
 describe("truncateTo", () => {
   check("inside the newest epoch", "1@0 3@10 | truncateTo 15", "1@0 3@10");
-  check("at its start it goes with its records", "1@0 3@10 | truncateTo 10", "1@0");
+  check("removes an epoch that starts at the offset", "1@0 3@10 | truncateTo 10", "1@0");
   check("across several epochs", "1@0 3@10 4@20 | truncateTo 5", "1@0");
   check("to nothing", "1@0 3@10 | truncateTo 0", "");
 });
@@ -92,7 +92,7 @@ test("epochOf and lastEpoch", () => {
   expect(EpochHistory.empty.lastEpoch).toBe(-1);
 });
 
-// The plain model of a log: which epoch wrote each offset.
+// The reference model stores the epoch of every offset.
 type Step =
   | { readonly kind: "append"; readonly epochsLater: number; readonly count: number }
   | { readonly kind: "truncate"; readonly back: number }
@@ -135,7 +135,7 @@ class ModelLog {
     }
   }
 
-  /** What one scan of the log, as in recovery, would find. */
+  /** Returns the history that recovery would build by scanning the log. */
   rebuilt(): EpochHistory {
     let history = EpochHistory.empty;
     for (const [i, epoch] of this.epochs.entries()) {
@@ -145,7 +145,7 @@ class ModelLog {
   }
 }
 
-test("law: after any appends, truncations and deletions the history equals a rebuild", () => {
+test("the history equals a rebuilt one after any appends, truncations and deletions", () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 30 }), (steps) => {
       const log = new ModelLog();

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { Fifo, Prng, randomBelow } from "../src/index.ts";
 
-test("behaves as an array that is pushed to and shifted from", () => {
+test("behaves like an array under push and shift", () => {
   const rng = new Prng(1);
   const fifo = new Fifo<number>();
   const model: number[] = [];
   for (let i = 0; i < 20_000; i++) {
-    // Grows for a while, then shrinks, again and again.
+    // The queue alternates between growing and shrinking.
     const isPush = randomBelow(rng, 10) < (i % 2000 < 1000 ? 7 : 3);
     if (isPush) fifo.push(i);
     if (isPush) model.push(i);
@@ -20,7 +20,7 @@ test("behaves as an array that is pushed to and shifted from", () => {
   expect([fifo.length, fifo.first, fifo.shift(), [...fifo]]).toEqual([0, undefined, undefined, []]);
 });
 
-test("finds where those begin that are past something", () => {
+test("partitionPoint finds the first item that satisfies the predicate", () => {
   const fifo = new Fifo<number>();
   for (let i = 0; i < 100; i++) fifo.push(i);
   for (let i = 0; i < 70; i++) fifo.shift();

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { type Timers, withLongWaits } from "../src/index.ts";
 
-// Vitest's timers take a wait that is too long for one of a millisecond, as Node's do.
+// Like Node's timers, Vitest's fake timers treat a delay that is too long as one millisecond.
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

@@ -11,7 +11,7 @@ function words(prng: Prng, count: number): number[] {
 }
 
 describe("Prng", () => {
-  test("the sequence of a seed never changes, on no machine and in no version", () => {
+  test("a seed produces a fixed sequence", () => {
     expect(words(new Prng(1), 4)).toMatchInlineSnapshot(`
       [
         3051216100,
@@ -22,7 +22,7 @@ describe("Prng", () => {
     `);
   });
 
-  test("same seed, same words; another seed, others", () => {
+  test("equal seeds produce equal sequences, and different seeds different ones", () => {
     fc.assert(
       fc.property(seed, (s) => {
         expect(words(new Prng(s), 20)).toEqual(words(new Prng(s), 20));
@@ -31,7 +31,7 @@ describe("Prng", () => {
     );
   });
 
-  test("all 53 bits of a seed count", () => {
+  test("all 53 bits of the seed affect the sequence", () => {
     expect(words(new Prng(5), 4)).not.toEqual(words(new Prng(5 + 2 ** 32), 4));
     expect(() => new Prng(2 ** 53)).toThrow(AssertionError);
   });
@@ -56,17 +56,17 @@ describe("randomBelow", () => {
     );
   });
 
-  test("throws a word away rather than favour small results", () => {
+  test("discards a word that would bias the result", () => {
     const given = [2 ** 32 - 1, 5];
     expect(randomBelow({ uint32: () => given.shift() as number }, 3)).toBe(2);
   });
 
-  test("a bound of nothing is a bug", () => {
+  test("a bound of zero fails an assertion", () => {
     expect(() => randomBelow(new Prng(1), 0)).toThrow(AssertionError);
   });
 });
 
-test("shuffled keeps the items, leaves the original, and can reach every order", () => {
+test("shuffled returns a copy and can produce every permutation", () => {
   const items = [1, 2, 3];
   const orders = new Set<string>();
   for (let s = 0; s < 200; s++) {
@@ -79,7 +79,7 @@ test("shuffled keeps the items, leaves the original, and can reach every order",
 });
 
 describe("uuids", () => {
-  test("are 16 bytes in Kafka's base64url, and never look like an option", () => {
+  test("are 16 bytes in base64url and never start with a dash", () => {
     fc.assert(
       fc.property(seed, (s) => {
         const uuid = randomUuid(new Prng(s));
@@ -93,13 +93,13 @@ describe("uuids", () => {
   });
 
   test.each(["", "abc", "AAAAAAAAAAAAAAAAAAAAAB", "AAAAAAAAAAAAAAAAAAAA+A", "A".repeat(23)])(
-    "%j is none",
+    "%j is not a valid id",
     (text) => {
       expect(isUuid(text)).toBe(false);
     },
   );
 });
 
-test("a partition's key names topic id and partition", () => {
+test("a partition key consists of the topic id and the partition number", () => {
   expect(partitionKey("AAAAAAAAAAAAAAAAAAAAAA", 3)).toBe("AAAAAAAAAAAAAAAAAAAAAA:3");
 });

@@ -141,10 +141,10 @@ describe("compression.type", () => {
     const { cluster, flights, client } = await oneBroker(configs);
     const compression = { ...backwards, compress: () => new Uint8Array(100) };
     cluster.inspector.unpack = { ...unpack, compression };
-    const sizes = `batch of 161 bytes when packed with gzip, max.message.bytes is ${max}`;
+    const sizes = `161 bytes with compression.type=gzip, but max.message.bytes is ${max}`;
     expect(await client.produce(flights, ["a"])).toMatchObject({
       error: "MESSAGE_TOO_LARGE",
-      message: sizes,
+      message: `The batch has ${sizes}`,
     });
     expect(await stored(client, flights)).toEqual([]);
   });

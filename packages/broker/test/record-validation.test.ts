@@ -86,7 +86,7 @@ describe("of what no consumer could read nothing is stored", () => {
       changed((bytes) => (bytes[61 + 8 + 3] = 0)),
     );
     await cluster.time.settle();
-    const message = "offset delta 0 where 1 is due";
+    const message = "expected offset delta 1, found 0";
     expect(sent.answers).toMatchObject([{ recordErrors: [{ index: 1, message }] }]);
   });
 

@@ -1,28 +1,28 @@
 import {
   inspectRecords,
-  noUnpack,
-  type RecordsQuestion,
-  type AnswerTo,
-  type ClosedBatch,
-  type Unpack,
+  noDecompression,
+  type RecordsQuery,
+  type RecordsQueryResult,
+  type OpaqueBatch,
+  type Decompression,
 } from "@sordini/records";
 import type { RecordInspector } from "@sordini/storage";
 
 /** Looks into batches at once, until it is told to hold its answers back. */
 export class TestInspector implements RecordInspector {
   /** Which batches are large, so that their answers wait for `answerNext`. */
-  isLarge: (batch: ClosedBatch) => boolean = () => false;
-  unpack: Unpack = noUnpack;
+  isLarge: (batch: OpaqueBatch) => boolean = () => false;
+  unpack: Decompression = noDecompression;
   readonly #held: (() => void)[] = [];
 
   get heldCount(): number {
     return this.#held.length;
   }
 
-  inspect<Q extends RecordsQuestion>(
-    batch: ClosedBatch,
+  inspect<Q extends RecordsQuery>(
+    batch: OpaqueBatch,
     question: Q,
-  ): AnswerTo<Q> | Promise<AnswerTo<Q>> {
+  ): RecordsQueryResult<Q> | Promise<RecordsQueryResult<Q>> {
     const answer = inspectRecords(batch, question, this.unpack);
     if (!this.isLarge(batch)) return answer;
     return new Promise((resolve) => this.#held.push(() => resolve(answer)));

@@ -1,4 +1,4 @@
-import { unpackedBytesMax } from "@sordini/records";
+import { decompressedBytesMax } from "@sordini/records";
 
 // Defaults of options, and bounds that are not options. Bytes and milliseconds.
 
@@ -61,7 +61,7 @@ export const deliveryTimeoutMsDefault = 120_000;
 /** Most bytes of a batch of several records before compression, and of a request with several. */
 export const batchBytesMax = 32 << 20;
 /** Most bytes of a batch that holds one large record. No topic accepts more. */
-export const singleRecordBatchBytesMax = unpackedBytesMax;
+export const singleRecordBatchBytesMax = decompressedBytesMax;
 /** Batches of one partition in one request; brokers take 1,024. */
 export const batchesPerRequestMax = 256;
 /** Sends that waited and are put into batches in one turn of the event loop. */
@@ -81,7 +81,7 @@ export const fetchBytesDefault = 16 << 20;
 /** Used credit is given back when it has grown to this share of the stream's credit. */
 export const creditReturnShare = 1 / 4;
 export const fetchWaitMsDefault = 500;
-export const decompressedBytesMaxDefault = unpackedBytesMax;
+export const decompressedBytesMaxDefault = decompressedBytesMax;
 /**
  * A new consumer's partitions begin together when all of their beginnings are known by then, which
  * also covers the election of a leader; later, those begin that can.

@@ -3,7 +3,7 @@ import { promisify } from "node:util";
 import zlib, { constants, gunzip, gzip } from "node:zlib";
 import { MalformedError } from "@sordini/base";
 import { hasFewZstdFrames, zlibError, zstdFrames } from "@sordini/compression";
-import { type CompressionCodec, UnpackedTooLargeError } from "@sordini/records";
+import { type CompressionCodec, DecompressedTooLargeError } from "@sordini/records";
 import { inlineZstdFramesMax, offLoopBytesMin } from "./limits.ts";
 
 // gzip and zstd on Node's thread pool, for blocks that would hold up the event loop. The other two
@@ -34,7 +34,7 @@ export function compressOffLoop(codec: Codec, bytes: Uint8Array): Promise<Uint8A
   return codec === "gzip" ? pack.gzip(bytes, gzipOptions) : pack.zstd(bytes, zstdOptions);
 }
 
-/** Rejects as Compression.decompress throws: UnpackedTooLargeError beyond `bytesMax` of output. */
+/** Rejects with DecompressedTooLargeError if the output would exceed `bytesMax`. */
 export async function decompressOffLoop(
   codec: Codec,
   { bytes, bytesMax }: { readonly bytes: Uint8Array; readonly bytesMax: number },
@@ -44,7 +44,7 @@ export async function decompressOffLoop(
   try {
     for (const part of codec === "zstd" ? zstdFrames(bytes) : [bytes]) {
       const plain = await unpack[codec](part, { maxOutputLength: Math.max(1, room) });
-      if (plain.length > room) throw new UnpackedTooLargeError(`more than ${bytesMax} bytes`);
+      if (plain.length > room) throw new DecompressedTooLargeError(`more than ${bytesMax} bytes`);
       room -= plain.length;
       parts.push(plain);
     }

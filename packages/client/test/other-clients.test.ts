@@ -47,8 +47,8 @@ function ours(records: readonly PlainRecord[], codec: CompressionCodec): Uint8Ar
     const list = Object.entries(headers).map(([name, text]) => ({ key: name, value: text }));
     builder.append({ key, value, headers: list }, timestamp);
   }
-  const packing = { codec, compression: nodeCompression };
-  return builder.build({ crc32c, packing, producer: { id: 77, epoch: 1, baseSequence: 5 } });
+  const compressWith = { codec, compression: nodeCompression };
+  return builder.build({ crc32c, compressWith, producer: { id: 77, epoch: 1, baseSequence: 5 } });
 }
 
 /** Takes the bytes as a broker does, then reads every record as a consumer does. */

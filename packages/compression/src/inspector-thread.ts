@@ -2,15 +2,15 @@ import { setImmediate } from "node:timers/promises";
 import { Worker } from "node:worker_threads";
 import { failure } from "@sordini/base";
 import {
-  type AnswerTo,
-  type ClosedBatch,
-  type RecordsQuestion,
-  unpackedBytesMax,
+  type RecordsQueryResult,
+  type OpaqueBatch,
+  type RecordsQuery,
+  decompressedBytesMax,
 } from "@sordini/records";
 import type { ThreadOrder } from "./inspector-worker.ts";
 import { inspectionMsMax, pieceBytesMax, threadIdleMsMax } from "./limits.ts";
 
-type Answer = AnswerTo<RecordsQuestion>;
+type Answer = RecordsQueryResult<RecordsQuery>;
 
 /**
  * A thread that looks into one batch at a time. Begins with the first question; ends when nothing
@@ -23,12 +23,12 @@ export class InspectorThread {
   #idle: NodeJS.Timeout | undefined;
 
   /** Answers MESSAGE_TOO_LARGE for a batch that unpacks to more. */
-  constructor({ bytesMax = unpackedBytesMax }: { readonly bytesMax?: number } = {}) {
+  constructor({ bytesMax = decompressedBytesMax }: { readonly bytesMax?: number } = {}) {
     this.#bytesMax = bytesMax;
   }
 
   /** Never rejects. To be asked again only after the answer. */
-  async ask(batch: ClosedBatch, question: RecordsQuestion): Promise<Answer> {
+  async ask(batch: OpaqueBatch, question: RecordsQuery): Promise<Answer> {
     clearTimeout(this.#idle);
     try {
       const worker = (this.#worker ??= this.#start());
@@ -57,7 +57,7 @@ export class InspectorThread {
   }
 
   /** In pieces, since a copy of the largest block in one go would be felt by everybody else. */
-  async #post(worker: Worker, { header, block }: ClosedBatch, question: RecordsQuestion) {
+  async #post(worker: Worker, { header, block }: OpaqueBatch, question: RecordsQuery) {
     const send = (order: ThreadOrder) => worker.postMessage(order, []);
     for (let start = 0; start < block.length; start += pieceBytesMax) {
       if (start > 0) await setImmediate();

@@ -6,8 +6,8 @@ import { parentPort } from "node:worker_threads";
 import {
   type BatchHeader,
   inspectRecords,
-  type RecordsQuestion,
-  producedUnpackedBytesDefault,
+  type RecordsQuery,
+  producedDecompressedBytesDefault,
 } from "@sordini/records";
 import { nodeCompression } from "./node-compression.ts";
 
@@ -16,7 +16,7 @@ export type ThreadOrder =
   | {
       readonly kind: "question";
       readonly header: BatchHeader;
-      readonly question: RecordsQuestion;
+      readonly question: RecordsQuery;
       /** That it may take unpacked. */
       readonly bytesMax: number;
     };
@@ -38,5 +38,5 @@ parentPort?.on("message", (order: ThreadOrder) => {
   const unpack = { compression: nodeCompression, bytesMax: order.bytesMax };
   const answer = inspectRecords({ header: order.header, block }, order.question, unpack);
   parentPort?.postMessage(answer, []);
-  if (process.memoryUsage().arrayBuffers > producedUnpackedBytesDefault / 2) collectGarbage();
+  if (process.memoryUsage().arrayBuffers > producedDecompressedBytesDefault / 2) collectGarbage();
 });

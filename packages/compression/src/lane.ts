@@ -1,11 +1,11 @@
-import type { AnswerTo, ClosedBatch, RecordsQuestion } from "@sordini/records";
+import type { RecordsQueryResult, OpaqueBatch, RecordsQuery } from "@sordini/records";
 import { waitingBytesMax, waitingCountMax, waitingCountPerCallerMax } from "./limits.ts";
 import { Shares } from "./shares.ts";
 
 export interface Job {
-  readonly batch: ClosedBatch;
-  readonly question: RecordsQuestion;
-  readonly answer: (result: AnswerTo<RecordsQuestion>) => void;
+  readonly batch: OpaqueBatch;
+  readonly question: RecordsQuery;
+  readonly answer: (result: RecordsQueryResult<RecordsQuery>) => void;
 }
 
 export interface ServedJob extends Job {

@@ -3,7 +3,11 @@ import type * as WasmUtils from "@platformatic/wasm-utils";
 // zstd is not imported by name: a Node without it must get as far as the check of its version.
 import zlib, { constants, gunzipSync, gzipSync } from "node:zlib";
 import { MalformedError, unreachable } from "@sordini/base";
-import { type Compression, type CompressionCodec, UnpackedTooLargeError } from "@sordini/records";
+import {
+  type Compression,
+  type CompressionCodec,
+  DecompressedTooLargeError,
+} from "@sordini/records";
 import { zstdFrameBytes, zstdFramesMax, zstdFramesMin } from "./limits.ts";
 import { lz4Decompress } from "./lz4.ts";
 import { snappyCompress, snappyDecompress } from "./snappy.ts";
@@ -87,7 +91,7 @@ function zstdDecompress(bytes: Uint8Array, { bytesMax }: { bytesMax: number }): 
   for (const frame of zstdFrames(bytes, framesMax)) {
     const options = { maxOutputLength: Math.max(1, room), params };
     const part = withZlib(() => zlib.zstdDecompressSync(frame, options));
-    if (part.length > room) throw new UnpackedTooLargeError(`more than ${bytesMax} bytes`);
+    if (part.length > room) throw new DecompressedTooLargeError(`more than ${bytesMax} bytes`);
     room -= part.length;
     parts.push(part);
   }
@@ -111,7 +115,7 @@ const tooLargeCodes: ReadonlySet<string | undefined> = new Set([
 /** What the port of @sordini/records says of it. */
 export function zlibError(error: unknown): MalformedError {
   const { code, message } = error as NodeJS.ErrnoException;
-  const Kind = tooLargeCodes.has(code) ? UnpackedTooLargeError : MalformedError;
+  const Kind = tooLargeCodes.has(code) ? DecompressedTooLargeError : MalformedError;
   return new Kind(`cannot be decompressed: ${message}`, { cause: error });
 }
 

@@ -1,5 +1,5 @@
 import { type Failure, failure } from "@sordini/base";
-import type { AnswerTo, ClosedBatch, RecordsQuestion } from "@sordini/records";
+import type { RecordsQueryResult, OpaqueBatch, RecordsQuery } from "@sordini/records";
 import { InspectorThread } from "./inspector-thread.ts";
 import { type Job, Lane, type ServedJob } from "./lane.ts";
 
@@ -24,11 +24,11 @@ export class ThreadQueue {
   }
 
   /** Not a promise: the caller asks too much at a time. */
-  ask<Q extends RecordsQuestion>(
-    batch: ClosedBatch,
+  ask<Q extends RecordsQuery>(
+    batch: OpaqueBatch,
     question: Q,
     caller: string,
-  ): Failure | Promise<AnswerTo<Q>> {
+  ): Failure | Promise<RecordsQueryResult<Q>> {
     const lane = this.#lanes[laneOf(question)];
     if (!lane.hasRoom(caller)) return overrun();
     return new Promise((resolve) => {
@@ -67,7 +67,7 @@ export class ThreadQueue {
   }
 }
 
-function laneOf({ kind }: RecordsQuestion): LaneName {
+function laneOf({ kind }: RecordsQuery): LaneName {
   if (kind === "content") return "check";
   return kind === "keys" || kind === "keep" ? "clean" : kind;
 }

@@ -1,11 +1,11 @@
 import { type Failure, isFailure } from "@sordini/base";
 import {
-  type AnswerTo,
-  type ClosedBatch,
+  type RecordsQueryResult,
+  type OpaqueBatch,
   inspectRecords,
-  isPackedAnew,
-  type RecordsQuestion,
-  unpackedBytesMax,
+  requiresCompression,
+  type RecordsQuery,
+  decompressedBytesMax,
 } from "@sordini/records";
 import { inlinePackingBytesMax, inlineUnpackedBytesMax, quickUnpackedBytesMax } from "./limits.ts";
 import { nodeCompression } from "./node-compression.ts";
@@ -20,13 +20,13 @@ import { TurnWork } from "./turn-work.ts";
 export class ThreadedInspector {
   readonly #turn = new TurnWork();
   readonly #quick = new ThreadQueue(quickUnpackedBytesMax);
-  readonly #slow = new ThreadQueue(unpackedBytesMax);
+  readonly #slow = new ThreadQueue(decompressedBytesMax);
 
-  inspect<Q extends RecordsQuestion>(
-    batch: ClosedBatch,
+  inspect<Q extends RecordsQuery>(
+    batch: OpaqueBatch,
     question: Q,
     caller: string,
-  ): AnswerTo<Q> | Promise<AnswerTo<Q>> {
+  ): RecordsQueryResult<Q> | Promise<RecordsQueryResult<Q>> {
     const atOnce = this.#inspectSmall(batch, question);
     if (atOnce !== null) return atOnce;
     const asked = this.#quick.ask(batch, question, caller);
@@ -45,8 +45,11 @@ export class ThreadedInspector {
    * Null for a batch that would hold up the event loop, alone or with those before it. To pack one
    * costs several times of what unpacking does.
    */
-  #inspectSmall<Q extends RecordsQuestion>(batch: ClosedBatch, question: Q): AnswerTo<Q> | null {
-    const isPacking = isPackedAnew(batch, question);
+  #inspectSmall<Q extends RecordsQuery>(
+    batch: OpaqueBatch,
+    question: Q,
+  ): RecordsQueryResult<Q> | null {
+    const isPacking = requiresCompression(batch, question);
     if (isPacking && !this.#turn.takePacking(batch)) return null;
     if (!this.#turn.take(batch)) return null;
     const bytesMax = isPacking ? inlinePackingBytesMax : inlineUnpackedBytesMax;
@@ -56,6 +59,6 @@ export class ThreadedInspector {
   }
 }
 
-function isTooLarge(answer: AnswerTo<RecordsQuestion>): answer is Failure {
+function isTooLarge(answer: RecordsQueryResult<RecordsQuery>): answer is Failure {
   return isFailure(answer) && answer.error === "MESSAGE_TOO_LARGE";
 }

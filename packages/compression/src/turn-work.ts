@@ -1,4 +1,4 @@
-import { type ClosedBatch, type HeaderAllowance, recordBytesMin } from "@sordini/records";
+import { type OpaqueBatch, type HeaderAllowance, recordBytesMin } from "@sordini/records";
 import {
   inlineBlockBytesMax,
   inlineHeadersPerTurnMax,
@@ -22,7 +22,7 @@ export class TurnWork {
   #isCounting = false;
 
   /** False: enough was done, or this is too much at any time. */
-  take({ header, block }: ClosedBatch): boolean {
+  take({ header, block }: OpaqueBatch): boolean {
     const isPacked = header.compression !== "none";
     // What the bytes cannot hold is found out when they end, whatever the header claims.
     const held = isPacked ? inlineUnpackedBytesMax : block.length;
@@ -43,7 +43,7 @@ export class TurnWork {
   }
 
   /** The same for records that are to be packed in another way. */
-  takePacking({ block }: ClosedBatch): boolean {
+  takePacking({ block }: OpaqueBatch): boolean {
     if (block.length > inlinePackingBytesMax) return false;
     this.#packings++;
     this.#count();

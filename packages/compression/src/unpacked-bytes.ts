@@ -1,5 +1,5 @@
 import { assert, MalformedError } from "@sordini/base";
-import { UnpackedTooLargeError } from "@sordini/records";
+import { DecompressedTooLargeError } from "@sordini/records";
 
 // Why decoders of our own for LZ4 and snappy beside the library's encoders: the library's code is
 // WebAssembly that traps on damaged input, and after some thousand traps (measured) its sound calls
@@ -13,7 +13,7 @@ const expansionMax = 32;
 
 /**
  * The growing output of an LZ77 decoder: literal bytes, and repeats of bytes that came before.
- * Throws UnpackedTooLargeError before it would hold more than `bytesMax`.
+ * Throws DecompressedTooLargeError before it would hold more than `bytesMax`.
  */
 export class UnpackedBytes {
   readonly #bytesMax: number;
@@ -86,6 +86,6 @@ export class UnpackedBytes {
 
   #refuse(needed: number): never {
     const what = `${needed} bytes when decompressed, at most ${this.#bytesMax}`;
-    throw new UnpackedTooLargeError(what);
+    throw new DecompressedTooLargeError(what);
   }
 }

@@ -1,5 +1,5 @@
 import { MalformedError, viewOf } from "@sordini/base";
-import { UnpackedTooLargeError } from "@sordini/records";
+import { DecompressedTooLargeError } from "@sordini/records";
 import { zstdFramesMax } from "./limits.ts";
 
 /**
@@ -7,14 +7,14 @@ import { zstdFramesMax } from "./limits.ts";
  * another one, and Node's decoder stops in silence after the first. Skippable frames are left out.
  * Only lengths are read here (RFC 8878, 3.1.1): what is inside of a block is for the decoder.
  * Throws MalformedError where no frame stands, for a payload without any data frame, and for one of
- * more than `zstdFramesMax`; UnpackedTooLargeError for more than `countMax`, if that is less.
+ * more than `zstdFramesMax`; DecompressedTooLargeError for more than `countMax`, if that is less.
  */
 export function zstdFrames(bytes: Uint8Array, countMax = zstdFramesMax): readonly Uint8Array[] {
   const frames: Uint8Array[] = [];
   let count = 0;
   for (const { start, end, isData } of walkFrames(bytes)) {
     if (++count > countMax) {
-      const Kind = countMax < zstdFramesMax ? UnpackedTooLargeError : MalformedError;
+      const Kind = countMax < zstdFramesMax ? DecompressedTooLargeError : MalformedError;
       throw new Kind(`more than ${countMax} zstd frames`);
     }
     if (isData) frames.push(bytes.subarray(start, end));

@@ -1,18 +1,23 @@
 import { once } from "node:events";
 import type { Worker } from "node:worker_threads";
 import { crc32c } from "@sordini/base";
-import { anyRecords, BatchBuilder, closedBatch, readBatchHeader } from "@sordini/records";
+import {
+  permissiveRecordRules,
+  BatchBuilder,
+  opaqueBatch,
+  readBatchHeader,
+} from "@sordini/records";
 import { expect, test, vi } from "vitest";
 import { InspectorThread } from "../src/inspector-thread.ts";
 import { inspectionMsMax } from "../src/limits.ts";
 
-const check = { kind: "check", rules: anyRecords } as const;
+const check = { kind: "check", rules: permissiveRecordRules } as const;
 
 function batch(valueBytes = 100) {
   const builder = new BatchBuilder({ bytesMax: 1 << 28 });
   builder.append({ key: null, value: Buffer.alloc(valueBytes, 65) }, 1000);
   const bytes = builder.build({ crc32c });
-  return closedBatch(bytes, { position: 0, header: readBatchHeader(bytes, 0) });
+  return opaqueBatch(bytes, { position: 0, header: readBatchHeader(bytes, 0) });
 }
 
 /** An inspector that has answered once, and the thread with which it did. */

@@ -1,6 +1,6 @@
 import { gzipSync, zstdCompressSync } from "node:zlib";
 import { MalformedError } from "@sordini/base";
-import { type CompressionCodec, UnpackedTooLargeError } from "@sordini/records";
+import { type CompressionCodec, DecompressedTooLargeError } from "@sordini/records";
 import { describe, expect, test } from "vitest";
 import { zstdFramesMax } from "../src/limits.ts";
 import { nodeCompression } from "../src/node-compression.ts";
@@ -90,7 +90,7 @@ test("zstd frames are bounded in number, of whatever kind they are", () => {
 test("a zstd frame with a window of 128 MiB is too much where little may come out", () => {
   const wide = Buffer.from("28b52ffd008809000078", "hex");
   expect(unpack("zstd", wide, 64 << 20)).toBe("x");
-  expect(() => unpack("zstd", wide, 64 << 10)).toThrow(UnpackedTooLargeError);
+  expect(() => unpack("zstd", wide, 64 << 10)).toThrow(DecompressedTooLargeError);
 });
 
 test("members of gzip and zeros behind them, as a padded stream has", () => {

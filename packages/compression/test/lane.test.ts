@@ -1,5 +1,10 @@
 import { crc32c } from "@sordini/base";
-import { anyRecords, BatchBuilder, closedBatch, readBatchHeader } from "@sordini/records";
+import {
+  permissiveRecordRules,
+  BatchBuilder,
+  opaqueBatch,
+  readBatchHeader,
+} from "@sordini/records";
 import { expect, test } from "vitest";
 import { Lane } from "../src/lane.ts";
 import { Shares } from "../src/shares.ts";
@@ -7,8 +12,8 @@ import { Shares } from "../src/shares.ts";
 const builder = new BatchBuilder({ bytesMax: 1 << 10 });
 builder.append({ value: "x" }, 1000);
 const bytes = builder.build({ crc32c });
-const batch = closedBatch(bytes, { position: 0, header: readBatchHeader(bytes, 0) });
-const question = { kind: "check", rules: anyRecords } as const;
+const batch = opaqueBatch(bytes, { position: 0, header: readBatchHeader(bytes, 0) });
+const question = { kind: "check", rules: permissiveRecordRules } as const;
 
 /** Pushes a job for each name in the order of `asked`; tells whose turns came, of `ms` each. */
 function serve(asked: readonly string[], ms: Readonly<Record<string, number>>): string[] {

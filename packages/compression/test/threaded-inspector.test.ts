@@ -1,15 +1,15 @@
 import { crc32c, isFailure } from "@sordini/base";
 import {
-  anyRecords,
+  permissiveRecordRules,
   BatchBuilder,
   type CompressionCodec,
   type CheckedRecords,
-  type CheckQuestion,
-  type ClosedBatch,
-  closedBatch,
+  type CheckQuery,
+  type OpaqueBatch,
+  opaqueBatch,
   inspectRecords,
   readBatchHeader,
-  producedUnpackedBytesDefault,
+  producedDecompressedBytesDefault,
 } from "@sordini/records";
 import { afterAll, describe, expect, test } from "vitest";
 import {
@@ -25,22 +25,22 @@ const inspector = new ThreadedInspector();
 const caller = "test";
 afterAll(() => inspector.close());
 
-const check: CheckQuestion = { kind: "check", rules: anyRecords };
+const check: CheckQuery = { kind: "check", rules: permissiveRecordRules };
 
-function batch(codec: CompressionCodec, shape: { count: number; valueBytes: number }): ClosedBatch {
+function batch(codec: CompressionCodec, shape: { count: number; valueBytes: number }): OpaqueBatch {
   const builder = new BatchBuilder({ bytesMax: 1 << 28 });
   const value = Buffer.alloc(shape.valueBytes, 65);
   for (let i = 0; i < shape.count; i++) builder.append({ key: null, value }, 1000 + i);
-  const bytes = builder.build({ crc32c, packing: { codec, compression: nodeCompression } });
-  return closedBatch(bytes, { position: 0, header: readBatchHeader(bytes, 0) });
+  const bytes = builder.build({ crc32c, compressWith: { codec, compression: nodeCompression } });
+  return opaqueBatch(bytes, { position: 0, header: readBatchHeader(bytes, 0) });
 }
 
-function withHeaders(count: number): ClosedBatch {
+function withHeaders(count: number): OpaqueBatch {
   const builder = new BatchBuilder({ bytesMax: 1 << 28 });
   const headers = Array.from({ length: count }, () => ({ key: new Uint8Array(0), value: null }));
   builder.append({ key: null, value: null, headers }, 1000);
   const bytes = builder.build({ crc32c });
-  return closedBatch(bytes, { position: 0, header: readBatchHeader(bytes, 0) });
+  return opaqueBatch(bytes, { position: 0, header: readBatchHeader(bytes, 0) });
 }
 
 const small = { count: 10, valueBytes: 100 };
@@ -55,20 +55,20 @@ describe.each(["none", "gzip", "snappy", "lz4", "zstd"] as const)("%s", (codec) 
     const asked = batch(codec, codec === "none" ? { count: 40_000, valueBytes: 1 } : large);
     const answer = inspector.inspect(asked, check, caller);
     expect(answer).toBeInstanceOf(Promise);
-    const unpack = { compression: nodeCompression, bytesMax: producedUnpackedBytesDefault };
+    const unpack = { compression: nodeCompression, bytesMax: producedDecompressedBytesDefault };
     expect(await answer).toEqual(inspectRecords(asked, check, unpack));
   });
 
   test("a batch is packed so that came in another way", async () => {
     const sent = batch(codec === "none" ? "zstd" : "none", small);
-    const packing = { codec, batchBytesMax: 2000 };
-    const packed = await inspector.inspect(sent, { ...check, packing }, caller);
+    const targetCompression = { codec, batchBytesMax: 2000 };
+    const packed = await inspector.inspect(sent, { ...check, targetCompression }, caller);
     const { block = new Uint8Array(0) } = packed as CheckedRecords;
     const header = { ...sent.header, compression: codec };
     expect(await inspector.inspect({ header, block }, check, caller)).toEqual({
       maxTimestamp: 1009,
     });
-    const tooLarge = { ...check, packing: { codec, batchBytesMax: 70 } };
+    const tooLarge = { ...check, targetCompression: { codec, batchBytesMax: 70 } };
     expect(await inspector.inspect(sent, tooLarge, caller)).toMatchObject({
       error: "MESSAGE_TOO_LARGE",
       message: expect.stringContaining("max.message.bytes is 70"),
@@ -84,8 +84,8 @@ describe.each(["none", "gzip", "snappy", "lz4", "zstd"] as const)("%s", (codec) 
 
 test("a small batch is packed at once, so many a turn; a larger one elsewhere", async () => {
   const calm = new ThreadedInspector();
-  const packing = { codec: "gzip", batchBytesMax: 1 << 20 } as const;
-  const pack = (asked: ClosedBatch) => calm.inspect(asked, { ...check, packing }, caller);
+  const targetCompression = { codec: "gzip", batchBytesMax: 1 << 20 } as const;
+  const pack = (asked: OpaqueBatch) => calm.inspect(asked, { ...check, targetCompression }, caller);
   const turn = Array.from({ length: inlinePackingsPerTurnMax + 1 }, () =>
     pack(batch("none", small)),
   );
@@ -103,19 +103,19 @@ test("a small batch is packed at once, so many a turn; a larger one elsewhere", 
 });
 
 test("what unpacks to more than it may is refused by name, the next answer is right", async () => {
-  const bomb = batch("zstd", { count: 1, valueBytes: producedUnpackedBytesDefault });
+  const bomb = batch("zstd", { count: 1, valueBytes: producedDecompressedBytesDefault });
   const [refused, sound] = await Promise.all([
     inspector.inspect(bomb, check, caller),
     inspector.inspect(batch("zstd", large), check, caller),
   ]);
-  const what = `the records of a batch may take ${producedUnpackedBytesDefault} bytes unpacked`;
-  expect(refused).toEqual({ error: "MESSAGE_TOO_LARGE", message: `${what}, these take more` });
+  const what = `The records of the batch exceed ${producedDecompressedBytesDefault} bytes`;
+  expect(refused).toEqual({ error: "MESSAGE_TOO_LARGE", message: `${what} when decompressed` });
   expect(sound).toEqual({ maxTimestamp: 1099 });
 });
 
 test("a usual batch waits for none that unpack to much, of however many callers", async () => {
   const order: string[] = [];
-  const ask = async (name: string, asked: ClosedBatch) => {
+  const ask = async (name: string, asked: OpaqueBatch) => {
     expect(await inspector.inspect(asked, check, name)).toHaveProperty("maxTimestamp");
     order.push(name);
   };

@@ -1,12 +1,12 @@
 import { crc32c } from "@sordini/base";
 import {
-  anyRecords,
+  permissiveRecordRules,
   BatchBuilder,
   type BatchHeader,
   batchOverheadBytes,
   compressionCodecs,
   readBatchHeader,
-  type RecordsQuestion,
+  type RecordsQuery,
 } from "@sordini/records";
 import * as fc from "fast-check";
 import { afterAll, describe, expect, test } from "vitest";
@@ -64,8 +64,8 @@ const header = fc.record({
   maxTimestamp: number,
   timestampType: fc.constantFrom("createTime" as const, "logAppendTime" as const),
 });
-const question: fc.Arbitrary<RecordsQuestion> = fc.oneof(
-  fc.constant({ kind: "check" as const, rules: anyRecords }),
+const question: fc.Arbitrary<RecordsQuery> = fc.oneof(
+  fc.constant({ kind: "check" as const, rules: permissiveRecordRules }),
   fc.record({ kind: fc.constant("find" as const), timestampMs: number, offsetMin: number }),
 );
 

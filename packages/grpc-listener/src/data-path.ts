@@ -1,4 +1,4 @@
-import { errorCode, type LogSink, MalformedError, RareLines } from "@sordini/base";
+import { errorCode, type LogSink, MalformedError, RateLimitedLogger } from "@sordini/base";
 import {
   endWithFailure,
   type Handlers,
@@ -28,10 +28,10 @@ export interface Source {
  * whose invariants are broken must not (docs/adr/0021).
  */
 export class DataPath {
-  readonly #lines: RareLines;
+  readonly #lines: RateLimitedLogger;
 
   constructor(log: LogSink, now: Now = () => performance.now()) {
-    this.#lines = new RareLines({ log, now, pauseMs: nonsenseLogMsMin });
+    this.#lines = new RateLimitedLogger({ log, now, pauseMs: nonsenseLogMsMin });
   }
 
   /** The same handlers, which hear no more of a stream or a call that made no sense. */
@@ -113,8 +113,8 @@ export class DataPath {
   }
 
   #say({ path, peer }: Source, reason: string): void {
-    const fact = "closed a stream on which something came that makes no sense";
-    this.#lines.warn(path, { fact, fields: { path, peer, reason } });
+    const logMessage = "closed a stream on which something came that makes no sense";
+    this.#lines.report(path, { logMessage, fields: { path, peer, reason } });
   }
 }
 

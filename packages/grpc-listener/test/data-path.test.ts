@@ -58,7 +58,7 @@ describe("one message", () => {
     }
     expect(lines).toEqual([
       { ...source, reason: "again" },
-      { ...source, reason: "again", beforeAndUnsaid: 9 },
+      { ...source, reason: "again", suppressedCount: 9 },
     ]);
   });
 });

@@ -2,7 +2,7 @@ import {
   bounded,
   type Clock,
   type LogSink,
-  RareLines,
+  RateLimitedLogger,
   type Timer,
   type Timers,
 } from "@sordini/base";
@@ -68,7 +68,7 @@ export interface Accepted {
 /** Kafka's protocol over connections that somebody else accepts. */
 export class KafkaServer {
   readonly #options: KafkaServerOptions;
-  readonly #lines: RareLines;
+  readonly #lines: RateLimitedLogger;
   readonly #fetchSessionCache = new FetchSessionCache();
   readonly #connections = new Set<Served>();
   #sweep: Timer;
@@ -77,7 +77,7 @@ export class KafkaServer {
   constructor(options: KafkaServerOptions) {
     this.#options = options;
     const now = () => options.clock.monotonicMs();
-    this.#lines = new RareLines({ log: options.log, now, pauseMs: limits.closingLogMsMin });
+    this.#lines = new RateLimitedLogger({ log: options.log, now, pauseMs: limits.closingLogMsMin });
     this.#sweep = this.#scheduleSweep();
   }
 
@@ -116,8 +116,8 @@ export class KafkaServer {
         onIdle(isIdle);
       },
       onRefused: (reason) => {
-        const fact = "closed a connection of a Kafka client";
-        this.#lines.warn("closed", { fact, fields: { listener, address, reason } });
+        const logMessage = "closed a connection of a Kafka client";
+        this.#lines.report("closed", { logMessage, fields: { listener, address, reason } });
       },
       onClosed: () => {
         fetchSessions.close();

@@ -9,9 +9,9 @@ import {
 } from "./header.ts";
 
 /**
- * The whole batches of `bytes`, in order. A truncated tail ends the iteration; it is not an error,
- * since Kafka's fetch may cut the last batch anywhere and a crash may cut a file anywhere.
- * Throws MalformedError at a header that cannot be read (see readBatchHeader). No CRC is checked.
+ * Yields the complete batches in `bytes`. A truncated last batch ends the iteration without an
+ * error, because both a Kafka fetch and a crash can truncate a batch at any byte. CRCs are not
+ * checked. Throws MalformedError at a header that `readBatchHeader` rejects.
  */
 export function* iterateBatches(bytes: Uint8Array, start = 0): Generator<LocatedBatch, void> {
   let position = start;
@@ -22,14 +22,16 @@ export function* iterateBatches(bytes: Uint8Array, start = 0): Generator<Located
   }
 }
 
-/** Where the last whole batch ends; `start` when there is none. Throws as iterateBatches does. */
+/**
+ * Returns the position after the last complete batch. Throws MalformedError at an invalid length.
+ */
 export function wholeBatchesEnd(bytes: Uint8Array, start = 0): number {
   let position = start;
   while (holdsWholeBatch(bytes, position)) position += batchSizeAt(bytes, position);
   return position;
 }
 
-/** True when the CRC of the batch at `position`, which must be there whole, is right. */
+/** Returns true if the batch at `position`, which must be complete, has a valid CRC. */
 export function isBatchIntact(bytes: Uint8Array, position: number, crc32c: Crc32c): boolean {
   const end = position + batchSizeAt(bytes, position);
   return crc32c(bytes.subarray(position + attributesAtByte, end)) === crcAt(bytes, position);

@@ -26,10 +26,12 @@ import {
   recordCountAtByte,
 } from "./header.ts";
 
-/** Text is written as UTF-8; null is Kafka's null, which deletes a key on a compacted topic. */
+/**
+ * A key or value. Strings are encoded as UTF-8. A null value is a tombstone on a compacted topic.
+ */
 export type RecordBytes = Uint8Array | string | null;
 
-/** What a producer puts into one record. */
+/** The content of a record to be produced. */
 export interface RecordContent {
   readonly key?: RecordBytes | undefined;
   readonly value: RecordBytes;
@@ -41,26 +43,26 @@ export interface RecordHeader {
   readonly value: RecordBytes;
 }
 
-/** An idempotent producer's identity, and the place of a batch's first record in its sequence. */
+/** An idempotent producer's id and epoch, and the sequence number of a batch's first record. */
 export interface ProducerStamp {
   readonly id: number;
   readonly epoch: number;
   readonly baseSequence: number;
 }
 
-/** Of a producer that is not idempotent. */
+/** The stamp of a producer that is not idempotent. */
 export const noProducer: ProducerStamp = { id: -1, epoch: -1, baseSequence: -1 };
 
 export interface BuildOptions {
   readonly crc32c: Crc32c;
-  /** Without it the batch is not compressed. */
-  readonly packing?: { readonly codec: CompressionCodec; readonly compression: Compression };
+  /** By default the batch is not compressed. */
+  readonly compressWith?: { readonly codec: CompressionCodec; readonly compression: Compression };
   readonly producer?: ProducerStamp;
 }
 
 /**
- * Gathers records into one batch. Records are written once, in their final form, into a buffer that
- * is kept from batch to batch; nothing is allocated per record.
+ * Builds record batches. It encodes each record directly into a buffer that it reuses from batch to
+ * batch, so it allocates nothing per record.
  */
 export class BatchBuilder {
   readonly #writer: ByteWriter;
@@ -69,10 +71,10 @@ export class BatchBuilder {
   #baseTimestamp: Millis = -1;
   #maxTimestamp: Millis = -1;
 
-  /** `bytesMax` bounds the batch before compression; it is not allocated in advance. */
+  /** `bytesMax` limits the batch size before compression. The buffer grows on demand. */
   constructor({ bytesMax }: { readonly bytesMax: number }) {
     this.#bytesMax = Math.min(bytesMax, int32Max);
-    this.#writer = new ByteWriter(Math.min(bytesMax, capacityAtStart));
+    this.#writer = new ByteWriter(Math.min(bytesMax, initialCapacity));
     this.reset();
   }
 
@@ -80,14 +82,14 @@ export class BatchBuilder {
     return this.#count;
   }
 
-  /** Size of the batch if it were built now without compression. */
+  /** The size that the batch would have if it were built now without compression. */
   get sizeBytes(): number {
     return this.#writer.length;
   }
 
   /**
-   * Adds a record, or changes nothing and returns false when the batch would grow beyond
-   * `bytesMax`. False from an empty builder means that the record fits into no batch.
+   * Adds a record. Returns false, and changes nothing, if the batch would exceed `bytesMax`. If an
+   * empty builder returns false, the record is too large for any batch.
    */
   append(content: RecordContent, timestamp: Millis): boolean {
     assert(Number.isSafeInteger(timestamp), "a timestamp is an integer of milliseconds");
@@ -108,17 +110,17 @@ export class BatchBuilder {
   }
 
   /**
-   * The finished batch, in memory of its own, with base offset 0 (the leader stamps the real one).
-   * The builder still holds its records; `reset` empties it.
+   * Returns the batch in a new buffer, with base offset 0 until the leader assigns the real one.
+   * The builder keeps its records until `reset` is called.
    */
-  build({ crc32c, packing, producer = noProducer }: BuildOptions): Uint8Array {
+  build({ crc32c, compressWith, producer = noProducer }: BuildOptions): Uint8Array {
     assert(this.#count > 0, "an empty batch cannot be produced");
-    const bytes = this.#packed(packing);
+    const bytes = this.#copyCompressed(compressWith);
     const view = viewOf(bytes);
     view.setInt32(batchLengthAtByte, bytes.length - batchLengthEndsAtByte);
     view.setInt32(leaderEpochAtByte, -1);
     view.setInt8(magicAtByte, 2);
-    view.setInt16(attributesAtByte, codecNumber(packing?.codec ?? "none"));
+    view.setInt16(attributesAtByte, codecNumber(compressWith?.codec ?? "none"));
     view.setInt32(lastOffsetDeltaAtByte, this.#count - 1);
     writeInt64(view, baseTimestampAtByte, this.#baseTimestamp);
     writeInt64(view, maxTimestampAtByte, this.#maxTimestamp);
@@ -134,17 +136,18 @@ export class BatchBuilder {
     this.#count = 0;
   }
 
-  #packed(packing: BuildOptions["packing"]): Uint8Array {
-    if (packing === undefined || packing.codec === "none") return this.#writer.written.slice();
+  #copyCompressed(compressWith: BuildOptions["compressWith"]): Uint8Array {
+    if (compressWith === undefined || compressWith.codec === "none")
+      return this.#writer.written.slice();
     const records = this.#writer.written.subarray(batchOverheadBytes);
-    const block = packing.compression.compress(packing.codec, records);
+    const block = compressWith.compression.compress(compressWith.codec, records);
     const bytes = new Uint8Array(batchOverheadBytes + block.length);
     bytes.set(block, batchOverheadBytes);
     return bytes;
   }
 }
 
-/** Finishes a producer's batch: its place in the producer's sequence, and the CRC over all. */
+/** Writes the producer id, epoch and base sequence into a batch, and then computes its CRC. */
 export function sealBatch(
   bytes: Uint8Array,
   { stamp, crc32c }: { readonly stamp: ProducerStamp; readonly crc32c: Crc32c },
@@ -157,11 +160,11 @@ export function sealBatch(
 }
 
 const int32Max = 0x7fff_ffff;
-const capacityAtStart = 4096;
+const initialCapacity = 4096;
 
-// A record's length stands before its bytes, and the UTF-8 length of a text is known only after
-// encoding. So a text is taken to be ASCII, as most keys and JSON are, and measured by its length;
-// when writing shows that it was not, the record is written again from encoded bytes.
+// A record's length precedes its bytes, but the UTF-8 length of a string is known only after
+// encoding it. The builder therefore assumes that strings are ASCII, as most keys and JSON are. If
+// one turns out not to be, the builder encodes the strings and writes the record again.
 
 function sizeOf({ key, value, headers }: RecordContent): number {
   let size = sizeOfBytes(key ?? null) + sizeOfBytes(value);
@@ -175,7 +178,7 @@ function sizeOfBytes(bytes: RecordBytes): number {
   return bytes === null ? 1 : varlongSize(bytes.length) + bytes.length;
 }
 
-/** False when a text was not ASCII; what was written then is to be thrown away. */
+/** Returns false if a string is not ASCII. The caller must then discard the partial record. */
 function writeContent(writer: ByteWriter, { key, value, headers }: RecordContent): boolean {
   if (!writeBytes(writer, key ?? null) || !writeBytes(writer, value)) return false;
   writer.varint(headers?.length ?? 0);
@@ -213,7 +216,7 @@ function encoded(bytes: RecordBytes): Uint8Array | null {
   return typeof bytes === "string" ? utf8Encode(bytes) : bytes;
 }
 
-/** Bytes of `value` as a zigzag varint. */
+/** Returns the size of `value` as a zigzag varint, in bytes. */
 function varlongSize(value: number): number {
   let rest = value < 0 ? -(value + 1) : value;
   if (rest < 0x40) return 1;

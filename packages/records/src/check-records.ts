@@ -8,59 +8,61 @@ import {
 } from "@sordini/base";
 import type { BatchHeader } from "./header.ts";
 import { recordErrorsMax } from "./limits.ts";
-import { type RecordsPlace, skipPlainRecords } from "./plain-records.ts";
+import { type RecordCursor, skipSimpleRecords } from "./simple-records.ts";
 
-/** What a topic asks of records beyond their format. */
+/** A topic's requirements on records, in addition to a valid format. */
 export interface RecordRules {
-  /** A compacted topic keeps the last value of each key. */
+  /** True for a compacted topic. */
   readonly requiresKey: boolean;
-  /** Both may be met. A record without timestamp (-1) is never refused, as in Kafka. */
+  /**
+   * The bounds are inclusive. As in Kafka, a record without a timestamp (-1) is always accepted.
+   */
   readonly timestampMin: Millis;
   readonly timestampMax: Millis;
 }
 
-/** How many headers may still be passed over, where that holds others up. Counts down. */
+/** The number of record headers that may still be parsed. It limits work on the event loop. */
 export interface HeaderAllowance {
   left: number;
 }
 
 interface CheckRules extends RecordRules {
-  /** Beyond it the answer is MESSAGE_TOO_LARGE, though all may be sound. Default: any number. */
+  /** A batch that exhausts the allowance fails with MESSAGE_TOO_LARGE, even if it is valid. */
   readonly headers?: HeaderAllowance | undefined;
 }
 
-export const anyRecords: RecordRules = {
+export const permissiveRecordRules: RecordRules = {
   requiresKey: false,
   timestampMin: Number.MIN_SAFE_INTEGER,
   timestampMax: Number.MAX_SAFE_INTEGER,
 };
 
-/** What is wrong with one record; `index` counts from 0 in its batch. */
+/** The error of one record. `index` is the record's zero-based index in its batch. */
 export interface RecordError {
   readonly index: number;
   readonly message: string;
 }
 
-/** Why a batch cannot be taken, and which of its records are to blame where that can be said. */
+/** The reason why a batch was rejected, with the offending records if they are known. */
 export interface RecordsFailure extends Failure {
   readonly recordErrors?: readonly RecordError[];
 }
 
 export interface CheckedRecords {
-  /** The largest timestamp of the records, whatever the header says. */
+  /** The largest timestamp among the records, which may differ from the header's. */
   readonly maxTimestamp: Millis;
-  /** The records as they were asked to be packed, where they came in another way. */
+  /** The recompressed records, if the query asked for another codec than the batch has. */
   readonly block?: Uint8Array;
 }
 
-/** Of a header: what the records have to agree with. */
+/** The header fields that the records must agree with. */
 export type CheckedHeader = Pick<BatchHeader, "recordCount" | "lastOffsetDelta" | "baseTimestamp">;
 
 /**
- * Reads every record of a batch that a producer made, from its first byte to its last: as many as
- * the header says, offset deltas 0 to n - 1, every length and header, no byte left over. What one
- * consumer could not read is not to be stored for all of them. Allocates nothing for a record that
- * is sound. A compacted batch has gaps, so it fails here by design.
+ * Validates every record of a produced batch, so that the broker never stores a batch that a
+ * consumer cannot parse. The record count must match the header, the offset deltas must run from 0
+ * to n - 1, all lengths must be consistent, and no bytes may be left over. A compacted batch has
+ * offset gaps, so it fails by design. Nothing is allocated for a valid record.
  */
 export function checkRecords(
   recordBytes: Uint8Array,
@@ -71,7 +73,7 @@ export function checkRecords(
   if (lastOffsetDelta !== recordCount - 1) {
     return failure(
       "INVALID_RECORD",
-      `${recordCount} records, last offset delta ${lastOffsetDelta}`,
+      `The batch has ${recordCount} records, but its last offset delta is ${lastOffsetDelta}`,
     );
   }
   const check = new RecordCheck(recordBytes, header, rules);
@@ -84,7 +86,7 @@ class RecordCheck {
   readonly #header: CheckedHeader;
   readonly #rules: CheckRules;
   readonly #recordErrors: RecordError[] = [];
-  readonly #place: RecordsPlace = { index: 0, position: 0, maxTimestamp: -1 };
+  readonly #cursor: RecordCursor = { index: 0, position: 0, maxTimestamp: -1 };
   #error: "INVALID_RECORD" | "INVALID_TIMESTAMP" = "INVALID_RECORD";
   #malformed: string | null = null;
   #hasTooManyHeaders = false;
@@ -92,22 +94,22 @@ class RecordCheck {
   constructor(recordBytes: Uint8Array, header: CheckedHeader, rules: CheckRules) {
     this.#reader = new ByteReader(recordBytes);
     this.#header = header;
-    this.#rules = withinNumbers(rules);
+    this.#rules = withSafeBounds(rules);
   }
 
   run(): void {
-    const place = this.#place;
+    const cursor = this.#cursor;
     const { recordCount: end, baseTimestamp } = this.#header;
     const { requiresKey, timestampMin, timestampMax } = this.#rules;
     const rules = { end, baseTimestamp, requiresKey, timestampMin, timestampMax };
     const { bytes } = this.#reader;
     try {
-      while (place.index < end) {
-        skipPlainRecords(bytes, place, rules);
-        if (place.index < end) this.#next();
+      while (cursor.index < end) {
+        skipSimpleRecords(bytes, cursor, rules);
+        if (cursor.index < end) this.#next();
       }
-      const rest = bytes.length - place.position;
-      if (rest > 0) refuse(`${rest} bytes follow the last of ${end} records`);
+      const rest = bytes.length - cursor.position;
+      if (rest > 0) throwMalformed(`${rest} bytes follow the last of ${end} records`);
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error;
       this.#malformed = error.message;
@@ -116,115 +118,113 @@ class RecordCheck {
   }
 
   get result(): CheckedRecords | RecordsFailure {
-    const { index, maxTimestamp } = this.#place;
+    const { index, maxTimestamp } = this.#cursor;
     const { recordCount } = this.#header;
     if (this.#malformed !== null) {
       if (this.#hasTooManyHeaders) return failure("MESSAGE_TOO_LARGE", this.#malformed);
-      const what = `record ${index} of ${recordCount}: ${this.#malformed}`;
+      const message = `Invalid record ${index} of ${recordCount}: ${this.#malformed}`;
       if (index >= recordCount) return failure("INVALID_RECORD", this.#malformed);
       const recordErrors = [{ index, message: this.#malformed }];
-      return { ...failure("INVALID_RECORD", what), recordErrors };
+      return { ...failure("INVALID_RECORD", message), recordErrors };
     }
     const [first] = this.#recordErrors;
     if (first === undefined) return { maxTimestamp };
-    const what = `record ${first.index} of ${recordCount}: ${first.message}`;
-    return { ...failure(this.#error, what), recordErrors: this.#recordErrors };
+    const message = `Invalid record ${first.index} of ${recordCount}: ${first.message}`;
+    return { ...failure(this.#error, message), recordErrors: this.#recordErrors };
   }
 
-  /** One record of any form. */
+  /** Validates one record of any form. This is the slow path. */
   #next(): void {
-    const place = this.#place;
+    const cursor = this.#cursor;
     const reader = this.#reader;
-    reader.position = place.position;
+    reader.position = cursor.position;
     const length = reader.varint();
     const end = reader.position + length;
-    if (length > reader.remaining) refuse(`needs ${length} bytes of ${reader.remaining}`);
+    if (length > reader.remaining)
+      throwMalformed(`needs ${length} bytes, only ${reader.remaining} are left`);
     reader.skip(1); // attributes
     const timestamp = this.#header.baseTimestamp + reader.varlong();
     const offsetDelta = reader.varint();
-    if (offsetDelta !== place.index) {
-      refuse(`offset delta ${offsetDelta} where ${place.index} is due`);
+    if (offsetDelta !== cursor.index) {
+      throwMalformed(`expected offset delta ${cursor.index}, found ${offsetDelta}`);
     }
     const keyLength = skipBytes(reader);
     skipBytes(reader);
     const headerCount = reader.varint();
     if (headerCount !== 0) skipHeaders(reader, headerCount, this.#rules.headers);
     if (reader.position !== end) {
-      refuse(
-        `ends after ${reader.position - place.position} bytes, by its length after ${
-          end - place.position
-        }`,
-      );
+      const [actual, declared] = [reader.position - cursor.position, end - cursor.position];
+      throwMalformed(`the record has ${actual} bytes, but its length field implies ${declared}`);
     }
-    this.#note(keyLength, timestamp);
-    place.maxTimestamp = Math.max(place.maxTimestamp, timestamp);
-    place.position = end;
-    place.index++;
+    this.#checkRules(keyLength, timestamp);
+    cursor.maxTimestamp = Math.max(cursor.maxTimestamp, timestamp);
+    cursor.position = end;
+    cursor.index++;
   }
 
-  /** What a sound record still may not be. */
-  #note(keyLength: number, timestamp: Millis): void {
+  /** Checks a well-formed record against the topic's rules. */
+  #checkRules(keyLength: number, timestamp: Millis): void {
     const { requiresKey, timestampMin, timestampMax } = this.#rules;
     const isEarly = timestamp < timestampMin && timestamp !== -1;
     if (isEarly || timestamp > timestampMax) {
       this.#error = "INVALID_TIMESTAMP";
-      this.#fault(`timestamp ${timestamp} is not between ${timestampMin} and ${timestampMax}`);
+      this.#addError(`timestamp ${timestamp} is not between ${timestampMin} and ${timestampMax}`);
     } else if (requiresKey && keyLength < 0) {
-      this.#fault("it has no key, and the topic is compacted");
+      this.#addError("a compacted topic cannot accept a record without a key");
     }
   }
 
-  #fault(message: string): void {
+  #addError(message: string): void {
     if (this.#recordErrors.length === recordErrorsMax) return;
-    this.#recordErrors.push({ index: this.#place.index, message });
+    this.#recordErrors.push({ index: this.#cursor.index, message });
   }
 }
 
 class TooManyHeadersError extends MalformedError {}
 
 /**
- * A topic may allow any time there is (Long.MAX_VALUE), and a base and a delta that are numbers may
- * have a sum that is none: no header could name it (docs/adr/0003).
+ * Clamps the timestamp bounds to safe integers. A topic may allow up to Long.MAX_VALUE, and a base
+ * timestamp plus a delta may exceed 2^53 - 1, which no header could then store (docs/adr/0003).
  */
-function withinNumbers(rules: CheckRules): CheckRules {
+function withSafeBounds(rules: CheckRules): CheckRules {
   return {
     ...rules,
-    timestampMin: Math.max(rules.timestampMin, anyRecords.timestampMin),
-    timestampMax: Math.min(rules.timestampMax, anyRecords.timestampMax),
+    timestampMin: Math.max(rules.timestampMin, permissiveRecordRules.timestampMin),
+    timestampMax: Math.min(rules.timestampMax, permissiveRecordRules.timestampMax),
   };
 }
 
-/** The length of a key or a value that is passed over; -1 for null. */
+/** Skips a key or a value and returns its length, which is -1 for null. */
 function skipBytes(reader: ByteReader): number {
   const length = reader.varint();
-  if (length < -1) refuse(`a key or value of ${length} bytes`);
+  if (length < -1) throwMalformed(`a key or value of ${length} bytes`);
   if (length > 0) reader.skip(length);
   return length;
 }
 
 function skipHeaders(reader: ByteReader, count: number, allowance?: HeaderAllowance): void {
   if (count < 0 || count > reader.remaining / 2) {
-    refuse(`${count} headers in ${reader.remaining} bytes`);
+    throwMalformed(`${count} headers in ${reader.remaining} bytes`);
   }
   if (allowance !== undefined) {
     if (count > allowance.left) throw new TooManyHeadersError(`${count} headers`);
     allowance.left -= count;
   }
   for (let i = 0; i < count; i++) {
-    reader.skip(reader.varint()); // its key, which is never null
+    reader.skip(reader.varint()); // A header's key is never null.
     skipBytes(reader);
   }
 }
 
-function refuse(what: string): never {
-  throw new MalformedError(what);
+function throwMalformed(message: string): never {
+  throw new MalformedError(message);
 }
 
-/** The verdict alone, for tests and tools. */
+/** Returns the reason why the records are invalid, if they are. It is meant for tests and tools. */
 export function validateRecords(
   recordBytes: Uint8Array,
   header: CheckedHeader,
 ): RecordsFailure | undefined {
-  const checked = checkRecords(recordBytes, header, anyRecords);
+  const checked = checkRecords(recordBytes, header, permissiveRecordRules);
   return isFailure<CheckedRecords>(checked) ? checked : undefined;
 }

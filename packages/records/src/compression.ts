@@ -1,9 +1,9 @@
 import { MalformedError } from "@sordini/base";
 
-/** How the records of a batch are packed, by the names that Kafka's `compression.type` uses. */
+/** The compression codec of a batch, named as in Kafka's `compression.type`. */
 export type CompressionCodec = "none" | "gzip" | "snappy" | "lz4" | "zstd";
 
-/** A codec's position is its number in the low three attribute bits. */
+/** A codec's index in this list is its number in the low three bits of the batch attributes. */
 export const compressionCodecs: readonly CompressionCodec[] = [
   "none",
   "gzip",
@@ -16,28 +16,28 @@ export function codecNumber(codec: CompressionCodec): number {
   return compressionCodecs.indexOf(codec);
 }
 
-/** The codec of a number; undefined for 5 to 7, which nobody has given a meaning yet. */
+/** Returns the codec with this number, or undefined for the unassigned numbers 5 to 7. */
 export function codecFromNumber(number: number): CompressionCodec | undefined {
   return compressionCodecs[number];
 }
 
-/** What is packed would take more room than it may; perhaps it is sound otherwise. */
-export class UnpackedTooLargeError extends MalformedError {}
+/** The decompressed data would exceed its size limit. The input may otherwise be valid. */
+export class DecompressedTooLargeError extends MalformedError {}
 
 /**
- * The port to the compression libraries. Formats are those of Kafka's Java client: a gzip member,
- * snappy in xerial's block stream (a single raw block is read too), an LZ4 frame, a zstd frame.
- * Several of them in a row are read as one.
+ * The port to the compression libraries. It uses the formats of Kafka's Java client: a gzip member,
+ * xerial's snappy block stream (a single raw block is also accepted), an LZ4 frame and a zstd
+ * frame. Concatenated streams are read as one.
  */
 export interface Compression {
   /**
-   * Codec `none` gives `bytes` itself back. `level` is the codec's own, for gzip and zstd; the rest
-   * has none. Default: quick.
+   * Compresses `bytes`, or returns them unchanged for the codec `none`. Only gzip and zstd use
+   * `level`, and their default favours speed.
    */
   compress(codec: CompressionCodec, bytes: Uint8Array, level?: number): Uint8Array;
   /**
-   * Throws MalformedError when `bytes` do not follow the codec's format, UnpackedTooLargeError when
-   * they hold more than `bytesMax` bytes: a bound that is checked before the output is allocated.
+   * Throws MalformedError if `bytes` are not in the codec's format, and DecompressedTooLargeError
+   * if the output would exceed `bytesMax`. The limit is checked before the output is allocated.
    */
   decompress(
     codec: CompressionCodec,

@@ -1,8 +1,8 @@
 import { ByteReader, crc32c } from "@sordini/base";
 import type { BatchHeader } from "./header.ts";
 
-/** Asks for a checksum of what the records of a batch contain, apart from their timestamps. */
-export interface ContentQuestion {
+/** Requests a checksum of the content of a batch's records, excluding their timestamps. */
+export interface ContentCrcQuery {
   readonly kind: "content";
 }
 
@@ -11,9 +11,9 @@ export interface ContentCrc {
 }
 
 /**
- * The CRC-32C of the offset deltas, keys, values and headers of uncompressed records. It is the
- * same for a retry that its producer built again with new timestamps. Throws MalformedError at a
- * record that does not follow the format.
+ * Returns the CRC-32C of the offset deltas, keys, values and headers of uncompressed records. It
+ * does not change when a producer rebuilds a batch with new timestamps for a retry. Throws
+ * MalformedError if a record is malformed.
  */
 export function contentCrcOf(recordBytes: Uint8Array, header: BatchHeader): ContentCrc {
   const reader = new ByteReader(recordBytes);

@@ -1,16 +1,16 @@
 import { type Crc32c, MalformedError, type Epoch, type Millis, type Offset } from "@sordini/base";
 import { codecFromNumber, type CompressionCodec } from "./compression.ts";
 
-/** Bytes of a record batch before its records. */
+/** The size of a batch header. */
 export const batchOverheadBytes = 61;
 
-/** Where each field of a record batch v2 starts, counted from the batch's first byte. */
+/** The position of each header field of a record batch v2, relative to the start of the batch. */
 export const baseOffsetAtByte = 0;
 export const batchLengthAtByte = 8;
 export const leaderEpochAtByte = 12;
 export const magicAtByte = 16;
 export const crcAtByte = 17;
-/** The CRC covers this byte to the end: base offset and leader epoch may change without it. */
+/** The CRC covers the bytes from here on, so it excludes the base offset and the leader epoch. */
 export const attributesAtByte = 21;
 export const lastOffsetDeltaAtByte = 23;
 export const baseTimestampAtByte = 27;
@@ -27,17 +27,17 @@ export const compressionBits = 0b111;
 export const logAppendTimeBit = 1 << 3;
 export const transactionalBit = 1 << 4;
 export const controlBit = 1 << 5;
-/**
- * Set by a cleaner: the base timestamp is the time from which on tombstones may go (KIP-534).
- */
+/** The cleaner sets this bit when the base timestamp holds the delete horizon (KIP-534). */
 export const deleteHorizonBit = 1 << 6;
-/** What a producer may set; the other bits are the broker's or have no meaning yet. */
+/**
+ * The attribute bits that a producer may set. The others belong to the broker or are unassigned.
+ */
 export const producerAttributeBits = compressionBits | transactionalBit;
 
-/** The first 61 bytes of a record batch v2, and what follows from them. */
+/** The header of a record batch v2, with some derived fields. */
 export interface BatchHeader {
   readonly baseOffset: Offset;
-  /** Bytes after the length field itself; see `sizeBytes` for the whole batch. */
+  /** The number of bytes after the length field. `sizeBytes` is the size of the whole batch. */
   readonly batchLength: number;
   readonly leaderEpoch: Epoch;
   readonly magic: 2;
@@ -51,11 +51,11 @@ export interface BatchHeader {
   readonly lastOffsetDelta: number;
   readonly baseTimestamp: Millis;
   readonly maxTimestamp: Millis;
-  /** -1 without an idempotent producer; then epoch and sequence are -1 too. */
+  /** The producer id, epoch and base sequence are all -1 if the producer is not idempotent. */
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly baseSequence: number;
-  /** May be below lastOffsetDelta + 1, even 0, after compaction. */
+  /** After compaction this may be less than lastOffsetDelta + 1, and even 0. */
   readonly recordCount: number;
 
   readonly sizeBytes: number;
@@ -66,16 +66,17 @@ export interface BatchHeader {
 
 /** A batch inside a larger buffer. */
 export interface LocatedBatch {
-  /** Index of the batch's first byte. */
+  /** The index of the batch's first byte. */
   readonly position: number;
   readonly header: BatchHeader;
 }
 
 /**
- * Reads the header at `position`; the records behind it need not be there. Checks neither the CRC
- * nor that fields agree with each other (see validate.ts).
- * Throws MalformedError when fewer than 61 bytes are left, the magic is not 2, the length is
- * impossible, the codec unknown, or a 64-bit field beyond 2^53 - 1.
+ * Parses the header at `position`. The records need not be present. It checks neither the CRC nor
+ * the consistency of the fields (see validate.ts).
+ *
+ * Throws MalformedError if fewer than 61 bytes remain, the magic is not 2, the length is too small,
+ * the codec is unknown, or a 64-bit field exceeds 2^53 - 1.
  */
 export function readBatchHeader(bytes: Uint8Array, position: number): BatchHeader {
   if (bytes.length - position < batchOverheadBytes) {
@@ -117,13 +118,14 @@ export function readBatchHeader(bytes: Uint8Array, position: number): BatchHeade
   };
 }
 
-// Single fields for paths that need no more. The caller knows that the field lies inside `bytes`.
+// These functions read single fields on hot paths. The caller must ensure that the field is
+// present.
 
-/** Size of the whole batch, the length field included. Throws MalformedError below 61 bytes. */
+/** Returns the size of the whole batch. Throws MalformedError if it is less than a header. */
 export function batchSizeAt(bytes: Uint8Array, position: number): number {
   const size = batchLengthEndsAtByte + int32At(bytes, position + batchLengthAtByte);
   if (size < batchOverheadBytes) {
-    throw new MalformedError(`batch at ${position} says ${size} bytes, less than its header`);
+    throw new MalformedError(`batch at ${position} declares ${size} bytes, less than its header`);
   }
   return size;
 }
@@ -132,7 +134,7 @@ export function baseOffsetAt(bytes: Uint8Array, position: number): Offset {
   return int64At(bytes, position + baseOffsetAtByte);
 }
 
-/** The offset after the batch at `position`. */
+/** Returns the offset that follows the batch at `position`. */
 export function nextOffsetAt(bytes: Uint8Array, position: number): Offset {
   const next = baseOffsetAt(bytes, position) + int32At(bytes, position + lastOffsetDeltaAtByte) + 1;
   if (Number.isSafeInteger(next)) return next;
@@ -156,19 +158,19 @@ export function magicAt(bytes: Uint8Array, position: number): number {
   return ((bytes[position + magicAtByte] as number) << 24) >> 24;
 }
 
-/** The CRC that the batch claims to have. */
+/** Returns the CRC that is stored in the header. */
 export function crcAt(bytes: Uint8Array, position: number): number {
   return int32At(bytes, position + crcAtByte) >>> 0;
 }
 
-/** Number of the compression codec; 5 to 7 belong to none. */
+/** Returns the number of the compression codec. The numbers 5 to 7 are unassigned. */
 export function codecNumberAt(bytes: Uint8Array, position: number): number {
   return (bytes[position + attributesAtByte + 1] as number) & compressionBits;
 }
 
 /**
- * Gives the batch at `position` its place in the log, in the buffer itself. Both fields lie before
- * the bytes that the CRC covers, so the producer's CRC stays valid and records stay untouched.
+ * Writes the base offset and leader epoch into the batch at `position`. The CRC does not cover
+ * these fields, so it stays valid.
  */
 export function stampBatch(
   bytes: Uint8Array,
@@ -181,8 +183,8 @@ export function stampBatch(
 }
 
 /**
- * Makes the header's largest timestamp that of the records. It lies inside of what the CRC covers,
- * so the CRC is made anew; the caller has checked the old one.
+ * Overwrites the batch's max timestamp and recomputes the CRC, which covers that field. The caller
+ * must have verified the old CRC.
  */
 export function stampMaxTimestamp(
   bytes: Uint8Array,
@@ -197,7 +199,7 @@ export function stampMaxTimestamp(
   setInt32At(bytes, position + crcAtByte, crc);
 }
 
-/** Gives every record of the batch the time at which it was appended (LogAppendTime). */
+/** Switches the batch to LogAppendTime, which gives all of its records the time `appendTimeMs`. */
 export function stampAppendTime(
   bytes: Uint8Array,
   position: number,
@@ -208,8 +210,7 @@ export function stampAppendTime(
   stampMaxTimestamp(bytes, position, { maxTimestamp: appendTimeMs, crc32c });
 }
 
-// Byte arithmetic instead of a DataView: making a view costs more than the read, and callers have
-// plain arrays.
+// These helpers avoid DataView, because creating one costs more than the read itself.
 
 function int16At(bytes: Uint8Array, position: number): number {
   return (((bytes[position] as number) << 24) >> 16) | (bytes[position + 1] as number);

@@ -13,51 +13,46 @@ import {
   type RecordRules,
   type RecordsFailure,
 } from "./check-records.ts";
-import { type Compression, UnpackedTooLargeError } from "./compression.ts";
-import { type ContentCrc, contentCrcOf, type ContentQuestion } from "./content-crc.ts";
+import { type Compression, DecompressedTooLargeError } from "./compression.ts";
+import { type ContentCrc, contentCrcOf, type ContentCrcQuery } from "./content-crc.ts";
 import { type BatchHeader, batchOverheadBytes, type LocatedBatch } from "./header.ts";
-import { type KeepQuestion, keepRecords, type KeptRecords } from "./keep-records.ts";
-import { needsPacking, type Packing, packRecords } from "./packing.ts";
-import { producedUnpackedBytesDefault } from "./limits.ts";
-import { type KeysQuestion, keysOf, type RecordKeys } from "./record-keys.ts";
+import { type KeepQuery, keepRecords, type KeptRecords } from "./keep-records.ts";
+import { needsRecompression, type TargetCompression, recompressRecords } from "./recompression.ts";
+import { producedDecompressedBytesDefault } from "./limits.ts";
+import { type KeysQuery, keysOf, type RecordKeys } from "./record-keys.ts";
 import { iterateRecords } from "./records.ts";
 
 // A broker stores batches as they are, but it must read their records to validate, search, compare
 // or compact them. That may mean decompressing 128 MiB, so each request is a plain value that can
 // be sent to a worker thread (RecordInspector in packages/storage).
 
-/** One batch, apart from the buffer around it. */
-export interface ClosedBatch {
+/** One batch with a parsed header, whose records have not been read. */
+export interface OpaqueBatch {
   readonly header: BatchHeader;
-  /** What follows the header: the records, or what they were packed into. */
+  /** The bytes after the header: the records, possibly compressed. */
   readonly block: Uint8Array;
 }
 
-export type RecordsQuestion =
-  | CheckQuestion
-  | FindQuestion
-  | KeysQuestion
-  | KeepQuestion
-  | ContentQuestion;
+export type RecordsQuery = CheckQuery | FindQuery | KeysQuery | KeepQuery | ContentCrcQuery;
 
-/** Are the records what the header says and the rules ask for? */
-export interface CheckQuestion {
+/** Validates the records against the batch header and the topic's rules. */
+export interface CheckQuery {
   readonly kind: "check";
   readonly rules: RecordRules;
-  /** Bytes that the records may take decompressed. Default: `producedUnpackedBytesDefault`. */
-  readonly unpackedBytesMax?: number;
-  /** Pack them so, where they are packed in another way. */
-  readonly packing?: Packing;
+  /** The limit on the decompressed size. The default is `producedDecompressedBytesDefault`. */
+  readonly decompressedBytesMax?: number;
+  /** If the batch uses another codec, its records are recompressed with this one. */
+  readonly targetCompression?: TargetCompression;
 }
 
-/** Which is the first record at or above both? */
-export interface FindQuestion {
+/** Finds the first record that is at or after both `timestampMs` and `offsetMin`. */
+export interface FindQuery {
   readonly kind: "find";
   readonly timestampMs: Millis;
   readonly offsetMin: Offset;
 }
 
-export type AnswerTo<Q extends RecordsQuestion> = Answers[Q["kind"]];
+export type RecordsQueryResult<Q extends RecordsQuery> = Answers[Q["kind"]];
 
 interface Answers {
   readonly check: CheckedRecords | RecordsFailure;
@@ -67,97 +62,101 @@ interface Answers {
   readonly content: ContentCrc | Failure;
 }
 
-/** `offset` is -1 when no record is asked for that is there. */
+/** The result of a FindQuery. `offset` is -1 if no record matches. */
 export interface FoundRecord {
   readonly offset: Offset;
   readonly timestampMs: Millis;
 }
 
-export interface Unpack {
+export interface Decompression {
   readonly compression: Compression;
   readonly bytesMax: number;
 }
 
-/** How a batch is looked into, and how much work that may be. */
-export interface Inspection extends Unpack {
-  /** What a check passes over; beyond it the answer is MESSAGE_TOO_LARGE. Default: any number. */
+/** The codecs for an inspection, and the limits on its work. */
+export interface InspectionOptions extends Decompression {
+  /** Limits the record headers that a check may parse. By default there is no limit. */
   readonly headers?: HeaderAllowance;
 }
 
-/** For what is never compressed. */
-export const noUnpack: Unpack = {
+/** For logs that never contain compressed batches. */
+export const noDecompression: Decompression = {
   compression: {
     compress: (_, bytes) => bytes,
     decompress: (codec) => {
-      throw new MalformedError(`nothing is compressed here, ${codec} is not known`);
+      throw new MalformedError(`Cannot decompress ${codec}: compression is not available here`);
     },
   },
   bytesMax: 0,
 };
 
-export function closedBatch(bytes: Uint8Array, { position, header }: LocatedBatch): ClosedBatch {
+/** Returns the batch at `position` as a view of `bytes`, without copying it. */
+export function opaqueBatch(bytes: Uint8Array, { position, header }: LocatedBatch): OpaqueBatch {
   const block = bytes.subarray(position + batchOverheadBytes, position + header.sizeBytes);
   return { header, block };
 }
 
-/** The answer itself, however long it takes. */
-export function inspectRecords<Q extends RecordsQuestion>(
-  batch: ClosedBatch,
-  question: Q,
-  inspection: Inspection,
-): AnswerTo<Q> {
-  const recordBytes = unpackRecords(batch, {
+/** Runs `query` synchronously, which may take long. Malformed records result in a Failure. */
+export function inspectRecords<Q extends RecordsQuery>(
+  batch: OpaqueBatch,
+  query: Q,
+  inspection: InspectionOptions,
+): RecordsQueryResult<Q> {
+  const recordBytes = decompressRecords(batch, {
     compression: inspection.compression,
-    bytesMax: Math.min(inspection.bytesMax, unpackedBytesMaxOf(question)),
+    bytesMax: Math.min(inspection.bytesMax, decompressedBytesMaxOf(query)),
   });
   if (!(recordBytes instanceof Uint8Array)) return recordBytes;
-  if (question.kind !== "check") {
-    return lookInto(recordBytes, batch.header, { question, ...inspection }) as AnswerTo<Q>;
+  if (query.kind !== "check") {
+    return queryRecords(recordBytes, batch.header, {
+      query,
+      ...inspection,
+    }) as RecordsQueryResult<Q>;
   }
-  const { packing } = question;
-  const rules = { ...question.rules, headers: inspection.headers };
+  const { targetCompression } = query;
+  const rules = { ...query.rules, headers: inspection.headers };
   const checked = checkRecords(recordBytes, batch.header, rules);
-  if (isFailure<CheckedRecords>(checked) || !needsPacking(batch.header, packing)) {
-    return checked as AnswerTo<Q>;
+  if (isFailure<CheckedRecords>(checked) || !needsRecompression(batch.header, targetCompression)) {
+    return checked as RecordsQueryResult<Q>;
   }
-  const block = packRecords(recordBytes, packing, inspection.compression);
-  return (isFailure<Uint8Array>(block) ? block : { ...checked, block }) as AnswerTo<Q>;
+  const block = recompressRecords(recordBytes, targetCompression, inspection.compression);
+  return (isFailure<Uint8Array>(block) ? block : { ...checked, block }) as RecordsQueryResult<Q>;
 }
 
-function unpackedBytesMaxOf(question: RecordsQuestion): number {
-  if (question.kind !== "check") return Number.POSITIVE_INFINITY;
-  return question.unpackedBytesMax ?? producedUnpackedBytesDefault;
+function decompressedBytesMaxOf(query: RecordsQuery): number {
+  if (query.kind !== "check") return Number.POSITIVE_INFINITY;
+  return query.decompressedBytesMax ?? producedDecompressedBytesDefault;
 }
 
-function unpackRecords(
-  { header, block }: ClosedBatch,
-  { compression, bytesMax }: Unpack,
+function decompressRecords(
+  { header, block }: OpaqueBatch,
+  { compression, bytesMax }: Decompression,
 ): Uint8Array | Failure {
   if (header.compression === "none") return block;
   try {
     return compression.decompress(header.compression, block, { bytesMax });
   } catch (error) {
     if (!(error instanceof MalformedError)) throw error;
-    if (error instanceof UnpackedTooLargeError) {
-      const what = `the records of a batch may take ${bytesMax} bytes unpacked, these take more`;
-      return failure("MESSAGE_TOO_LARGE", what);
+    if (error instanceof DecompressedTooLargeError) {
+      const message = `The records of the batch exceed ${bytesMax} bytes when decompressed`;
+      return failure("MESSAGE_TOO_LARGE", message);
     }
-    return failure("INVALID_RECORD", `${header.compression} records: ${error.message}`);
+    const message = `Cannot decompress the ${header.compression} records: ${error.message}`;
+    return failure("INVALID_RECORD", message);
   }
 }
 
-/** Records that a broker took before are sound, unless an earlier version took them. */
-function lookInto(
+/** Runs a query on a stored batch, and converts a parse error into a Failure. */
+function queryRecords(
   recordBytes: Uint8Array,
   header: BatchHeader,
-  asked: Unpack & { readonly question: Exclude<RecordsQuestion, CheckQuestion> },
+  { query, compression }: Decompression & { readonly query: Exclude<RecordsQuery, CheckQuery> },
 ): FoundRecord | RecordKeys | KeptRecords | ContentCrc | Failure {
-  const { question, compression } = asked;
   try {
-    if (question.kind === "keys") return keysOf(recordBytes, header, question.secret);
-    if (question.kind === "content") return contentCrcOf(recordBytes, header);
-    if (question.kind === "find") return find(recordBytes, header, question);
-    return keepRecords(recordBytes, header, { question, compression });
+    if (query.kind === "keys") return keysOf(recordBytes, header, query.secret);
+    if (query.kind === "content") return contentCrcOf(recordBytes, header);
+    if (query.kind === "find") return find(recordBytes, header, query);
+    return keepRecords(recordBytes, header, { query, compression });
   } catch (error) {
     if (!(error instanceof MalformedError)) throw error;
     return failure("INVALID_RECORD", error.message);
@@ -167,7 +166,7 @@ function lookInto(
 function find(
   recordBytes: Uint8Array,
   header: BatchHeader,
-  { timestampMs, offsetMin }: FindQuestion,
+  { timestampMs, offsetMin }: FindQuery,
 ): FoundRecord {
   for (const { offset, timestamp } of iterateRecords(recordBytes, header)) {
     if (offset >= offsetMin && timestamp >= timestampMs) return { offset, timestampMs: timestamp };
@@ -175,8 +174,8 @@ function find(
   return { offset: -1, timestampMs: -1 };
 }
 
-/** Whether the answer takes a packing, which costs several times of what unpacking does. */
-export function isPackedAnew({ header }: ClosedBatch, question: RecordsQuestion): boolean {
-  if (question.kind === "keep") return header.compression !== "none";
-  return question.kind === "check" && needsPacking(header, question.packing);
+/** Returns true if the query has to compress, which costs several times more than decompressing. */
+export function requiresCompression({ header }: OpaqueBatch, query: RecordsQuery): boolean {
+  if (query.kind === "keep") return header.compression !== "none";
+  return query.kind === "check" && needsRecompression(header, query.targetCompression);
 }

@@ -24,19 +24,19 @@ import {
   producerIdAtByte,
   recordCountAtByte,
 } from "./header.ts";
-import { unpackedBytesMax } from "./limits.ts";
+import { decompressedBytesMax } from "./limits.ts";
 
-// What compaction leaves of a batch: fewer records, at the offsets that they had, in a header that
-// still covers those of all. So nothing moves, and a producer's sequence stays known.
+// Compaction removes records from a batch, but keeps their offsets and the header's offset range.
+// The producer's last sequence number can therefore still be derived from the header.
 
-/** Which block do some of the records make? */
-export interface KeepQuestion {
+/** Requests a copy of a batch's records that contains only some of them. */
+export interface KeepQuery {
   readonly kind: "keep";
-  /** 1 for each record that stays, 0 for the others. */
+  /** Has one element per record: 1 to keep it, and 0 to remove it. */
   readonly isKept: Uint8Array;
   /**
-   * When its tombstones may go: a batch says it from now on. Null: as before.
-   * Invariant: it differs from the time of each record by a safe integer.
+   * The delete horizon to store in the batch, or null to leave it unchanged. Its difference from
+   * each record's timestamp must be a safe integer.
    */
   readonly deleteHorizonMs: Millis | null;
 }
@@ -44,30 +44,30 @@ export interface KeepQuestion {
 export interface KeptRecords {
   readonly block: Uint8Array;
   readonly count: number;
-  /** Of those that are kept; -1 when there are none. */
+  /** The largest timestamp of the kept records, or -1 if there are none. */
   readonly maxTimestamp: Millis;
-  /** The one that was asked for, unless the records would be too many bytes with it. */
+  /** The requested delete horizon, or null if applying it would make the records too large. */
   readonly deleteHorizonMs: Millis | null;
 }
 
-/** Null: none of its records is a tombstone that waits, as far as is known. */
+/** Returns the time after which the batch's tombstones may be removed, or null if none is set. */
 export function deleteHorizonOf({ attributes, baseTimestamp }: BatchHeader): Millis | null {
   return (attributes & deleteHorizonBit) === 0 ? null : baseTimestamp;
 }
 
-/** Whether the records are other ones than the producer sent, so that they compare with none. */
+/** Returns true if the cleaner has changed the records, so that they no longer match a retry. */
 export function isCompacted({ attributes, recordCount, lastOffsetDelta }: BatchHeader): boolean {
   return recordCount <= lastOffsetDelta || (attributes & deleteHorizonBit) !== 0;
 }
 
-/** Throws MalformedError at a record that does not follow the format. */
+/** Runs a KeepQuery on uncompressed records. Throws MalformedError if a record is malformed. */
 export function keepRecords(
   recordBytes: Uint8Array,
   header: BatchHeader,
   {
-    question: { isKept, deleteHorizonMs },
+    query: { isKept, deleteHorizonMs },
     compression,
-  }: { readonly question: KeepQuestion; readonly compression: Compression },
+  }: { readonly query: KeepQuery; readonly compression: Compression },
 ): KeptRecords {
   const reader = new ByteReader(recordBytes);
   const writer = new ByteWriter(recordBytes.length);
@@ -83,7 +83,7 @@ export function keepRecords(
       const rest = recordBytes.subarray(reader.position, end);
       if (deleteHorizonMs === null) writer.raw(recordBytes.subarray(start, end));
       else {
-        // Times are written as differences to the base, whose place the horizon takes.
+        // The horizon replaces the base timestamp, so each timestamp delta must be recomputed.
         const deltaBytes = new ByteWriter(10).varlong(timestamp - deleteHorizonMs).written;
         writer.varint(1 + deltaBytes.length + rest.length).int8(attributes);
         writer.raw(deltaBytes).raw(rest);
@@ -93,20 +93,20 @@ export function keepRecords(
     }
     reader.skip(end - reader.position);
   }
-  if (deleteHorizonMs !== null && writer.written.length > unpackedBytesMax) {
-    // Nobody would unpack it any more: its tombstones stay.
-    const question = { kind: "keep", isKept, deleteHorizonMs: null } as const;
-    return keepRecords(recordBytes, header, { question, compression });
+  if (deleteHorizonMs !== null && writer.written.length > decompressedBytesMax) {
+    // No reader would decompress a batch this large, so its tombstones get no horizon and stay.
+    const query = { kind: "keep", isKept, deleteHorizonMs: null } as const;
+    return keepRecords(recordBytes, header, { query, compression });
   }
-  const isPacked = count > 0 && header.compression !== "none";
+  const isCompressed = count > 0 && header.compression !== "none";
   const records = writer.written;
-  const block = isPacked ? compression.compress(header.compression, records) : records;
+  const block = isCompressed ? compression.compress(header.compression, records) : records;
   if (count > 0 && header.timestampType === "logAppendTime") maxTimestamp = header.maxTimestamp;
   return { block, count, maxTimestamp, deleteHorizonMs };
 }
 
-/** The batch with what `keepRecords` has left of it, in memory of its own. */
-export function withKept(
+/** Returns a copy of the batch that contains the result of `keepRecords`. */
+export function withKeptRecords(
   bytes: Uint8Array,
   { position }: LocatedBatch,
   kept: KeptRecords & { readonly crc32c: Crc32c },
@@ -130,13 +130,13 @@ export function withKept(
   return batch;
 }
 
-/** A batch of which no record is left: it names offsets, and its producer's place. */
-export function emptied(bytes: Uint8Array, batch: LocatedBatch, crc32c: Crc32c): Uint8Array {
+/** Returns a copy of the batch without records. It keeps the offset range and producer fields. */
+export function withoutRecords(bytes: Uint8Array, batch: LocatedBatch, crc32c: Crc32c): Uint8Array {
   const nothing = { block: new Uint8Array(0), count: 0, maxTimestamp: -1 };
-  return withKept(bytes, batch, { ...nothing, deleteHorizonMs: null, crc32c });
+  return withKeptRecords(bytes, batch, { ...nothing, deleteHorizonMs: null, crc32c });
 }
 
-/** A copy of one whole batch that names no producer id, epoch or sequence. */
+/** Returns a copy of one batch with its producer id, epoch and base sequence cleared. */
 export function withoutProducer(bytes: Uint8Array, crc32c: Crc32c): Uint8Array {
   const batch = new Uint8Array(bytes);
   const view = viewOf(batch);

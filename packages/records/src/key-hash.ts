@@ -1,16 +1,17 @@
 import { wordAt } from "@sordini/base";
 
-/** Makes hashes that nobody can foresee who does not know it: four random 32-bit words. */
+/** The key of the hash function: four random 32-bit words that make the hashes unpredictable. */
 export type HashSecret = readonly [number, number, number, number];
 
-/** 32-bit words of one hash: with fewer, two keys of a large topic might share one some day. */
+/** The size of a hash in 32-bit words. With fewer, two keys of a large topic might collide. */
 export const hashWords = 4;
 
 /**
- * Writes the hash of the bytes from `start` to `end` to `into`, from word `at` on. Two keys of one
- * hash are one key to a cleaner, which would drop the record of the other. So it is a keyed one:
- * HalfSipHash with one round a word and three at the end, of 64 bits, with two secrets. Whoever
- * names a key cannot choose it to meet that of somebody else.
+ * Hashes the bytes from `start` to `end`, and writes the hash to `into` at word `at`.
+ *
+ * The cleaner treats keys with equal hashes as one key, so a collision would lose a record. The
+ * hash is therefore keyed, which prevents a client from crafting a collision. It consists of two
+ * 64-bit HalfSipHash-1-3 values with different secrets.
  */
 export function hashKey(
   bytes: Uint8Array,
@@ -22,8 +23,9 @@ export function hashKey(
 }
 
 /**
- * All rounds are one loop, over the words of the key, one with its length and its last bytes, and
- * six zeros: that keeps the state in local variables, which makes it fast.
+ * Runs all rounds in one loop, so that the state stays in local variables, which is faster. The
+ * loop consumes the key's full words, then a word with the length and the remaining bytes, and then
+ * six zero words for finalization.
  */
 function halfSipHash(
   bytes: Uint8Array,

@@ -1,13 +1,13 @@
-// Bounds that brokers and clients share: what one side writes, the other side can read.
+// Brokers and clients share these limits, so that each can read what the other writes.
 
 /**
- * Bytes that the records of any batch may take when they are decompressed. Producers build no
- * larger batch, brokers accept none, and consumers are ready to decompress this much.
+ * The maximum decompressed size of a batch's records. Producers build no larger batch, brokers
+ * accept none, and consumers are prepared to decompress this much.
  */
-export const unpackedBytesMax = 128 << 20;
-/** A broker decompresses no more of a produced batch, unless its topic allows larger batches. */
-export const producedUnpackedBytesDefault = 64 << 20;
-/** The smallest record: length, attributes, two deltas, two lengths, a header count. */
+export const decompressedBytesMax = 128 << 20;
+/** The lower limit that a broker applies to produced batches, unless the topic allows more. */
+export const producedDecompressedBytesDefault = 64 << 20;
+/** The size of the smallest record: length, attributes, two deltas, two lengths, header count. */
 export const recordBytesMin = 7;
-/** Records of a refused batch that are named; the others are refused with them all the same. */
+/** The most invalid records that the error for a rejected batch lists individually. */
 export const recordErrorsMax = 100;

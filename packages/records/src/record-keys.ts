@@ -3,28 +3,28 @@ import { type BatchHeader } from "./header.ts";
 import { type HashSecret, hashKey, hashWords } from "./key-hash.ts";
 import { recordBytesMin } from "./limits.ts";
 
-/** Which keys do the records have? */
-export interface KeysQuestion {
+/** Requests the hashed keys of a batch's records. */
+export interface KeysQuery {
   readonly kind: "keys";
   readonly secret: HashSecret;
 }
 
-/** What a record is to a log that keeps the last value of each key. */
+/** How compaction classifies a record. */
 export const recordKinds = { value: 0, tombstone: 1, keyless: 2 } as const;
 
-/** The keys of one batch, a record after the other. */
+/** The keys of one batch, as parallel arrays in record order. */
 export interface RecordKeys {
   readonly count: number;
-  /** `hashWords` for each. */
+  /** Holds `hashWords` words per record. */
   readonly hashes: Uint32Array;
   readonly offsetDeltas: Int32Array;
-  /** One of `recordKinds` for each. */
+  /** Holds one of `recordKinds` per record. */
   readonly kinds: Uint8Array;
-  /** The earliest of their times; Infinity without a record. */
+  /** The earliest timestamp, or Infinity if there are no records. */
   readonly minTimestamp: Millis;
 }
 
-/** Throws MalformedError at a record that does not follow the format. */
+/** Hashes the keys of uncompressed records. Throws MalformedError if a record is malformed. */
 export function keysOf(
   recordBytes: Uint8Array,
   { recordCount: count, lastOffsetDelta, baseTimestamp }: BatchHeader,

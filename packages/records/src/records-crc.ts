@@ -1,4 +1,4 @@
-import { ByteWriter, crc32c, crc32cOfRest } from "@sordini/base";
+import { ByteWriter, crc32c, crc32cOfSuffix } from "@sordini/base";
 import { type BatchHeader, batchOverheadBytes } from "./header.ts";
 
 type CoveredFields = Pick<
@@ -7,14 +7,13 @@ type CoveredFields = Pick<
   | ("producerId" | "producerEpoch" | "baseSequence" | "recordCount")
 >;
 
-/** One for all calls: a new buffer would cost more than all the rest. */
+/** All calls share this buffer, because allocating one would cost more than the computation. */
 const scratch = new ByteWriter(40);
 
 /**
- * CRC-32C of a batch's records alone, as they are packed. That of the batch also covers most of its
- * header, which is not the same each time that a producer sends records anew (kafkajs dates them by
- * the clock), nor in the log (LogAppendTime). What follows from the header costs no pass over the
- * records: the batch's own CRC must be right.
+ * Returns the CRC-32C of the bytes after the batch header. Unlike the batch's own CRC, it does not
+ * change when the header's timestamps do, as happens when kafkajs retries or under LogAppendTime.
+ * It is derived from the batch's CRC, which must be valid, without reading the records.
  */
 export function recordsCrcOf(header: CoveredFields): number {
   scratch.reset();
@@ -28,5 +27,5 @@ export function recordsCrcOf(header: CoveredFields): number {
     .int32(header.baseSequence)
     .int32(header.recordCount).written;
   const followedByBytes = header.sizeBytes - batchOverheadBytes;
-  return crc32cOfRest(header.crc, { crc: crc32c(covered), followedByBytes });
+  return crc32cOfSuffix(header.crc, { crc: crc32c(covered), followedByBytes });
 }

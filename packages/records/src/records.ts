@@ -10,24 +10,27 @@ import type { Compression } from "./compression.ts";
 import { batchOverheadBytes, type BatchHeader, type LocatedBatch } from "./header.ts";
 
 /**
- * The records of the batch as bytes, decompressed where needed: what iterateRecords reads. A view
- * into `bytes` when the batch is not compressed; otherwise `unpack` says how, and how much at most.
- * Throws MalformedError when the compressed block is damaged or holds more than `bytesMax`.
+ * Returns the uncompressed records of a batch, for `iterateRecords`. For an uncompressed batch this
+ * is a view of `bytes`. A compressed batch requires `decompression`. Throws MalformedError if the
+ * compressed data is corrupt or expands beyond `bytesMax`.
  */
 export function recordBytesOf(
   bytes: Uint8Array,
   { position, header }: LocatedBatch,
-  unpack?: { readonly compression: Compression; readonly bytesMax: number },
+  decompression?: { readonly compression: Compression; readonly bytesMax: number },
 ): Uint8Array {
   const block = bytes.subarray(position + batchOverheadBytes, position + header.sizeBytes);
   if (header.compression === "none") return block;
-  assert(unpack !== undefined, `a ${header.compression} batch needs a Compression to be read`);
-  return unpack.compression.decompress(header.compression, block, unpack);
+  assert(
+    decompression !== undefined,
+    `a ${header.compression} batch needs a Compression to be read`,
+  );
+  return decompression.compression.decompress(header.compression, block, decompression);
 }
 
 /**
- * The records of one batch in order, each parsed when it is reached.
- * Throws MalformedError at a record that does not follow the format, or when bytes are left over.
+ * Yields the records of a batch, and parses each one on demand. Throws MalformedError if a record
+ * is malformed or bytes are left over.
  */
 export function* iterateRecords(
   recordBytes: Uint8Array,
@@ -42,16 +45,16 @@ export function* iterateRecords(
   }
 }
 
-/** A record's header as it is read. Keys may repeat; order is kept. */
+/** A record header. Headers keep their order, and their keys may repeat. */
 export interface HeaderView {
   readonly key: string;
   readonly value: Uint8Array | null;
 }
 
 /**
- * One record inside the bytes of its batch. Key, value and headers are views made when they are
- * asked for, so that skipping a record costs no allocation for its parts. Views keep the whole
- * batch in memory: copy what is to live long.
+ * A record within the bytes of its batch. The key, value and headers are created on access, so
+ * skipping a record allocates nothing for them. They are views that keep the whole batch in memory,
+ * so copy any data that is kept for long.
  */
 export class RecordView {
   readonly #header: BatchHeader;
@@ -64,13 +67,13 @@ export class RecordView {
   readonly #valueLength: number;
   readonly #end: number;
 
-  /** Parses the record at the reader's position and leaves the reader behind it. */
+  /** Parses the record at the reader's position, and advances the reader past it. */
   constructor(reader: ByteReader, header: BatchHeader) {
     const length = reader.varint();
     const end = reader.position + length;
-    // The smallest record: attributes, two deltas, two lengths, a header count.
+    // The smallest record has attributes, two deltas, two lengths and a header count.
     if (length < 6) throw new MalformedError(`record of ${length} bytes at ${reader.position}`);
-    reader.skip(1); // attributes: no bit has a meaning yet
+    reader.skip(1); // The attributes are unused.
     this.#header = header;
     this.#timestampDelta = reader.varlong();
     this.#offsetDelta = reader.varint();
@@ -84,7 +87,7 @@ export class RecordView {
     if (reader.position >= end) {
       throw new MalformedError(`record at ${end - length} ends at ${end}, inside its own fields`);
     }
-    reader.skip(end - reader.position); // headers wait until they are asked for
+    reader.skip(end - reader.position); // The headers are parsed on demand.
     this.#end = end;
     checkDeltas(header, this.#offsetDelta, this.#timestampDelta);
   }
@@ -108,7 +111,7 @@ export class RecordView {
     return this.#bytes.subarray(this.#valueStart, this.#valueStart + this.#valueLength);
   }
 
-  /** Throws MalformedError when the headers do not fill the rest of the record exactly. */
+  /** Parses the headers. Throws MalformedError unless they exactly fill the rest of the record. */
   readHeaders(): readonly HeaderView[] {
     const start = this.#valueStart + Math.max(0, this.#valueLength);
     return parseHeaders(new ByteReader(this.#bytes.subarray(start, this.#end)));

@@ -5,7 +5,7 @@ import { BatchBuilder, type BuildOptions, type RecordContent } from "../src/buil
 import type { LocatedBatch } from "../src/header.ts";
 import { iterateRecords, recordBytesOf } from "../src/records.ts";
 
-/** A record as a test writes it and reads it back: parts as text, or null. */
+/** A record with string keys and values, which is convenient to compare in tests. */
 export interface PlainRecord {
   readonly timestamp: number;
   readonly key: string | null;
@@ -31,7 +31,7 @@ export const plainRecord: fc.Arbitrary<PlainRecord> = fc.record({
 
 export const plainRecords = fc.array(plainRecord, { minLength: 1, maxLength: 12 });
 
-/** A batch of `records`; half of its texts are given as bytes, which must make no difference. */
+/** Builds a batch. Every second record is passed as bytes, to cover both input types. */
 export function buildBatch(
   records: readonly PlainRecord[],
   options: Omit<BuildOptions, "crc32c"> = {},
@@ -56,13 +56,13 @@ function asBytes({ key, value, headers }: Omit<PlainRecord, "timestamp">): Recor
   };
 }
 
-/** The first batch of `bytes`, which must hold one. */
+/** Returns the first batch in `bytes`, and throws if there is none. */
 export function firstBatch(bytes: Uint8Array): LocatedBatch {
   for (const batch of iterateBatches(bytes)) return batch;
   throw new Error("no whole batch");
 }
 
-/** What iterateRecords gives for an uncompressed batch, every part of it read. */
+/** Reads all records of an uncompressed batch, including their headers. */
 export function readBatch(bytes: Uint8Array, batch = firstBatch(bytes)): PlainRecord[] {
   const records = iterateRecords(recordBytesOf(bytes, batch), batch.header);
   return [...records].map((record) => ({
@@ -77,7 +77,7 @@ function asText(bytes: Uint8Array | null): string | null {
   return bytes === null ? null : Buffer.from(bytes).toString();
 }
 
-/** `bytes` with one bit turned over. */
+/** Returns a copy of `bytes` with one bit flipped. */
 export function withFlippedBit(bytes: Uint8Array, bit: number): Uint8Array {
   const flipped = bytes.slice();
   flipped[bit >> 3] = (flipped[bit >> 3] as number) ^ (1 << (bit & 7));

@@ -7,7 +7,7 @@ import { buildBatch, plainRecords, readBatch, withFlippedBit } from "./batch-arb
 
 const record = { timestamp: 1000, key: "k", value: "v", headers: [] };
 
-/** Batches of 1, 2 and 3 records at offsets 10, 11 and 13. */
+/** Returns batches of 1, 2 and 3 records at offsets 10, 11 and 13. */
 function threeBatches(): { readonly bytes: Uint8Array; readonly ends: readonly number[] } {
   const batches = [[record], [record, record], [record, record, record]].map((records) =>
     buildBatch(records),
@@ -22,7 +22,7 @@ function threeBatches(): { readonly bytes: Uint8Array; readonly ends: readonly n
 }
 
 describe("iterateBatches and wholeBatchesEnd", () => {
-  test("give position and header of each, from any batch on", () => {
+  test("return each batch's position and header, starting at any batch", () => {
     const { bytes, ends } = threeBatches();
     const found = [...iterateBatches(bytes)];
     expect(found.map((b) => b.position)).toEqual([0, ends[0], ends[1]]);
@@ -32,7 +32,7 @@ describe("iterateBatches and wholeBatchesEnd", () => {
     expect(wholeBatchesEnd(bytes, ends[0])).toBe(bytes.length);
   });
 
-  test("law: cut at any byte, the whole batches before the cut are left", () => {
+  test("return only the complete batches of input that is truncated at any byte", () => {
     const { bytes, ends } = threeBatches();
     for (let cut = 0; cut <= bytes.length; cut++) {
       const whole = ends.filter((end) => end <= cut);
@@ -42,14 +42,14 @@ describe("iterateBatches and wholeBatchesEnd", () => {
     }
   });
 
-  test("a length that no batch can have is malformed, not an endless loop", () => {
+  test("throw on an invalid length instead of looping forever", () => {
     const zeros = new Uint8Array(100);
     expect(() => wholeBatchesEnd(zeros)).toThrow(MalformedError);
-    expect(() => [...iterateBatches(zeros)]).toThrow("says 12 bytes, less than its header");
+    expect(() => [...iterateBatches(zeros)]).toThrow("declares 12 bytes, less than its header");
   });
 });
 
-test("law: any flipped bit between CRC and end is caught by the CRC", () => {
+test("the CRC detects any flipped bit from the CRC field to the end of the batch", () => {
   fc.assert(
     fc.property(plainRecords, fc.nat(), (records, anyBit) => {
       const bytes = buildBatch(records);
@@ -61,7 +61,7 @@ test("law: any flipped bit between CRC and end is caught by the CRC", () => {
   );
 });
 
-test("bits before the CRC are not its business: place in the log, and length", () => {
+test("the CRC does not cover the base offset and leader epoch", () => {
   const bytes = buildBatch([record]);
   stampBatch(bytes, 0, { baseOffset: 12345, leaderEpoch: 6 });
   expect(isBatchIntact(bytes, 0, crc32c)).toBe(true);

@@ -9,13 +9,13 @@ import { validateRecords } from "../src/check-records.ts";
 import { firstBatch, plainRecords, readBatch } from "./batch-arbitraries.ts";
 
 describe("BatchBuilder", () => {
-  test("an empty one has the size of a header and cannot be built", () => {
+  test("an empty builder has the size of a header and cannot build", () => {
     const builder = new BatchBuilder({ bytesMax: 1000 });
     expect([builder.count, builder.sizeBytes]).toEqual([0, batchOverheadBytes]);
     expect(() => builder.build({ crc32c })).toThrow(AssertionError);
   });
 
-  test("the size it tells is the size it builds", () => {
+  test("sizeBytes equals the size of the built batch", () => {
     fc.assert(
       fc.property(plainRecords, (records) => {
         const builder = new BatchBuilder({ bytesMax: 1 << 20 });
@@ -26,7 +26,7 @@ describe("BatchBuilder", () => {
     );
   });
 
-  test("law: fills to its limit exactly, and a record that does not fit changes nothing", () => {
+  test("fills exactly to its limit, and is unchanged by a record that does not fit", () => {
     fc.assert(
       fc.property(plainRecords, (records) => {
         const generous = new BatchBuilder({ bytesMax: 1 << 20 });
@@ -43,7 +43,7 @@ describe("BatchBuilder", () => {
     );
   });
 
-  test("is used again after reset, with nothing left of the batch before", () => {
+  test("can be reused after reset without affecting the previous batch", () => {
     const builder = new BatchBuilder({ bytesMax: 1000 });
     builder.append({ key: "old", value: "x".repeat(500) }, 9_000);
     const before = builder.build({ crc32c });
@@ -63,14 +63,14 @@ describe("BatchBuilder", () => {
     expect([header.baseTimestamp, header.maxTimestamp]).toEqual([500, 900]);
   });
 
-  test("without a producer id, epoch and sequence are -1 as in Kafka", () => {
+  test("writes -1 for the producer id, epoch and sequence by default, as Kafka does", () => {
     const builder = new BatchBuilder({ bytesMax: 1000 });
     builder.append({ value: "v" }, 1);
     const none = { leaderEpoch: -1, producerId: -1, producerEpoch: -1, baseSequence: -1 };
     expect(firstBatch(builder.build({ crc32c })).header).toMatchObject(none);
   });
 
-  test("a timestamp that is no integer is a bug of the caller", () => {
+  test("a fractional timestamp fails an assertion", () => {
     const builder = new BatchBuilder({ bytesMax: 1000 });
     expect(() => builder.append({ value: "v" }, 0.5)).toThrow(AssertionError);
   });
@@ -85,18 +85,18 @@ function fill(
   return builder;
 }
 
-describe("packing", () => {
-  /** Stands for a real codec: turns the bytes round. */
+describe("compression", () => {
+  /** A fake codec that reverses the bytes. */
   const reversing: Compression = {
     compress: (_, bytes) => bytes.toReversed(),
     decompress: (_, bytes) => bytes.toReversed(),
   };
 
-  test("packs the records, not the header, and names the codec", () => {
+  test("compresses only the records, and sets the codec in the header", () => {
     const builder = new BatchBuilder({ bytesMax: 1000 });
     for (let i = 0; i < 3; i++) builder.append({ key: `k${i}`, value: "v" }, 1000 + i);
-    const packing = { codec: "lz4", compression: reversing } as const;
-    const bytes = builder.build({ crc32c, packing });
+    const compressWith = { codec: "lz4", compression: reversing } as const;
+    const bytes = builder.build({ crc32c, compressWith });
     const batch = firstBatch(bytes);
     expect(batch.header).toMatchObject({ compression: "lz4", recordCount: 3 });
     const records = recordBytesOf(bytes, batch, { compression: reversing, bytesMax: 1000 });
@@ -104,10 +104,10 @@ describe("packing", () => {
     expect(bytes.subarray(batchOverheadBytes)).toEqual(records.toReversed());
   });
 
-  test("codec none builds the same bytes as no packing", () => {
+  test("the codec none builds the same bytes as no compression", () => {
     const builder = new BatchBuilder({ bytesMax: 1000 });
     builder.append({ value: "v" }, 1);
-    const none = builder.build({ crc32c, packing: { codec: "none", compression: reversing } });
+    const none = builder.build({ crc32c, compressWith: { codec: "none", compression: reversing } });
     expect(none).toEqual(builder.build({ crc32c }));
   });
 

@@ -16,7 +16,7 @@ function controlTypeOfKey(key: string | null): string {
 test.each([
   ["00000000", "abort"],
   ["00000001", "commit"],
-  ["00010001", "commit"], // a later version may append fields, not change these two
+  ["00010001", "commit"], // A later version may only append fields.
   ["0001000100000007", "commit"],
   ["00000002", "other"], // leader change, in Kafka's Raft log
   ["0000007f", "other"],
@@ -24,7 +24,7 @@ test.each([
   expect(controlTypeOfKey(key)).toBe(expected);
 });
 
-test("a control record without a whole key is malformed", () => {
+test("a control record with a missing or short key is malformed", () => {
   expect(() => controlTypeOfKey(null)).toThrow("has no key");
   expect(() => controlTypeOfKey("000000")).toThrow(MalformedError);
 });

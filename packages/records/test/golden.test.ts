@@ -7,7 +7,7 @@ import { controlTypeOf } from "../src/control.ts";
 import { type LocatedBatch, stampBatch } from "../src/header.ts";
 import { iterateRecords, type RecordView, recordBytesOf } from "../src/records.ts";
 
-// A script is blocks of a command with its arguments, one a line, `----`, and what comes out.
+// Each block of a script has a command, one argument per line, `----`, and the expected output.
 const scripts = ["build", "decode"];
 
 const commands: Readonly<Record<string, (lines: readonly string[]) => string>> = {
@@ -21,7 +21,7 @@ test.each(scripts)("%s.txt", async (name) => {
   await expect(rerun(script)).toMatchFileSnapshot(file);
 });
 
-/** The script again, with what its commands give now. */
+/** Returns the script with the current output of its commands. */
 function rerun(script: string): string {
   const blocks = script.trim().split("\n\n");
   return `${blocks.map((block) => rerunBlock(block)).join("\n\n")}\n`;
@@ -36,8 +36,8 @@ function rerunBlock(block: string): string {
   return `${input}\n----\n${run(lines.slice(1))}`;
 }
 
-// Lines of build: "timestamp key value header=value..." with "-" for null and "" for empty, and
-// "producer id epoch baseSequence", "stamp baseOffset leaderEpoch".
+// The arguments of `build` are "producer id epoch baseSequence", "stamp baseOffset leaderEpoch", or
+// a record as "timestamp key value header=value...", where - is null and "" is empty.
 function build(lines: readonly string[]): Uint8Array {
   const builder = new BatchBuilder({ bytesMax: 1000 });
   let producer: BuildOptions["producer"];
@@ -78,7 +78,7 @@ function decode(bytes: Uint8Array): string {
       }
     }
     const left = bytes.length - wholeBatchesEnd(bytes);
-    if (left > 0) lines.push(`${left} bytes of a cut batch`);
+    if (left > 0) lines.push(`${left} bytes of a truncated batch`);
   } catch (error) {
     if (!(error instanceof MalformedError)) throw error;
     lines.push(`malformed: ${error.message}`);
@@ -111,11 +111,13 @@ function renderPart(bytes: Uint8Array | null): string {
   return bytes === null ? "-" : JSON.stringify(Buffer.from(bytes).toString());
 }
 
-/** The header's fields on lines of their own (offset, length, ...), then 32 bytes a line. */
+/** Prints each header field on its own line, and then the records with 32 bytes per line. */
 function hexDump(bytes: Uint8Array): string {
-  const cuts = [0, 8, 12, 16, 17, 21, 23, 27, 35, 43, 51, 53, 57, 61];
-  for (let next = 61 + 32; next < bytes.length; next += 32) cuts.push(next);
-  const lines = cuts.map((cut, i) => Buffer.from(bytes.subarray(cut, cuts[i + 1])).toString("hex"));
+  const starts = [0, 8, 12, 16, 17, 21, 23, 27, 35, 43, 51, 53, 57, 61];
+  for (let next = 61 + 32; next < bytes.length; next += 32) starts.push(next);
+  const lines = starts.map((start, i) =>
+    Buffer.from(bytes.subarray(start, starts[i + 1])).toString("hex"),
+  );
   return lines.join("\n");
 }
 

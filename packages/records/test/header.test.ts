@@ -20,7 +20,7 @@ import { buildBatch } from "./batch-arbitraries.ts";
 
 const record = { timestamp: 1000, key: "k", value: "v", headers: [] };
 
-/** Three records at offsets 40 to 42 of epoch 7, behind three bytes that do not belong to them. */
+/** Returns three padding bytes, followed by a batch with offsets 40 to 42 in epoch 7. */
 function shiftedBatch(): Uint8Array {
   const batch = buildBatch([record, { ...record, timestamp: 3000 }, record], {
     producer: { id: 9, epoch: 2, baseSequence: 5 },
@@ -32,7 +32,7 @@ function shiftedBatch(): Uint8Array {
 }
 
 describe("readBatchHeader", () => {
-  test("gives every field and what follows from them", () => {
+  test("returns all stored and derived fields", () => {
     const bytes = shiftedBatch();
     const { crc, ...header } = readBatchHeader(bytes, 3);
     expect(crc).toBe(crc32c(bytes.subarray(3 + attributesAtByte)));
@@ -73,26 +73,26 @@ describe("readBatchHeader", () => {
     expect(readBatchHeader(bytes, 3)).toMatchObject(expected);
   });
 
-  test("needs the header only, not the records behind it", () => {
+  test("does not need the records", () => {
     const bytes = shiftedBatch();
     const headerOnly = bytes.subarray(0, 3 + batchOverheadBytes);
     expect(readBatchHeader(headerOnly, 3)).toEqual(readBatchHeader(bytes, 3));
     expect(() => readBatchHeader(headerOnly, 4)).toThrow("a batch header needs 61 bytes at 4");
   });
 
-  test("refuses another format, an impossible length, an unknown codec, a huge timestamp", () => {
-    const damaged = (damage: (view: DataView) => void) => {
+  test("rejects a wrong magic, an invalid length, an unknown codec and a huge timestamp", () => {
+    const corrupted = (corrupt: (view: DataView) => void) => {
       const bytes = shiftedBatch().subarray(3);
-      damage(viewOf(bytes));
+      corrupt(viewOf(bytes));
       return () => readBatchHeader(bytes, 0);
     };
-    expect(damaged((v) => v.setInt8(magicAtByte, 1))).toThrow("magic 1, not 2");
-    expect(damaged((v) => v.setInt32(batchLengthAtByte, 48))).toThrow("says 60 bytes");
-    expect(damaged((v) => v.setInt32(batchLengthAtByte, -1))).toThrow(MalformedError);
-    expect(damaged((v) => v.setInt16(attributesAtByte, 5))).toThrow("unknown compression codec");
-    expect(damaged((v) => v.setInt32(baseTimestampAtByte, 2 ** 30))).toThrow("beyond 2^53 - 1");
-    expect(damaged((v) => v.setInt32(0, 2 ** 21 - 1))).not.toThrow();
-    expect(damaged((v) => v.setInt32(0, 2 ** 21))).toThrow("beyond 2^53 - 1");
+    expect(corrupted((v) => v.setInt8(magicAtByte, 1))).toThrow("magic 1, not 2");
+    expect(corrupted((v) => v.setInt32(batchLengthAtByte, 48))).toThrow("declares 60 bytes");
+    expect(corrupted((v) => v.setInt32(batchLengthAtByte, -1))).toThrow(MalformedError);
+    expect(corrupted((v) => v.setInt16(attributesAtByte, 5))).toThrow("unknown compression codec");
+    expect(corrupted((v) => v.setInt32(baseTimestampAtByte, 2 ** 30))).toThrow("beyond 2^53 - 1");
+    expect(corrupted((v) => v.setInt32(0, 2 ** 21 - 1))).not.toThrow();
+    expect(corrupted((v) => v.setInt32(0, 2 ** 21))).toThrow("beyond 2^53 - 1");
   });
 
   test("a batch that ends beyond 2^53 - 1 is malformed", () => {
@@ -113,7 +113,7 @@ test("single fields agree with the whole header", () => {
   expect(maxTimestampAt(bytes, 3)).toBe(header.maxTimestamp);
 });
 
-test("law: a stamp is read back, and changes nothing that the CRC covers", () => {
+test("stampBatch round-trips and changes nothing that the CRC covers", () => {
   const offset = fc.integer({ min: 0, max: 2 ** 53 - 4 });
   const epoch = fc.integer({ min: -1, max: 2 ** 31 - 1 });
   fc.assert(

@@ -3,22 +3,22 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { BatchBuilder } from "../src/build.ts";
 import type { Compression } from "../src/compression.ts";
-import { closedBatch, inspectRecords } from "../src/inspect.ts";
-import { isCompacted, type KeptRecords, withKept } from "../src/keep-records.ts";
+import { opaqueBatch, inspectRecords } from "../src/inspect.ts";
+import { isCompacted, type KeptRecords, withKeptRecords } from "../src/keep-records.ts";
 import { type HashSecret, hashKey, hashWords } from "../src/key-hash.ts";
 import { isBatchIntact } from "../src/batches.ts";
-import { unpackedBytesMax } from "../src/limits.ts";
+import { decompressedBytesMax } from "../src/limits.ts";
 import { iterateRecords, recordBytesOf } from "../src/records.ts";
 import { firstBatch } from "./batch-arbitraries.ts";
 
 const secret: HashSecret = [1, 2, 3, 4];
 
-/** A codec that everybody can check by eye. */
+/** A fake codec that reverses the bytes. */
 const backwards: Compression = {
   compress: (codec, bytes) => (codec === "none" ? bytes : bytes.toReversed()),
   decompress: (codec, bytes) => (codec === "none" ? bytes : bytes.toReversed()),
 };
-const unpack = { compression: backwards, bytesMax: 1 << 20 };
+const decompression = { compression: backwards, bytesMax: 1 << 20 };
 
 function hashOf(text: string, by = secret): string {
   const into = new Uint32Array(hashWords);
@@ -27,7 +27,7 @@ function hashOf(text: string, by = secret): string {
   return [...into].join();
 }
 
-test("keys that differ have different hashes, of which no half is like another", () => {
+test("neither half of the hash collides for distinct keys", () => {
   const keys = Array.from({ length: 200_000 }, (_, i) => `${i}`);
   const hashes = keys.map((key) => hashOf(key).split(","));
   for (const half of [0, 2]) {
@@ -46,7 +46,7 @@ const record = fc.record({
   isKept: fc.boolean(),
 });
 
-test("what is kept of a batch is as it was, also when its tombstones are given a time", () => {
+test("kept records are unchanged, with or without a new delete horizon", () => {
   const check = (
     records: readonly {
       key: string | null;
@@ -60,18 +60,18 @@ test("what is kept of a batch is as it was, also when its tombstones are given a
     const builder = new BatchBuilder({ bytesMax: 1 << 20 });
     const headers = [{ key: "h", value: "1" }];
     for (const each of records) builder.append({ ...each, headers }, each.timestamp);
-    const bytes = builder.build({ crc32c, packing: { codec, compression: backwards } });
+    const bytes = builder.build({ crc32c, compressWith: { codec, compression: backwards } });
     const batch = firstBatch(bytes);
     const isKept = Uint8Array.from(records, (each) => (each.isKept ? 1 : 0));
-    const question = { kind: "keep", isKept, deleteHorizonMs } as const;
-    const kept = inspectRecords(closedBatch(bytes, batch), question, unpack);
+    const query = { kind: "keep", isKept, deleteHorizonMs } as const;
+    const kept = inspectRecords(opaqueBatch(bytes, batch), query, decompression);
     if (isFailure<KeptRecords>(kept)) throw new Error(kept.message);
-    const left = withKept(bytes, batch, { ...kept, crc32c });
+    const left = withKeptRecords(bytes, batch, { ...kept, crc32c });
     const found = firstBatch(left);
     expect(isBatchIntact(left, 0, crc32c)).toBe(true);
     expect(found.header.nextOffset).toBe(batch.header.nextOffset);
     const read = (from: Uint8Array, of: typeof batch) =>
-      [...iterateRecords(recordBytesOf(from, of, unpack), of.header)].map((each) => ({
+      [...iterateRecords(recordBytesOf(from, of, decompression), of.header)].map((each) => ({
         offset: each.offset,
         timestamp: each.timestamp,
         parts: [each.key, each.value].map((part) => part?.join()),
@@ -93,15 +93,15 @@ test("what is kept of a batch is as it was, also when its tombstones are given a
   );
 });
 
-test("tombstones are given no time with which nobody would unpack their batch any more", () => {
-  const builder = new BatchBuilder({ bytesMax: 2 * unpackedBytesMax });
+test("no delete horizon is set if it would make the batch too large to decompress", () => {
+  const builder = new BatchBuilder({ bytesMax: 2 * decompressedBytesMax });
   for (let i = 0; i < 100; i++) builder.append({ key: `${i}`, value: null }, 0);
-  builder.append({ value: new Uint8Array(unpackedBytesMax - builder.sizeBytes) }, 0);
+  builder.append({ value: new Uint8Array(decompressedBytesMax - builder.sizeBytes) }, 0);
   const bytes = builder.build({ crc32c });
   const isKept = new Uint8Array(101).fill(1);
-  const question = { kind: "keep", isKept, deleteHorizonMs: 2 ** 40 } as const;
-  const kept = inspectRecords(closedBatch(bytes, firstBatch(bytes)), question, unpack);
+  const query = { kind: "keep", isKept, deleteHorizonMs: 2 ** 40 } as const;
+  const kept = inspectRecords(opaqueBatch(bytes, firstBatch(bytes)), query, decompression);
   if (isFailure<KeptRecords>(kept)) throw new Error(kept.message);
   expect([kept.count, kept.deleteHorizonMs]).toEqual([101, null]);
-  expect(kept.block.length).toBeLessThanOrEqual(unpackedBytesMax);
+  expect(kept.block.length).toBeLessThanOrEqual(decompressedBytesMax);
 });

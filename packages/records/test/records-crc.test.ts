@@ -18,12 +18,15 @@ function crcOf(bytes: Uint8Array): number {
   return recordsCrcOf(readBatchHeader(bytes, 0));
 }
 
-test.each(["", "x", "x".repeat(70_000)])("is that of the bytes after the header (%#)", (value) => {
-  const bytes = batchOf(value, 1_700_000_000_000);
-  expect(crcOf(bytes)).toBe(crc32c(bytes.subarray(batchOverheadBytes)));
-});
+test.each(["is the CRC of the bytes after the header (%#)", "x", "x".repeat(70_000)])(
+  "is that of the bytes after the header (%#)",
+  (value) => {
+    const bytes = batchOf(value, 1_700_000_000_000);
+    expect(crcOf(bytes)).toBe(crc32c(bytes.subarray(batchOverheadBytes)));
+  },
+);
 
-test("stays when records are dated anew, by their producer or by the broker", () => {
+test("does not change when the producer or the broker assigns new timestamps", () => {
   const first = batchOf("x", 1_700_000_000_000);
   const again = batchOf("x", 1_700_000_000_123);
   expect(crcOf(again)).toBe(crcOf(first));

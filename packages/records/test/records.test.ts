@@ -10,7 +10,7 @@ function headerOf(changes: Partial<BatchHeader> = {}): BatchHeader {
   return { ...firstBatch(bytes).header, ...changes };
 }
 
-/** Reads one record given in hex, without its length, in a batch of one. */
+/** Parses a single record, which is given in hex without its length prefix. */
 function readOne(body: string, header = headerOf()) {
   const bytes = Buffer.from(body, "hex");
   const [record] = [...iterateRecords(Uint8Array.of(bytes.length * 2, ...bytes), header)];
@@ -18,7 +18,7 @@ function readOne(body: string, header = headerOf()) {
 }
 
 describe("iterateRecords", () => {
-  test("law: what was built is read back", () => {
+  test("reads back what the builder wrote", () => {
     fc.assert(
       fc.property(plainRecords, (records) => {
         expect(readBatch(buildBatch(records))).toEqual(records);
@@ -26,7 +26,7 @@ describe("iterateRecords", () => {
     );
   });
 
-  test("law: records cut at any byte give a prefix of the records, then MalformedError", () => {
+  test("yields a prefix of truncated records, and then throws MalformedError", () => {
     fc.assert(
       fc.property(plainRecords, (records) => {
         const bytes = buildBatch(records);
@@ -34,8 +34,8 @@ describe("iterateRecords", () => {
         for (let end = batchOverheadBytes; end < bytes.length; end++) {
           const read: number[] = [];
           const readAll = () => {
-            const cut = bytes.subarray(batchOverheadBytes, end);
-            for (const record of iterateRecords(cut, header)) read.push(record.timestamp);
+            const truncated = bytes.subarray(batchOverheadBytes, end);
+            for (const record of iterateRecords(truncated, header)) read.push(record.timestamp);
           };
           expect(readAll).toThrow(MalformedError);
           expect(read).toEqual(records.slice(0, read.length).map((r) => r.timestamp));
@@ -45,13 +45,13 @@ describe("iterateRecords", () => {
     );
   });
 
-  test("law: random bytes give records or MalformedError, nothing else", () => {
+  test("parses random bytes or throws MalformedError, and never throws anything else", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 80 }), fc.nat(5), (bytes, recordCount) => {
         const header = headerOf({ recordCount, lastOffsetDelta: 5 });
-        expect(outcomeOf(() => [...iterateRecords(bytes, header)].map((r) => r.readHeaders())))
-          // the two that a reader must expect
-          .toMatch(/^(records|malformed)$/);
+        expect(
+          outcomeOf(() => [...iterateRecords(bytes, header)].map((r) => r.readHeaders())),
+        ).toMatch(/^(records|malformed)$/);
       }),
       { numRuns: 2000 },
     );
@@ -81,7 +81,7 @@ function outcomeOf(read: () => unknown): string {
   }
 }
 
-describe("a record is refused", () => {
+describe("a record is malformed", () => {
   test.each([
     ["shorter than its fixed fields", "0000000101", "record of 5 bytes"],
     ["key longer than the batch", "00000040010100", "needs 32 bytes"],
@@ -100,13 +100,13 @@ describe("a record is refused", () => {
   });
 });
 
-describe("headers are refused", () => {
+describe("record headers are malformed", () => {
   test.each([
-    ["a count that no room is left for", "00000001010a0000", "5 headers in 2 bytes"],
+    ["a count that exceeds the remaining bytes", "00000001010a0000", "5 headers in 2 bytes"],
     ["a negative count", "000000010101", "-1 headers"],
     ["a null key", "000000010102010000", "needs -1 bytes"],
     ["bytes after the last one", "00000001010000", "1 bytes follow the last of 0 headers"],
-    ["a value that was cut", "00000001010202610a", "needs 5 bytes"],
+    ["a truncated value", "00000001010202610a", "needs 5 bytes"],
   ])("%s", (_, body, message) => {
     const record = readOne(body);
     expect(() => record?.readHeaders()).toThrow(message);

@@ -1,6 +1,6 @@
 import { setTimeout } from "node:timers/promises";
 import {
-  LastingTrouble,
+  PersistentProblemLogger,
   type LogSink,
   type NodeId,
   randomUuid,
@@ -56,7 +56,11 @@ async function agree(surroundings: Surroundings): Promise<Uuid | null> {
   for (const { server } of listeners) {
     server.add(nodeService, nodeHandlers({ nodeId, clusterId: null, role: "controller" }));
   }
-  const waiting = new LastingTrouble({ log, clock: systemClock, over: "has the cluster's id" });
+  const waiting = new PersistentProblemLogger({
+    log,
+    clock: systemClock,
+    resolvedMessage: "has the cluster's id",
+  });
   try {
     while (!stop.aborted) {
       const { answers, silent } = await askOthers(config);
@@ -66,8 +70,8 @@ async function agree(surroundings: Surroundings): Promise<Uuid | null> {
       if (step.kind === "conflict") throw new ServerError(`${step.reason}: ${advice}`);
       const { reason } = step;
       const what = silent.length === 0 ? advice : `start those that are missing, or ${advice}`;
-      waiting.look({
-        fact: "waits for the cluster's id",
+      waiting.update({
+        logMessage: "waits for the cluster's id",
         fields: { reason, silent, advice: what },
       });
       await setTimeout(roundPauseMs);

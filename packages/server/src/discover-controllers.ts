@@ -1,5 +1,10 @@
 import { setTimeout } from "node:timers/promises";
-import { type Endpoint, formatEndpoint, LastingTrouble, type LogSink } from "@sordini/base";
+import {
+  type Endpoint,
+  formatEndpoint,
+  PersistentProblemLogger,
+  type LogSink,
+} from "@sordini/base";
 import type { Voter } from "@sordini/configs";
 import { identify } from "@sordini/grpc-listener";
 import { toCallError } from "@sordini/rpc";
@@ -25,7 +30,11 @@ export async function discoverControllers(
 ): Promise<readonly Voter[] | null> {
   const knowsVoters = config.isController && (await storedCluster(config)) !== null;
   const stored = config.isController ? [] : await storedVoters(config);
-  const waiting = new LastingTrouble({ log, clock: systemClock, over: "Found a controller" });
+  const waiting = new PersistentProblemLogger({
+    log,
+    clock: systemClock,
+    resolvedMessage: "Found a controller",
+  });
   while (!stop.aborted) {
     const results = await Promise.all(
       config.bootstrapServers.map((server) => identifyController(server, config.nodeId)),
@@ -36,8 +45,8 @@ export async function discoverControllers(
       const byId = new Map(found.map((controller) => [controller.nodeId, controller]));
       return [...byId.values()].sort((a, b) => a.nodeId - b.nodeId);
     }
-    waiting.look({
-      fact: "Waiting for a controller in controller.quorum.bootstrap.servers",
+    waiting.update({
+      logMessage: "Waiting for a controller in controller.quorum.bootstrap.servers",
       fields: {
         reasons: results,
         advice:

@@ -4,7 +4,7 @@ import {
   deleteHorizonOf,
   iterateBatches,
   iterateRecords,
-  noUnpack,
+  noDecompression,
   type ProducerStamp,
   recordBytesOf,
   stampBatch,
@@ -75,12 +75,14 @@ export async function recordsIn(log: PartitionLog): Promise<FoundRecord[]> {
 
 export function recordsOf(bytes: Uint8Array): FoundRecord[] {
   return [...iterateBatches(bytes)].flatMap((batch) =>
-    [...iterateRecords(recordBytesOf(bytes, batch, noUnpack), batch.header)].map((record) => ({
-      offset: record.offset,
-      timestamp: record.timestamp,
-      key: textOf(record.key),
-      value: textOf(record.value),
-    })),
+    [...iterateRecords(recordBytesOf(bytes, batch, noDecompression), batch.header)].map(
+      (record) => ({
+        offset: record.offset,
+        timestamp: record.timestamp,
+        key: textOf(record.key),
+        value: textOf(record.value),
+      }),
+    ),
   );
 }
 
@@ -89,7 +91,7 @@ export async function renderLog(log: PartitionLog): Promise<string> {
   const bytes = await readAll(log);
   const lines = [...iterateBatches(bytes)].map((batch) => {
     const { header } = batch;
-    const records = [...iterateRecords(recordBytesOf(bytes, batch, noUnpack), header)].map(
+    const records = [...iterateRecords(recordBytesOf(bytes, batch, noDecompression), header)].map(
       ({ offset, key, value }) => `${offset}:${textOf(key) ?? "-"}=${textOf(value) ?? "-"}`,
     );
     const horizon = deleteHorizonOf(header);

@@ -2,8 +2,8 @@ import {
   attributesAtByte,
   inspectRecords,
   maxTimestampAtByte,
-  noUnpack,
-  type RecordsQuestion,
+  noDecompression,
+  type RecordsQuery,
 } from "@sordini/records";
 import { describe, expect, test } from "vitest";
 import type { PartitionLog, RecordInspector } from "../src/index.ts";
@@ -12,16 +12,16 @@ import { createLog, logId, memoryFiles, openOn, portsWith, runAt } from "./world
 interface Watched {
   readonly log: PartitionLog;
   /** What was asked of the inspector. */
-  readonly questions: RecordsQuestion[];
+  readonly questions: RecordsQuery[];
 }
 
 /** Batches of three records, ten milliseconds apart, in several segments. */
 async function tenBatches(change?: (bytes: Uint8Array, index: number) => void): Promise<Watched> {
-  const questions: RecordsQuestion[] = [];
+  const questions: RecordsQuery[] = [];
   const inspector: RecordInspector = {
     inspect: (batch, question) => {
       questions.push(question);
-      return inspectRecords(batch, question, noUnpack);
+      return inspectRecords(batch, question, noDecompression);
     },
   };
   const files = memoryFiles();

@@ -6,7 +6,7 @@ import {
   inspectRecords,
   lastOffsetDeltaAtByte,
   nextOffsetAt,
-  noUnpack,
+  noDecompression,
   stampBatch,
 } from "@sordini/records";
 import { expect } from "vitest";
@@ -60,7 +60,7 @@ const silent: LogSink = {
 };
 
 const inspector: RecordInspector = {
-  inspect: (batch, question) => inspectRecords(batch, question, noUnpack),
+  inspect: (batch, question) => inspectRecords(batch, question, noDecompression),
 };
 export function portsWith(files: Files, clock: Clock = new TestClock()): StoragePorts {
   return { files, clock, timers, crc32c, log: silent, inspector };

@@ -1,5 +1,5 @@
 import { isFailure, Prng } from "@sordini/base";
-import { inspectRecords, noUnpack } from "@sordini/records";
+import { inspectRecords, noDecompression } from "@sordini/records";
 import { NodeFiles, systemCrc32c } from "@sordini/server";
 import { type LogConfig, type LogDirectory, openLogDirectory } from "@sordini/storage";
 
@@ -21,7 +21,7 @@ export async function openDirectory(
       },
       crc32c: systemCrc32c,
       log: console,
-      inspector: { inspect: (batch, question) => inspectRecords(batch, question, noUnpack) },
+      inspector: { inspect: (batch, question) => inspectRecords(batch, question, noDecompression) },
     },
     rng: new Prng(Date.now()),
     directory,

@@ -4,7 +4,7 @@ import {
   type ControllerAddress,
   type DirectoryId,
   formatEndpoint,
-  LastingTrouble,
+  PersistentProblemLogger,
   type LogSink,
   MalformedError,
   type Millis,
@@ -12,7 +12,7 @@ import {
   type Rng,
   type Timer,
   type Timers,
-  troubleLookMs,
+  problemCheckIntervalMs,
 } from "@sordini/base";
 import type {
   HeartbeatReply,
@@ -76,7 +76,7 @@ export interface ControllerSessionOptions {
 export class ControllerSession {
   readonly #options: ControllerSessionOptions;
   readonly #backoff: Backoff;
-  readonly #waiting: LastingTrouble;
+  readonly #waiting: PersistentProblemLogger;
   /** Why each controller that was asked since the last session did not take this broker. */
   readonly #refusals = new Map<string, string>();
   #look: Timer | undefined;
@@ -97,7 +97,10 @@ export class ControllerSession {
       maxMs: reconnectDelayMsMax,
       rng: options.rng,
     });
-    this.#waiting = new LastingTrouble({ ...options, over: "has found a controller" });
+    this.#waiting = new PersistentProblemLogger({
+      ...options,
+      resolvedMessage: "has found a controller",
+    });
   }
 
   /** -1 before the first session was accepted. */
@@ -122,14 +125,14 @@ export class ControllerSession {
 
   /** Whoever waits for controllers says so, and what each of them answered (never in silence). */
   #lookAround(): void {
-    this.#look = this.#options.timers.after(troubleLookMs, () => {
+    this.#look = this.#options.timers.after(problemCheckIntervalMs, () => {
       this.#lookAround();
       const answers = [...this.#refusals].map(([node, answer]) => `${node}: ${answer}`).sort();
       const trouble = {
-        fact: "waits for a controller that takes this broker",
+        logMessage: "waits for a controller that takes this broker",
         fields: { answers },
       };
-      this.#waiting.look(this.#current?.isAccepted === true ? null : trouble);
+      this.#waiting.update(this.#current?.isAccepted === true ? null : trouble);
     });
   }
 

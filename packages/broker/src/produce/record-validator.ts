@@ -1,27 +1,27 @@
 import { type Crc32c, isFailure, joinBytes, type Millis } from "@sordini/base";
 import type { TopicConfig } from "@sordini/metadata";
 import {
-  anyRecords,
+  permissiveRecordRules,
   type CheckedRecords,
-  type CheckQuestion,
-  closedBatch,
+  type CheckQuery,
+  opaqueBatch,
   type CompressionCodec,
   iterateBatches,
   type LocatedBatch,
-  type Packing,
+  type TargetCompression,
   readBatchHeader,
   type RecordsFailure,
   stampAppendTime,
   stampMaxTimestamp,
   withBlock,
-  producedUnpackedBytesDefault,
+  producedDecompressedBytesDefault,
 } from "@sordini/records";
 import type { RecordInspector } from "@sordini/storage";
 import type { CallerId } from "../admission/caller.ts";
 import type { RecordSet, ValidationResult } from "../replicas/validation-queue.ts";
 
 interface Asking {
-  readonly question: CheckQuestion;
+  readonly question: CheckQuery;
   readonly caller: CallerId;
 }
 
@@ -52,7 +52,7 @@ export class RecordValidator {
     const checked: (Checked | Promise<Checked>)[] = [];
     let isAtOnce = true;
     for (const [i, batch] of batches.entries()) {
-      const each = this.#inspector.inspect(closedBatch(bytes, batch), question, caller);
+      const each = this.#inspector.inspect(opaqueBatch(bytes, batch), question, caller);
       checked.push(each);
       if (each instanceof Promise) isAtOnce = false;
       else if (isFailure<CheckedRecords>(each)) return inRun(each, batches.slice(0, i));
@@ -66,7 +66,7 @@ export class RecordValidator {
   #verdict(
     run: RecordSet,
     checked: readonly Checked[],
-    { packing }: CheckQuestion,
+    { targetCompression: packing }: CheckQuery,
   ): ValidationResult {
     const sound: CheckedRecords[] = [];
     for (const [i, each] of checked.entries()) {
@@ -129,25 +129,25 @@ function inRun(refused: RecordsFailure, before: readonly LocatedBatch[]): Record
 }
 
 /** What a topic asks of records that arrive now. */
-export function checkQuestion(config: TopicConfig, now: Millis): CheckQuestion {
+export function checkQuestion(config: TopicConfig, now: Millis): CheckQuery {
   const { timestampBeforeMsMax, timestampAfterMsMax, timestampType, compression } = config;
   const isOwnTime = timestampType === "CreateTime";
   return {
     kind: "check",
-    unpackedBytesMax: Math.max(producedUnpackedBytesDefault, config.maxMessageBytes),
+    decompressedBytesMax: Math.max(producedDecompressedBytesDefault, config.maxMessageBytes),
     rules: {
       requiresKey: config.cleanupPolicy.includes("compact"),
-      timestampMin: isOwnTime ? now - timestampBeforeMsMax : anyRecords.timestampMin,
-      timestampMax: isOwnTime ? now + timestampAfterMsMax : anyRecords.timestampMax,
+      timestampMin: isOwnTime ? now - timestampBeforeMsMax : permissiveRecordRules.timestampMin,
+      timestampMax: isOwnTime ? now + timestampAfterMsMax : permissiveRecordRules.timestampMax,
     },
-    ...(compression === "producer" ? {} : { packing: packingOf(compression, config) }),
+    ...(compression === "producer" ? {} : { targetCompression: packingOf(compression, config) }),
   };
 }
 
 function packingOf(
   compression: Exclude<TopicConfig["compression"], "producer">,
   { compressionLevel: level, maxMessageBytes: batchBytesMax }: TopicConfig,
-): Packing {
+): TargetCompression {
   const codec = compression === "uncompressed" ? "none" : compression;
   return { codec, batchBytesMax, ...(level === null ? {} : { level }) };
 }

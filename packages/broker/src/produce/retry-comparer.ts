@@ -1,8 +1,8 @@
 import { type Failure, failure, isFailure, type Offset } from "@sordini/base";
 import {
   type BatchHeader,
-  type ClosedBatch,
-  closedBatch,
+  type OpaqueBatch,
+  opaqueBatch,
   type ContentCrc,
   iterateBatches,
   type LocatedBatch,
@@ -47,7 +47,7 @@ export class RetryComparer {
    */
   async compare(retry: Retry, source: ComparisonSource): Promise<Failure | null> {
     for (const { index, baseOffset } of retry.toCompare) {
-      const sent = closedBatch(retry.bytes, retry.batches[index] as LocatedBatch);
+      const sent = opaqueBatch(retry.bytes, retry.batches[index] as LocatedBatch);
       const pair = { sent, baseOffset, caller: retry.caller };
       const mismatch = await this.#limiter.run(() => this.#compareBatch(pair, source));
       if (mismatch !== null) return mismatch;
@@ -58,7 +58,7 @@ export class RetryComparer {
   async #compareBatch(pair: BatchPair, source: ComparisonSource): Promise<Failure | null> {
     const { sent, baseOffset, caller } = pair;
     const stored = source.isWanted() ? await readBatch(source.log, baseOffset) : null;
-    if (stored !== null && isFailure<ClosedBatch>(stored)) return stored;
+    if (stored !== null && isFailure<OpaqueBatch>(stored)) return stored;
     if (stored?.header.recordCount !== sent.header.recordCount) {
       return cannotCompare(sent.header, baseOffset);
     }
@@ -73,7 +73,7 @@ export class RetryComparer {
 }
 
 interface BatchPair {
-  readonly sent: ClosedBatch;
+  readonly sent: OpaqueBatch;
   /** The offset of the stored copy. */
   readonly baseOffset: Offset;
   readonly caller: CallerId;
@@ -83,13 +83,13 @@ interface BatchPair {
 async function readBatch(
   log: ComparisonSource["log"],
   offset: Offset,
-): Promise<ClosedBatch | Failure | null> {
+): Promise<OpaqueBatch | Failure | null> {
   if (offset < log.logStart || offset >= log.logEnd) return null;
   try {
     const [bytes] = (await log.read({ offset, bytesMax: 1, end: offset + 1 })).runs;
     if (bytes === undefined) return null;
     const [batch] = iterateBatches(bytes);
-    return batch?.header.baseOffset === offset ? closedBatch(bytes, batch) : null;
+    return batch?.header.baseOffset === offset ? opaqueBatch(bytes, batch) : null;
   } catch (error) {
     return log.toReadError(error);
   }

@@ -5,7 +5,7 @@ import {
   type BatchHeader,
   type HeaderView,
   RecordView,
-  UnpackedTooLargeError,
+  DecompressedTooLargeError,
 } from "@sordini/records";
 import { SerializationError, SordiniError } from "../errors.ts";
 import type { ConsumedBatch, ConsumedRecord, RecordHeaders } from "../types/consumer.ts";
@@ -270,7 +270,7 @@ export function damaged(
   const where = `batch at offset ${header.baseOffset} of ${place.topic}-${place.partition}`;
   const { topic, partition } = place;
   const what =
-    error instanceof UnpackedTooLargeError
+    error instanceof DecompressedTooLargeError
       ? `unpacks to more than this consumer's decompressedBytesMax: ${error.message}`
       : `is damaged: ${error.message}`;
   return new SordiniError("CORRUPT_MESSAGE", `${where} ${what}`, {

@@ -24,7 +24,7 @@ export type Packed =
 export function pack(builder: BatchBuilder, codec: CompressionCodec): Packed {
   if (builder.sizeBytes < offLoopBytesMin || !hasOffLoopForm(codec)) {
     const packing = { codec, compression: nodeCompression };
-    return { bytes: builder.build({ crc32c: later, packing }), plain: null };
+    return { bytes: builder.build({ crc32c: later, compressWith: packing }), plain: null };
   }
   const plain = builder.build({ crc32c: later });
   const records = plain.subarray(batchOverheadBytes);

@@ -1,14 +1,14 @@
 import {
   type Clock,
   type DirectoryId,
-  LastingTrouble,
+  PersistentProblemLogger,
   type LogSink,
   type Millis,
   type NodeId,
   type Timer,
   type Timers,
-  type Trouble,
-  troubleLookMs,
+  type Problem,
+  problemCheckIntervalMs,
 } from "@sordini/base";
 import type { Peer, Voter } from "@sordini/raft";
 import { voterSilentMs } from "../limits.ts";
@@ -43,19 +43,22 @@ interface Heard {
  */
 export class QuorumWatch {
   readonly #options: QuorumWatchOptions;
-  readonly #trouble: LastingTrouble;
+  readonly #trouble: PersistentProblemLogger;
   readonly #heard = new Map<NodeId, Heard>();
   #timer: Timer | null = null;
 
   constructor(options: QuorumWatchOptions) {
     this.#options = options;
-    this.#trouble = new LastingTrouble({ ...options, over: "all is well with the quorum again" });
+    this.#trouble = new PersistentProblemLogger({
+      ...options,
+      resolvedMessage: "all is well with the quorum again",
+    });
   }
 
   start(): void {
-    this.#timer = this.#options.timers.after(troubleLookMs, () => {
+    this.#timer = this.#options.timers.after(problemCheckIntervalMs, () => {
       this.start();
-      this.#trouble.look(this.#find());
+      this.#trouble.update(this.#find());
     });
   }
 
@@ -72,14 +75,14 @@ export class QuorumWatch {
     this.#heard.set(nodeId, { directoryId, atMs: clock.monotonicMs() });
   }
 
-  #find(): Trouble | null {
+  #find(): Problem | null {
     const { self, leaderId, voters } = this.#options.quorum();
     const ids = (of: readonly Voter[]) => of.map(({ nodeId }) => nodeId).sort((a, b) => a - b);
     const emptied = ids(voters.filter((voter) => this.#hasOtherDirectory(voter)));
     if (leaderId !== null && leaderId !== self.nodeId) {
       if (!emptied.includes(self.nodeId)) return null;
-      const fact = "this controller has no vote: the voter of its id has another directory";
-      return { fact, fields: { voters: ids(voters), advice: replaceAdvice(self.nodeId) } };
+      const logMessage = "this controller has no vote: the voter of its id has another directory";
+      return { logMessage, fields: { voters: ids(voters), advice: replaceAdvice(self.nodeId) } };
     }
     const silent = ids(voters.filter((voter) => this.#isSilent(voter)));
     const [first] = emptied;
@@ -89,14 +92,14 @@ export class QuorumWatch {
     const advice = isNew ? { advice: newcomersAdvice } : {};
     const fields = { missing: silent, voters: ids(voters), ...advice };
     if (first === undefined) {
-      if (leaderId === null) return { fact: noLeader, fields };
-      return silent.length === 0 ? null : { fact: missesSome, fields };
+      if (leaderId === null) return { logMessage: noLeader, fields };
+      return silent.length === 0 ? null : { logMessage: missesSome, fields };
     }
     const all = { ...fields, withOtherDirectory: emptied };
     if (leaderId === null) {
-      return { fact: noLeader, fields: { ...all, advice: "see docs/recover-a-quorum.md" } };
+      return { logMessage: noLeader, fields: { ...all, advice: "see docs/recover-a-quorum.md" } };
     }
-    return { fact: missesVotes, fields: { ...all, advice: replaceAdvice(first) } };
+    return { logMessage: missesVotes, fields: { ...all, advice: replaceAdvice(first) } };
   }
 
   #isSilent({ nodeId }: Voter): boolean {

@@ -8,7 +8,7 @@ import {
   isSameEndpoint,
   type Millis,
   type NodeId,
-  shownDirectory,
+  abbreviateDirectoryId,
   type Timers,
   unreachable,
 } from "@sordini/base";
@@ -201,12 +201,12 @@ function ambiguous({ peer }: VoterChange, nodeId: NodeId): Redirect {
 
 function name({ nodeId, directoryId }: Voter): string {
   if (directoryId === null || directoryId === "") return `controller ${nodeId}`;
-  return `controller ${nodeId} with directory ${shownDirectory(directoryId)}`;
+  return `controller ${nodeId} with directory ${abbreviateDirectoryId(directoryId)}`;
 }
 
 function list(voters: readonly Voter[]): string {
   return voters
-    .map(({ nodeId, directoryId }) => `${nodeId} (${shownDirectory(directoryId ?? "")})`)
+    .map(({ nodeId, directoryId }) => `${nodeId} (${abbreviateDirectoryId(directoryId ?? "")})`)
     .join(", ");
 }
 

@@ -1,4 +1,4 @@
-import { type Failure, isFailure, type Millis, shownDirectory } from "@sordini/base";
+import { type Failure, isFailure, type Millis, abbreviateDirectoryId } from "@sordini/base";
 import { type BrokerApi, CommandsUnderWay } from "@sordini/broker";
 import type {
   Command,
@@ -175,7 +175,7 @@ export function quorumChangeHandlers(
       const reply = await changeQuorum(change, { timeoutMs: timeLimit(timeoutMs), origin });
       if (isFailure(reply)) throw toCallError(reply);
       const voters = reply.voters.map(({ nodeId, directoryId }) => {
-        return { nodeId, directoryId: shownDirectory(directoryId) };
+        return { nodeId, directoryId: abbreviateDirectoryId(directoryId) };
       });
       return { voters };
     };
@@ -183,5 +183,5 @@ export function quorumChangeHandlers(
 }
 
 function toReplica({ logEnd, directoryId, ...rest }: QuorumDescription["voters"][number]) {
-  return { ...rest, directoryId: shownDirectory(directoryId), logEndOffset: logEnd };
+  return { ...rest, directoryId: abbreviateDirectoryId(directoryId), logEndOffset: logEnd };
 }

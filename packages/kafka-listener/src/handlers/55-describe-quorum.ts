@@ -1,4 +1,4 @@
-import { failure, isFailure, shownDirectory } from "@sordini/base";
+import { failure, isFailure, abbreviateDirectoryId } from "@sordini/base";
 import type { QuorumDescription } from "@sordini/metadata";
 import { apis, type RequestOf, zeroUuid } from "@sordini/wire";
 import { requestMsDefault } from "../limits.ts";
@@ -66,7 +66,7 @@ function describe(quorum: QuorumDescription, now: number) {
   const { leaderId, leaderEpoch, highWatermark, voters, observers } = quorum;
   const toReplica = (replica: QuorumDescription["voters"][number]) => ({
     replicaId: replica.nodeId,
-    replicaDirectoryId: shownDirectory(replica.directoryId).padEnd(zeroUuid.length, "A"),
+    replicaDirectoryId: abbreviateDirectoryId(replica.directoryId).padEnd(zeroUuid.length, "A"),
     logEndOffset: replica.logEnd,
     lastFetchTimestamp: momentOf(replica.lastContactMs, now),
     lastCaughtUpTimestamp: momentOf(replica.lastCaughtUpMs, now),

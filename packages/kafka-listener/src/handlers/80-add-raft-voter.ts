@@ -1,4 +1,4 @@
-import { shownDirectory } from "@sordini/base";
+import { abbreviateDirectoryId } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import { outcomeOf } from "../translate/outcome.ts";
 import { otherCluster } from "../translate/places.ts";
@@ -21,7 +21,7 @@ export const addRaftVoter = handler({
     if (refused !== null) return outcomeOf(refused);
     // Kafka's tool sends the directory id from meta.properties, but the Raft log has an id of its
     // own. So the node id and the listeners identify the controller whenever there are listeners.
-    const directoryId = listeners.length > 0 ? "" : shownDirectory(voterDirectoryId);
+    const directoryId = listeners.length > 0 ? "" : abbreviateDirectoryId(voterDirectoryId);
     const change = {
       kind: "addVoter",
       peer: { nodeId, directoryId },

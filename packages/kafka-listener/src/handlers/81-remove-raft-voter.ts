@@ -1,4 +1,4 @@
-import { failure, shownDirectory } from "@sordini/base";
+import { failure, abbreviateDirectoryId } from "@sordini/base";
 import { apis, zeroUuid } from "@sordini/wire";
 import { requestMsDefault } from "../limits.ts";
 import { outcomeOf } from "../translate/outcome.ts";
@@ -18,7 +18,7 @@ export const removeRaftVoter = handler({
     if (nodeId < 0 || voterDirectoryId === zeroUuid) {
       return outcomeOf(failure("INVALID_REQUEST", "Give the voter's node id and directory id"));
     }
-    const peer = { nodeId, directoryId: shownDirectory(voterDirectoryId) };
+    const peer = { nodeId, directoryId: abbreviateDirectoryId(voterDirectoryId) };
     const call = { caller, timeoutMs: requestMsDefault };
     return outcomeOf(await broker.changeQuorum({ kind: "removeVoter", peer }, call));
   },

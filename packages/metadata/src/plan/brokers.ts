@@ -4,7 +4,7 @@ import {
   failure,
   isFailure,
   type NodeId,
-  shownDirectory,
+  abbreviateDirectoryId,
   type Steps,
   type Uuid,
 } from "@sordini/base";
@@ -106,7 +106,7 @@ function checkSuccessor(
   const only = replicasOn(image, brokerId).filter((state) => state.isr.length === 1);
   const endangered = only.filter((state) => state.isr[0] === brokerId);
   if (lost.length === 0 || endangered.length === 0) return null;
-  const missing = lost.map(shownDirectory).join(", ");
+  const missing = lost.map(abbreviateDirectoryId).join(", ");
   // B33: a broker that came back empty must not be taken for the one whose log was complete.
   return failure(
     "INVALID_REQUEST",

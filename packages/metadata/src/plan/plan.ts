@@ -4,7 +4,7 @@ import {
   isFailure,
   type Steps,
   unreachable,
-  withoutPause,
+  runToCompletion,
 } from "@sordini/base";
 import { whyUnreadable } from "../codec.ts";
 import type { Command, Plan, PlanContext, ReplyTo } from "../commands.ts";
@@ -41,7 +41,7 @@ export function plan<C extends Command>(
   command: C,
   context: PlanContext,
 ): Plan<ReplyTo<C>> | Failure {
-  return withoutPause(planInSteps(image, command, context));
+  return runToCompletion(planInSteps(image, command, context));
 }
 
 /** The same; a plan of thousands of partitions may be interrupted between its steps. */

@@ -1,5 +1,5 @@
 import type { Socket } from "node:net";
-import { RareLines, type Timer } from "@sordini/base";
+import { RateLimitedLogger, type Timer } from "@sordini/base";
 import type { GrpcServer } from "@sordini/grpc-listener";
 import { systemTimers } from "../ports/time.ts";
 import { speechOf } from "./detect-protocol.ts";
@@ -18,7 +18,7 @@ export interface ClientServers {
 /** Clients of both kinds on one port: each is served by whom its first bytes ask for. */
 export function serveBoth({ grpc, kafka }: ClientServers, reception: Reception): Serve {
   const { log, requestBytesMax, idleMsMax } = reception;
-  const lines = new RareLines({ log, now: () => performance.now(), pauseMs: refusalLogMs });
+  const lines = new RateLimitedLogger({ log, now: () => performance.now(), pauseMs: refusalLogMs });
 
   return (socket, onIdle, onTaken) => {
     const address = `${socket.remoteAddress}:${socket.remotePort}`;
@@ -40,7 +40,10 @@ export function serveBoth({ grpc, kafka }: ClientServers, reception: Reception):
         void serveKafka(kafka, socket, { first, address, onIdle, onTaken });
       } else {
         const reason = `it speaks ${speech.speaks}, ${speech.refused}`;
-        lines.warn(speech.speaks, { fact: "refused a connection", fields: { address, reason } });
+        lines.report(speech.speaks, {
+          logMessage: "refused a connection",
+          fields: { address, reason },
+        });
         socket.destroy();
       }
     };

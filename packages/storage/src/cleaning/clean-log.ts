@@ -1,15 +1,15 @@
 import { type Failure, isFailure, type Offset } from "@sordini/base";
 import {
-  type AnswerTo,
-  closedBatch,
-  emptied,
+  type RecordsQueryResult,
+  opaqueBatch,
+  withoutRecords,
   iterateBatches,
-  type KeepQuestion,
-  type KeysQuestion,
+  type KeepQuery,
+  type KeysQuery,
   type LocatedBatch,
   type RecordKeys,
   recordKinds,
-  withKept,
+  withKeptRecords,
   withoutProducer,
 } from "@sordini/records";
 import type { SegmentState } from "../journal/log-state.ts";
@@ -185,7 +185,7 @@ export class CleaningPass<Segment extends PassedSegment> {
       // Who copies the log learns from its batches alone where each epoch ended (I21).
       const { leaderEpoch } = found.batch.header;
       if (dropped !== null && dropped.batch.header.leaderEpoch !== leaderEpoch) {
-        await add(emptied(dropped.bytes, dropped.batch, crc32c));
+        await add(withoutRecords(dropped.bytes, dropped.batch, crc32c));
       }
       const kept = this.#withoutExpiredProducer(await this.#keptOf(found, rules), found);
       dropped = kept === null ? found : null;
@@ -193,7 +193,7 @@ export class CleaningPass<Segment extends PassedSegment> {
       if (kept !== null) await add(kept);
     }
     // The next segment begins where this one ends (see LogState).
-    if (dropped !== null) await add(emptied(dropped.bytes, dropped.batch, crc32c));
+    if (dropped !== null) await add(withoutRecords(dropped.bytes, dropped.batch, crc32c));
     return hasChanged;
   }
 
@@ -223,10 +223,10 @@ export class CleaningPass<Segment extends PassedSegment> {
     const { isKept, count, deleteHorizonMs, tombstones } = survivorsOf(header, keys, rules);
     this.#tombstones = mergeTombstones(this.#tombstones, tombstones);
     if (count === keys.count && deleteHorizonMs === null) return whole;
-    if (count === 0) return isKnown ? emptied(bytes, batch, crc32c) : null;
+    if (count === 0) return isKnown ? withoutRecords(bytes, batch, crc32c) : null;
     const question = { kind: "keep", isKept, deleteHorizonMs } as const;
     const kept = await this.#ask(found, question);
-    return kept === null ? whole : withKept(bytes, batch, { ...kept, crc32c });
+    return kept === null ? whole : withKeptRecords(bytes, batch, { ...kept, crc32c });
   }
 
   #keysOf(found: FoundBatch): Promise<RecordKeys | null> {
@@ -238,13 +238,13 @@ export class CleaningPass<Segment extends PassedSegment> {
    * alone. Else the pass has to end: a record that it overlooks would be back once a tombstone that
    * stands behind it is gone.
    */
-  async #ask<Q extends KeysQuestion | KeepQuestion>(
+  async #ask<Q extends KeysQuery | KeepQuery>(
     { bytes, batch }: FoundBatch,
     question: Q,
-  ): Promise<Exclude<AnswerTo<Q>, Failure> | null> {
-    const asked = this.#ports.inspector.inspect(closedBatch(bytes, batch), question, cleanerName);
+  ): Promise<Exclude<RecordsQueryResult<Q>, Failure> | null> {
+    const asked = this.#ports.inspector.inspect(opaqueBatch(bytes, batch), question, cleanerName);
     const answer = asked instanceof Promise ? await asked : asked;
-    if (!isFailure(answer)) return answer as Exclude<AnswerTo<Q>, Failure>;
+    if (!isFailure(answer)) return answer as Exclude<RecordsQueryResult<Q>, Failure>;
     this.#isStopped ||= !lastingFaults.has(answer.error);
     return null;
   }

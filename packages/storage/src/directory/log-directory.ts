@@ -6,7 +6,7 @@ import {
   type Failure,
   isFailure,
   isUuid,
-  LastingTrouble,
+  PersistentProblemLogger,
   type PartitionKey,
   partitionKey,
 } from "@sordini/base";
@@ -61,7 +61,7 @@ export class DiskLogDirectory implements LogDirectory {
   readonly #checkpointer: Checkpointer;
   readonly #lock: FileLock;
   readonly #reserve: Reserve;
-  readonly #fullness: LastingTrouble;
+  readonly #fullness: PersistentProblemLogger;
   readonly #onProgress: LogDirectoryEvents["onProgress"];
   /** Of logs that nobody has configured yet. */
   readonly #config: LogConfig;
@@ -91,7 +91,10 @@ export class DiskLogDirectory implements LogDirectory {
     this.wasCleanShutdown = options.wasClean;
     this.#lock = options.lock;
     this.#reserve = options.reserve;
-    this.#fullness = new LastingTrouble({ ...ports, over: "the disk has room again" });
+    this.#fullness = new PersistentProblemLogger({
+      ...ports,
+      resolvedMessage: "the disk has room again",
+    });
     this.#config = options.config;
     this.#journal = journal;
     const onFailed = (error: FileError) => commits.goOffline(error);
@@ -167,7 +170,9 @@ export class DiskLogDirectory implements LogDirectory {
     const { isEnough, freeBytes } = room;
     const { directory } = this.#shared;
     const fields = { directory, freeBytes, wantedBytes: this.roomBytesWanted };
-    this.#fullness.look(isEnough ? null : { fact: "waits until the disk has room", fields });
+    this.#fullness.update(
+      isEnough ? null : { logMessage: "waits until the disk has room", fields },
+    );
     return isEnough;
   }
 

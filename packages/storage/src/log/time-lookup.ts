@@ -2,7 +2,7 @@ import { assert, type Failure, isFailure, MalformedError, type Offset } from "@s
 import {
   baseOffsetAt,
   batchSizeAt,
-  closedBatch,
+  opaqueBatch,
   type FoundRecord,
   maxTimestampAt,
   nextOffsetAt,
@@ -132,7 +132,7 @@ export class TimeLookup {
   #inspect({ bytes }: TimedBatch, timestampMs: number) {
     try {
       const header = readBatchHeader(bytes, 0);
-      const batch = closedBatch(bytes, { position: 0, header });
+      const batch = opaqueBatch(bytes, { position: 0, header });
       const question = { kind: "find", timestampMs, offsetMin: this.#log.logStart } as const;
       return this.#inspector.inspect(batch, question, lookupCaller);
     } catch (error) {

@@ -1,4 +1,4 @@
-import type { AnswerTo, ClosedBatch, RecordsQuestion } from "@sordini/records";
+import type { RecordsQueryResult, OpaqueBatch, RecordsQuery } from "@sordini/records";
 
 /**
  * The port that looks into batches. Answers at once what takes next to no time, and everything else
@@ -7,9 +7,9 @@ import type { AnswerTo, ClosedBatch, RecordsQuestion } from "@sordini/records";
  * THROTTLING_QUOTA_EXCEEDED when a caller asks too much at a time.
  */
 export interface RecordInspector {
-  inspect<Q extends RecordsQuestion>(
-    batch: ClosedBatch,
+  inspect<Q extends RecordsQuery>(
+    batch: OpaqueBatch,
     question: Q,
     caller: string,
-  ): AnswerTo<Q> | Promise<AnswerTo<Q>>;
+  ): RecordsQueryResult<Q> | Promise<RecordsQueryResult<Q>>;
 }

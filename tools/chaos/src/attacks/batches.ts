@@ -40,7 +40,7 @@ function zstdBatch(value: Uint8Array | string, pack: (bytes: Uint8Array) => Uint
     compress: (_, bytes) => pack(bytes),
     decompress: (_, bytes) => bytes,
   };
-  return builder.build({ crc32c, packing: { codec: "zstd", compression } });
+  return builder.build({ crc32c, compressWith: { codec: "zstd", compression } });
 }
 
 /** On each connection a request behind the other, as soon as something is answered. */

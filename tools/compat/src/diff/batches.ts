@@ -44,8 +44,8 @@ export function batch(
     const record: TestRecord = typeof each === "string" ? { key: each, value: each } : each;
     builder.append(record, record.timestamp ?? baseTimeMs);
   }
-  const packing = { codec, compression: nodeCompression };
-  const bytes = builder.build({ crc32c, packing, producer });
+  const compressWith = { codec, compression: nodeCompression };
+  const bytes = builder.build({ crc32c, compressWith, producer });
   edit?.(viewOf(bytes));
   viewOf(bytes).setUint32(crcAtByte, crc32c(bytes.subarray(attributesAtByte)));
   return bytes;

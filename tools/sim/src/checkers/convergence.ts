@@ -4,7 +4,12 @@ import type { Controller } from "@sordini/controller";
 import { nodeCompression } from "@sordini/compression";
 import { type Image, type PartitionState, topicsOf } from "@sordini/metadata";
 import { isSame } from "@sordini/raft";
-import { iterateBatches, iterateRecords, recordBytesOf, unpackedBytesMax } from "@sordini/records";
+import {
+  iterateBatches,
+  iterateRecords,
+  recordBytesOf,
+  decompressedBytesMax,
+} from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
 import { type ClusterView, InvariantViolation } from "./cluster-view.ts";
 import { isSameImage } from "./image-text.ts";
@@ -188,7 +193,7 @@ async function compareReplicas(partitions: readonly ReplicaView[]): Promise<void
 }
 
 const readBytes = 1_048_576;
-const unpack = { compression: nodeCompression, bytesMax: unpackedBytesMax };
+const unpack = { compression: nodeCompression, bytesMax: decompressedBytesMax };
 
 interface OffsetRange {
   readonly from: Offset;

@@ -1,11 +1,11 @@
 import { nodeCompression } from "@sordini/compression";
 import {
-  type AnswerTo,
-  type ClosedBatch,
+  type RecordsQueryResult,
+  type OpaqueBatch,
   inspectRecords,
-  isPackedAnew,
-  type RecordsQuestion,
-  unpackedBytesMax,
+  requiresCompression,
+  type RecordsQuery,
+  decompressedBytesMax,
 } from "@sordini/records";
 import type { RecordInspector } from "@sordini/storage";
 import type { Chance } from "../chance.ts";
@@ -30,13 +30,13 @@ export class SimInspector implements RecordInspector {
     this.#chance = chance;
   }
 
-  inspect<Q extends RecordsQuestion>(
-    batch: ClosedBatch,
+  inspect<Q extends RecordsQuery>(
+    batch: OpaqueBatch,
     question: Q,
-  ): AnswerTo<Q> | Promise<AnswerTo<Q>> {
-    const unpack = { compression: nodeCompression, bytesMax: unpackedBytesMax };
+  ): RecordsQueryResult<Q> | Promise<RecordsQueryResult<Q>> {
+    const unpack = { compression: nodeCompression, bytesMax: decompressedBytesMax };
     const answer = inspectRecords(batch, question, unpack);
-    if (batch.header.compression === "none" && !isPackedAnew(batch, question)) return answer;
+    if (batch.header.compression === "none" && !requiresCompression(batch, question)) return answer;
     const now = this.#process.monotonicMs();
     const isFree = this.#freeMs <= now;
     const lookMs = this.#chance.within(0, isFree ? lookMsMax : nextLookMsMax);

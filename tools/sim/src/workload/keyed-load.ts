@@ -8,7 +8,7 @@ import {
   iterateBatches,
   iterateRecords,
   recordBytesOf,
-  unpackedBytesMax,
+  decompressedBytesMax,
 } from "@sordini/records";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { type KeyedRecord, whyKeyIsLost, whyKeyIsWrong } from "../checkers/last-values.ts";
@@ -23,7 +23,7 @@ export const keyedTopic = "latest";
 const partition = { topic: keyedTopic, partition: 0 };
 const keyCount = 8;
 const submitMs = 2_000;
-const unpack = { compression: nodeCompression, bytesMax: unpackedBytesMax };
+const unpack = { compression: nodeCompression, bytesMax: decompressedBytesMax };
 
 /**
  * One producer that writes values of a few keys again and again, and one consumer that reads them
@@ -130,8 +130,8 @@ export class KeyedLoad {
     }));
     const builder = new BatchBuilder({ bytesMax: 1 << 20 });
     for (const record of records) builder.append(record, process.wallMs());
-    const packing = { codec: chance.pick(loadCodecs), compression: nodeCompression };
-    const result = await this.#produce(location, builder.build({ crc32c, packing }));
+    const compressWith = { codec: chance.pick(loadCodecs), compression: nodeCompression };
+    const result = await this.#produce(location, builder.build({ crc32c, compressWith }));
     if (result === null || isFailure<ProduceSuccess>(result)) {
       for (const { key, value } of records) if (value === null) this.#inDoubt.add(key);
       this.#writer.forget(keyedTopic);

@@ -44,8 +44,8 @@ export function batchOf(
 ): Uint8Array {
   const builder = new BatchBuilder({ bytesMax: 1 << 20 });
   for (const name of names) builder.append({ value: `${name}` }, startMs + name);
-  const packing = { codec, compression: nodeCompression };
-  return builder.build({ crc32c, packing, ...(producer === undefined ? {} : { producer }) });
+  const compressWith = { codec, compression: nodeCompression };
+  return builder.build({ crc32c, compressWith, ...(producer === undefined ? {} : { producer }) });
 }
 
 /** A year: beyond what any topic of the simulator allows. */

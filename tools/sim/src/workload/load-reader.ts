@@ -6,7 +6,7 @@ import {
   iterateBatches,
   iterateRecords,
   recordBytesOf,
-  unpackedBytesMax,
+  decompressedBytesMax,
 } from "@sordini/records";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { type RecordRules, whyNotAsSet } from "../checkers/record-rules.ts";
@@ -32,7 +32,7 @@ export interface LoadReaderOptions {
 
 const latest = -1;
 const earliest = -2;
-const unpack = { compression: nodeCompression, bytesMax: unpackedBytesMax };
+const unpack = { compression: nodeCompression, bytesMax: decompressedBytesMax };
 const bytesMaxes = [1, 200, 100_000];
 
 /** Reads every partition from its start, again and again where it left off, until it is stopped. */

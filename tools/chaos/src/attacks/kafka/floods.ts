@@ -166,7 +166,7 @@ export const gzipBombs: Attack = {
       compress: (_, bytes) => gzipSync(bytes),
       decompress: (_, bytes) => bytes,
     };
-    const batch = builder.build({ crc32c, packing: { codec: "gzip", compression } });
+    const batch = builder.build({ crc32c, compressWith: { codec: "gzip", compression } });
     const bytes = kafkaProduceRequest(
       { ...target, partitions: target.partitions.slice(0, 1) },
       batch,

@@ -6,8 +6,8 @@ export default {
   breaks: ["I24"],
   edits: [
     {
-      file: "packages/records/src/packing.ts",
-      fragment: "packing !== undefined && packing.codec !== compression",
+      file: "packages/records/src/recompression.ts",
+      fragment: "target !== undefined && target.codec !== compression",
       replacement: "false",
     },
   ],

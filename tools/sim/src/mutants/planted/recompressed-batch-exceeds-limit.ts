@@ -6,7 +6,7 @@ export default {
   breaks: ["I24"],
   edits: [
     {
-      file: "packages/records/src/packing.ts",
+      file: "packages/records/src/recompression.ts",
       fragment: "sizeBytes <= batchBytesMax",
       replacement: "sizeBytes !== batchBytesMax",
     },

@@ -2,7 +2,12 @@ import { errorName, type Millis, type NodeId, type Offset, type TopicId } from "
 import { type Acks, metadataSyncMsMax } from "@sordini/broker";
 import { nodeCompression } from "@sordini/compression";
 import { partitionOf } from "@sordini/metadata";
-import { iterateBatches, iterateRecords, recordBytesOf, unpackedBytesMax } from "@sordini/records";
+import {
+  iterateBatches,
+  iterateRecords,
+  recordBytesOf,
+  decompressedBytesMax,
+} from "@sordini/records";
 import { apis } from "@sordini/wire";
 import type { RecordName } from "../../checkers/history.ts";
 import {
@@ -41,7 +46,7 @@ type Read = ReadOutcome & { readonly records: Uint8Array | null };
 
 /** Half of the broker's shortest bound, which leaves a margin for a clock that runs fast. */
 const promptMs = metadataSyncMsMax / 2;
-const decompression = { compression: nodeCompression, bytesMax: unpackedBytesMax };
+const decompression = { compression: nodeCompression, bytesMax: decompressedBytesMax };
 
 /**
  * A random mix of Produce, ListOffsets and Fetch requests for one partition, queued on a socket

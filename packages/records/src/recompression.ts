@@ -11,38 +11,39 @@ import {
   type LocatedBatch,
 } from "./header.ts";
 
-// `compression.type`: a topic may ask that its records be packed in one way, whatever way they came
-// in. Only the block changes then; offsets, times and the producer's sequence stay as they were.
+// A topic's `compression.type` may require one codec regardless of what the producer used.
+// Recompression leaves offsets, timestamps and the producer's sequence numbers unchanged.
 
-export interface Packing {
+export interface TargetCompression {
   readonly codec: CompressionCodec;
   readonly level?: number;
-  /** Of the batch with its header. */
+  /** The maximum size of the recompressed batch, including its header. */
   readonly batchBytesMax: number;
 }
 
-export function needsPacking(
+export function needsRecompression(
   { compression }: Pick<BatchHeader, "compression">,
-  packing: Packing | undefined,
-): packing is Packing {
-  return packing !== undefined && packing.codec !== compression;
+  target: TargetCompression | undefined,
+): target is TargetCompression {
+  return target !== undefined && target.codec !== compression;
 }
 
-/** The block of a batch. MESSAGE_TOO_LARGE: the batch is larger so than it may be. */
-export function packRecords(
+/** Compresses the records. Fails with MESSAGE_TOO_LARGE if the batch would exceed its limit. */
+export function recompressRecords(
   recordBytes: Uint8Array,
-  { codec, level, batchBytesMax }: Packing,
+  { codec, level, batchBytesMax }: TargetCompression,
   compression: Compression,
 ): Uint8Array | Failure {
   const block = compression.compress(codec, recordBytes, level);
   const sizeBytes = batchOverheadBytes + block.length;
   if (sizeBytes <= batchBytesMax) return block;
-  const how = codec === "none" ? "uncompressed" : `packed with ${codec}`;
-  const what = `batch of ${sizeBytes} bytes when ${how}, max.message.bytes is ${batchBytesMax}`;
-  return failure("MESSAGE_TOO_LARGE", what);
+  const type = codec === "none" ? "uncompressed" : codec;
+  const size = `${sizeBytes} bytes with compression.type=${type}`;
+  const message = `The batch has ${size}, but max.message.bytes is ${batchBytesMax}`;
+  return failure("MESSAGE_TOO_LARGE", message);
 }
 
-/** The batch with its records in another block, in memory of its own. */
+/** Returns a copy of the batch whose records are replaced by `block`, compressed with `codec`. */
 export function withBlock(
   bytes: Uint8Array,
   { position }: LocatedBatch,

@@ -1,16 +1,16 @@
 import type { Millis } from "@sordini/base";
 
-/** Where a pass over records stands. */
-export interface RecordsPlace {
-  /** Records before it. */
+/** The progress of a scan over the records of a batch. */
+export interface RecordCursor {
+  /** The index of the next record. */
   index: number;
-  /** Index of its next byte. */
+  /** The byte position of the next record. */
   position: number;
-  /** The largest timestamp before it. */
+  /** The largest timestamp seen so far. */
   maxTimestamp: Millis;
 }
 
-export interface PlainRules {
+export interface SimpleRecordRules {
   readonly end: number;
   readonly baseTimestamp: Millis;
   readonly requiresKey: boolean;
@@ -19,21 +19,26 @@ export interface PlainRules {
 }
 
 /**
- * Moves `place` over sound records of the usual form: short numbers, up to three bytes, no headers,
- * nothing to note. Stops before the first record that is different in anything, sound or not, and
- * leaves the verdict to its caller. Every record that is produced passes here, on the event loop of
- * a broker, so this is written for speed: some 8 ns a record, of which most is the wait for the
- * first byte of the next one. An offset delta is not decoded but compared with the bytes that it
- * has to have, and timestamps stay differences, which are small integers.
+ * Advances `cursor` over valid records of the common form, which have no headers and no varint
+ * longer than three bytes. It stops before any other record, valid or not, and leaves that one to
+ * the caller's slow path.
+ *
+ * Every produced record passes through here on the broker's event loop, so the code is tuned for
+ * speed (about 8 ns per record, mostly memory latency). Offset deltas are compared with their
+ * expected encoding instead of being decoded, and timestamps stay deltas, which are small integers.
  */
-export function skipPlainRecords(bytes: Uint8Array, place: RecordsPlace, rules: PlainRules): void {
+export function skipSimpleRecords(
+  bytes: Uint8Array,
+  cursor: RecordCursor,
+  rules: SimpleRecordRules,
+): void {
   const size = bytes.length;
-  const lastStart = size - looseBytes;
-  const stop = Math.min(rules.end, plainIndexMax);
+  const lastStart = size - endMarginBytes;
+  const stop = Math.min(rules.end, indexEnd);
   const deltaMin = asDelta(rules.timestampMin - rules.baseTimestamp);
   const deltaMax = asDelta(rules.timestampMax - rules.baseTimestamp);
   const nullKey = rules.requiresKey ? -1 : 1;
-  let { index, position } = place;
+  let { index, position } = cursor;
   let largest = -deltaEnd;
   for (; index < stop && position <= lastStart; index++) {
     let at = position;
@@ -42,7 +47,7 @@ export function skipPlainRecords(bytes: Uint8Array, place: RecordsPlace, rules: 
     if (length >= twoByteEnd || (length & 1) === 1) break;
     const last = at + (length >> 1);
     if (last >= size) break;
-    at += 2; // past the attributes, of which no bit has a meaning yet
+    at += 2; // Skips the attributes, which are unused.
     let delta = bytes[at] as number;
     if (delta >= 0x80) delta += ((bytes[++at] as number) << 7) - 0x80;
     if (delta >= twoByteEnd) delta += ((bytes[++at] as number) << 14) - twoByteEnd;
@@ -74,26 +79,26 @@ export function skipPlainRecords(bytes: Uint8Array, place: RecordsPlace, rules: 
     if (value >= 0x80) value += ((bytes[at++] as number) << 7) - 0x80;
     if ((value & 1) === 0 && value < twoByteEnd) at += value >> 1;
     else if (value !== 1) break;
-    if (at !== last || bytes[at] !== 0) break; // a header count of 0 ends it
+    if (at !== last || bytes[at] !== 0) break; // The record must end with a header count of 0.
     if (delta > largest) largest = delta;
     position = last + 1;
   }
-  if (index === place.index) return;
-  place.maxTimestamp = Math.max(place.maxTimestamp, rules.baseTimestamp + largest);
-  place.index = index;
-  place.position = position;
+  if (index === cursor.index) return;
+  cursor.maxTimestamp = Math.max(cursor.maxTimestamp, rules.baseTimestamp + largest);
+  cursor.index = index;
+  cursor.position = position;
 }
 
-/** The last bytes are left to the caller, so that no number here is read beyond the end. */
-const looseBytes = 24;
-/** Where a number of two bytes ends: with a third one it seems to be this or more. */
+/** The caller handles the last bytes, so that this loop never reads beyond the end. */
+const endMarginBytes = 24;
+/** A value of this size or more indicates that the varint has a third byte. */
 const twoByteEnd = 1 << 14;
-/** What three bytes of a timestamp cannot hold any more: some 17 minutes. */
+/** The smallest timestamp delta (about 17 minutes) that does not fit into three bytes. */
 const deltaEnd = 1 << 20;
-/** The first index that takes more than three bytes. */
-const plainIndexMax = 1 << 20;
+/** The smallest offset delta that does not fit into three bytes. */
+const indexEnd = 1 << 20;
 
-/** A bound of timestamps as one of their differences: beyond those of three bytes all are alike. */
+/** Clamps a bound on timestamp deltas to the range of three-byte varints. */
 function asDelta(difference: number): number {
   return Math.min(Math.max(difference, -deltaEnd - 1), deltaEnd) | 0;
 }
