@@ -133,7 +133,7 @@ test("what members use is neither reset nor deleted", async () => {
 
 test("a group of the consumer protocol is shown the same way", async ({ onTestFinished }) => {
   const consumer = new NextConsumer({
-    ...{ clientId: "next", groupId: "modern", groupProtocol: "consumer" },
+     clientId: "next", groupId: "modern", groupProtocol: "consumer",
     bootstrapBrokers: cluster.bootstrap.split(","),
   });
   onTestFinished(() => consumer.close(true));

@@ -4,44 +4,46 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type FolderLock, lockFolder } from "@sordini/server/folder-lock";
 import type { Door, DoorPlace } from "./door.ts";
-import { Leftovers } from "./leftovers.ts";
+import { ExitCleanup } from "./cleanup.ts";
 import { NodeProcess } from "./node-process.ts";
 import { freePorts } from "./ports.ts";
 
+/** Options for `startCluster` and `createCluster`. */
 export interface ClusterOptions {
-  /** Nodes, each broker and controller at once. Default 3. */
+  /** The number of nodes. Each node is both a broker and a controller. Default: 3. */
   readonly brokers?: number;
   /**
-   * Kept when the cluster closes, and continued when it holds an earlier cluster's data. Default: a
-   * temporary folder.
+   * The directory for configuration, data and logs. It is kept when the cluster closes, and a later
+   * cluster resumes from it. Default: a temporary directory.
    */
   readonly dataDirectory?: string;
   /**
-   * Listen for clients on this port and the following ones. Default: ports chosen by the kernel.
+   * The client port of node 1. The other nodes use the following ports. Default: free ports chosen
+   * by the operating system.
    */
   readonly port?: number;
-  /** Server settings for every node, over the defaults for tests. */
+  /** Server settings (`server.properties` keys) for every node. They override the defaults. */
   readonly settings?: Readonly<Record<string, string>>;
-  /** Settings of single nodes, over `settings`. */
+  /** Returns settings for one node. They override `settings`. */
   readonly nodeSettings?: (nodeId: number) => Readonly<Record<string, string>>;
   /**
-   * Called with each line that a node logs: JSON, or words for people. Without it, a setting that
-   * no node knows becomes a warning of this process.
+   * Called with each line that a node logs, which is JSON or plain text. If this option is not set,
+   * an unknown setting is reported as a warning of the current process.
    */
   readonly onLogLine?: (nodeId: number, line: string) => void;
-  /** Words before the command that starts a node, as in `["nice"]`; it has to become the node. */
+  /** A command prefix for starting a node, such as `["nice"]`. The command must `exec` the node. */
   readonly launcher?: readonly string[];
-  /** Puts something between a listener and everybody else; called once for each listener. */
-  readonly door?: (place: DoorPlace) => Door;
+  /** Creates a proxy in front of a listener, to inject faults. Called once for each listener. */
+  readonly door?: (layout: DoorPlace) => Door;
 }
 
 /**
- * Starts a cluster of real processes on 127.0.0.1 and resolves once every node serves.
- * ```ts
- * await using cluster = await startCluster({ brokers: 3 });
- * ```
- * A cluster that is not closed keeps no program alive, and goes with it however it ends.
- * Throws when a node ends before it serves, with its last log lines.
+ * Starts a cluster of real processes on 127.0.0.1 and resolves once every node is serving. Rejects
+ * with the node's last log lines if a node exits during startup.
+ *
+ * The cluster does not keep the current process alive, and is cleaned up when that process exits.
+ *
+ * @example await using cluster = await startCluster({ brokers: 3 });
  */
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
   const cluster = await createCluster(options);
@@ -55,95 +57,95 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
   return cluster;
 }
 
-/** Another process runs a cluster in this folder; the message says which. */
+/** Thrown when another process is running a cluster in `dataDirectory`. */
 export class FolderInUseError extends Error {
   override readonly name = "FolderInUseError";
 }
 
 /**
- * A cluster whose nodes are configured but not started. Throws FolderInUseError, and has changed
- * nothing, when another process has its folder.
+ * Configures a cluster without starting its nodes. Rejects with `DirectoryInUseError`, without
+ * changing anything, if another process is using the directory.
  */
 export async function createCluster(options: ClusterOptions = {}): Promise<Cluster> {
-  refuseNonsense(options);
+  validateOptions(options);
   const folder = options.dataDirectory ?? mkdtempSync(join(tmpdir(), "sordini-cluster-"));
   mkdirSync(folder, { recursive: true });
   const lock = lockOrThrow(folder);
-  const leftovers = new Leftovers(options.dataDirectory === undefined ? folder : null);
+  const cleanup = new ExitCleanup(options.dataDirectory === undefined ? folder : null);
   const release = (): void => {
     lock.release();
-    leftovers.remove();
+    cleanup.remove();
   };
   try {
-    return new Cluster({ folder, release, ...(await configure(folder, options, leftovers)) });
+    return new Cluster({ folder, release, ...(await configure(folder, options, cleanup)) });
   } catch (error) {
     release();
     throw error;
   }
 }
 
-async function configure(folder: string, options: ClusterOptions, leftovers: Leftovers) {
+async function configure(folder: string, options: ClusterOptions, cleanup: ExitCleanup) {
   const { brokers: count = 3, onLogLine = warnOfUnknownKey } = options;
-  const places = await choosePlaces(count, options);
+  const layouts = await choosePorts(count, options);
   const clusterId = chooseClusterId(folder);
-  const voters = places.map(({ nodeId, outside }) => `${nodeId}@127.0.0.1:${outside.CONTROLLER}`);
-  const nodes = places.map((place) => {
-    const nodeFolder = join(folder, `node-${place.nodeId}`);
-    mkdirSync(nodeFolder, { recursive: true });
-    const configFile = join(nodeFolder, "server.properties");
+  const voters = layouts.map(({ nodeId, advertised }) => `${nodeId}@127.0.0.1:${advertised.CONTROLLER}`);
+  const nodes = layouts.map((layout) => {
+    const nodeDirectory = join(folder, `node-${layout.nodeId}`);
+    mkdirSync(nodeDirectory, { recursive: true });
+    const configFile = join(nodeDirectory, "server.properties");
     const settings: Record<string, string> = {
       "process.roles": "broker,controller",
-      "node.id": String(place.nodeId),
+      "node.id": String(layout.nodeId),
       "controller.quorum.voters": voters.join(","),
-      listeners: listenersText(place.inside),
-      "advertised.listeners": listenersText(place.outside),
-      // What goes through a door for others, the brokers among them, is one listener.
+      listeners: listenersText(layout.listening),
+      "advertised.listeners": listenersText(layout.advertised),
+      // Brokers must also replicate through the proxied listener.
       ...(options.door === undefined ? {} : { "inter.broker.listener.name": "PLAINTEXT" }),
-      "log.dirs": join(nodeFolder, "data"),
+      "log.dirs": join(nodeDirectory, "data"),
       ...(clusterId === null ? {} : { "sordini.cluster.id": clusterId }),
       "default.replication.factor": String(Math.min(3, count)),
       "offsets.topic.replication.factor": String(Math.min(3, count)),
-      // Nobody who tries something out wants to wait for more members.
+      // Tests should not wait for more members before the first rebalance.
       "group.initial.rebalance.delay.ms": "0",
       ...options.settings,
-      ...options.nodeSettings?.(place.nodeId),
+      ...options.nodeSettings?.(layout.nodeId),
     };
     const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}`);
     writeFileSync(configFile, `${lines.join("\n")}\n`);
     return new NodeProcess({
-      ...{ nodeId: place.nodeId, configFile, doors: doorsOf(place, options) },
+       nodeId: layout.nodeId, configFile, proxies: createProxies(layout, options),
       launcher: options.launcher ?? [],
-      onSpawn: (child) => leftovers.add(child),
-      logFile: join(nodeFolder, "server.log"),
+      onSpawn: (child) => cleanup.add(child),
+      logFile: join(nodeDirectory, "server.log"),
       dataDirectory: settings["log.dirs"] as string,
-      onLogLine: (line) => onLogLine(place.nodeId, line),
+      onLogLine: (line) => onLogLine(layout.nodeId, line),
     });
   });
-  const bootstrap = places.map(({ outside }) => `127.0.0.1:${outside.PLAINTEXT}`).join(",");
+  const bootstrap = layouts.map(({ advertised }) => `127.0.0.1:${advertised.PLAINTEXT}`).join(",");
   return { bootstrap, nodes };
 }
 
-/** Nobody reads the log of a test's cluster, which would quietly run without a mistyped setting. */
+/** Reports a mistyped setting, which would otherwise go unnoticed in the log of a test cluster. */
 function warnOfUnknownKey(nodeId: number, line: string): void {
   const [notice] = /unknown key [^"]+/.exec(line) ?? [];
   if (notice !== undefined) process.emitWarning(`node ${nodeId}: ${notice}`, "SordiniWarning");
 }
 
 const knownOptions: Readonly<Record<keyof ClusterOptions, true>> = {
-  ...{ brokers: true, dataDirectory: true, port: true, settings: true, nodeSettings: true },
-  ...{ onLogLine: true, launcher: true, door: true },
+   brokers: true, dataDirectory: true, port: true, settings: true, nodeSettings: true,
+   onLogLine: true, launcher: true, door: true,
 };
 
-/** Tests are often plain JavaScript, where `{ broker: 1 }` would quietly start three. */
-function refuseNonsense(options: ClusterOptions): void {
+/** Validates at run time, because in plain JavaScript `{ broker: 1 }` would start three nodes. */
+function validateOptions(options: ClusterOptions): void {
   const unknown = Object.keys(options).find((name) => !(name in knownOptions));
   if (unknown !== undefined) {
     const known = Object.keys(knownOptions).join(", ");
-    throw new TypeError(`${unknown} is no option of a cluster; there are ${known}`);
+    throw new TypeError(`Unknown cluster option "${unknown}". Valid options: ${known}`);
   }
   const { brokers = 3 } = options;
   if (!Number.isSafeInteger(brokers) || brokers < 1) {
-    throw new RangeError(`brokers is ${String(brokers)}; it may be a whole number from 1 on`);
+    throw new RangeError(`brokers must be an integer of at least 1, got ${String(brokers)}`);
   }
 }
 
@@ -154,17 +156,17 @@ function lockOrThrow(folder: string): FolderLock {
 }
 
 /**
- * Each new cluster has an id of its own, so that a node never takes another one's folder for its
- * own. One that is there already keeps what its nodes were told, or took for themselves: null.
+ * Returns a random id for a new cluster, so that its nodes reject the data of any other cluster. An
+ * existing cluster keeps its configured id; null means that its nodes generated their own.
  */
 function chooseClusterId(folder: string): string | null {
   const earlier = join(folder, "node-1", "server.properties");
   if (!existsSync(earlier)) return randomClusterId();
-  const told = /^sordini\.cluster\.id=(.*)$/m.exec(readFileSync(earlier, "utf8"));
-  return told?.[1] ?? null;
+  const configured = /^sordini\.cluster\.id=(.*)$/m.exec(readFileSync(earlier, "utf8"));
+  return configured?.[1] ?? null;
 }
 
-/** 128 random bits as Kafka prints them; never "-" first, which would look like an option. */
+/** Returns 128 random bits in Kafka's format. A leading "-" would look like a command option. */
 function randomClusterId(): string {
   const id = randomBytes(16).toString("base64url");
   return id.startsWith("-") ? randomClusterId() : id;
@@ -174,35 +176,35 @@ const listenerNames = ["PLAINTEXT", "CONTROLLER"] as const;
 /** A port for each listener. */
 type Ports = Readonly<Record<(typeof listenerNames)[number], number>>;
 
-interface NodePlace {
+interface NodeLayout {
   readonly nodeId: number;
-  /** Where the process listens. */
-  readonly inside: Ports;
-  /** Where others find it: the same, unless there is a door. */
-  readonly outside: Ports;
+  /** The ports that the process listens on. */
+  readonly listening: Ports;
+  /** The ports that clients and other nodes connect to. They differ only if there is a proxy. */
+  readonly advertised: Ports;
 }
 
-async function choosePlaces(count: number, options: ClusterOptions): Promise<NodePlace[]> {
+async function choosePorts(count: number, options: ClusterOptions): Promise<NodeLayout[]> {
   const ports = await freePorts(count * 4);
   return Array.from({ length: count }, (_, index) => {
-    const [client, controller, clientDoor, controllerDoor] = ports.slice(index * 4) as [
+    const [client, controller, clientProxy, controllerProxy] = ports.slice(index * 4) as [
       number,
       number,
       number,
       number,
     ];
-    const inside = {
+    const listening = {
       PLAINTEXT: options.port === undefined ? client : options.port + index,
       CONTROLLER: controller,
     };
-    const doors = { PLAINTEXT: clientDoor, CONTROLLER: controllerDoor };
-    return { nodeId: index + 1, inside, outside: options.door === undefined ? inside : doors };
+    const proxies = { PLAINTEXT: clientProxy, CONTROLLER: controllerProxy };
+    return { nodeId: index + 1, listening, advertised: options.door === undefined ? listening : proxies };
   });
 }
 
-function doorsOf({ nodeId, inside, outside }: NodePlace, { door }: ClusterOptions): Door[] {
+function createProxies({ nodeId, listening, advertised }: NodeLayout, { door }: ClusterOptions): Door[] {
   if (door === undefined) return [];
-  return listenerNames.map((name) => door({ nodeId, port: outside[name], behind: inside[name] }));
+  return listenerNames.map((name) => door({ nodeId, port: advertised[name], behind: listening[name] }));
 }
 
 function listenersText(ports: Ports): string {
@@ -213,19 +215,21 @@ interface ClusterParts {
   readonly folder: string;
   readonly bootstrap: string;
   readonly nodes: readonly NodeProcess[];
-  /** Unlocks the folder, and removes a temporary one. */
+  /** Unlocks the directory, and deletes it if it is temporary. */
   readonly release: () => void;
 }
 
-/** Real server processes; `nodes` can be killed and started one by one. */
+/** A local cluster of server processes, which can be killed and restarted individually. */
 export class Cluster implements AsyncDisposable {
-  /** Where the nodes keep configuration, data and logs. */
+  /** The directory that holds the configuration, data and logs of all nodes. */
   readonly folder: string;
-  /** For `new Client({ bootstrap })`. */
+  /** The brokers' addresses, separated by commas, for `new Client({ bootstrap })`. */
   readonly bootstrap: string;
+  /** The nodes, in order of node id. */
   readonly nodes: readonly NodeProcess[];
   readonly #release: () => void;
 
+  /** @internal */
   constructor({ folder, bootstrap, nodes, release }: ClusterParts) {
     this.folder = folder;
     this.bootstrap = bootstrap;
@@ -233,18 +237,19 @@ export class Cluster implements AsyncDisposable {
     this.#release = release;
   }
 
+  /** Returns the node with this id. Ids start at 1. Throws if there is no such node. */
   node(nodeId: number): NodeProcess {
     const found = this.nodes.find((node) => node.nodeId === nodeId);
-    if (found === undefined) throw new Error(`there is no node ${nodeId} in this cluster`);
+    if (found === undefined) throw new Error(`Node ${nodeId} not found in this cluster`);
     return found;
   }
 
-  /** Stops every node cleanly, all at the same time: the data is kept for a later start. */
+  /** Shuts down all nodes gracefully and in parallel. Their data is kept for a later start. */
   async stop(): Promise<void> {
     await Promise.all(this.nodes.map((node) => node.stop()));
   }
 
-  /** Ends every process at once; removes the folder unless it was given. */
+  /** Kills all nodes, and deletes the directory unless it was given as `dataDirectory`. */
   async close(): Promise<void> {
     await Promise.all(this.nodes.map((node) => node.kill()));
     this.#release();

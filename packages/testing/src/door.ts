@@ -1,16 +1,16 @@
-/** Stands between a listener and everybody else, as a proxy does. */
+/** A proxy between a node's listener and everything that connects to it. */
 export interface Door {
-  /** The process behind it is about to start. */
+  /** Starts accepting connections. Called just before the node starts. */
   open(): Promise<void>;
-  /** The process behind it has ended: who knocks now is refused, as by a kernel. */
+  /** Starts refusing connections, as a closed port would. Called when the node has exited. */
   close(): void;
 }
 
-/** Which listener a door is for, and where; both ports are on 127.0.0.1. */
+/** The listener that a proxy is created for. Both ports are on 127.0.0.1. */
 export interface DoorPlace {
   readonly nodeId: number;
-  /** Where the door is to listen: the only port that others are told. */
+  /** The port that the proxy must listen on. The node advertises only this port. */
   readonly port: number;
-  /** Where the process listens. */
+  /** The port that the node listens on. */
   readonly behind: number;
 }

@@ -1,12 +1,12 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { rmSync } from "node:fs";
 
-// Tests end without closing their cluster: by an exception, by process.exit, by Ctrl-C, or because
-// the runner kills a worker after a time-out. Where this process still runs code, its "exit" event
-// cleans up. For the other ends a shell waits, in a process group of its own, for our pipe to
-// close. Signal handlers were rejected: they change how the user's program ends, and miss SIGKILL.
+// A test can end without closing its cluster: on an exception, process.exit, Ctrl-C, or when the
+// runner kills a worker after a timeout. If this process can still run code, its "exit" handler
+// cleans up. Otherwise a watchdog shell in its own process group cleans up when its stdin closes.
+// We do not use signal handlers, because they change how the user's program exits and miss SIGKILL.
 
-/** Each line that it reads lists the nodes that run now. $1 is the folder, or empty. */
+/** Each input line lists the pids of the running nodes. $1 is the directory to delete, or empty. */
 const watchdogScript = `
 trap '' INT TERM HUP
 pids=
@@ -15,55 +15,55 @@ while read -r line; do pids=$line; done
 [ -z "$1" ] || rm -rf -- "$1" || { sleep 1; rm -rf -- "$1"; }
 `;
 
-/** The processes and the temporary folder of one cluster, which must not outlive this process. */
-export class Leftovers {
-  static readonly #all = new Set<Leftovers>();
+/** Ensures that a cluster's processes and temporary directory do not outlive this process. */
+export class ExitCleanup {
+  static readonly #all = new Set<ExitCleanup>();
   static readonly #removeAll = (): void => {
-    for (const leftovers of Leftovers.#all) leftovers.remove();
+    for (const cleanup of ExitCleanup.#all) cleanup.remove();
   };
 
-  readonly #folder: string | null;
+  readonly #directory: string | null;
   readonly #children = new Set<ChildProcess>();
   readonly #watchdog: ChildProcess;
 
-  /** `temporaryFolder` is null where the user gave the folder: that one is never removed. */
-  constructor(temporaryFolder: string | null) {
-    this.#folder = temporaryFolder;
-    const args = ["-c", watchdogScript, "sordini-watchdog", temporaryFolder ?? ""];
+  /** `temporaryDirectory` is null if the user supplied the directory, which is never deleted. */
+  constructor(temporaryDirectory: string | null) {
+    this.#directory = temporaryDirectory;
+    const args = ["-c", watchdogScript, "sordini-watchdog", temporaryDirectory ?? ""];
     this.#watchdog = spawn("/bin/sh", args, {
       detached: true,
       stdio: ["pipe", "ignore", "ignore"],
     });
-    // Without a shell (Windows) the "exit" event remains, and nodes end when their stdin closes.
+    // Windows has no shell. There the "exit" handler still runs, and nodes exit when stdin closes.
     this.#watchdog.on("error", () => undefined).unref();
     this.#watchdog.stdin?.on("error", () => undefined);
-    if (Leftovers.#all.size === 0) process.on("exit", Leftovers.#removeAll);
-    Leftovers.#all.add(this);
+    if (ExitCleanup.#all.size === 0) process.on("exit", ExitCleanup.#removeAll);
+    ExitCleanup.#all.add(this);
   }
 
-  /** Until it exits: its process id may be another's after that. */
+  /** Tracks `child` until it exits, after which its pid may be reused. */
   add(child: ChildProcess): void {
-    if (child.pid === undefined) return; // it could not be started
+    if (child.pid === undefined) return; // The spawn failed.
     this.#children.add(child);
-    this.#tellWatchdog();
+    this.#updateWatchdog();
     child.once("exit", () => {
       this.#children.delete(child);
-      this.#tellWatchdog();
+      this.#updateWatchdog();
     });
   }
 
-  /** Kills what still runs, and removes the folder. Does nothing the second time. */
+  /** Kills the remaining processes and deletes the directory. Idempotent. */
   remove(): void {
-    if (!Leftovers.#all.delete(this)) return;
-    if (Leftovers.#all.size === 0) process.off("exit", Leftovers.#removeAll);
+    if (!ExitCleanup.#all.delete(this)) return;
+    if (ExitCleanup.#all.size === 0) process.off("exit", ExitCleanup.#removeAll);
     for (const child of this.#children) child.kill("SIGKILL");
-    // Retried, since a node that is being killed may still create a file.
+    // Retries are needed because a node that is being killed may still create a file.
     const options = { recursive: true, force: true, maxRetries: 3 };
-    if (this.#folder !== null) rmSync(this.#folder, options);
+    if (this.#directory !== null) rmSync(this.#directory, options);
     if (this.#watchdog.pid !== undefined) this.#watchdog.kill("SIGKILL");
   }
 
-  #tellWatchdog(): void {
+  #updateWatchdog(): void {
     const pids = Array.from(this.#children, ({ pid }) => pid);
     this.#watchdog.stdin?.write(`${pids.join(" ")}\n`);
   }

@@ -11,75 +11,80 @@ const serverMain = createRequire(import.meta.url).resolve("@sordini/server/main"
 export interface NodeProcessOptions {
   readonly nodeId: number;
   readonly configFile: string;
-  /** Where the process's stderr goes, appended. */
+  /** The file that the process's stderr is appended to. */
   readonly logFile: string;
-  /** `log.dirs` of the configuration. */
+  /** The value of `log.dirs`. */
   readonly dataDirectory: string;
-  /** Open while the process runs. */
-  readonly doors: readonly Door[];
-  /** Words before the command that starts it. */
+  /** Proxies that are open while the process runs. */
+  readonly proxies: readonly Door[];
+  /** A prefix for the command that starts the process. */
   readonly launcher: readonly string[];
   /** Called with each process that is started. */
   readonly onSpawn: (child: ChildProcess) => void;
-  /** Called with each line that the process logs, as it stands in the file. */
+  /** Called with each line that is written to `logFile`. */
   readonly onLogLine: (line: string) => void;
 }
 
-/** How a process ended: by itself with `code`, or by `signal`. */
+/** How a process exited: either with an exit `code` or because of a `signal`. */
 export interface Ending {
   readonly pid: number | undefined;
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
 }
 
-/** One `sordini server` process that can be killed and started again over the same data. */
+/** One `sordini server` process, which can be killed and restarted with the same data. */
 export class NodeProcess {
+  /** The node's `node.id`. */
   readonly nodeId: number;
+  /** The file that the node's log messages are appended to. */
   readonly logFile: string;
+  /** The node's `log.dirs`. */
   readonly dataDirectory: string;
   readonly #configFile: string;
-  readonly #doors: readonly Door[];
+  readonly #proxies: readonly Door[];
   readonly #launcher: readonly string[];
   readonly #onLogLine: (line: string) => void;
   readonly #onSpawn: (child: ChildProcess) => void;
-  #holdsProgram = true;
+  #keepsParentAlive = true;
   #child: ChildProcess | null = null;
   #exited: Promise<number | null> = Promise.resolve(null);
   #ending: Ending | null = null;
 
+  /** @internal */
   constructor(options: NodeProcessOptions) {
-    const { nodeId, configFile, logFile, dataDirectory, doors, onLogLine } = options;
+    const { nodeId, configFile, logFile, dataDirectory, proxies, onLogLine } = options;
     this.nodeId = nodeId;
     this.#configFile = configFile;
     this.logFile = logFile;
     this.dataDirectory = dataDirectory;
-    this.#doors = doors;
+    this.#proxies = proxies;
     this.#onSpawn = options.onSpawn;
     this.#launcher = options.launcher;
     this.#onLogLine = onLogLine;
   }
 
+  /** Whether the process is running. */
   get isRunning(): boolean {
     return this.#child !== null;
   }
 
-  /** The process id; undefined while it is not running. */
+  /** The process id, or undefined if the node is not running. */
   get pid(): number | undefined {
     return this.#child?.pid;
   }
 
-  /** How the last process ended; null while one runs and before there was one. */
+  /** How the last process exited. Null while the node is running and before its first start. */
   get ending(): Ending | null {
     return this.#ending;
   }
 
   /**
-   * Spawns the process; resolves once it serves, rejects with its last words if it ends before.
-   * `program` is the entry file of another version's server, for tests of an upgrade.
+   * Starts the node and resolves once it is serving. Rejects with its last log lines if it exits
+   * first. Upgrade tests can set `program` to the entry file of another server version.
    */
   async start({ program = serverMain }: { program?: string | undefined } = {}): Promise<void> {
-    if (this.#child !== null) throw new Error(`node ${this.nodeId} is already running`);
-    await Promise.all(this.#doors.map((door) => door.open()));
+    if (this.#child !== null) throw new Error(`Node ${this.nodeId} is already running`);
+    await Promise.all(this.#proxies.map((door) => door.open()));
     const options = ["--config", this.#configFile, "--end-with-stdin"];
     const server = [process.execPath, ...serverNodeFlags, program, ...options];
     const [command = process.execPath, ...args] = [...this.#launcher, ...server];
@@ -89,16 +94,16 @@ export class NodeProcess {
     this.#child = child;
     this.#onSpawn(child);
     this.#ending = null;
-    const lastWords: string[] = [];
+    const lastLines: string[] = [];
     const log = createWriteStream(this.logFile, { flags: "a" });
     createInterface({ input: child.stderr }).on("line", (line) => {
       log.write(`${line}\n`);
       this.#onLogLine(line);
-      lastWords.push(line);
-      if (lastWords.length > 20) lastWords.shift();
+      lastLines.push(line);
+      if (lastLines.length > 20) lastLines.shift();
     });
     child.once("exit", () => {
-      for (const door of this.#doors) door.close();
+      for (const door of this.#proxies) door.close();
     });
     this.#exited = new Promise((resolve) => {
       child.once("close", (code, signal) => {
@@ -112,35 +117,35 @@ export class NodeProcess {
       createInterface({ input: child.stdout }).once("line", () => resolve());
     });
     const ended = this.#exited.then((code) => {
-      const words = lastWords.join("\n");
-      throw new Error(`node ${this.nodeId} ended with code ${code} before it served:\n${words}`);
+      const tail = lastLines.join("\n");
+      throw new Error(`Node ${this.nodeId} exited with code ${code} during startup:\n${tail}`);
     });
     await Promise.race([served, ended]);
-    // it may end later: that is `stop`, `kill` or the caller's concern
+    // An exit after startup is not a startup failure.
     ended.catch(() => undefined);
-    if (!this.#holdsProgram && !child.killed) this.#handles("unref");
+    if (!this.#keepsParentAlive && !child.killed) this.#handles("unref");
   }
 
-  /** From its next start on, the node keeps this program alive only while it starts or stops. */
+  /** From the next start on, the node keeps this process alive only while starting or stopping. */
   unref(): void {
-    this.#holdsProgram = false;
+    this.#keepsParentAlive = false;
   }
 
-  /** SIGTERM, a controlled shutdown; resolves to the exit code. */
+  /** Sends SIGTERM for a controlled shutdown and resolves to the exit code. */
   stop(): Promise<number | null> {
     this.#handles("ref");
     this.#child?.kill("SIGTERM");
     return this.#exited;
   }
 
-  /** SIGKILL; resolves once the process is gone. */
+  /** Sends SIGKILL and resolves once the process has exited. */
   async kill(): Promise<void> {
     this.#handles("ref");
     this.#child?.kill("SIGKILL");
     await this.#exited;
   }
 
-  /** Sends any other signal, for instance SIGSTOP. */
+  /** Sends any signal, such as SIGSTOP to freeze the node or SIGCONT to resume it. */
   signal(signal: NodeJS.Signals): void {
     this.#child?.kill(signal);
   }

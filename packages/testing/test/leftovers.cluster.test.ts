@@ -23,7 +23,7 @@ async function abandon(ending: string, options = "") {
     await new Promise((resolve) => process.stdout.write(cluster.bootstrap, resolve));
     ${ending}`;
   const child = spawn(process.execPath, ["--input-type=module", "--eval", program], {
-    ...{ cwd: temporary, env: { ...process.env, TMPDIR: temporary } },
+     cwd: temporary, env: { ...process.env, TMPDIR: temporary },
     detached: true, // a process group, as a terminal makes one
     stdio: ["ignore", "pipe", "ignore"],
   });
