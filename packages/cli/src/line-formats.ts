@@ -38,8 +38,15 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** All that `consume -o jsonl` prints. Topic and offset say where a record was, and are ignored. */
 const fieldNames = [
-  "key", "keyBase64", "value", "valueBase64", "headers",
-  "timestampMs", "partition", "topic", "offset",
+  "key",
+  "keyBase64",
+  "value",
+  "valueBase64",
+  "headers",
+  "timestampMs",
+  "partition",
+  "topic",
+  "offset",
 ];
 
 function jsonRecord(line: Uint8Array, format: LineFormat): OutgoingRecord {

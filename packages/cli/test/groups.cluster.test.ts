@@ -133,7 +133,9 @@ test("what members use is neither reset nor deleted", async () => {
 
 test("a group of the consumer protocol is shown the same way", async ({ onTestFinished }) => {
   const consumer = new NextConsumer({
-     clientId: "next", groupId: "modern", groupProtocol: "consumer",
+    clientId: "next",
+    groupId: "modern",
+    groupProtocol: "consumer",
     bootstrapBrokers: cluster.bootstrap.split(","),
   });
   onTestFinished(() => consumer.close(true));
@@ -189,7 +191,7 @@ describe("a reset from the offsets 5 and 7", () => {
 
   test("is saved by group lag, and given to another group", async () => {
     await prepare();
-    const file = join(cluster.folder, "offsets.json");
+    const file = join(cluster.directory, "offsets.json");
     writeFileSync(file, (await run("group lag g -o json")).stdout);
     const [heading] = await shown(`group reset copy --from-file ${file}`);
     expect(heading).toBe("reset group copy, which had never committed here");

@@ -65,7 +65,7 @@ test("a directory that is in use, or is none, is refused in a sentence", async (
   const inUse = await run("log", "repair", cluster.node(1).dataDirectory);
   expect([inUse.exitCode, inUse.stdout]).toEqual([1, ""]);
   expect(inUse.stderr).toContain("is in use by");
-  const none = await run("log", "repair", cluster.folder);
+  const none = await run("log", "repair", cluster.directory);
   expect([none.exitCode, none.stdout]).toEqual([1, ""]);
   expect(none.stderr).toContain("is no log directory: name one that log.dirs names");
 });

@@ -263,9 +263,9 @@ describe("after the cluster has stopped", () => {
   beforeAll(() => cluster.stop());
 
   test("log dump shows every batch of a segment, and names the damage", async () => {
-    const [segment = ""] = readdirSync(cluster.folder, { recursive: true, encoding: "utf8" })
+    const [segment = ""] = readdirSync(cluster.directory, { recursive: true, encoding: "utf8" })
       .filter((name) => name.endsWith("00000000000000000000.log"))
-      .map((name) => join(cluster.folder, name))
+      .map((name) => join(cluster.directory, name))
       .toSorted((a, b) => readFileSync(b).length - readFileSync(a).length);
     const whole = await sordini(["log", "dump", segment, "-o", "json"]);
     const batches = JSON.parse(whole.stdout) as { recordCount: number; crcValid: boolean }[];

@@ -6,7 +6,7 @@ import { runAt } from "./support/console.ts";
 
 /** Rewrites one node's settings. */
 function edit(cluster: Cluster, nodeId: number, change: (text: string) => string): void {
-  const path = join(cluster.folder, `node-${nodeId}`, "server.properties");
+  const path = join(cluster.directory, `node-${nodeId}`, "server.properties");
   writeFileSync(path, change(readFileSync(path, "utf8")));
 }
 

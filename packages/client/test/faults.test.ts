@@ -161,8 +161,20 @@ function* trappedRecords(trap: Trap) {
 }
 
 const collaborators = [
-  "after", "soon", "rng", "connect", "unary", "openStream", "message", "broken", "write",
-  "cancel", "partitioner", "serialize", "deserialize", "iterable",
+  "after",
+  "soon",
+  "rng",
+  "connect",
+  "unary",
+  "openStream",
+  "message",
+  "broken",
+  "write",
+  "cancel",
+  "partitioner",
+  "serialize",
+  "deserialize",
+  "iterable",
 ];
 
 describe.each(collaborators)("%s", (name) => {

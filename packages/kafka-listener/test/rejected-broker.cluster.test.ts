@@ -33,5 +33,5 @@ test("clients go on to the next broker where their first is not let into the clu
   expect(await configuring.admin().describeConfigs(resources)).toHaveLength(1);
 
   await first.kill();
-  expect(await neverServes).toContain("before it served");
+  expect(await neverServes).toContain("during startup");
 });

@@ -9,7 +9,7 @@ import { expect, test } from "vitest";
 async function createUnnamed(brokers: number): Promise<Cluster> {
   const cluster = await createCluster({ brokers });
   for (const { nodeId } of cluster.nodes) {
-    const file = join(cluster.folder, `node-${nodeId}`, "server.properties");
+    const file = join(cluster.directory, `node-${nodeId}`, "server.properties");
     writeFileSync(file, readFileSync(file, "utf8").replace(/^sordini\.cluster\.id=.*\n/m, ""));
   }
   return cluster;
@@ -24,7 +24,7 @@ async function clusterIdOf(cluster: Cluster): Promise<string> {
 }
 
 /** What the node's folder says. */
-function kept({ folder }: Cluster, nodeId: number): string | undefined {
+function kept({ directory: folder }: Cluster, nodeId: number): string | undefined {
   const file = join(folder, `node-${nodeId}`, "data", "meta.properties");
   return /^cluster\.id=(.*)$/m.exec(readFileSync(file, "utf8"))?.[1];
 }
@@ -58,11 +58,11 @@ test("who waits for the others says so, and can be stopped", async () => {
   started.catch(() => undefined); // looked at below
   const log = (): string => readFileSync(cluster.node(1).logFile, "utf8");
   await expect.poll(log, { timeout: 20_000 }).toContain("controller 2 did not answer");
-  const other = readFileSync(join(cluster.folder, "node-2", "server.properties"), "utf8");
+  const other = readFileSync(join(cluster.directory, "node-2", "server.properties"), "utf8");
   const port = /CONTROLLER:\/\/127\.0\.0\.1:(\d+)/.exec(other)?.[1];
   expect(log()).toContain(`2 at 127.0.0.1:${port}: `);
   expect(log()).toContain("start those that are missing");
   await expect.poll(log, { timeout: 20_000 }).toMatch(/(waits for the cluster's id[^]*){2}/);
   await cluster.node(1).stop();
-  await expect(started).rejects.toThrow("ended with code 0 before it served");
+  await expect(started).rejects.toThrow("exited with code 0 during startup");
 });

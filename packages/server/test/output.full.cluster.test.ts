@@ -24,7 +24,7 @@ afterEach(async () => {
   await cluster.close();
 });
 
-const config = () => join(cluster.folder, "node-1", "server.properties");
+const config = () => join(cluster.directory, "node-1", "server.properties");
 
 /** Runs a server as a shell does; nobody reads what it says on a standard error of ours. */
 function run(redirections: string, nodeOptions = ""): ChildProcess {

@@ -20,7 +20,7 @@ beforeEach(async () => {
 afterEach(() => cluster.close());
 
 const node = () => cluster.node(1);
-const folder = () => join(cluster.folder, "node-1");
+const folder = () => join(cluster.directory, "node-1");
 const data = () => join(folder(), "data");
 
 interface Surroundings {
@@ -212,14 +212,14 @@ test.skipIf(!isRoot)("a file of the metadata log that belongs to another user", 
   await node().stop();
   const metadata = join(data(), "__cluster_metadata-0");
   for (const name of ["log/CURRENT", "log/LOCK", "raft-state-0"]) {
-    own(65534, cluster.folder);
+    own(65534, cluster.directory);
     own(0, join(metadata, name));
     chmodSync(join(metadata, name), 0o600);
     const before = readdirSync(metadata).join();
     expect(sentenceOf(run({ by: nobody }))).toMatch(/permission denied.*give the user/i);
     expect(readdirSync(metadata).join()).toBe(before);
   }
-  own(0, cluster.folder);
+  own(0, cluster.directory);
   await node().start();
   expect(await readAll()).toEqual(["one"]);
 });
@@ -234,14 +234,14 @@ test.skipIf(!isRoot)(
       execFileSync("chown", ["-R", `${user}:${user}`, path]);
     const metadata = join(data(), "__cluster_metadata-0");
     for (const name of ["checkpoint", "journal-0", "meta.properties"]) {
-      own(65534, cluster.folder);
+      own(65534, cluster.directory);
       own(0, join(data(), name));
       chmodSync(join(data(), name), 0o600);
       const before = treeOf(metadata);
       expect(sentenceOf(run({ by: nobody }))).toMatch(/permission denied.*give the user/i);
       expect(treeOf(metadata)).toBe(before);
     }
-    own(0, cluster.folder);
+    own(0, cluster.directory);
     const before = treeOf(metadata);
     const another = ["node.id=7", "controller.quorum.voters=7@127.0.0.1:1"];
     expect(sentenceOf(run({ overrides: another }))).toContain("belongs to node 1, this is node 7");

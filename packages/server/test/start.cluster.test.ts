@@ -30,7 +30,7 @@ beforeEach(async () => {
 afterEach(() => cluster.close());
 
 const node = () => cluster.node(1);
-const folder = () => join(cluster.folder, "node-1");
+const folder = () => join(cluster.directory, "node-1");
 
 /** Runs a server over the cluster's configuration until it ends by itself. */
 function run(...overrides: string[]) {
@@ -199,7 +199,7 @@ describe("who is asked to stop", () => {
   test("a closed terminal is a reason like any other, and the log says so", async () => {
     await node().start();
     node().signal("SIGHUP");
-    await expect.poll(() => node().ending, { timeout: 20_000 }).toMatchObject({ code: 0 });
+    await expect.poll(() => node().lastExit, { timeout: 20_000 }).toMatchObject({ code: 0 });
     const facts = readFileSync(node().logFile, "utf8")
       .trim()
       .split("\n")

@@ -32,7 +32,7 @@ function ignore(): void {
 }
 
 function setting(nodeId: number, pattern: RegExp): string {
-  const text = readFileSync(join(cluster.folder, `node-${nodeId}`, "server.properties"), "utf8");
+  const text = readFileSync(join(cluster.directory, `node-${nodeId}`, "server.properties"), "utf8");
   return pattern.exec(text)?.[1] ?? "";
 }
 
@@ -45,7 +45,7 @@ const controllerAt = (nodeId: number) => ({
 
 /** Where the brokers listen for each other, as a node says at its start. */
 function ownListenerOf(nodeId: number): { host: string; port: number } {
-  const log = readFileSync(join(cluster.folder, `node-${nodeId}`, "server.log"), "utf8");
+  const log = readFileSync(join(cluster.directory, `node-${nodeId}`, "server.log"), "utf8");
   const port = Number(/"INTER\.BROKER","host":"127\.0\.0\.1","port":(\d+)/.exec(log)?.[1]);
   return { host: "127.0.0.1", port };
 }

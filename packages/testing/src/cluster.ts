@@ -3,8 +3,8 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type FolderLock, lockFolder } from "@sordini/server/folder-lock";
-import type { Door, DoorPlace } from "./door.ts";
-import { ExitCleanup } from "./cleanup.ts";
+import type { ListenerProxy, ProxiedListener } from "./proxy.ts";
+import { ExitCleanup } from "./exit-cleanup.ts";
 import { NodeProcess } from "./node-process.ts";
 import { freePorts } from "./ports.ts";
 
@@ -34,7 +34,7 @@ export interface ClusterOptions {
   /** A command prefix for starting a node, such as `["nice"]`. The command must `exec` the node. */
   readonly launcher?: readonly string[];
   /** Creates a proxy in front of a listener, to inject faults. Called once for each listener. */
-  readonly door?: (layout: DoorPlace) => Door;
+  readonly proxy?: (listener: ProxiedListener) => ListenerProxy;
 }
 
 /**
@@ -58,8 +58,8 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
 }
 
 /** Thrown when another process is running a cluster in `dataDirectory`. */
-export class FolderInUseError extends Error {
-  override readonly name = "FolderInUseError";
+export class DirectoryInUseError extends Error {
+  override readonly name = "DirectoryInUseError";
 }
 
 /**
@@ -68,29 +68,31 @@ export class FolderInUseError extends Error {
  */
 export async function createCluster(options: ClusterOptions = {}): Promise<Cluster> {
   validateOptions(options);
-  const folder = options.dataDirectory ?? mkdtempSync(join(tmpdir(), "sordini-cluster-"));
-  mkdirSync(folder, { recursive: true });
-  const lock = lockOrThrow(folder);
-  const cleanup = new ExitCleanup(options.dataDirectory === undefined ? folder : null);
+  const directory = options.dataDirectory ?? mkdtempSync(join(tmpdir(), "sordini-cluster-"));
+  mkdirSync(directory, { recursive: true });
+  const lock = lockOrThrow(directory);
+  const cleanup = new ExitCleanup(options.dataDirectory === undefined ? directory : null);
   const release = (): void => {
     lock.release();
     cleanup.remove();
   };
   try {
-    return new Cluster({ folder, release, ...(await configure(folder, options, cleanup)) });
+    return new Cluster({ directory, release, ...(await configure(directory, options, cleanup)) });
   } catch (error) {
     release();
     throw error;
   }
 }
 
-async function configure(folder: string, options: ClusterOptions, cleanup: ExitCleanup) {
+async function configure(directory: string, options: ClusterOptions, cleanup: ExitCleanup) {
   const { brokers: count = 3, onLogLine = warnOfUnknownKey } = options;
   const layouts = await choosePorts(count, options);
-  const clusterId = chooseClusterId(folder);
-  const voters = layouts.map(({ nodeId, advertised }) => `${nodeId}@127.0.0.1:${advertised.CONTROLLER}`);
+  const clusterId = chooseClusterId(directory);
+  const voters = layouts.map(
+    ({ nodeId, advertised }) => `${nodeId}@127.0.0.1:${advertised.CONTROLLER}`,
+  );
   const nodes = layouts.map((layout) => {
-    const nodeDirectory = join(folder, `node-${layout.nodeId}`);
+    const nodeDirectory = join(directory, `node-${layout.nodeId}`);
     mkdirSync(nodeDirectory, { recursive: true });
     const configFile = join(nodeDirectory, "server.properties");
     const settings: Record<string, string> = {
@@ -100,7 +102,7 @@ async function configure(folder: string, options: ClusterOptions, cleanup: ExitC
       listeners: listenersText(layout.listening),
       "advertised.listeners": listenersText(layout.advertised),
       // Brokers must also replicate through the proxied listener.
-      ...(options.door === undefined ? {} : { "inter.broker.listener.name": "PLAINTEXT" }),
+      ...(options.proxy === undefined ? {} : { "inter.broker.listener.name": "PLAINTEXT" }),
       "log.dirs": join(nodeDirectory, "data"),
       ...(clusterId === null ? {} : { "sordini.cluster.id": clusterId }),
       "default.replication.factor": String(Math.min(3, count)),
@@ -113,7 +115,9 @@ async function configure(folder: string, options: ClusterOptions, cleanup: ExitC
     const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}`);
     writeFileSync(configFile, `${lines.join("\n")}\n`);
     return new NodeProcess({
-       nodeId: layout.nodeId, configFile, proxies: createProxies(layout, options),
+      nodeId: layout.nodeId,
+      configFile,
+      proxies: createProxies(layout, options),
       launcher: options.launcher ?? [],
       onSpawn: (child) => cleanup.add(child),
       logFile: join(nodeDirectory, "server.log"),
@@ -132,8 +136,14 @@ function warnOfUnknownKey(nodeId: number, line: string): void {
 }
 
 const knownOptions: Readonly<Record<keyof ClusterOptions, true>> = {
-   brokers: true, dataDirectory: true, port: true, settings: true, nodeSettings: true,
-   onLogLine: true, launcher: true, door: true,
+  brokers: true,
+  dataDirectory: true,
+  port: true,
+  settings: true,
+  nodeSettings: true,
+  onLogLine: true,
+  launcher: true,
+  proxy: true,
 };
 
 /** Validates at run time, because in plain JavaScript `{ broker: 1 }` would start three nodes. */
@@ -149,9 +159,9 @@ function validateOptions(options: ClusterOptions): void {
   }
 }
 
-function lockOrThrow(folder: string): FolderLock {
-  const lock = lockFolder(folder);
-  if ("heldBy" in lock) throw new FolderInUseError(`${folder} is in use by ${lock.heldBy}`);
+function lockOrThrow(directory: string): FolderLock {
+  const lock = lockFolder(directory);
+  if ("heldBy" in lock) throw new DirectoryInUseError(`${directory} is in use by ${lock.heldBy}`);
   return lock;
 }
 
@@ -159,8 +169,8 @@ function lockOrThrow(folder: string): FolderLock {
  * Returns a random id for a new cluster, so that its nodes reject the data of any other cluster. An
  * existing cluster keeps its configured id; null means that its nodes generated their own.
  */
-function chooseClusterId(folder: string): string | null {
-  const earlier = join(folder, "node-1", "server.properties");
+function chooseClusterId(directory: string): string | null {
+  const earlier = join(directory, "node-1", "server.properties");
   if (!existsSync(earlier)) return randomClusterId();
   const configured = /^sordini\.cluster\.id=(.*)$/m.exec(readFileSync(earlier, "utf8"));
   return configured?.[1] ?? null;
@@ -198,13 +208,22 @@ async function choosePorts(count: number, options: ClusterOptions): Promise<Node
       CONTROLLER: controller,
     };
     const proxies = { PLAINTEXT: clientProxy, CONTROLLER: controllerProxy };
-    return { nodeId: index + 1, listening, advertised: options.door === undefined ? listening : proxies };
+    return {
+      nodeId: index + 1,
+      listening,
+      advertised: options.proxy === undefined ? listening : proxies,
+    };
   });
 }
 
-function createProxies({ nodeId, listening, advertised }: NodeLayout, { door }: ClusterOptions): Door[] {
-  if (door === undefined) return [];
-  return listenerNames.map((name) => door({ nodeId, port: advertised[name], behind: listening[name] }));
+function createProxies(
+  { nodeId, listening, advertised }: NodeLayout,
+  { proxy }: ClusterOptions,
+): ListenerProxy[] {
+  if (proxy === undefined) return [];
+  return listenerNames.map((name) =>
+    proxy({ nodeId, port: advertised[name], targetPort: listening[name] }),
+  );
 }
 
 function listenersText(ports: Ports): string {
@@ -212,7 +231,7 @@ function listenersText(ports: Ports): string {
 }
 
 interface ClusterParts {
-  readonly folder: string;
+  readonly directory: string;
   readonly bootstrap: string;
   readonly nodes: readonly NodeProcess[];
   /** Unlocks the directory, and deletes it if it is temporary. */
@@ -222,7 +241,7 @@ interface ClusterParts {
 /** A local cluster of server processes, which can be killed and restarted individually. */
 export class Cluster implements AsyncDisposable {
   /** The directory that holds the configuration, data and logs of all nodes. */
-  readonly folder: string;
+  readonly directory: string;
   /** The brokers' addresses, separated by commas, for `new Client({ bootstrap })`. */
   readonly bootstrap: string;
   /** The nodes, in order of node id. */
@@ -230,8 +249,8 @@ export class Cluster implements AsyncDisposable {
   readonly #release: () => void;
 
   /** @internal */
-  constructor({ folder, bootstrap, nodes, release }: ClusterParts) {
-    this.folder = folder;
+  constructor({ directory, bootstrap, nodes, release }: ClusterParts) {
+    this.directory = directory;
     this.bootstrap = bootstrap;
     this.nodes = nodes;
     this.#release = release;

@@ -2,9 +2,9 @@ export {
   Cluster,
   type ClusterOptions,
   createCluster,
-  FolderInUseError,
+  DirectoryInUseError,
   startCluster,
 } from "./cluster.ts";
-export type { Door, DoorPlace } from "./door.ts";
-export type { Ending, NodeProcess } from "./node-process.ts";
+export type { ListenerProxy, ProxiedListener } from "./proxy.ts";
+export type { ProcessExit, NodeProcess } from "./node-process.ts";
 export { freePorts } from "./ports.ts";

@@ -4,7 +4,7 @@ import { createRequire } from "node:module";
 import type { Socket } from "node:net";
 import { createInterface } from "node:readline";
 import { serverNodeFlags } from "@sordini/server/node-flags";
-import type { Door } from "./door.ts";
+import type { ListenerProxy } from "./proxy.ts";
 
 const serverMain = createRequire(import.meta.url).resolve("@sordini/server/main");
 
@@ -16,7 +16,7 @@ export interface NodeProcessOptions {
   /** The value of `log.dirs`. */
   readonly dataDirectory: string;
   /** Proxies that are open while the process runs. */
-  readonly proxies: readonly Door[];
+  readonly proxies: readonly ListenerProxy[];
   /** A prefix for the command that starts the process. */
   readonly launcher: readonly string[];
   /** Called with each process that is started. */
@@ -26,7 +26,7 @@ export interface NodeProcessOptions {
 }
 
 /** How a process exited: either with an exit `code` or because of a `signal`. */
-export interface Ending {
+export interface ProcessExit {
   readonly pid: number | undefined;
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
@@ -41,14 +41,14 @@ export class NodeProcess {
   /** The node's `log.dirs`. */
   readonly dataDirectory: string;
   readonly #configFile: string;
-  readonly #proxies: readonly Door[];
+  readonly #proxies: readonly ListenerProxy[];
   readonly #launcher: readonly string[];
   readonly #onLogLine: (line: string) => void;
   readonly #onSpawn: (child: ChildProcess) => void;
   #keepsParentAlive = true;
   #child: ChildProcess | null = null;
   #exited: Promise<number | null> = Promise.resolve(null);
-  #ending: Ending | null = null;
+  #lastExit: ProcessExit | null = null;
 
   /** @internal */
   constructor(options: NodeProcessOptions) {
@@ -74,8 +74,8 @@ export class NodeProcess {
   }
 
   /** How the last process exited. Null while the node is running and before its first start. */
-  get ending(): Ending | null {
-    return this.#ending;
+  get lastExit(): ProcessExit | null {
+    return this.#lastExit;
   }
 
   /**
@@ -84,7 +84,7 @@ export class NodeProcess {
    */
   async start({ program = serverMain }: { program?: string | undefined } = {}): Promise<void> {
     if (this.#child !== null) throw new Error(`Node ${this.nodeId} is already running`);
-    await Promise.all(this.#proxies.map((door) => door.open()));
+    await Promise.all(this.#proxies.map((proxy) => proxy.open()));
     const options = ["--config", this.#configFile, "--end-with-stdin"];
     const server = [process.execPath, ...serverNodeFlags, program, ...options];
     const [command = process.execPath, ...args] = [...this.#launcher, ...server];
@@ -93,7 +93,7 @@ export class NodeProcess {
     });
     this.#child = child;
     this.#onSpawn(child);
-    this.#ending = null;
+    this.#lastExit = null;
     const lastLines: string[] = [];
     const log = createWriteStream(this.logFile, { flags: "a" });
     createInterface({ input: child.stderr }).on("line", (line) => {
@@ -103,12 +103,12 @@ export class NodeProcess {
       if (lastLines.length > 20) lastLines.shift();
     });
     child.once("exit", () => {
-      for (const door of this.#proxies) door.close();
+      for (const proxy of this.#proxies) proxy.close();
     });
     this.#exited = new Promise((resolve) => {
       child.once("close", (code, signal) => {
         this.#child = null;
-        this.#ending = { pid: child.pid, code, signal };
+        this.#lastExit = { pid: child.pid, code, signal };
         log.end();
         resolve(code);
       });

@@ -2,10 +2,10 @@ import { expect, test } from "vitest";
 import { type ClusterOptions, createCluster } from "../src/cluster.ts";
 
 test.each([
-  [{ brokers: 0 }, "brokers is 0"],
-  [{ brokers: -1 }, "brokers is -1"],
-  [{ brokers: 1.5 }, "brokers is 1.5"],
-  [{ broker: 1 }, "broker is no option"],
-])("%j is refused with a sentence", async (options, words) => {
-  await expect(createCluster(options as ClusterOptions)).rejects.toThrow(words);
+  [{ brokers: 0 }, "at least 1, got 0"],
+  [{ brokers: -1 }, "at least 1, got -1"],
+  [{ brokers: 1.5 }, "at least 1, got 1.5"],
+  [{ broker: 1 }, 'Unknown cluster option "broker"'],
+])("rejects the options %j", async (options, message) => {
+  await expect(createCluster(options as ClusterOptions)).rejects.toThrow(message);
 });

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { startCluster } from "../src/cluster.ts";
 
-test("a mistyped setting is a warning that names the right one", async () => {
+test("warns about a mistyped setting and suggests the correct name", async () => {
   const warn = vi.spyOn(process, "emitWarning").mockReturnValue();
   onTestFinished(() => warn.mockRestore());
   await using _ = await startCluster({ brokers: 1, settings: { "num.partitons": "6" } });

@@ -52,10 +52,10 @@ export async function withStoppedCluster<T>(
 
 /** A node that ended by itself explains what its clients saw, and matters more. */
 function reasonOf({ nodes }: Cluster): Error | undefined {
-  const ended = nodes.find(({ ending }) => ending !== null && ending.signal === null);
+  const ended = nodes.find(({ lastExit: ending }) => ending !== null && ending.signal === null);
   if (ended === undefined) return undefined;
   const words = readFileSync(ended.logFile, "utf8").split("\n").slice(-lastWordsMax).join("\n");
-  return new Error(`node ${ended.nodeId} ended with code ${ended.ending?.code}:\n${words}`);
+  return new Error(`node ${ended.nodeId} ended with code ${ended.lastExit?.code}:\n${words}`);
 }
 
 const lastWordsMax = 20;

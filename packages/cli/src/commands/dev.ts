@@ -90,7 +90,7 @@ async function createCluster(
         : { onLogLine: (nodeId, line) => stderr.write(`${readableLogLine(nodeId, line)}\n`) }),
     });
   } catch (error) {
-    if (!(error instanceof testing.FolderInUseError)) throw error;
+    if (!(error instanceof testing.DirectoryInUseError)) throw error;
     throw new UserError(`${error.message}: stop that one, or choose another --data`);
   }
 }
@@ -113,7 +113,7 @@ function startFailure(message: string): string {
 }
 
 function welcome(
-  { bootstrap, folder, nodes }: Cluster,
+  { bootstrap, directory: folder, nodes }: Cluster,
   { options, startMs }: { readonly options: Options; readonly startMs: number },
 ): string {
   const took = inTime(performance.now() - startMs);
@@ -156,7 +156,7 @@ async function watch(
   try {
     while (!stop.aborted) {
       for (const node of cluster.nodes) {
-        if (node.ending === null || down.has(node)) continue;
+        if (node.lastExit === null || down.has(node)) continue;
         down.add(node);
         const help = isTerminal ? "; Enter starts it again" : "";
         stderr.write(`${obituary(node)}; its last words are in ${node.logFile}${help}\n`);
@@ -173,7 +173,7 @@ async function watch(
 }
 
 /** "broker 2 (process 4711) was ended by SIGKILL" */
-function obituary({ nodeId, ending }: NodeProcess): string {
+function obituary({ nodeId, lastExit: ending }: NodeProcess): string {
   const { code, signal } = ending ?? { code: null, signal: null };
   const how = signal === null ? `ended with code ${code}` : `was ended by ${signal}`;
   return `broker ${nodeId} (process ${ending?.pid}) ${how}`;

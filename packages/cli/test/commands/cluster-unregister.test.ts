@@ -4,7 +4,13 @@ import { runIn } from "../support/console.ts";
 import { FakeClient } from "../support/fake-client.ts";
 
 const broker = (nodeId: number, fenced: boolean) => ({
-   nodeId, host: "localhost", port: 9092, rack: null, fenced, partitions: 1, leaders: 0,
+  nodeId,
+  host: "localhost",
+  port: 9092,
+  rack: null,
+  fenced,
+  partitions: 1,
+  leaders: 0,
 });
 
 /** Broker 2 alone is in sync in orders-0, which has other replicas. */
@@ -19,7 +25,9 @@ async function unregister(others: readonly number[]) {
     ],
     describeTopics: async () => [{ name: "orders", topicId: "id", partitions }],
     describeCluster: async () => ({
-       clusterId: "id", controllerId: 1, metadataVersion: 1,
+      clusterId: "id",
+      controllerId: 1,
+      metadataVersion: 1,
       brokers: [broker(1, false), broker(2, true), broker(3, true)],
     }),
     electLeaders: async ({ partitions: asked = [], unclean } = {}) => {

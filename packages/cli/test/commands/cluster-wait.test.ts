@@ -34,7 +34,12 @@ function wait(states: State[], timeout: string, ...more: string[]) {
     describeCluster: async () => {
       state = states.shift() ?? state;
       const brokers = state.registered.map((nodeId) => ({
-         nodeId, host: "localhost", port: 9092, rack: null, partitions: 1, leaders: 0,
+        nodeId,
+        host: "localhost",
+        port: 9092,
+        rack: null,
+        partitions: 1,
+        leaders: 0,
         fenced: state.fenced.includes(nodeId),
       }));
       return { clusterId: "id", controllerId: state.controllerId, metadataVersion: 1, brokers };

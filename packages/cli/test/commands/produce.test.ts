@@ -75,7 +75,9 @@ describe("sordini produce", () => {
     stdout.failure = Object.assign(new Error("no space"), { code: "ENOSPC" });
     const client = new FakeClient({ producer: new FakeProducer() });
     const { exitCode, stderr } = await runIn({ client, stdout, stdin: ["a\n"] }, [
-      "produce", "flights", "-v",
+      "produce",
+      "flights",
+      "-v",
     ]);
     expect(exitCode).toBe(1);
     expect(stderr).toMatch(/\nsordini: cannot write the output: no space\n$/);

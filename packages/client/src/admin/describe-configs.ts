@@ -57,7 +57,11 @@ async function describeBrokers(
 function toEntry(entry: Described["entries"][number]): DescribedConfig["entries"][number] {
   const { key, value, source, documentation, type, readOnly, synonyms } = entry;
   return {
-     key, source, documentation, type, readOnly,
+    key,
+    source,
+    documentation,
+    type,
+    readOnly,
     value: value ?? null,
     synonyms: synonyms.map((each) => ({ key: each.key, value: each.value, source: each.source })),
   };

@@ -78,7 +78,11 @@ export class FakeConsumeStream {
       assigned.offset = batch.nextOffset;
       this.#cluster.pushedBytes += batch.bytes.length;
       this.#write({
-         topicId, partition, assignmentId, errorCode: 0, errorMessage: "",
+        topicId,
+        partition,
+        assignmentId,
+        errorCode: 0,
+        errorMessage: "",
         highWatermark: log?.logEnd ?? -1,
         logStartOffset: log?.logStart ?? -1,
         currentLeader: null,
@@ -91,7 +95,9 @@ export class FakeConsumeStream {
     const { topicId, partition, assignmentId } = assigned;
     this.#assigned.delete(key);
     this.#write({
-       topicId, partition, assignmentId,
+      topicId,
+      partition,
+      assignmentId,
       errorCode: errorCode(error),
       errorMessage: `fake ${error}`,
       highWatermark: -1,

@@ -364,7 +364,7 @@ test("DescribeQuorum lists each voter's controller endpoint", async () => {
 });
 
 test("DescribeLogDirs has the size of the disk", async () => {
-  const { blocks, bsize } = statfsSync(cluster.folder);
+  const { blocks, bsize } = statfsSync(cluster.directory);
   const [directory] = (await broker.ask(apis.describeLogDirs, 4, { topics: null })).results;
   expect(directory?.totalBytes).toBe(blocks * bsize);
   expect(directory?.usableBytes).toBeGreaterThan(0);

@@ -150,7 +150,7 @@ async function fill(client: Client, attack: Attack, partitions: readonly number[
 }
 
 function controllerPort(cluster: Cluster, nodeId: number): number {
-  const file = join(cluster.folder, `node-${nodeId}`, "server.properties");
+  const file = join(cluster.directory, `node-${nodeId}`, "server.properties");
   const found = /^listeners=.*CONTROLLER:\/\/[^,\n]*:(\d+)/m.exec(readFileSync(file, "utf8"));
   return Number(found?.[1]);
 }

@@ -1,5 +1,5 @@
 import type { Socket } from "node:net";
-import type { Cluster, Door, DoorPlace } from "@sordini/testing";
+import type { Cluster, ListenerProxy, ProxiedListener } from "@sordini/testing";
 import { Link, type LinkTraffic } from "./link.ts";
 import { ProxyDoor, type Route } from "./proxy-door.ts";
 import { socketOwner } from "./socket-owner.ts";
@@ -24,7 +24,7 @@ export class Network {
   #cluster: Cluster | null = null;
 
   /** For `createCluster`. */
-  readonly door = (place: DoorPlace): Door =>
+  readonly door = (place: ProxiedListener): ListenerProxy =>
     new ProxyDoor({ ...place, routeOf: (socket) => this.#routeOf(socket, place.nodeId) });
 
   /** To be called before the nodes start. */

@@ -1,5 +1,5 @@
 import { connect, createServer, type Server, type Socket } from "node:net";
-import type { Door, DoorPlace } from "@sordini/testing";
+import type { ListenerProxy, ProxiedListener } from "@sordini/testing";
 import type { Link } from "./link.ts";
 import { Pipe, resetSocket } from "./pipe.ts";
 
@@ -9,7 +9,7 @@ export interface Route {
   readonly back: Link;
 }
 
-export interface ProxyDoorOptions extends DoorPlace {
+export interface ProxyDoorOptions extends ProxiedListener {
   /** Who opened this connection, and the weather on its way; null when it has ended already. */
   readonly routeOf: (socket: Socket) => Promise<Route | null>;
 }
@@ -17,7 +17,7 @@ export interface ProxyDoorOptions extends DoorPlace {
 const host = "127.0.0.1";
 
 /** A TCP proxy before one listener of one node; one connection through it for each to it. */
-export class ProxyDoor implements Door {
+export class ProxyDoor implements ListenerProxy {
   readonly #options: ProxyDoorOptions;
   #server: Server | null = null;
 
@@ -53,7 +53,7 @@ export class ProxyDoor implements Door {
     }
     if (!(await untilOpen(route, outside))) return;
     const inside = connect({
-      ...{ host, port: this.#options.behind, allowHalfOpen: true, noDelay: true },
+      ...{ host, port: this.#options.targetPort, allowHalfOpen: true, noDelay: true },
     });
     const forget = [route.there, route.back].map((link) =>
       link.onReset(() => {

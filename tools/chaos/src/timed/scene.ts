@@ -41,7 +41,7 @@ export class Scene {
     const disks = needsDisks ? await createDisks(join(folder, "disks")) : new Map();
     const cluster = await createCluster({
       ...{ brokers, dataDirectory: join(folder, "cluster") },
-      ...(hasProcfs() ? { door: network.door } : {}),
+      ...(hasProcfs() ? { proxy: network.door } : {}),
       settings: {
         "sordini.log.durability": durability,
         "replica.lag.time.max.ms": String(replicaLagMs),
