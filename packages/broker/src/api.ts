@@ -27,7 +27,7 @@ import type { DiskSpace } from "@sordini/storage";
 import type { RecordError } from "@sordini/records";
 import type { GroupsApi } from "./groups/api.ts";
 import type { Endpoint } from "./ports.ts";
-import type { WideWork } from "./admission/wide-work.ts";
+import type { LargeRequestLimits } from "./admission/large-requests.ts";
 
 // The broker core as its listeners see it. A listener translates its protocol into these values and
 // back; nothing here knows of gRPC, of Kafka's wire protocol or of a protocol version.
@@ -112,9 +112,9 @@ export interface BrokerApi {
   changeQuorum(change: QuorumChange, call: Call): Promise<QuorumVoters | Failure>;
   readonly metadata: MetadataView;
   /** Where listeners work at requests that name very much. */
-  readonly wide: WideWork;
+  readonly wide: LargeRequestLimits;
   /** The same for those that the active controller answers, and may let wait. */
-  readonly wideCommands: WideWork;
+  readonly wideCommands: LargeRequestLimits;
 }
 
 /** The partitions of one topic that a request names. */

@@ -11,7 +11,7 @@ import type {
 } from "@sordini/base";
 import type { BrokerEndpoint } from "@sordini/metadata";
 import type { RecordInspector } from "@sordini/storage";
-import type { MatchTopics } from "./groups/pattern-scheduler.ts";
+import type { MatchTopics } from "./groups/resolved-patterns.ts";
 import type { MetadataView } from "./api.ts";
 import type { Peers } from "./ports.ts";
 import type { OpenLogDirectory } from "./maintenance/replica-logs.ts";

@@ -2,9 +2,11 @@ import type { SenderEvents, SenderStream, ReplicationHello } from "./replication
 import type { Call, Caller } from "./admission/caller.ts";
 import {
   type BrokerEpoch,
+  Budget,
   type EpochEnd,
   type Failure,
   failure,
+  FairScheduler,
   isFailure,
   type Millis,
 } from "@sordini/base";
@@ -18,7 +20,7 @@ import {
   newestMetadataVersion,
   type PartitionRef,
 } from "@sordini/metadata";
-import { JobLimiter, type PartitionLog } from "@sordini/storage";
+import { type PartitionLog } from "@sordini/storage";
 import { ActiveController } from "./controller/active-controller.ts";
 import type {
   ActiveProducer,
@@ -41,7 +43,6 @@ import type {
   RequestedTopic,
 } from "./api.ts";
 import type { BrokerOptions } from "./broker-options.ts";
-import { CallerBudget } from "./admission/caller-budget.ts";
 import { ControllerClient } from "./controller/controller-client.ts";
 import { ControllerSession } from "./controller/controller-session.ts";
 import { DeadlineWheel } from "./admission/deadlines.ts";
@@ -58,8 +59,9 @@ import {
   offsetsDelayForReadersMsMax,
   offsetsDelayMsMax,
   produceCallerShare,
-  producerReplaysAtOnceMax,
+  produceCostPerTurn,
   producerIdsWaitMsMax,
+  producerReplaysAtOnceMax,
   shutdownMsMax,
 } from "./limits.ts";
 import { ReplicationReceivers } from "./replicate/receivers.ts";
@@ -73,7 +75,6 @@ import type { ReplicaHosts } from "./replicas/change-role.ts";
 import { PartitionManager } from "./maintenance/partition-manager.ts";
 import { PartitionTable } from "./replicas/partition-table.ts";
 import { ProducePath } from "./produce/produce.ts";
-import { ProduceTurns } from "./produce/produce-turns.ts";
 import { ProducerIds } from "./produce/producer-ids.ts";
 import { ProducerBudget } from "./replicas/producer-budget.ts";
 import { LogCleaner } from "./maintenance/log-cleaner.ts";
@@ -81,13 +82,14 @@ import { ReplicaLogs } from "./maintenance/replica-logs.ts";
 import { RetentionManager } from "./maintenance/retention-manager.ts";
 import { FreeSpaceMonitor } from "./maintenance/free-space-monitor.ts";
 import { startShutdownSnapshots } from "./maintenance/shutdown-snapshots.ts";
-import { WideWork } from "./admission/wide-work.ts";
+import { createLargeRequestLimits, type LargeRequestLimits } from "./admission/large-requests.ts";
+import { type ProduceTarget, scheduleProduce } from "./produce/produce-slices.ts";
 
 /** The broker core: wires its parts together, each of which is a file of its own. */
 export class Broker implements BrokerApi {
   readonly #options: BrokerOptions;
   readonly #partitions = new PartitionTable();
-  readonly #budget: CallerBudget;
+  readonly #budget: Budget;
   readonly #producerBudget: ProducerBudget;
   readonly #view: ClusterView;
   readonly #client: ControllerClient;
@@ -95,15 +97,14 @@ export class Broker implements BrokerApi {
   readonly #waits: LeaderWaits;
   readonly #active: ActiveController;
   readonly #producerIds: ProducerIds;
-  readonly #produce: ProducePath;
-  readonly #produceTurns: ProduceTurns;
+  readonly #produce: ProduceTarget;
   readonly #fetch: FetchPath;
   readonly #offsets: OffsetLister;
   readonly #deleter: RecordDeleter;
   readonly #groups: Groups;
   readonly #wheel: DeadlineWheel;
-  readonly wide: WideWork;
-  readonly wideCommands: WideWork;
+  readonly wide: LargeRequestLimits;
+  readonly wideCommands: LargeRequestLimits;
   readonly #isr: IsrManager;
   readonly #receivers: ReplicationReceivers;
   readonly #senders: ReplicationSenders;
@@ -118,17 +119,17 @@ export class Broker implements BrokerApi {
     this.#options = options;
     const { config, clock, timers, rng, peers, log } = options;
     const partitions = this.#partitions;
-    this.#budget = new CallerBudget({
-      totalMax: config.produceInFlightBytesMax,
-      callerMax: config.produceInFlightBytesMax * produceCallerShare,
+    this.#budget = new Budget({
+      total: config.produceInFlightBytesMax,
+      perClient: config.produceInFlightBytesMax * produceCallerShare,
     });
     this.#active = new ActiveController(config.controllers);
     const { nodeId: brokerId, staticConfigs } = config;
     const view = new ClusterView(config.clusterId, this.#active, { brokerId, staticConfigs });
     this.#view = view;
     this.#wheel = new DeadlineWheel({ clock, timers });
-    this.wide = new WideWork({ clock, timers });
-    this.wideCommands = new WideWork({ clock, timers, atOnceMax: 1 });
+    this.wide = createLargeRequestLimits(options);
+    this.wideCommands = createLargeRequestLimits(options, 1);
     this.#client = new ControllerClient({ peers, active: this.#active, clock, timers, rng });
     const isInTouch = () => this.#session?.isInTouch === true;
     this.#sync = new MetadataSync({ client: this.#client, clock, timers, hasSession: isInTouch });
@@ -138,11 +139,10 @@ export class Broker implements BrokerApi {
     this.#waits = waits;
     this.#producerBudget = new ProducerBudget({ settings: view, clock, log });
     const budgets = { budget: this.#budget, producerBudget: this.#producerBudget };
-    this.#produce = new ProducePath({ ...options, ...shared, ...budgets, waits });
-    this.#produceTurns = new ProduceTurns({
-      timers,
-      append: (...slice) => this.#produce.produce(...slice),
-    });
+    this.#produce = {
+      path: new ProducePath({ ...options, ...shared, ...budgets, waits }),
+      scheduler: new FairScheduler({ timers, costPerTick: produceCostPerTurn }),
+    };
     const { rack, selectsByRack } = config;
     this.#fetch = new FetchPath({ ...shared, waits, rack, selectsByRack });
     this.#offsets = new OffsetLister({ partitions, view, clock, timers });
@@ -309,11 +309,11 @@ export class Broker implements BrokerApi {
   }
 
   canAccept({ address }: Caller): boolean {
-    return this.#budget.hasRoom(address);
+    return this.#budget.hasCapacity(address);
   }
 
   onceAccepting({ address }: Caller, callback: () => void): void {
-    this.#budget.onceRoom(address, () => this.#options.timers.soon(callback));
+    this.#budget.onceAvailable(address, () => this.#options.timers.soon(callback));
   }
 
   awaitLeaders(topics: readonly RequestedTopic[], call: Call): Promise<void> | null {
@@ -321,7 +321,7 @@ export class Broker implements BrokerApi {
   }
 
   produce(request: ProduceRequest, done: ProduceDone): void {
-    this.#produceTurns.produce(request, done);
+    scheduleProduce(this.#produce, request, done);
   }
 
   initProducer(known: ProducerIdentity | null): Promise<ProducerIdentity | Failure> {
@@ -450,7 +450,7 @@ export class Broker implements BrokerApi {
 
   #createHosts(settled: PartitionHost["onIdle"]): ReplicaHosts {
     const { clock, timers, crc32c, log } = this.#options;
-    const replays = new JobLimiter(producerReplaysAtOnceMax);
+    const replays = new Budget<null>({ total: producerReplaysAtOnceMax });
     const isr = this.#isr;
     const receivers = this.#receivers;
     const senders = this.#senders;

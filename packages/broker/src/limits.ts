@@ -82,7 +82,7 @@ export const fetchStarvedBytes = 64 * 1024;
 export const fetchReadsMax = 16;
 /** Partitions that cursors look at, and bytes that they answer with, in one event-loop turn. */
 export const fetchLooksPerTurnMax = 1_000;
-export const fetchBytesPerTurnMax = 8 * 1024 * 1024;
+export const fetchBytesPerCost = 8 * 1024;
 /** Requests that look offsets up by time at once, one a caller ... */
 export const timeLookupsMax = 4;
 /** ... and those that do or wait for it, of all callers and of one. */

@@ -1,8 +1,7 @@
-import { crc32c, isFailure, Prng, randomBelow, type Timers } from "@sordini/base";
+import { Budget, crc32c, isFailure, Prng, randomBelow, type Timers } from "@sordini/base";
 import { BatchBuilder, type BatchHeader, iterateBatches, stampBatch } from "@sordini/records";
 import type { ProducerCheckResult } from "@sordini/replication";
 import {
-  JobLimiter,
   type LogConfig,
   type LogDirectory,
   openLogDirectory,
@@ -86,7 +85,7 @@ class Life {
       clock: this.#time,
       timers: { soon, after: never },
       budget: { update: () => undefined },
-      replays: new JobLimiter(1),
+      replays: new Budget<null>({ total: 1 }),
     });
     this.#leaderEpoch += 1; // as after each start of a leader
   }

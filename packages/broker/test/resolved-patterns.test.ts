@@ -1,6 +1,6 @@
+import { FairScheduler } from "@sordini/base";
 import { emptyImage, type Image, replay } from "@sordini/metadata";
 import { expect, test } from "vitest";
-import { PatternScheduler } from "../src/groups/pattern-scheduler.ts";
 import { ResolvedPatterns } from "../src/groups/resolved-patterns.ts";
 import { patternMsPerTickMax } from "../src/limits.ts";
 
@@ -16,8 +16,8 @@ function newPatterns() {
   const ticks: (() => void)[] = [];
   const patterns = new ResolvedPatterns({
     view,
-    scheduler: new PatternScheduler({
-      clock: { monotonicMs: () => seen.nowMs, wallMs: () => 0 },
+    scheduler: new FairScheduler({
+      timeSlice: { clock: { monotonicMs: () => seen.nowMs }, ms: patternMsPerTickMax },
       timers: { soon: (tick) => void ticks.push(tick) },
     }),
     matchTopics: (pattern, candidates) => {
@@ -65,19 +65,4 @@ test("a pattern that no member uses any more is not matched further", () => {
   patterns.retain("g", undefined);
   tick();
   expect([seen.matches, seen.woken]).toEqual([patternMsPerTickMax, []]);
-});
-
-test("single steps beyond the budget wait for a later tick", async () => {
-  let nowMs = 0;
-  const ticks: (() => void)[] = [];
-  const scheduler = new PatternScheduler({
-    clock: { monotonicMs: () => nowMs, wallMs: () => 0 },
-    timers: { soon: (tick) => void ticks.push(tick) },
-  });
-  const compile = () => scheduler.runStep(() => (nowMs += 30));
-  const [first, second] = [compile(), compile()];
-  expect([first, nowMs]).toEqual([null, 30]);
-  ticks.shift()?.();
-  await second;
-  expect(nowMs).toBe(60);
 });

@@ -50,7 +50,7 @@ const longMessages: ReadonlyMap<string, number> = new Map([
 
 /**
  * Commands, by path. They wait for other nodes, and until then take next to nothing here, where
- * `CommandsUnderWay` bounds them, and the core bounds deletions: a few at a time would make two
+ * `admitCommand` bounds them, and the core bounds deletions: a few at a time would make two
  * hundred wait for a dozen commits one after the other.
  */
 const commandPaths: ReadonlySet<string> = new Set(
@@ -128,7 +128,7 @@ export class GrpcServer {
     }
     const guarded = this.#dataPath.guard(service, this.#closing(service, handlers));
     const served = implementation(service, guarded, (peer, work) =>
-      this.#budgets.turns.add(this.#byPeer.get(peer) ?? this, work),
+      this.#budgets.unaryCalls.enqueue(this.#byPeer.get(peer) ?? this, work),
     );
     this.#server.addService(service as never, served);
   }
@@ -219,9 +219,9 @@ export class GrpcServer {
     if (!isOfPeer && this.#peerConnections.has(connection)) return stream.session?.destroy();
     connection.callBegins();
     stream.once("close", () => connection.callEnds());
-    const { received, unread, inbound } = this.#budgets;
+    const { received, unread } = this.#budgets;
     const now = (_bytes: number, deliver: () => boolean): boolean => deliver();
-    const inTurn: typeof now = (bytes, deliver) => inbound.pass(connection, bytes, deliver);
+    const inTurn: typeof now = (bytes, deliver) => connection.schedule(bytes, deliver);
     const pass = isOfPeer ? now : inTurn;
     const guard = new StreamGuard(stream, connection, {
       messageBytesMax: longMessages.get(path) ?? controlMessageBytesMax,

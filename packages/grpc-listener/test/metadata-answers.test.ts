@@ -1,5 +1,5 @@
 import { failure } from "@sordini/base";
-import { type BrokerApi, type TopicState, WideWork } from "@sordini/broker";
+import { type BrokerApi, createLargeRequestLimits, type TopicState } from "@sordini/broker";
 import { bytesOf, clientService } from "@sordini/rpc";
 import { expect, test } from "vitest";
 import { MetadataAnswers } from "../src/services/metadata-answers.ts";
@@ -26,7 +26,7 @@ class ScriptedMetadata {
       partitionsOf: (topic: TopicState) => this.#describe(topic),
     };
     const view = Object.defineProperty(metadata, "version", { get: () => this.version });
-    const wide = new WideWork({ clock: realClock, timers: realTimers });
+    const wide = createLargeRequestLimits({ clock: realClock, timers: realTimers });
     const broker = { metadata: view, wide } as unknown as BrokerApi;
     this.#answers = new MetadataAnswers(broker, "PLAINTEXT");
   }

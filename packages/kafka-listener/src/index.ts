@@ -1,7 +1,7 @@
 export type { Transport } from "./connections/connection.ts";
 export {
   type Accepted,
-  createRequestLedger,
+  createRequestBudget,
   KafkaServer,
   type KafkaServerOptions,
 } from "./server.ts";

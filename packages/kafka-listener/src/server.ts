@@ -1,5 +1,6 @@
 import {
   bounded,
+  Budget,
   type Clock,
   type LogSink,
   RateLimitedLogger,
@@ -9,9 +10,9 @@ import {
 import {
   anonymousPrincipal,
   type BrokerApi,
-  ByteLedger,
+  brokerCommandLimits,
   type Caller,
-  CommandsUnderWay,
+  type CommandLimits,
 } from "@sordini/broker";
 import { type Budgets, Connection, type Transport } from "./connections/connection.ts";
 import { dispatch, isProduce } from "./dispatch.ts";
@@ -36,24 +37,24 @@ export interface KafkaServerOptions {
 }
 
 /** Creates `Budgets.atWork`. All listeners of a process share one, as they share its memory. */
-export function createRequestLedger(clock: Clock): ByteLedger {
-  const bounds = {
-    connectionBytesMax: limits.atWorkPerConnectionBytesMax,
-    bytesMax: limits.atWorkBytesMax,
-    connectionRoomBytes: limits.atWorkPerConnectionRoomBytes,
-    roomBytes: limits.atWorkRoomBytes,
-    shareBytes: limits.atWorkShareBytes,
-    stallMsMax: Number.POSITIVE_INFINITY, // a fetch may wait
-    what: "requests are at work",
-  };
-  return new ByteLedger(bounds, () => clock.monotonicMs());
+export function createRequestBudget(): Budget<object> {
+  return new Budget({
+    total: limits.atWorkRoomBytes,
+    perClient: limits.atWorkPerConnectionRoomBytes,
+    reserved: limits.atWorkShareBytes,
+    eviction: {
+      subject: "Requests in flight",
+      total: limits.atWorkBytesMax,
+      perClient: limits.atWorkPerConnectionBytesMax,
+    },
+  });
 }
 
 /** What all connections of the listener share. */
 interface Core {
   readonly broker: BrokerApi;
   readonly topicCreator: TopicCreator;
-  readonly commands: CommandsUnderWay;
+  readonly commands: CommandLimits;
 }
 
 /** A connection that somebody else has accepted. */
@@ -86,7 +87,7 @@ export class KafkaServer {
     this.#core = {
       broker,
       topicCreator: new TopicCreator(broker),
-      commands: new CommandsUnderWay({ wide: broker.wideCommands }),
+      commands: brokerCommandLimits(broker.wideCommands),
     };
   }
 

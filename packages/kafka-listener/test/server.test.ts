@@ -1,5 +1,5 @@
-import type { Timers } from "@sordini/base";
-import { type BrokerApi, ByteLedger, InboundTurns, type Source } from "@sordini/broker";
+import { Budget, FairScheduler, type Timers } from "@sordini/base";
+import { type BrokerApi } from "@sordini/broker";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { KafkaServer } from "../src/server.ts";
 
@@ -10,17 +10,12 @@ const idleMsMax = 10_000;
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-function ledger(): ByteLedger {
-  const room = { connectionRoomBytes: 9_000, roomBytes: 9_000, shareBytes: 0 };
-  const limits = { connectionBytesMax: 9_000, bytesMax: 9_000, stallMsMax: 9_000, ...room };
-  return new ByteLedger({ ...limits, what: "" }, () => 0);
+function ledger(): Budget<object> {
+  return new Budget({ total: 9_000 });
 }
 
 function startServer(): KafkaServer {
-  const inbound = new InboundTurns<Source>({
-    ...{ bytesPerTurn: 1_000, msPerTurn: 1_000, now: () => 0 },
-    ...{ soon: silent, settled: (callback) => callback() },
-  });
+  const inbound = new FairScheduler<object>({ timers: { soon: () => undefined } });
   const budgets = { received: ledger(), unread: ledger(), atWork: ledger(), inbound };
   const clock = { monotonicMs: () => performance.now(), wallMs: () => Date.now() };
   const timers: Timers = {

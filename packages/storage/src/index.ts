@@ -1,6 +1,5 @@
 export { dirtyRatioOf } from "./cleaning/dirty-part.ts";
 export { findKafkasLogs, refuseKafkasLogs } from "./directory/foreign-logs.ts";
-export { JobLimiter } from "./directory/job-limiter.ts";
 export { LogOperations } from "./directory/log-operations.ts";
 export { type MetaProperties, readMetaProperties } from "./directory/meta-properties.ts";
 export * from "./directory/open-log-directory.ts";
@@ -19,3 +18,4 @@ export * from "./ports/key-value.ts";
 export * from "./ports/record-inspector.ts";
 export type { StoragePorts } from "./ports/storage-ports.ts";
 export * from "./types.ts";
+export { runWithin } from "./ports/run-within.ts";

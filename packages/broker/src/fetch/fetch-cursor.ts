@@ -1,5 +1,12 @@
 import type { PartitionRef } from "@sordini/metadata";
-import { assert, type Failure, isFailure, partitionKey } from "@sordini/base";
+import {
+  assert,
+  type Budget,
+  type Failure,
+  type FairScheduler,
+  isFailure,
+  partitionKey,
+} from "@sordini/base";
 import type {
   CursorResult,
   FetchCursor,
@@ -8,9 +15,8 @@ import type {
   FetchRound,
   PartitionFailure,
 } from "../api.ts";
-import type { CallerBudget } from "../admission/caller-budget.ts";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
-import { fetchReadsMax, fetchStarvedBytes, fetchWaitMsMax } from "../limits.ts";
+import { fetchBytesPerCost, fetchReadsMax, fetchStarvedBytes, fetchWaitMsMax } from "../limits.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import type { ReadableReplica } from "../replicas/readable-replica.ts";
 import { CursorPartition } from "./cursor-partition.ts";
@@ -30,26 +36,14 @@ export interface CursorHost {
   readonly wheel: DeadlineWheel;
   readonly waits: Pick<LeaderWaits, "mustWait" | "wait">;
   /** Bytes that have been read but not sent yet. */
-  readonly bytes: CallerBudget;
+  readonly bytes: Budget;
   /** Partitions that are assigned to a cursor. */
-  readonly places: CallerBudget;
+  readonly places: Budget;
   /** The broker's `fetch.max.bytes`. */
   responseBytesMax(): number;
-  /** Calls the cursor's `look` in one of the next event-loop ticks. */
-  lookSoon(cursor: Looking): void;
+  /** Bounds the partitions and bytes that all cursors process in one event-loop tick. */
+  readonly scheduler: FairScheduler;
   closed(caller: string): void;
-}
-
-/** A cursor as its host sees it. */
-export interface Looking {
-  isScheduled: boolean;
-  look(allowance: TurnAllowance): void;
-}
-
-/** The work that cursors may still do in the current event-loop tick. */
-export interface TurnAllowance {
-  looks: number;
-  bytes: number;
 }
 
 /** One request for data, from `next` until its response. */
@@ -80,7 +74,7 @@ interface Pass<P extends FetchPartition> {
  * Sizes follow KIP-74. Partitions are read in order, each up to the smaller of its own limit and
  * what remains of the response's. Only the first batch of the response may exceed a limit.
  */
-export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking {
+export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
   readonly caller: string;
   readonly #from: ConsumerLocation;
   readonly #host: CursorHost;
@@ -99,7 +93,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
   /** Bytes of earlier responses that have not been sent yet. */
   #unsentBytes = 0;
   #isWaitingForMemory = false;
-  isScheduled = false;
+  #isScheduled = false;
   isOpen = true;
 
   constructor(caller: string, from: ConsumerLocation, host: CursorHost) {
@@ -114,7 +108,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
   }
 
   get hasCapacity(): boolean {
-    return this.#host.places.hasRoom(this.caller);
+    return this.#host.places.hasCapacity(this.caller);
   }
 
   assign(asked: P): void {
@@ -123,7 +117,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
     const rank = asked.rank ?? this.#nextRank++;
     const partition = new CursorPartition(asked, rank, (changed) => this.#onChanged(changed));
     this.#partitions.set(partitionKey(asked.topicId, asked.partition), partition);
-    this.#host.places.take(this.caller, 1);
+    this.#host.places.acquire(this.caller, 1);
     this.#onChanged(partition);
   }
 
@@ -184,22 +178,33 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
     this.#host.closed(this.caller);
   }
 
+  #schedulePass(): void {
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
+    this.#host.scheduler.enqueue(this.caller, () => {
+      this.#isScheduled = false;
+      this.#continuePass();
+    });
+  }
+
   /** Continues the current pass, or starts one, as far as this tick's allowance lasts. */
-  look(allowance: TurnAllowance): void {
+  #continuePass(): void {
+    const { scheduler } = this.#host;
     const round = this.#round;
     if (round === null) return;
     const pass = round.pass ?? this.#startPass(round);
     const { stack } = pass;
     for (let partition = stack.at(-1); partition !== undefined; partition = stack.at(-1)) {
       if (this.#dependsOnDiskReads(partition, round)) return;
-      if (allowance.looks <= 0 || allowance.bytes <= 0) {
-        this.#host.lookSoon(this);
+      if (scheduler.isExhausted) {
+        this.#schedulePass();
         return;
       }
       stack.pop();
       const bytesBefore = this.#response.sizeBytes + this.#diskReadBytes;
-      if (this.#visit(partition, round)) allowance.looks -= 1;
-      allowance.bytes -= this.#response.sizeBytes + this.#diskReadBytes - bytesBefore;
+      if (this.#visit(partition, round)) scheduler.charge(1);
+      const bytesRead = this.#response.sizeBytes + this.#diskReadBytes - bytesBefore;
+      scheduler.charge(bytesRead / fetchBytesPerCost);
     }
     if (this.#diskReads === 0) this.#endPass(round, pass);
   }
@@ -220,7 +225,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
   #requestPass(): void {
     if (this.#round === null) return;
     this.#round.needsPass = true;
-    this.#host.lookSoon(this);
+    this.#schedulePass();
   }
 
   #startPass(round: Round<P>): Pass<P> {
@@ -234,7 +239,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
     round.pass = null;
     const isComplete = round.isDue || round.isUrgent || this.#response.reaches(round.minBytes);
     if (!isComplete) {
-      if (round.needsPass) this.#host.lookSoon(this);
+      if (round.needsPass) this.#schedulePass();
     } else if (!isInOrder && this.#hasReachedLimit(round)) {
       this.#readAgain(round);
     } else {
@@ -267,14 +272,14 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
   #dependsOnDiskReads({ asked, chargedBytes }: CursorPartition<P>, round: Round<P>): boolean {
     if (this.#diskReads === 0) return false;
     if (this.#diskReads >= fetchReadsMax || this.#response.sizeBytes === 0) return true;
-    if (!this.#host.bytes.hasRoom(this.caller)) return true;
+    if (!this.#host.bytes.hasCapacity(this.caller)) return true;
     return asked.bytesMax - chargedBytes > this.#remainingBytes(round) - this.#diskReadBytes;
   }
 
   /** When other clients hold all the memory, this one still makes progress with small responses. */
   #remainingBytes({ bytesMax }: Round<P>): number {
-    const { taken, totalMax } = this.#host.bytes;
-    const limitBytes = taken < totalMax ? bytesMax : Math.min(bytesMax, fetchStarvedBytes);
+    const { used, total } = this.#host.bytes;
+    const limitBytes = used < total ? bytesMax : Math.min(bytesMax, fetchStarvedBytes);
     return limitBytes - this.#response.chargedBytes;
   }
 
@@ -323,12 +328,12 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
 
   /** A client that holds too many unsent bytes gets what has been read, and no more for now. */
   #hasMemory(round: Round<P>): boolean {
-    if (this.#host.bytes.hasRoom(this.caller)) return true;
+    if (this.#host.bytes.hasCapacity(this.caller)) return true;
     if (this.#response.sizeBytes > 0) {
       round.isUrgent = true;
     } else if (!this.#isWaitingForMemory) {
       this.#isWaitingForMemory = true;
-      this.#host.bytes.onceRoom(this.caller, () => {
+      this.#host.bytes.onceAvailable(this.caller, () => {
         this.#isWaitingForMemory = false;
         this.#requestPass();
       });
@@ -342,7 +347,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
     limitBytes: number,
   ): void {
     // The memory is reserved in advance, or a thousand cursors could start to read at once.
-    this.#host.bytes.take(this.caller, limitBytes);
+    this.#host.bytes.acquire(this.caller, limitBytes);
     this.#diskReads += 1;
     this.#diskReadBytes += limitBytes;
     void reading.then((read) => {
@@ -353,7 +358,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P>, Looking
       const canReadOn = !partition.isRemoved && this.#onRead(partition, read, limitBytes);
       // Many small segments on a slow disk must not delay the response beyond `maxWaitMs`.
       if (canReadOn && round?.isDue === false) round.pass?.stack.push(partition);
-      if (round !== null) this.#host.lookSoon(this);
+      if (round !== null) this.#schedulePass();
     });
   }
 

@@ -1,5 +1,12 @@
 import type { Caller } from "../admission/caller.ts";
-import { type Failure, failure, isFailure, type Timers } from "@sordini/base";
+import {
+  Budget,
+  type Failure,
+  failure,
+  FairScheduler,
+  isFailure,
+  type Timers,
+} from "@sordini/base";
 import type {
   FetchCursor,
   FetchHandle,
@@ -8,12 +15,10 @@ import type {
   FetchResponse,
   PartitionFailure,
 } from "../api.ts";
-import { CallerBudget } from "../admission/caller-budget.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
-import { Cursor, type CursorHost, type Looking } from "./fetch-cursor.ts";
+import { Cursor, type CursorHost } from "./fetch-cursor.ts";
 import { FetchReader, type FetchReaderOptions } from "./fetch-reader.ts";
 import {
-  fetchBytesPerTurnMax,
   fetchCursorsMax,
   fetchCursorsPerCallerMax,
   fetchHeldBytesMax,
@@ -35,30 +40,26 @@ export interface FetchPathOptions extends FetchReaderOptions {
  * once do not hold up a heartbeat; the rest has its turn behind the events that came meanwhile.
  */
 export class FetchPath {
-  readonly #timers: Timers;
   readonly #reader: FetchReader;
   readonly #host: CursorHost;
-  readonly #cursors = new CallerBudget({
-    totalMax: fetchCursorsMax,
-    callerMax: fetchCursorsPerCallerMax,
+  readonly #cursors = new Budget({
+    total: fetchCursorsMax,
+    perClient: fetchCursorsPerCallerMax,
   });
-  #scheduled: Looking[] = [];
-  #isTurnDue = false;
 
   constructor({ timers, wheel, waits, ...where }: FetchPathOptions) {
-    this.#timers = timers;
     this.#reader = new FetchReader(where);
     this.#host = {
       reader: this.#reader,
       wheel,
       waits,
-      bytes: new CallerBudget({
-        totalMax: fetchHeldBytesMax,
-        callerMax: fetchHeldBytesPerCallerMax,
+      bytes: new Budget({
+        total: fetchHeldBytesMax,
+        perClient: fetchHeldBytesPerCallerMax,
       }),
-      places: new CallerBudget({ totalMax: fetchPlacesMax, callerMax: fetchPlacesPerCallerMax }),
+      places: new Budget({ total: fetchPlacesMax, perClient: fetchPlacesPerCallerMax }),
       responseBytesMax: () => where.view.setting("fetch.max.bytes"),
-      lookSoon: (cursor) => this.#lookSoon(cursor),
+      scheduler: new FairScheduler({ timers, costPerTick: fetchLooksPerTurnMax }),
       closed: (caller) => this.#cursors.release(caller, 1),
     };
   }
@@ -68,14 +69,14 @@ export class FetchPath {
     { address: caller, listener }: Caller,
     rack = "",
   ): FetchCursor<P> | Failure {
-    if (!this.#cursors.hasRoom(caller) || this.#cursors.taken >= fetchCursorsMax) {
+    if (!this.#cursors.hasCapacity(caller) || this.#cursors.used >= fetchCursorsMax) {
       const what =
-        `${this.#cursors.takenBy(caller)} readers of this connection and ` +
-        `${this.#cursors.taken} in all read here, ${fetchCursorsPerCallerMax} and ` +
+        `${this.#cursors.usedBy(caller)} readers of this connection and ` +
+        `${this.#cursors.used} in all read here, ${fetchCursorsPerCallerMax} and ` +
         `${fetchCursorsMax} may; close some first`;
       return failure("THROTTLING_QUOTA_EXCEEDED", what);
     }
-    this.#cursors.take(caller, 1);
+    this.#cursors.acquire(caller, 1);
     return new Cursor<P>(caller, { rack, listener }, this.#host);
   }
 
@@ -98,35 +99,5 @@ export class FetchPath {
       });
     });
     return { response, cancel: () => cursor.close() };
-  }
-
-  #lookSoon(cursor: Looking): void {
-    if (cursor.isScheduled) return;
-    cursor.isScheduled = true;
-    this.#scheduled.push(cursor);
-    this.#turnSoon();
-  }
-
-  #turnSoon(): void {
-    if (this.#isTurnDue) return;
-    this.#isTurnDue = true;
-    this.#timers.soon(() => this.#turn());
-  }
-
-  #turn(): void {
-    this.#isTurnDue = false;
-    const scheduled = this.#scheduled;
-    this.#scheduled = [];
-    const allowance = { looks: fetchLooksPerTurnMax, bytes: fetchBytesPerTurnMax };
-    let done = 0;
-    for (const cursor of scheduled) {
-      if (allowance.looks <= 0 || allowance.bytes <= 0) break;
-      done += 1;
-      allowance.looks -= 1;
-      cursor.isScheduled = false;
-      cursor.look(allowance);
-    }
-    if (done < scheduled.length) this.#scheduled = [...scheduled.slice(done), ...this.#scheduled];
-    if (this.#scheduled.length > 0) this.#turnSoon();
   }
 }

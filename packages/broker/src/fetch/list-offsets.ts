@@ -1,14 +1,15 @@
-import type { Call } from "../admission/caller.ts";
+import type { Call, CallerId } from "../admission/caller.ts";
 import {
+  Budget,
   type Clock,
   type Failure,
   failure,
+  FairScheduler,
   isFailure,
   type Millis,
   type Timers,
 } from "@sordini/base";
 import type { ListedOffset, ListOffsetsPartition, PartitionFailure } from "../api.ts";
-import { CallerGate } from "../admission/caller-gate.ts";
 import {
   timeLookupsMax,
   timeLookupsPerCallerMax,
@@ -34,6 +35,11 @@ interface Found {
 
 const tooLate = failure("REQUEST_TIMED_OUT", "other look-ups by time took all of its time");
 
+const tooManyLookups = failure(
+  "THROTTLING_QUOTA_EXCEEDED",
+  "Too many timestamp lookups are queued. Retry later.",
+);
+
 const nothing: Found = { offset: -1, timestampMs: -1 };
 
 /**
@@ -47,18 +53,17 @@ const nothing: Found = { offset: -1, timestampMs: -1 };
 export class OffsetLister {
   readonly #whereabouts: ReplicaLookup;
   readonly #clock: Clock;
-  readonly #lookUps: CallerGate;
+  /** The requests with timestamp lookups that are queued or running. */
+  readonly #requests = new Budget({
+    total: timeLookupsWaitingMax,
+    perClient: timeLookupsPerCallerMax,
+  });
+  readonly #scheduler: FairScheduler;
 
   constructor({ partitions, view, clock, timers }: OffsetListerOptions) {
     this.#whereabouts = { partitions, view };
     this.#clock = clock;
-    this.#lookUps = new CallerGate({
-      timers,
-      atOnceMax: timeLookupsMax,
-      totalMax: timeLookupsWaitingMax,
-      callerMax: timeLookupsPerCallerMax,
-      what: "look-ups by time",
-    });
+    this.#scheduler = new FairScheduler({ timers, concurrency: timeLookupsMax });
   }
 
   /** Answers in the order of `asked`. Rejects only on a broken invariant. */
@@ -67,30 +72,37 @@ export class OffsetLister {
     { caller, timeoutMs }: Call,
   ): Promise<readonly (ListedOffset | PartitionFailure)[]> {
     if (!asked.some(isByTime)) return Promise.all(asked.map((each) => this.#listOne(each)));
+    if (!this.#requests.hasCapacity(caller.address)) return asked.map(() => tooManyLookups);
     const dueMs = this.#clock.monotonicMs() + timeoutMs;
-    const listed = await this.#lookUps.pass(caller.address, (yieldPlace) =>
-      this.#lookUp(asked, { dueMs, yieldPlace }),
-    );
-    return isFailure<readonly (ListedOffset | PartitionFailure)[]>(listed)
-      ? asked.map(() => listed)
-      : listed;
+    this.#requests.acquire(caller.address, 1);
+    try {
+      return await this.#lookUp(asked, { caller: caller.address, dueMs });
+    } finally {
+      this.#requests.release(caller.address, 1);
+    }
   }
 
-  /** Reads nothing for somebody who does not wait for it any more. */
+  /** Gives up its slot after every few lookups, and reads nothing after the timeout. */
   async #lookUp(
-    asked: readonly ListOffsetsPartition[],
-    { dueMs, yieldPlace }: { readonly dueMs: Millis; readonly yieldPlace: () => Promise<void> },
+    partitions: readonly ListOffsetsPartition[],
+    { caller, dueMs }: { readonly caller: CallerId; readonly dueMs: Millis },
   ) {
     const listed: (ListedOffset | PartitionFailure)[] = [];
-    for (const [index, each] of asked.entries()) {
-      if (this.#clock.monotonicMs() >= dueMs) {
-        listed.push(tooLate);
-        continue;
+    const isLate = () => this.#clock.monotonicMs() >= dueMs;
+    for (let start = 0; start < partitions.length; start += timeLookupsPerTurnMax) {
+      if (isLate()) break;
+      if (start > 0 || !this.#scheduler.tryStart(caller)) {
+        await new Promise<void>((resolve) => this.#scheduler.enqueue(caller, resolve));
       }
-      if (index > 0 && index % timeLookupsPerTurnMax === 0) await yieldPlace();
-      listed.push(await this.#listOne(each));
+      try {
+        for (const partition of partitions.slice(start, start + timeLookupsPerTurnMax)) {
+          listed.push(isLate() ? tooLate : await this.#listOne(partition));
+        }
+      } finally {
+        this.#scheduler.finish(caller);
+      }
     }
-    return listed;
+    return partitions.map((_, index) => listed[index] ?? tooLate);
   }
 
   async #listOne(asked: ListOffsetsPartition): Promise<ListedOffset | PartitionFailure> {

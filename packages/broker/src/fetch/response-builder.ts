@@ -1,6 +1,5 @@
-import type { Offset } from "@sordini/base";
+import type { Budget, Offset } from "@sordini/base";
 import type { FetchPartition, PartitionFailure } from "../api.ts";
-import type { CallerBudget } from "../admission/caller-budget.ts";
 import type { CursorPartition } from "./cursor-partition.ts";
 import type { PartitionRead } from "./fetch-reader.ts";
 
@@ -9,7 +8,7 @@ import type { PartitionRead } from "./fetch-reader.ts";
  * for. Every batch in it is charged to the client's memory budget.
  */
 export class ResponseBuilder<P extends FetchPartition> {
-  readonly #memory: CallerBudget;
+  readonly #memory: Budget;
   readonly #caller: string;
   /** The partitions that have a result, each with the offset at which its batches start. */
   readonly #partitions = new Map<CursorPartition<P>, Offset>();
@@ -20,7 +19,7 @@ export class ResponseBuilder<P extends FetchPartition> {
   /** The bytes that the partitions have, each counted up to its own limit. */
   #availableBytes = 0;
 
-  constructor(memory: CallerBudget, caller: string) {
+  constructor(memory: Budget, caller: string) {
     this.#memory = memory;
     this.#caller = caller;
   }
@@ -47,7 +46,7 @@ export class ResponseBuilder<P extends FetchPartition> {
     this.#include(partition);
     partition.add(fetched);
     partition.isLimited ||= isLimited;
-    this.#memory.take(this.#caller, fetched.sizeBytes);
+    this.#memory.acquire(this.#caller, fetched.sizeBytes);
     this.sizeBytes += fetched.sizeBytes;
     const allowedBytes = Math.max(0, partition.asked.bytesMax - partition.availableBytes);
     const availableBytes = Math.min(bytes, allowedBytes);

@@ -3,6 +3,7 @@ import {
   type Crc32c,
   type Failure,
   failure,
+  FairScheduler,
   isFailure,
   type LogSink,
   type Millis,
@@ -39,6 +40,8 @@ import {
   groupLoadWaitMsMax,
   groupLogRetryMs,
   groupMentionsMax,
+  patternMatchesPerTickMax,
+  patternMsPerTickMax,
 } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type {
@@ -58,9 +61,9 @@ import { sessionMemberPrefix } from "./member-sessions.ts";
 import { parsePattern } from "./internal-topic-patterns.ts";
 import { OffsetsTopic, offsetsTopic, type OffsetsTopicOptions } from "./offsets-topic.ts";
 import { OpenCall } from "./open-call.ts";
-import { type MatchTopics, PatternScheduler } from "./pattern-scheduler.ts";
 import { RecordBatches } from "./record-batches.ts";
 import { SettingsInForce } from "./settings.ts";
+import type { MatchTopics } from "./resolved-patterns.ts";
 
 export interface GroupsOptions extends OffsetsTopicOptions {
   readonly nodeId: NodeId;
@@ -99,7 +102,11 @@ export class Groups implements GroupsApi {
     this.#host = {
       ...options,
       memory,
-      scheduler: new PatternScheduler(options),
+      scheduler: new FairScheduler({
+        timers: options.timers,
+        costPerTick: patternMatchesPerTickMax,
+        timeSlice: { clock, ms: patternMsPerTickMax },
+      }),
       encode: (records) => batches.encode(records),
       context: (patterns) => ({
         now: clock.monotonicMs(),
@@ -186,9 +193,15 @@ export class Groups implements GroupsApi {
   #compilePattern(command: GroupCommand, call: OpenCall): Promise<void> | null {
     const pattern = command.kind === "consumerHeartbeat" ? command.subscribedTopicRegex : null;
     if (pattern === null || pattern === "") return null;
-    return this.#host.scheduler.runStep(() => {
+    const compile = (): void => {
       if (!call.isOver) this.#options.matchTopics(parsePattern(pattern).expression, []);
-    });
+    };
+    const { scheduler } = this.#host;
+    if (scheduler.tryStart(call)) {
+      compile();
+      return null;
+    }
+    return new Promise((resolve) => scheduler.enqueue(call, () => resolve(compile())));
   }
 
   async openSession(asked: MemberName, events: MemberEvents): Promise<MemberSession | Failure> {

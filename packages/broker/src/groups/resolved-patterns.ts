@@ -1,14 +1,23 @@
-import { type Failure, isFailure } from "@sordini/base";
+import { type Failure, type FairScheduler, isFailure } from "@sordini/base";
 import type { ConsumerGroup, TopicPatterns } from "@sordini/coordinators";
 import { isInternalTopic } from "@sordini/metadata";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { parsePattern } from "./internal-topic-patterns.ts";
-import type { MatchJob, MatchTopics, PatternScheduler } from "./pattern-scheduler.ts";
+
+/**
+ * Returns those of `names` that `pattern` (RE2 syntax) matches as a whole, or
+ * INVALID_REGULAR_EXPRESSION. The time for one name must be bounded, whatever the pattern.
+ */
+export type MatchTopics = (
+  pattern: string,
+  names: readonly string[],
+) => readonly string[] | Failure;
 
 export interface ResolvedPatternsOptions {
   readonly view: Pick<ClusterView, "image">;
   readonly matchTopics: MatchTopics;
-  readonly scheduler: PatternScheduler;
+  /** Shared by all groups of a broker, so that an expensive pattern delays only its own group. */
+  readonly scheduler: FairScheduler<object>;
   /** Called when a pattern of the group may match other topics than before. */
   readonly onResolved: (groupId: string) => void;
 }
@@ -75,7 +84,7 @@ interface Subscription {
   readonly pattern: string;
 }
 
-class Resolution implements MatchJob {
+class Resolution {
   /** The result of the last pass that finished. Null until the first one has. */
   topics: readonly string[] | null = null;
   readonly #subscription: Subscription;
@@ -89,19 +98,28 @@ class Resolution implements MatchJob {
     this.#options = options;
   }
 
-  get isDone(): boolean {
-    return this.#unmatched.length === 0;
-  }
-
   match(names: readonly string[]): void {
     this.#unmatched = this.#unmatched.concat(names);
     if (this.#isScheduled) return;
-    this.#options.scheduler.run(this);
-    if (this.isDone) this.topics = [...this.#matched];
-    else this.#isScheduled = true;
+    this.#advance();
   }
 
-  step(): void {
+  /** Matches names while the tick allows, and queues the rest. Returns true if none are left. */
+  #advance(): boolean {
+    const { scheduler, onResolved } = this.#options;
+    while (this.#unmatched.length > 0 && scheduler.tryStart(this)) this.#matchNext();
+    this.#isScheduled = this.#unmatched.length > 0;
+    if (!this.#isScheduled) {
+      this.topics = [...this.#matched];
+      return true;
+    }
+    scheduler.enqueue(this, () => {
+      if (this.#isScheduled && this.#advance()) onResolved(this.#subscription.groupId);
+    });
+    return false;
+  }
+
+  #matchNext(): void {
     const { view, matchTopics } = this.#options;
     const name = this.#unmatched.pop() as string;
     const { expression, excludesInternalTopics } = parsePattern(this.#subscription.pattern);
@@ -111,13 +129,6 @@ class Resolution implements MatchJob {
     if (isFailure(matched)) this.#unmatched = [];
     else if (matched.length > 0 && view.image.topicIds.has(name)) this.#matched.add(name);
     else this.#matched.delete(name);
-  }
-
-  onDoneLater(): void {
-    if (!this.#isScheduled) return;
-    this.#isScheduled = false;
-    this.topics = [...this.#matched];
-    this.#options.onResolved(this.#subscription.groupId);
   }
 
   cancel(): void {

@@ -4,6 +4,7 @@ import {
   type DirectoryId,
   type Failure,
   failure,
+  FairScheduler,
   isFailure,
   type LogSink,
   type Millis,
@@ -45,7 +46,7 @@ import type { PartitionTable } from "../replicas/partition-table.ts";
 import { logConfigOf, type ReplicaLogs } from "./replica-logs.ts";
 import { type ReplicaHosts, switchRole } from "../replicas/change-role.ts";
 import { TopicConfigCache } from "./topic-config-cache.ts";
-import { TurnQueue } from "./turn-queue.ts";
+import { PartitionSet } from "./partition-set.ts";
 
 export interface PartitionManagerOptions {
   readonly nodeId: NodeId;
@@ -65,6 +66,9 @@ export interface PartitionManagerOptions {
   readonly log: LogSink;
 }
 
+/** What may have changed for a partition: its role, its followers' brokers or its config. */
+type Update = "role" | "brokers" | "config";
+
 /**
  * Gives this broker's replicas what the metadata log says: a log, a role, their settings, their
  * end. A replica always goes to what the newest image says of it; while its log is being created or
@@ -74,12 +78,12 @@ export class PartitionManager {
   readonly #options: PartitionManagerOptions;
   readonly #brokers = new Map<NodeId, BrokerStatus>();
   readonly #configs: TopicConfigCache;
-  /** Partitions of which something may have changed. */
-  readonly #changed: TurnQueue;
-  /** Partitions led here that have followers on brokers which came or went. */
-  readonly #shaken: TurnQueue;
-  /** Partitions whose topic configuration may have changed. */
-  readonly #reconfigured: TurnQueue;
+  readonly #scheduler: FairScheduler<Update>;
+  readonly #queued = {
+    role: new PartitionSet(),
+    brokers: new PartitionSet(),
+    config: new PartitionSet(),
+  };
   #isRegistered = false;
   #stopped = false;
   #strays: "unknown" | "due" | "done" = "unknown";
@@ -88,22 +92,7 @@ export class PartitionManager {
     this.#options = options;
     const { nodeId: brokerId, staticConfigs, timers } = options;
     this.#configs = new TopicConfigCache({ brokerId, staticConfigs });
-    this.#changed = new TurnQueue({
-      timers,
-      perTurnMax: partitionsPerTurnMax,
-      work: (ref) => this.#follow(ref),
-      onEmpty: () => this.#moveStraysAside(),
-    });
-    this.#shaken = new TurnQueue({
-      timers,
-      perTurnMax: partitionsPerTurnMax,
-      work: (ref) => leaderReplicaOf(this.#options.partitions.get(ref))?.onBrokers(this.#brokers),
-    });
-    this.#reconfigured = new TurnQueue({
-      timers,
-      perTurnMax: partitionsPerTurnMax,
-      work: (ref) => this.#configure(ref),
-    });
+    this.#scheduler = new FairScheduler({ timers, costPerTick: partitionsPerTurnMax });
   }
 
   apply({ delta, image, nextOffset }: MetadataChange): void {
@@ -114,7 +103,7 @@ export class PartitionManager {
       for (const topic of delta.topics) this.#applyTopic(topic);
       if (delta.configs.length > 0) this.#applyConfigs(delta.configs);
     } else if (this.#checkRegistered(image)) {
-      for (const state of replicasOn(image, this.#options.nodeId)) this.#changed.add(state);
+      for (const state of replicasOn(image, this.#options.nodeId)) this.#schedule("role", state);
     }
     this.#options.receivers.onBrokers(delta.brokers);
     this.#options.senders.onBrokers(delta.brokers);
@@ -143,8 +132,8 @@ export class PartitionManager {
    */
   #moveStraysAside(): void {
     const { logs, partitions, log } = this.#options;
-    if (this.#stopped || this.#strays !== "due" || !this.#isRegistered || !this.#changed.isEmpty)
-      return;
+    if (this.#stopped || this.#strays !== "due" || !this.#isRegistered) return;
+    if (this.#scheduler.hasQueued("role")) return;
     this.#strays = "done";
     void logs.foundTrack();
     const isStray = ({ id }: { readonly id: LogId }) => partitions.get(id) === undefined;
@@ -195,6 +184,23 @@ export class PartitionManager {
     return this.#isRegistered;
   }
 
+  /** An update reads the latest metadata when it runs, so it is queued once per partition. */
+  #schedule(update: Update, ref: PartitionRef): void {
+    if (this.#scheduler.tryStart(update)) return this.#update(update, ref);
+    if (!this.#queued[update].add(ref)) return;
+    this.#scheduler.enqueue(update, () => {
+      this.#queued[update].delete(ref);
+      this.#update(update, ref);
+      this.#moveStraysAside();
+    });
+  }
+
+  #update(update: Update, ref: PartitionRef): void {
+    if (update === "role") this.#follow(ref);
+    else if (update === "config") this.#configure(ref);
+    else leaderReplicaOf(this.#options.partitions.get(ref))?.onBrokers(this.#brokers);
+  }
+
   #applyBrokers(deltas: readonly BrokerDelta[], image: Image): void {
     for (const { brokerId, after } of deltas) {
       if (after === null) this.#brokers.delete(brokerId);
@@ -206,7 +212,7 @@ export class PartitionManager {
         for (const partition of numbers) {
           const ref = { topicId, partition };
           const isLed = leaderReplicaOf(this.#options.partitions.get(ref)) !== null;
-          if (isLed) this.#shaken.add(ref);
+          if (isLed) this.#schedule("brokers", ref);
         }
       }
     }
@@ -214,10 +220,10 @@ export class PartitionManager {
 
   #applyTopic({ change, topicId, partitions }: TopicDelta): void {
     if (change === "deleted") {
-      for (const { ref } of this.#options.partitions.ofTopic(topicId)) this.#changed.add(ref);
+      for (const { ref } of this.#options.partitions.ofTopic(topicId)) this.#schedule("role", ref);
       return;
     }
-    for (const { partition } of partitions) this.#changed.add({ topicId, partition });
+    for (const { partition } of partitions) this.#schedule("role", { topicId, partition });
   }
 
   /** Brings the partition to what the newest image says, however often that changed meanwhile. */
@@ -242,7 +248,7 @@ export class PartitionManager {
     }
     if (!all && topics.size === 0) return;
     for (const partition of this.#options.partitions) {
-      if (all || topics.has(partition.topicName)) this.#reconfigured.add(partition.ref);
+      if (all || topics.has(partition.topicName)) this.#schedule("config", partition.ref);
     }
   }
 

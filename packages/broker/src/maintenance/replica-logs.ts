@@ -1,5 +1,6 @@
 import {
   type BrokerEpoch,
+  Budget,
   type ControllerAddress,
   type DirectoryId,
   type Failure,
@@ -9,13 +10,13 @@ import {
 import {
   type AsideReason,
   type DamagedLog,
-  JobLimiter,
   type LogConfig,
   type LogDirectory,
   type LogDirectoryEvents,
   type LogId,
   LogOperations,
   type PartitionLog,
+  runWithin,
 } from "@sordini/storage";
 import type { TopicConfig } from "@sordini/metadata";
 import type { DirectoryDescription } from "../api.ts";
@@ -33,7 +34,7 @@ export class ReplicaLogs {
   /** Logs that were found missing. */
   readonly #noted: Promise<Failure | null>[] = [];
   /** Thousands at once would stand between the Raft log and its disk. */
-  readonly #creations = new JobLimiter(logCreationsMax);
+  readonly #creations = new Budget<null>({ total: logCreationsMax });
 
   constructor(directories: readonly LogDirectory[]) {
     this.#directories = directories;
@@ -148,7 +149,9 @@ export class ReplicaLogs {
    * Creates the log in the directory that holds the fewest. KAFKA_STORAGE_ERROR when none works.
    */
   create(id: LogId, config: LogConfig): Promise<PartitionLog | Failure> {
-    return this.#operations.run(id, () => this.#creations.run(() => this.#create(id, config)));
+    return this.#operations.run(id, () =>
+      runWithin(this.#creations, () => this.#create(id, config)),
+    );
   }
 
   async #create(id: LogId, config: LogConfig): Promise<PartitionLog | Failure> {

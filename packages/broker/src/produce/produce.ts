@@ -1,6 +1,7 @@
 import type { RecordSet, ValidationResult } from "../replicas/validation-queue.ts";
 import type { CallerId } from "../admission/caller.ts";
 import {
+  type Budget,
   type Clock,
   type Crc32c,
   type Failure,
@@ -17,7 +18,6 @@ import type {
   ProducePartition,
   ProduceRequest,
 } from "../api.ts";
-import type { CallerBudget } from "../admission/caller-budget.ts";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import {
   produceBatchCountMax,
@@ -43,7 +43,7 @@ export interface ProducePathOptions {
   readonly partitions: PartitionTable;
   readonly view: ClusterView;
   readonly waits: LeaderWaits;
-  readonly budget: CallerBudget;
+  readonly budget: Budget;
   readonly producerBudget: ProducerBudget;
   readonly crc32c: Crc32c;
   readonly inspector: RecordInspector;
@@ -77,7 +77,7 @@ interface Request {
 export class ProducePath {
   readonly #whereabouts: ReplicaLookup;
   readonly #waits: LeaderWaits;
-  readonly #budget: CallerBudget;
+  readonly #budget: Budget;
   readonly #crc32c: Crc32c;
   readonly #checks: RecordValidator;
   readonly #admission: ProducerAdmission;
@@ -117,7 +117,7 @@ export class ProducePath {
   #appendAfterWait(asked: ProducePartition, index: number, request: Request): void {
     const { caller, acks, done } = request;
     const heldBytes = asked.batches.length + produceOverheadBytes;
-    this.#budget.take(caller, heldBytes);
+    this.#budget.acquire(caller, heldBytes);
     // A producer with acks=0 waits for nothing, so its timeout has no meaning.
     const timeoutMs = acks === 0 ? produceTimeoutMsMax : request.timeoutMs;
     const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
@@ -160,14 +160,14 @@ export class ProducePath {
   ): void {
     const { asked, index, caller, acks, timeoutMs, done } = run;
     let heldBytes = asked.batches.length + produceOverheadBytes;
-    this.#budget.take(caller, heldBytes);
+    this.#budget.acquire(caller, heldBytes);
     /** A few bytes may be a megabyte when they are packed anew (I47). */
     const keep = (found: ValidationResult): ValidationResult => {
       if (isFailure<RecordSet>(found) || found.bytes === asked.batches) return found;
       const why = this.#overrun(caller);
       if (why !== null) return why;
       heldBytes += found.bytes.length;
-      this.#budget.take(caller, found.bytes.length);
+      this.#budget.acquire(caller, found.bytes.length);
       return found;
     };
     const patience = new Patience(() => done(index, notCheckedInTime(timeoutMs)));
@@ -234,7 +234,7 @@ export class ProducePath {
   async #compareRetry(run: ValidRun, verdict: DuplicateBatches, led: LeaderReplica): Promise<void> {
     const { asked, batches, caller } = run;
     const heldBytes = asked.batches.length + produceOverheadBytes;
-    this.#budget.take(caller, heldBytes);
+    this.#budget.acquire(caller, heldBytes);
     const retry = { bytes: asked.batches, batches, caller, toCompare: verdict.toCompare };
     const isWanted = () => this.#whyNotAnyMore(run, led) === null;
     const mismatch = await this.#comparer.compare(retry, { log: led, isWanted });
@@ -271,14 +271,14 @@ export class ProducePath {
   }
 
   #overrun(caller: CallerId): Failure | null {
-    const { taken, totalMax, callerMax } = this.#budget;
-    const own = this.#budget.takenBy(caller);
-    if (own >= callerMax * produceInFlightOverrunMax) {
-      const what = `${own} bytes of this connection wait to be written, ${callerMax} may`;
+    const { used, total, perClient } = this.#budget;
+    const own = this.#budget.usedBy(caller);
+    if (own >= perClient * produceInFlightOverrunMax) {
+      const what = `${own} bytes of this connection wait to be written, ${perClient} may`;
       return failure("THROTTLING_QUOTA_EXCEEDED", `${what}; send less at a time`);
     }
-    if (taken < totalMax * produceInFlightOverrunMax) return null;
-    const what = `${taken} bytes wait to be written, ${totalMax} may; send less at a time`;
+    if (used < total * produceInFlightOverrunMax) return null;
+    const what = `${used} bytes wait to be written, ${total} may; send less at a time`;
     return failure("THROTTLING_QUOTA_EXCEEDED", what);
   }
 }

@@ -1,4 +1,4 @@
-import { type Failure, failure, isFailure, type Offset } from "@sordini/base";
+import { Budget, type Failure, failure, isFailure, type Offset } from "@sordini/base";
 import {
   type BatchHeader,
   type OpaqueBatch,
@@ -7,7 +7,7 @@ import {
   iterateBatches,
   type LocatedBatch,
 } from "@sordini/records";
-import { JobLimiter, type RecordInspector } from "@sordini/storage";
+import { type RecordInspector, runWithin } from "@sordini/storage";
 import type { CallerId } from "../admission/caller.ts";
 import type { ReadableReplica } from "../replicas/readable-replica.ts";
 import type { StoredCopy } from "../replicas/sequence-check.ts";
@@ -34,7 +34,7 @@ export interface ComparisonSource {
 export class RetryComparer {
   readonly #inspector: RecordInspector;
   /** A small request can name a large stored batch, so only one is in memory at a time. */
-  readonly #limiter = new JobLimiter(1);
+  readonly #limiter = new Budget<null>({ total: 1 });
 
   constructor(inspector: RecordInspector) {
     this.#inspector = inspector;
@@ -49,7 +49,7 @@ export class RetryComparer {
     for (const { index, baseOffset } of retry.toCompare) {
       const sent = opaqueBatch(retry.bytes, retry.batches[index] as LocatedBatch);
       const pair = { sent, baseOffset, caller: retry.caller };
-      const mismatch = await this.#limiter.run(() => this.#compareBatch(pair, source));
+      const mismatch = await runWithin(this.#limiter, () => this.#compareBatch(pair, source));
       if (mismatch !== null) return mismatch;
     }
     return null;

@@ -1,7 +1,6 @@
-import { type Failure, failure, isFailure, type Millis, type Offset } from "@sordini/base";
+import { Budget, type Failure, failure, isFailure, type Millis, type Offset } from "@sordini/base";
 import type { DeletedRecords, DeleteRecordsPartition, PartitionFailure } from "../api.ts";
 import type { Call, CallerId } from "../admission/caller.ts";
-import { CallerBudget } from "../admission/caller-budget.ts";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import { deletionsMax, deletionsPerCallerMax, deletionWaitMsMax } from "../limits.ts";
 import { findLeaderReplica, type ReplicaLookup } from "./find-leader.ts";
@@ -20,9 +19,9 @@ const highWatermarkAsked = -1;
 export class RecordDeleter {
   readonly #whereabouts: ReplicaLookup;
   readonly #wheel: DeadlineWheel;
-  readonly #underWay = new CallerBudget({
-    totalMax: deletionsMax,
-    callerMax: deletionsPerCallerMax,
+  readonly #underWay = new Budget({
+    total: deletionsMax,
+    perClient: deletionsPerCallerMax,
   });
 
   constructor({ partitions, view, wheel }: RecordDeleterOptions) {
@@ -51,8 +50,8 @@ export class RecordDeleter {
     if (!led.isWritable) return led.logOfflineError();
     const start = startFor(led, asked.beforeOffset);
     if (typeof start !== "number") return start;
-    if (!this.#underWay.hasRoom(caller)) return tooMany;
-    this.#underWay.take(caller, 1);
+    if (!this.#underWay.hasCapacity(caller)) return tooMany;
+    this.#underWay.acquire(caller, 1);
     try {
       return await this.#deleteBelow(start, led, waitMs);
     } finally {

@@ -1,5 +1,6 @@
 import {
   assert,
+  type Budget,
   type Clock,
   type Epoch,
   type EpochEnd,
@@ -38,7 +39,6 @@ import {
   type TimedOffset,
 } from "@sordini/storage";
 import type { Acks, ActiveProducer, PartitionFailure } from "../api.ts";
-import type { CallerBudget } from "../admission/caller-budget.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { type PendingAppend, ProduceWaiters } from "./produce-waiters.ts";
 import type { ProducerStateManager } from "./producer-state-manager.ts";
@@ -53,7 +53,7 @@ import type { ReadableReplica, ReplicaObserver } from "./readable-replica.ts";
 export interface LeaderHost {
   readonly clock: Clock;
   readonly wheel: DeadlineWheel;
-  readonly produceBudget: CallerBudget;
+  readonly produceBudget: Budget;
   /** It leads from now on, or again in a later epoch. Whoever stands on leaderships begins here. */
   onEpochStarted(led: LeaderReplica): void;
   /** A follower may lag from now on: look at it with the next tick. */

@@ -1,4 +1,5 @@
 import {
+  Budget,
   type Millis,
   type NodeId,
   type PartitionKey,
@@ -8,7 +9,6 @@ import {
 import { partitionOf, type PartitionRef } from "@sordini/metadata";
 import type { RequestedTopic } from "../api.ts";
 import type { Call, CallerId } from "../admission/caller.ts";
-import { CallerBudget } from "../admission/caller-budget.ts";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
 import { leaderWaitMsMax, leaderWaitsMax, leaderWaitsPerCallerMax } from "../limits.ts";
@@ -41,9 +41,9 @@ export class LeaderWaits {
   readonly #options: LeaderWaitsOptions;
   /** The waits of each partition and caller, oldest first. Empty collections are removed. */
   readonly #waits = new Map<PartitionKey, Map<CallerId, Set<Wait>>>();
-  readonly #budget = new CallerBudget({
-    totalMax: leaderWaitsMax,
-    callerMax: leaderWaitsPerCallerMax,
+  readonly #budget = new Budget({
+    total: leaderWaitsMax,
+    perClient: leaderWaitsPerCallerMax,
   });
   /** Partitions whose waits are checked at the end of this event-loop tick. */
   readonly #changed = new Set<PartitionKey>();
@@ -55,7 +55,7 @@ export class LeaderWaits {
   /** Whether a request for the partition must go through `wait` before it is served or refused. */
   mustWait(asked: PartitionWithEpoch, caller: CallerId): boolean {
     if (this.#waits.size > 0 && this.#waits.get(keyOf(asked))?.has(caller) === true) return true;
-    return this.#obstacleOf(asked) !== null && this.#budget.hasRoom(caller);
+    return this.#obstacleOf(asked) !== null && this.#budget.hasCapacity(caller);
   }
 
   /**
@@ -72,7 +72,7 @@ export class LeaderWaits {
     const byCaller = this.#waits.get(key) ?? new Map<CallerId, Set<Wait>>();
     byCaller.set(caller, (byCaller.get(caller) ?? new Set<Wait>()).add(wait));
     this.#waits.set(key, byCaller);
-    this.#budget.take(caller, 1);
+    this.#budget.acquire(caller, 1);
     this.#options.wheel.add(wait, Math.max(0, Math.min(timeoutMs, leaderWaitMsMax)));
     if (this.#obstacleOf(asked) !== "metadata") return;
     wait.isSyncing = true;
@@ -88,7 +88,7 @@ export class LeaderWaits {
     const caller = call.caller.address;
     const waits: Promise<void>[] = [];
     for (const asked of partitions) {
-      if (this.#obstacleOf(asked) === null || !this.#budget.hasRoom(caller)) continue;
+      if (this.#obstacleOf(asked) === null || !this.#budget.hasCapacity(caller)) continue;
       waits.push(new Promise((resolve) => this.wait(asked, { caller, timeoutMs }, resolve)));
     }
     return waits.length === 0 ? null : Promise.all(waits);

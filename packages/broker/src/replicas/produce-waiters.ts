@@ -1,7 +1,6 @@
 import type { CallerId } from "../admission/caller.ts";
-import { type Failure, Fifo, type Millis, type Offset } from "@sordini/base";
+import { type Budget, type Failure, Fifo, type Millis, type Offset } from "@sordini/base";
 import type { Acks, PartitionFailure, ProduceDone, ProduceSuccess } from "../api.ts";
-import type { CallerBudget } from "../admission/caller-budget.ts";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import { produceOverheadBytes } from "../limits.ts";
 
@@ -22,7 +21,7 @@ export interface PendingAppend {
 
 export interface ProduceWaitersOptions {
   readonly wheel: DeadlineWheel;
-  readonly budget: CallerBudget;
+  readonly budget: Budget;
   /** What to answer a producer whose time is up. */
   readonly whyLate: (acks: Acks) => Failure;
 }
@@ -34,7 +33,7 @@ export interface ProduceWaitersOptions {
  */
 export class ProduceWaiters {
   readonly #wheel: DeadlineWheel;
-  readonly #budget: CallerBudget;
+  readonly #budget: Budget;
   readonly #whyLate: (acks: Acks) => Failure;
   /** All of them until written, for the sake of their memory. */
   readonly #unwritten = new Fifo<Waiter>();
@@ -49,7 +48,7 @@ export class ProduceWaiters {
 
   add(run: PendingAppend, timeoutMs: number): void {
     const waiter = new Waiter(run, this.#whyLate);
-    this.#budget.take(run.caller, run.sizeBytes + produceOverheadBytes);
+    this.#budget.acquire(run.caller, run.sizeBytes + produceOverheadBytes);
     this.#unwritten.push(waiter);
     if (run.acks === -1) this.#uncommitted.push(waiter);
     if (run.acks !== 0) this.#wheel.add(waiter, timeoutMs);

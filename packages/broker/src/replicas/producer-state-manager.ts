@@ -1,4 +1,4 @@
-import type { Clock, Millis, Offset, Timers } from "@sordini/base";
+import type { Budget, Clock, Millis, Offset, Timers } from "@sordini/base";
 import type { BatchHeader } from "@sordini/records";
 import {
   decodeProducers,
@@ -9,7 +9,7 @@ import {
   ProducerTable,
   type Replica,
 } from "@sordini/replication";
-import type { JobLimiter, PartitionLog } from "@sordini/storage";
+import { type PartitionLog, runWithin } from "@sordini/storage";
 import {
   producerReplayBytesIdleMax,
   producerReplayBytesMax,
@@ -26,7 +26,7 @@ export interface ProducerStateContext {
   readonly timers: Timers;
   readonly budget: Pick<ProducerBudget, "update">;
   /** Limits how many logs are replayed at a time, which bounds read buffers and open files. */
-  readonly replays: JobLimiter;
+  readonly replays: Budget<null>;
 }
 
 /** The replica that owns the log. Its role and high watermark are read when they are needed. */
@@ -220,7 +220,7 @@ export class ProducerStateManager {
       this.#loadableEnd = end;
     };
     const job = { ...options, clock, timers, isCancelled, onLogTooShort };
-    await replays.run(() => replayProducers(this.#log, job));
+    await runWithin(replays, () => replayProducers(this.#log, job));
   }
 
   /** A snapshot is stored only once its batches are committed and cannot be truncated (I28). */

@@ -4,14 +4,13 @@ import type {
   ReplicationHello,
   ReplicationUpdate,
 } from "../replication-stream.ts";
-import { type Failure, failure, type Timer, type Timers } from "@sordini/base";
-import type { CallerBudget } from "../admission/caller-budget.ts";
+import { type Budget, type Failure, failure, type Timer, type Timers } from "@sordini/base";
 import { waitingFollowerMs, waitingUpdatesMax } from "../limits.ts";
 
 export interface PendingFollowerOptions {
   readonly timers: Timers;
   /** What all that wait may say; the caller is who a follower says it is. */
-  readonly positions: CallerBudget;
+  readonly positions: Budget;
   /** It was admitted, refused or has gone. */
   readonly onEnd: (waiting: PendingFollower) => void;
 }
@@ -49,14 +48,14 @@ export class PendingFollower implements SenderEvents {
 
   get #hasRoom(): boolean {
     return (
-      this.#updates.length < waitingUpdatesMax && this.#options.positions.hasRoom(this.#caller)
+      this.#updates.length < waitingUpdatesMax && this.#options.positions.hasCapacity(this.#caller)
     );
   }
 
   #keep(update: ReplicationUpdate): void {
     const count = update.positions.length + update.detach.length;
     this.#positionCount += count;
-    this.#options.positions.take(this.#caller, count);
+    this.#options.positions.acquire(this.#caller, count);
     this.#updates.push(update);
   }
 

@@ -1,6 +1,7 @@
 import type { SenderEvents, SenderStream, ReplicationHello } from "../replication-stream.ts";
 import {
   bounded,
+  Budget,
   type Clock,
   type DirectoryId,
   type Failure,
@@ -10,7 +11,6 @@ import {
   type Timers,
 } from "@sordini/base";
 import type { BrokerDelta } from "@sordini/metadata";
-import { CallerBudget } from "../admission/caller-budget.ts";
 import { ReplicationSender } from "./sender.ts";
 import {
   waitingFollowersMax,
@@ -37,9 +37,9 @@ export class ReplicationSenders {
   readonly #senders = new Map<NodeId, ReplicationSender>();
   /** Those of which our metadata has not heard yet. */
   readonly #waiting = new Set<PendingFollower>();
-  readonly #waitingPositions = new CallerBudget({
-    totalMax: waitingPositionsMax,
-    callerMax: waitingPositionsPerFollowerMax,
+  readonly #waitingPositions = new Budget({
+    total: waitingPositionsMax,
+    perClient: waitingPositionsPerFollowerMax,
   });
 
   constructor(options: ReplicationSendersOptions) {

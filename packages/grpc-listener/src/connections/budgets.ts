@@ -1,59 +1,54 @@
-import { ByteLedger, InboundTurns, type Source } from "@sordini/broker";
+import { Budget, FairScheduler } from "@sordini/base";
 import * as limits from "../limits.ts";
-import { Turns } from "./turns.ts";
 
-/** What all connections of a process share, whichever listener they came through. */
+/** The budgets and schedulers that all listeners of a process share. Clients are connections. */
 export interface Budgets {
-  /** Bytes of messages that are not whole yet, or have not begun. */
-  readonly received: ByteLedger;
-  /** Bytes of answers that have not left yet. */
-  readonly unread: ByteLedger;
-  /** When unary calls are answered; by connection. */
-  readonly turns: Turns<object>;
-  /** When clients' bytes are taken in; by connection. */
-  readonly inbound: InboundTurns<Source>;
-  readonly now: () => number;
+  /** Bytes of requests that are incomplete or have not started. */
+  readonly received: Budget<object>;
+  /** Bytes of responses that have not been sent yet. */
+  readonly unread: Budget<object>;
+  /** Decides when the bytes that clients have sent are processed. */
+  readonly inbound: FairScheduler<object>;
+  /** Decides when the handlers of unary calls start. */
+  readonly unaryCalls: FairScheduler<object>;
 }
 
+/** Creates the budgets of a process and starts the timer that evicts stalled streams. */
 export function createBudgets(): Budgets {
-  const now = (): number => performance.now();
-  const received = new ByteLedger(
-    {
-      connectionBytesMax: limits.receivedPerConnectionBytesMax,
-      bytesMax: limits.receivedBytesMax,
-      // What arrives is not asked for, so that nobody waits for room.
-      connectionRoomBytes: limits.receivedPerConnectionBytesMax,
-      roomBytes: limits.receivedBytesMax,
-      shareBytes: 0,
-      stallMsMax: limits.messageMsMax,
-      what: "messages wait, whole or in part",
+  const clock = { monotonicMs: () => performance.now() };
+  const timers = { soon: (callback: () => void): void => void setImmediate(callback) };
+  const received = new Budget<object>({
+    total: limits.receivedBytesMax,
+    eviction: {
+      subject: "Buffered requests",
+      total: limits.receivedBytesMax,
+      perClient: limits.receivedPerConnectionBytesMax,
+      stall: { clock, timeoutMs: limits.messageMsMax },
     },
-    now,
-  );
-  const unread = new ByteLedger(
-    {
-      connectionBytesMax: limits.unreadPerConnectionBytesMax,
-      bytesMax: limits.unreadBytesMax,
-      connectionRoomBytes: limits.unreadPerConnectionPauseBytes,
-      roomBytes: limits.unreadBytesMax / 2,
-      shareBytes: limits.unreadShareBytes,
-      stallMsMax: limits.unreadMsMax,
-      what: "answers are not read",
-    },
-    now,
-  );
-  const sweep = setInterval(() => {
-    received.sweep();
-    unread.sweep();
-  }, limits.sweepMs);
-  sweep.unref();
-  const soon = (callback: () => void): void => void setImmediate(callback);
-  // Behind what promises and ticks have still to do, which is where grpc-js reads messages.
-  const settled = (callback: () => void): void => queueMicrotask(() => process.nextTick(callback));
-  const inbound = new InboundTurns<Source>({
-    bytesPerTurn: limits.inboundBytesPerTurnMax,
-    msPerTurn: limits.inboundTurnMsMax,
-    ...{ soon, settled, now },
   });
-  return { received, unread, turns: new Turns({ soon, now }), inbound, now };
+  const unread = new Budget<object>({
+    total: limits.unreadBytesMax / 2,
+    perClient: limits.unreadPerConnectionPauseBytes,
+    reserved: limits.unreadShareBytes,
+    eviction: {
+      subject: "Unread responses",
+      total: limits.unreadBytesMax,
+      perClient: limits.unreadPerConnectionBytesMax,
+      stall: { clock, timeoutMs: limits.unreadMsMax },
+    },
+  });
+  setInterval(() => {
+    received.evictStalled();
+    unread.evictStalled();
+  }, limits.sweepMs).unref();
+  const inbound = new FairScheduler<object>({
+    timers,
+    costPerTick: limits.inboundBytesPerTurnMax,
+    // Time is limited too, because a few bytes can cause a lot of work.
+    timeSlice: { clock, ms: limits.inboundTurnMsMax },
+    // grpc-js decodes messages in microtasks and `nextTick` callbacks.
+    afterTask: (next) => queueMicrotask(() => process.nextTick(next)),
+  });
+  const timeSlice = { clock, ms: limits.unaryTurnMsMax };
+  return { received, unread, inbound, unaryCalls: new FairScheduler({ timers, timeSlice }) };
 }

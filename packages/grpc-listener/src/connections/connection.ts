@@ -1,5 +1,4 @@
 import type { Duplex } from "node:stream";
-import { Account, type Source } from "@sordini/broker";
 import { unaryCallsPerConnectionMax } from "../limits.ts";
 import type { Budgets } from "./budgets.ts";
 
@@ -11,9 +10,7 @@ export interface Accepted {
 }
 
 /** One client's connection: what it holds, and which of its calls have begun. */
-export class Connection implements Source {
-  readonly received = new Account();
-  readonly unread = new Account();
+export class Connection {
   readonly #budgets: Budgets;
   /** Calls that wait for a place, in the order in which they came. */
   readonly #waiting = new Set<() => void>();
@@ -41,6 +38,18 @@ export class Connection implements Source {
     const handle = handleOf(this.#socket);
     if ((handle?.writeQueueSize ?? 0) === 0) handle?.readStart?.();
   };
+
+  schedule(bytes: number, deliver: () => boolean): boolean {
+    const { inbound } = this.#budgets;
+    if (inbound.tryStart(this, bytes)) return deliver();
+    inbound.enqueue(this, () => {
+      if (!inbound.hasQueued(this)) this.startReading();
+      inbound.charge(bytes);
+      deliver();
+    });
+    this.stopReading();
+    return false;
+  }
 
   callBegins(): void {
     this.#calls += 1;
@@ -75,7 +84,7 @@ export class Connection implements Source {
 
   #next(): void {
     while (this.#waiting.size > 0 && this.#unaryCalls < unaryCallsPerConnectionMax) {
-      if (!this.#budgets.unread.hasRoom(this.unread)) return this.#awaitRoom();
+      if (!this.#budgets.unread.hasCapacity(this)) return this.#awaitRoom();
       const [start] = this.#waiting as Set<() => void>;
       if (start === undefined) return;
       this.#waiting.delete(start);
@@ -86,7 +95,7 @@ export class Connection implements Source {
   #awaitRoom(): void {
     if (this.#isAwaitingRoom) return;
     this.#isAwaitingRoom = true;
-    this.#budgets.unread.onceRoom(this.unread, () => {
+    this.#budgets.unread.onceAvailable(this, () => {
       this.#isAwaitingRoom = false;
       this.#next();
     });

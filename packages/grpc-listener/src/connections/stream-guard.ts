@@ -1,7 +1,7 @@
+import { type Budget, createLease, type Lease } from "@sordini/base";
 import type { ServerHttp2Stream } from "node:http2";
 import { constants } from "node:http2";
 import { status } from "@grpc/grpc-js";
-import type { Account, ByteLedger, Holder } from "@sordini/broker";
 import { statusMsMax } from "../limits.ts";
 import { FrameFollower } from "./frames.ts";
 
@@ -13,8 +13,8 @@ export interface Refusal {
 export interface GuardOptions {
   /** Longest message that this method takes. */
   readonly messageBytesMax: number;
-  readonly received: ByteLedger;
-  readonly unread: ByteLedger;
+  readonly received: Budget<object>;
+  readonly unread: Budget<object>;
   /** Delivers what has arrived, now or in a later turn; what `push` says, false for later. */
   readonly pass: (bytes: number, deliver: () => boolean) => boolean;
 }
@@ -30,30 +30,28 @@ export class StreamGuard {
   readonly #stream: ServerHttp2Stream;
   readonly #options: GuardOptions;
   readonly #frames: FrameFollower;
-  readonly #incoming: Holder;
-  readonly #outgoing: Holder;
+  readonly #incoming: Lease<object>;
+  readonly #outgoing: Lease<object>;
   /** Ends the call well, trailers and all; null before grpc-js has it. */
   #sendStatus: ((refusal: Refusal) => void) | null = null;
   /** Arrived, and not to be seen by grpc-js before its turn. */
   #waiting: (Buffer | null)[] = [];
   #isOver = false;
 
-  constructor(stream: ServerHttp2Stream, accounts: Accounts, options: GuardOptions) {
+  constructor(stream: ServerHttp2Stream, connection: object, options: GuardOptions) {
     this.#stream = stream;
     this.#options = options;
     // Nothing is made anew for each chunk: there are 60,000 of them in a gigabyte.
     this.#frames = new FrameFollower({
       onMessage: (bytes, isCompressed) => this.#onMessage(bytes, isCompressed),
       onWhole: (bytes) => {
-        const held = Math.min(bytes, this.#incoming.heldBytes);
-        if (held > 0) this.#options.received.release(this.#incoming, held);
+        this.#options.received.resize(this.#incoming, Math.max(0, this.#incoming.bytes - bytes));
       },
     });
-    const holder = { heldBytes: 0, changedMs: 0 };
     const tooMuch = (details: string): void =>
       this.refuse({ code: status.RESOURCE_EXHAUSTED, details });
-    this.#incoming = { ...holder, account: accounts.received, giveUp: tooMuch };
-    this.#outgoing = { ...holder, account: accounts.unread, giveUp: () => this.#abandon() };
+    this.#incoming = createLease(connection, tooMuch);
+    this.#outgoing = createLease(connection, () => this.#abandon());
     this.#watchArrivals();
     this.#watchDepartures();
     stream.once("close", () => this.#end());
@@ -117,7 +115,8 @@ export class StreamGuard {
     };
     stream.push = (chunk: Buffer | null) => {
       const bytes = chunk?.length ?? 0;
-      if (bytes > 0 && !this.#isOver) this.#options.received.hold(this.#incoming, bytes);
+      if (bytes > 0 && !this.#isOver)
+        this.#options.received.resize(this.#incoming, this.#incoming.bytes + bytes);
       if (this.#isOver && chunk !== null) return false; // nobody is to see it
       this.#waiting.push(chunk);
       return this.#options.pass(bytes, deliver);
@@ -129,10 +128,9 @@ export class StreamGuard {
     const write = stream.write.bind(stream) as (chunk: Buffer, done: WriteDone) => boolean;
     const watched = (chunk: Buffer, done?: WriteDone): boolean => {
       const bytes = this.#isOver ? 0 : chunk.length;
-      if (bytes > 0) this.#options.unread.hold(this.#outgoing, bytes);
+      if (bytes > 0) this.#options.unread.resize(this.#outgoing, this.#outgoing.bytes + bytes);
       return write(chunk, (error) => {
-        const held = Math.min(bytes, this.#outgoing.heldBytes);
-        if (held > 0) this.#options.unread.release(this.#outgoing, held);
+        this.#options.unread.resize(this.#outgoing, Math.max(0, this.#outgoing.bytes - bytes));
         done?.(error);
       });
     };
@@ -149,14 +147,9 @@ export class StreamGuard {
     this.#isOver = true;
     this.#waiting = [];
     const { received, unread } = this.#options;
-    if (this.#incoming.heldBytes > 0) received.release(this.#incoming, this.#incoming.heldBytes);
-    if (this.#outgoing.heldBytes > 0) unread.release(this.#outgoing, this.#outgoing.heldBytes);
+    received.resize(this.#incoming, 0);
+    unread.resize(this.#outgoing, 0);
   }
-}
-
-export interface Accounts {
-  readonly received: Account;
-  readonly unread: Account;
 }
 
 type WriteDone = (error?: Error | null) => void;

@@ -1,5 +1,10 @@
 import { type Failure, isFailure, type Millis, abbreviateDirectoryId } from "@sordini/base";
-import { type BrokerApi, CommandsUnderWay } from "@sordini/broker";
+import {
+  admitCommand,
+  type BrokerApi,
+  brokerCommandLimits,
+  type CommandLimits,
+} from "@sordini/broker";
 import type {
   Command,
   CommandReply,
@@ -55,15 +60,15 @@ export type CommandHandlers = Pick<
 >;
 
 /** The part of AdminService that is commands, over either place that takes them. */
-export function commandHandlers(submit: Submit, underWay: CommandsUnderWay): CommandHandlers {
+export function commandHandlers(submit: Submit, underWay: CommandLimits): CommandHandlers {
   const serve = <C extends Command, M extends Method>(translation: Translation<C, M>) => {
     const answer = answerTo(submit, translation);
     return async (request: ReceivedRequestOf<M>, origin: Origin): Promise<ResponseOf<M>> => {
       const { timeoutMs } = request as { readonly timeoutMs?: number };
       const asked = { caller: origin.getPeer(), timeoutMs: timeLimit(timeoutMs) };
-      const answered = await underWay.run(
-        request as object,
-        asked,
+      const answered = await admitCommand(
+        underWay,
+        { ...asked, command: request as object },
         (leftMs) => answer(request, { timeoutMs: leftMs, origin }) as Promise<object>,
       );
       if (isFailure(answered)) throw toCallError(answered);
@@ -120,7 +125,7 @@ export function brokerAdminHandlers(
   return {
     ...commandHandlers(
       (command, call) => broker.submit(command, callOf(call)),
-      new CommandsUnderWay({ wide: broker.wideCommands }),
+      brokerCommandLimits(broker.wideCommands),
     ),
     describeCluster: describeClusterHandler(broker, listener),
     describeConfigs: describeConfigsHandler(broker),

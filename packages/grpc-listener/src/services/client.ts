@@ -1,16 +1,15 @@
-import type { Timers } from "@sordini/base";
+import { FairScheduler, type Timers } from "@sordini/base";
 import type { BrokerApi } from "@sordini/broker";
 import type { clientService, Handlers } from "@sordini/rpc";
 import { produceResultsPerTurnMax } from "../limits.ts";
 import { failureFields } from "../translate/results.ts";
-import { AnswerTurns } from "./answer-turns.ts";
 import { callersBy } from "./callers.ts";
 import { ConsumeSession } from "./consume.ts";
 import { deleteRecords } from "./delete-records.ts";
 import { initProducer } from "./init-producer.ts";
 import { listOffsets } from "./list-offsets.ts";
 import { MetadataAnswers } from "./metadata-answers.ts";
-import { OwedAnswers, ProduceSession } from "./produce.ts";
+import { createResultBudget, ProduceSession } from "./produce.ts";
 
 type TurnEnd = Pick<Timers, "soon">;
 
@@ -30,14 +29,14 @@ export function clientHandlers(
   timers: TurnEnd = realTurnEnd,
 ): Handlers<typeof clientService> {
   const failed = failureFields(broker, listener);
-  const owed = new OwedAnswers();
-  const turns = new AnswerTurns(produceResultsPerTurnMax, timers);
+  const owed = createResultBudget();
+  const scheduler = new FairScheduler({ timers, costPerTick: produceResultsPerTurnMax });
   const metadata = new MetadataAnswers(broker, listener);
   const callerOf = callersBy(listener);
 
   return {
     produce: (stream) =>
-      void new ProduceSession({ broker, turns, failed, owed }, stream, callerOf(stream)),
+      void new ProduceSession({ broker, scheduler, failed, owed }, stream, callerOf(stream)),
     consume: (stream) => void new ConsumeSession({ broker, failed }, stream, callerOf(stream)),
     initProducer: ({ known }, origin) => initProducer(broker, known, callerOf(origin)),
     getMetadata: (request, origin) => metadata.answer(request, origin.getPeer()),

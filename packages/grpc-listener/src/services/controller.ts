@@ -1,5 +1,5 @@
+import { controllerCommandLimits } from "@sordini/broker";
 import { errorCode, isFailure, type Millis } from "@sordini/base";
-import { commandCostMax, CommandsUnderWay } from "@sordini/broker";
 import type { SessionHandle, SessionSink } from "@sordini/controller";
 import type {
   Command,
@@ -51,10 +51,7 @@ export function forwardedAdminHandlers(
   controller: ControllerApi,
 ): Handlers<typeof forwardedAdminService> {
   return {
-    ...commandHandlers(
-      (command) => controller.submit(command),
-      new CommandsUnderWay({ callerMax: commandCostMax }),
-    ),
+    ...commandHandlers((command) => controller.submit(command), controllerCommandLimits()),
     describeQuorum: describeQuorumHandler(() => controller.describeQuorum()),
     ...quorumChangeHandlers((change, { timeoutMs }) => controller.changeVoters(change, timeoutMs)),
   };

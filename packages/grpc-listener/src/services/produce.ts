@@ -1,14 +1,6 @@
-import {
-  type Account,
-  type BrokerApi,
-  ByteLedger,
-  type Caller,
-  type Holder,
-  type PartitionFailure,
-  type ProduceSuccess,
-} from "@sordini/broker";
+import { Budget, createLease, type FairScheduler, type Lease } from "@sordini/base";
+import type { BrokerApi, Caller, PartitionFailure, ProduceSuccess } from "@sordini/broker";
 import type { clientService, ProduceRequestMessage, ResponseOf, ServerStream } from "@sordini/rpc";
-import { CallerAccounts } from "../connections/caller-accounts.ts";
 import {
   produceResultBytes,
   produceResultsBytesMax,
@@ -17,33 +9,22 @@ import {
 } from "../limits.ts";
 import { refuse } from "../translate/refuse.ts";
 import { type FailureFields, success } from "../translate/results.ts";
-import type { AnswerTurns } from "./answer-turns.ts";
 
 type ProduceStream = ServerStream<typeof clientService.produce>;
 type ProduceResult = NonNullable<ResponseOf<typeof clientService.produce>["results"]>[number];
 
 export interface ProduceContext {
   readonly broker: Pick<BrokerApi, "produce" | "canAccept" | "onceAccepting">;
-  readonly turns: AnswerTurns;
+  /** Bounds the results that one event-loop tick encodes, for all streams of the listener. */
+  readonly scheduler: FairScheduler;
   readonly failed: FailureFields;
-  readonly owed: OwedAnswers;
+  readonly owed: Budget;
 }
 
-/** What the producers of a listener are owed: answers that are not known or not sent yet. */
-export class OwedAnswers {
-  readonly ledger = new ByteLedger(
-    {
-      connectionBytesMax: produceResultsPerConnectionBytesMax,
-      bytesMax: produceResultsBytesMax,
-      connectionRoomBytes: produceResultsPerConnectionBytesMax,
-      roomBytes: produceResultsBytesMax,
-      shareBytes: 0,
-      stallMsMax: Number.POSITIVE_INFINITY, // who does not read is seen where the bytes are
-      what: "answers are not read, or asked for faster than they can be given",
-    },
-    () => 0,
-  );
-  readonly accounts = new CallerAccounts();
+/** Returns the budget for a listener's produce results that are pending or not yet sent. */
+export function createResultBudget(): Budget {
+  const limits = { total: produceResultsBytesMax, perClient: produceResultsPerConnectionBytesMax };
+  return new Budget({ ...limits, eviction: { ...limits, subject: "Unsent produce results" } });
 }
 
 type Place = { readonly topicId: string; readonly partition: number };
@@ -65,7 +46,8 @@ export class ProduceSession {
   /** Of the results that wait for the next message, and of the one that is under way. */
   #answeredBytes = 0;
   #isSending = false;
-  readonly #owed: Holder;
+  readonly #owed: Lease<string>;
+  #isFlushQueued = false;
   #isWaitingForRoom = false;
   #open = true;
 
@@ -73,9 +55,7 @@ export class ProduceSession {
     this.#context = context;
     this.#stream = stream;
     this.#caller = caller;
-    const account: Account = context.owed.accounts.enter(caller.address);
-    const giveUp = (why: string): void => this.#refuse(why);
-    this.#owed = { account, heldBytes: 0, changedMs: 0, giveUp };
+    this.#owed = createLease(caller.address, (reason) => this.#refuse(reason));
     stream.on("data", (message) => this.#onRequest(message));
     stream.on("end", () => {
       this.#close();
@@ -96,7 +76,7 @@ export class ProduceSession {
       return;
     }
     this.#unansweredBytes += bytes;
-    this.#context.owed.ledger.hold(this.#owed, partitions.length * produceResultBytes);
+    this.#countResults(partitions.length);
     if (!this.#open) return; // that was too much
     let waiting = partitions.length;
     const request = {
@@ -113,7 +93,7 @@ export class ProduceSession {
         const place = request.partitions[index] as Place;
         this.#results.push(this.#toResult(requestId, place, result));
       } else {
-        this.#context.owed.ledger.release(this.#owed, produceResultBytes);
+        this.#countResults(-1);
       }
       waiting--;
       if (waiting === 0) this.#onAnswered(bytes);
@@ -126,12 +106,23 @@ export class ProduceSession {
     this.#creditBytes += bytes;
   }
 
+  #countResults(change: number): void {
+    this.#context.owed.resize(this.#owed, this.#owed.bytes + change * produceResultBytes);
+  }
+
   #flushSoon(): void {
-    if (!this.#isSending) this.#context.turns.add(this.#flush);
+    if (this.#isSending || this.#isFlushQueued) return;
+    this.#isFlushQueued = true;
+    const { scheduler } = this.#context;
+    scheduler.enqueue(this.#caller.address, () => {
+      this.#isFlushQueued = false;
+      // The scheduler has already charged 1 for this task, which pays for the first result.
+      scheduler.charge(Math.max(0, this.#flush(scheduler.remainingCost + 1) - 1));
+    });
   }
 
   // While the core is full, results go out but no credit does: producers wait at their end.
-  readonly #flush = (resultsMax: number): number => {
+  #flush(resultsMax: number): number {
     if (!this.#open || this.#isSending) return 0;
     const results = this.#takeResults(resultsMax);
     const count = results.length;
@@ -147,11 +138,11 @@ export class ProduceSession {
       this.#isSending = false;
       if (!this.#open) return;
       this.#unansweredBytes -= answeredBytes;
-      this.#context.owed.ledger.release(this.#owed, count * produceResultBytes);
+      this.#countResults(-count);
       if (this.#results.length > 0 || this.#creditBytes > 0) this.#flushSoon();
     });
     return count;
-  };
+  }
 
   #takeResults(countMax: number): ProduceResult[] {
     if (this.#results.length > countMax) return this.#results.splice(0, countMax);
@@ -184,8 +175,7 @@ export class ProduceSession {
     if (!this.#open) return;
     this.#open = false;
     this.#results = [];
-    this.#context.owed.ledger.release(this.#owed, this.#owed.heldBytes);
-    this.#context.owed.accounts.leave(this.#caller.address);
+    this.#context.owed.resize(this.#owed, 0);
   }
 
   #toResult(

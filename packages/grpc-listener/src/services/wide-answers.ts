@@ -1,14 +1,19 @@
 import { bounded, errorCode, isFailure } from "@sordini/base";
-import type { Pause, WideQuestion, WideWork } from "@sordini/broker";
+import {
+  type LargeRequestLimits,
+  type Pause,
+  runInTimeSlices,
+  type SizedRequest,
+} from "@sordini/broker";
 import { toServiceError } from "@sordini/rpc";
 import { toCallError } from "../translate/refuse.ts";
 
 /** Answers at once, or in turns where much is asked for. */
 export async function inTurns<T extends object>(
-  { wide, ...question }: WideQuestion & { readonly wide: WideWork },
+  { wide, ...question }: SizedRequest & { readonly wide: LargeRequestLimits },
   answer: (pause: Pause) => Promise<T>,
 ): Promise<T> {
-  const answered = await wide.run(question, answer);
+  const answered = await runInTimeSlices(wide, question, answer);
   if (isFailure<T>(answered)) throw toCallError(answered);
   return answered;
 }

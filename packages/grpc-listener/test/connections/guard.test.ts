@@ -142,23 +142,22 @@ test("half-sent messages of a connection are bounded, and the largest of them en
   const firstStatus = statusOf(first);
   first.write(head(100 << 20));
   first.write(part);
-  await until(() => budgets.received.heldBytes > 79 << 20);
+  await until(() => budgets.received.used > 79 << 20);
   const second = call(clientService.produce.path);
   second.write(head(100 << 20));
   second.write(part.subarray(0, receivedPerConnectionBytesMax - (70 << 20)));
   expect(await firstStatus).toBe(
-    "8 messages wait, whole or in part, on one connection more than " +
-      `${receivedPerConnectionBytesMax} bytes`,
+    `8 Buffered requests exceed ${receivedPerConnectionBytesMax} bytes on this connection`,
   );
   second.destroy();
-  await until(() => budgets.received.heldBytes === 0);
+  await until(() => budgets.received.used === 0);
 });
 
 test("whole messages leave nothing in the ledger", async () => {
   const stream = call(clientService.produce.path);
   for (let index = 0; index < 100; index++) stream.write(Buffer.concat([head(0), head(0)]));
   await until(() => produced === 200);
-  expect(budgets.received.heldBytes).toBe(0);
+  expect(budgets.received.used).toBe(0);
   stream.end();
   expect(await statusOf(stream)).toBe("0 OK");
 });
@@ -217,11 +216,11 @@ test("answers that nobody reads are counted until they are read or their stream 
     stream.end(head(0));
     return stream;
   });
-  await until(() => budgets.unread.heldBytes > 8 << 20);
+  await until(() => budgets.unread.used > 8 << 20);
   await sleep(100);
-  expect(budgets.unread.heldBytes).toBeLessThanOrEqual(unaryCallsPerConnectionMax * (1 << 21));
+  expect(budgets.unread.used).toBeLessThanOrEqual(unaryCallsPerConnectionMax * (1 << 21));
   expect(new Set(await Promise.all(streams.map(statusOf)))).toEqual(new Set(["0 OK"]));
-  expect(budgets.unread.heldBytes).toBe(0);
+  expect(budgets.unread.used).toBe(0);
 });
 
 test("a refused stream is closed although its client reads neither answer nor status", async () => {
@@ -230,7 +229,7 @@ test("a refused stream is closed although its client reads neither answer nor st
   stream.write(Buffer.concat([head(2), Buffer.of(0x08, 0x01)])); // request_id 1
   await closed;
   expect(stream.rstCode).toBe(constants.NGHTTP2_ENHANCE_YOUR_CALM);
-  await until(() => budgets.received.heldBytes + budgets.unread.heldBytes === 0);
+  await until(() => budgets.received.used + budgets.unread.used === 0);
 });
 
 async function until(holds: () => boolean): Promise<void> {

@@ -1,3 +1,4 @@
+import { type Budget, FairScheduler } from "@sordini/base";
 import type { BrokerApi, ProduceDone } from "@sordini/broker";
 import type { clientService, ProduceRequestMessage, ResponseOf } from "@sordini/rpc";
 import { expect, test } from "vitest";
@@ -8,8 +9,7 @@ import {
   produceWindowBytesMax,
 } from "../../src/limits.ts";
 import { callersBy } from "../../src/services/callers.ts";
-import { AnswerTurns } from "../../src/services/answer-turns.ts";
-import { OwedAnswers, ProduceSession } from "../../src/services/produce.ts";
+import { createResultBudget, ProduceSession } from "../../src/services/produce.ts";
 
 type Response = ResponseOf<typeof clientService.produce>;
 
@@ -21,12 +21,12 @@ class Client {
   readonly written: Response[] = [];
   readonly taken: (() => void)[] = [];
   readonly asked: ProduceDone[] = [];
-  readonly owed: OwedAnswers;
+  readonly owed: Budget;
   #receive: (message: ProduceRequestMessage) => void = () => undefined;
   #soon: (() => void)[] = [];
   refusal: string | null = null;
 
-  constructor(owed = new OwedAnswers(), peer = "stranger:1") {
+  constructor(owed = createResultBudget(), peer = "stranger:1") {
     this.owed = owed;
     const broker: Pick<BrokerApi, "produce" | "canAccept" | "onceAccepting"> = {
       produce: (_request, done) => this.asked.push(done),
@@ -34,7 +34,7 @@ class Client {
       onceAccepting: () => undefined,
     };
     const timers = { soon: (callback: () => void) => void this.#soon.push(callback) };
-    const turns = new AnswerTurns(produceResultsPerTurnMax, timers);
+    const scheduler = new FairScheduler({ timers, costPerTick: produceResultsPerTurnMax });
     const failed = () => ({ errorCode: 1, errorMessage: "no", currentLeader: null });
     const stream = {
       on: (event: string, listener: never) => {
@@ -53,7 +53,11 @@ class Client {
         return true;
       },
     };
-    void new ProduceSession({ broker, turns, failed, owed }, stream, callersBy("CLIENTS")(stream));
+    void new ProduceSession(
+      { broker, scheduler, failed, owed },
+      stream,
+      callersBy("CLIENTS")(stream),
+    );
     this.turn();
   }
 
@@ -97,8 +101,8 @@ test("whoever never reads answers runs into what may be owed, although all are k
   }
   expect(client.refusal).toBeNull();
   client.send(1000);
-  expect(client.refusal).toMatch(/answers are not read.*on one connection more than/);
-  expect(client.owed.ledger.heldBytes).toBe(0);
+  expect(client.refusal).toMatch(/Unsent produce results exceed .* on this connection/);
+  expect(client.owed.used).toBe(0);
 });
 
 test("what has gathered leaves in messages of so many results, and credit with the last", () => {
@@ -137,11 +141,11 @@ test("whoever reads may go on for ever", () => {
     for (const taken of client.taken.splice(0)) taken();
   }
   expect(client.refusal).toBeNull();
-  expect(client.owed.ledger.heldBytes).toBe(0);
+  expect(client.owed.used).toBe(0);
 });
 
 test("the streams of one connection share its bound, another connection has its own", () => {
-  const owed = new OwedAnswers();
+  const owed = createResultBudget();
   const [one, two] = [new Client(owed), new Client(owed)];
   const good = new Client(owed, "friend:2");
   good.send(1);

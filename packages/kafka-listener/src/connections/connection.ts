@@ -1,11 +1,11 @@
-import { assert, MalformedError } from "@sordini/base";
 import {
-  Account,
-  type ByteLedger,
-  type Holder,
-  type InboundTurns,
-  type Source,
-} from "@sordini/broker";
+  assert,
+  type Budget,
+  createLease,
+  type FairScheduler,
+  type Lease,
+  MalformedError,
+} from "@sordini/base";
 import { requestsPerConnectionMax } from "../limits.ts";
 import { ClosingError } from "./closing-error.ts";
 import { FrameReader } from "./frames.ts";
@@ -48,13 +48,13 @@ export type Serve = (
 /** What all connections of a process share, whichever listener they came through. */
 export interface Budgets {
   /** Bytes of requests that have not begun, whole or not. */
-  readonly received: ByteLedger;
+  readonly received: Budget<object>;
   /** Bytes of requests that are not answered yet, except Produce, which the core counts. */
-  readonly atWork: ByteLedger;
+  readonly atWork: Budget<object>;
   /** Bytes of answers that have not left yet. */
-  readonly unread: ByteLedger;
+  readonly unread: Budget<object>;
   /** When clients' bytes are taken in. */
-  readonly inbound: InboundTurns<Source>;
+  readonly inbound: FairScheduler<object>;
 }
 
 export interface ConnectionOptions {
@@ -92,12 +92,12 @@ const nothing = new Uint8Array(0);
  * While a request cannot start, the socket is not read, and the bytes behind that request stay
  * unparsed: thousands of small requests would take far more memory than their bytes.
  */
-export class Connection implements Source {
+export class Connection {
   readonly #options: ConnectionOptions;
   readonly #frames: FrameReader;
-  readonly #received: Holder;
-  readonly #atWork: Holder;
-  readonly #unread: Holder;
+  readonly #received: Lease<object>;
+  readonly #atWork: Lease<object>;
+  readonly #unread: Lease<object>;
   /** Whole, and not begun. */
   #next: Uint8Array | null = null;
   /** Came behind it. */
@@ -123,7 +123,7 @@ export class Connection implements Source {
     this.#options = options;
     this.#frames = new FrameReader(options.requestBytesMax);
     const giveUp = (why: string): void => this.refuse(why);
-    const holder = (): Holder => ({ account: new Account(), heldBytes: 0, changedMs: 0, giveUp });
+    const holder = () => createLease(this, giveUp);
     [this.#received, this.#atWork, this.#unread] = [holder(), holder(), holder()];
   }
 
@@ -138,10 +138,6 @@ export class Connection implements Source {
     this.#goOn();
     if (this.#rest.buffer === chunk.buffer) this.#rest = copyOf(this.#rest);
   }
-
-  /** It is not read anyway while a request waits for its turn. */
-  readonly stopReading = ignore;
-  readonly startReading = ignore;
 
   /** Closes it from here; says so once. */
   refuse(why: string): void {
@@ -173,9 +169,9 @@ export class Connection implements Source {
     this.#rest = nothing;
     this.#begun.length = 0;
     const { received, atWork, unread } = this.#options.budgets;
-    received.release(this.#received, this.#received.heldBytes);
-    atWork.release(this.#atWork, this.#atWork.heldBytes);
-    unread.release(this.#unread, this.#unread.heldBytes);
+    received.resize(this.#received, 0);
+    atWork.resize(this.#atWork, 0);
+    unread.resize(this.#unread, 0);
     this.#options.onClosed();
   }
 
@@ -206,11 +202,13 @@ export class Connection implements Source {
     if (frame === null) return this.#isOpen;
     if (this.isIdle) this.#options.onIdle(false);
     this.#next = frame;
-    this.#isInTurn = false;
-    this.#options.budgets.inbound.pass(this, frame.length, () => {
+    const { inbound } = this.#options.budgets;
+    this.#isInTurn = inbound.tryStart(this, frame.length);
+    if (this.#isInTurn) return true;
+    inbound.enqueue(this, () => {
+      inbound.charge(frame.length);
       this.#isInTurn = true;
       this.#goOn();
-      return this.#isOpen;
     });
     return true;
   }
@@ -237,16 +235,16 @@ export class Connection implements Source {
   #mayBegin(weight: number): boolean {
     const { budgets, canAccept, onceAccepting } = this.#options;
     if (this.#begun.length >= requestsPerConnectionMax || this.#isAwaitingRoom) return false;
-    if (!this.#hasRoom(budgets.unread, this.#unread)) return false;
-    if (weight > 0 && !this.#hasRoom(budgets.atWork, this.#atWork)) return false;
+    if (!this.#hasRoom(budgets.unread)) return false;
+    if (weight > 0 && !this.#hasRoom(budgets.atWork)) return false;
     if (canAccept()) return true;
     this.#awaitRoom(onceAccepting);
     return false;
   }
 
-  #hasRoom(ledger: ByteLedger, { account }: Holder): boolean {
-    if (ledger.hasRoom(account)) return true;
-    this.#awaitRoom((callback) => void ledger.onceRoom(account, callback));
+  #hasRoom(ledger: Budget<object>): boolean {
+    if (ledger.hasCapacity(this)) return true;
+    this.#awaitRoom((callback) => ledger.onceAvailable(this, callback));
     return false;
   }
 
@@ -317,21 +315,21 @@ export class Connection implements Source {
   }
 
   #count(request: Request, weight: number): void {
+    if (!this.#isOpen) return;
     const { atWork } = this.#options.budgets;
     const change = weight - request.weight;
     request.weight = weight;
-    if (change > 0) atWork.hold(this.#atWork, change);
-    if (change < 0) atWork.release(this.#atWork, -change);
+    atWork.resize(this.#atWork, this.#atWork.bytes + change);
   }
 
   #send({ parts, onSent }: Answer): void {
     const { transport, budgets } = this.#options;
     const bytes = bytesOf(parts);
-    budgets.unread.hold(this.#unread, bytes);
+    budgets.unread.resize(this.#unread, this.#unread.bytes + bytes);
     if (!this.#isOpen) return; // that was too much
     const sent = (): void => {
       if (!this.#isOpen) return;
-      budgets.unread.release(this.#unread, bytes);
+      budgets.unread.resize(this.#unread, this.#unread.bytes - bytes);
       onSent?.();
     };
     const last = parts.length - 1;
@@ -342,9 +340,7 @@ export class Connection implements Source {
   #countReceived(): void {
     const { received } = this.#options.budgets;
     const bytes = this.#frames.heldBytes + this.#rest.length + (this.#next?.length ?? 0);
-    const change = bytes - this.#received.heldBytes;
-    if (change > 0) received.hold(this.#received, change);
-    if (change < 0) received.release(this.#received, -change);
+    received.resize(this.#received, bytes);
   }
 
   #pauseOrResume(): void {

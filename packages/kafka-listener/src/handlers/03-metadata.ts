@@ -1,5 +1,10 @@
 import { errorCode, type Failure, failure, isFailure } from "@sordini/base";
-import type { Pause, TopicDescription, TopicState } from "@sordini/broker";
+import {
+  type Pause,
+  runInTimeSlices,
+  type TopicDescription,
+  type TopicState,
+} from "@sordini/broker";
 import { checkTopicName, isInternalTopic } from "@sordini/metadata";
 import { apis, operationsNotAsked, type RequestOf, zeroUuid } from "@sordini/wire";
 import { ClosingError } from "../connections/closing-error.ts";
@@ -103,7 +108,7 @@ async function inTurns<T extends object>(
   entries: number,
   work: (pause: Pause) => Promise<T>,
 ): Promise<T> {
-  const done = await broker.wide.run({ caller: caller.address, entries }, work);
+  const done = await runInTimeSlices(broker.wide, { caller: caller.address, entries }, work);
   if (isFailure<T>(done)) throw new ClosingError(done.message);
   return done;
 }

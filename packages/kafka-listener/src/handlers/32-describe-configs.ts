@@ -1,3 +1,4 @@
+import { runInTimeSlices } from "@sordini/broker";
 import { isFailure } from "@sordini/base";
 import { checkTopicName, type DescribedConfig } from "@sordini/metadata";
 import { apis, type RequestOf } from "@sordini/wire";
@@ -21,7 +22,7 @@ export const describeConfigs = handler({
       caller: caller.address,
       entries: request.resources.length * entriesPerResource,
     };
-    const results = await broker.wide.run(question, async (pause) => {
+    const results = await runInTimeSlices(broker.wide, question, async (pause) => {
       const described: ReturnType<typeof toResult>[] = [];
       for (const resource of request.resources) {
         described.push(toResult(resource, request, broker));

@@ -1,5 +1,5 @@
 import type { Timers } from "@sordini/base";
-import type { BrokerApi, Caller, CommandsUnderWay, RequestedTopic } from "@sordini/broker";
+import type { BrokerApi, Caller, CommandLimits, RequestedTopic } from "@sordini/broker";
 import type { Api, RequestOf, ResponseOf } from "@sordini/wire";
 import type { Pipelining } from "../connections/connection.ts";
 import type { FetchSessions } from "../fetch/fetch-sessions.ts";
@@ -47,7 +47,7 @@ export interface Context {
   readonly groupCalls: GroupCalls;
   readonly topicCreator: TopicCreator;
   /** What waits for the active controller; see translate/submit.ts. */
-  readonly commands: CommandsUnderWay;
+  readonly commands: CommandLimits;
   /** Every handler of this listener: what ApiVersions announces. */
   readonly handlers: ReadonlyMap<number, Handler>;
   /** Calls back once the answer has left the memory of this process; not if it never does. */

@@ -1,12 +1,12 @@
 import type { Failure } from "@sordini/base";
-import type { BrokerApi, Caller, CommandsUnderWay } from "@sordini/broker";
+import { admitCommand, type BrokerApi, type Caller, type CommandLimits } from "@sordini/broker";
 import type { Command, ReplyTo } from "@sordini/metadata";
 import { requestMsDefault, requestMsMax } from "../limits.ts";
 
 export interface Asking {
   readonly broker: Pick<BrokerApi, "submit">;
   readonly caller: Caller;
-  readonly commands: CommandsUnderWay;
+  readonly commands: CommandLimits;
 }
 
 /**
@@ -19,7 +19,7 @@ export function submit<C extends Command>(
   timeoutMs: number = requestMsDefault,
 ): Promise<ReplyTo<C> | Failure> {
   const asked = { caller: caller.address, timeoutMs: timeLimit(timeoutMs) };
-  return commands.run<ReplyTo<C> | Failure>(command, asked, (leftMs) =>
+  return admitCommand<ReplyTo<C> | Failure>(commands, { ...asked, command }, (leftMs) =>
     broker.submit(command, { caller, timeoutMs: leftMs }),
   );
 }

@@ -1,5 +1,4 @@
-import { MalformedError } from "@sordini/base";
-import { ByteLedger, InboundTurns, type Source } from "@sordini/broker";
+import { Budget, FairScheduler, MalformedError } from "@sordini/base";
 import { expect, test } from "vitest";
 import { type Answer, Connection, type Pipelining } from "../../src/connections/connection.ts";
 import { requestsPerConnectionMax } from "../../src/limits.ts";
@@ -23,10 +22,7 @@ class Talk {
   readonly connection: Connection;
 
   constructor() {
-    const inbound = new InboundTurns<Source>({
-      ...{ bytesPerTurn: 1 << 20, msPerTurn: 1_000, now: () => 0 },
-      ...{ soon: () => undefined, settled: (callback) => callback() },
-    });
+    const inbound = new FairScheduler<object>({ timers: { soon: () => undefined } });
     this.connection = new Connection({
       transport: {
         write: (bytes, sent) => {
@@ -94,12 +90,8 @@ const otherRequests = "WXYZ";
 const waitingProduce = "?";
 const withoutAcks = "-";
 
-function ledger(): ByteLedger {
-  const limits = {
-    ...{ connectionBytesMax: 1_000, bytesMax: 1_000, connectionRoomBytes: 3, roomBytes: 1_000 },
-    ...{ shareBytes: 0, stallMsMax: 1_000, what: "answers are not read" },
-  };
-  return new ByteLedger(limits, () => 0);
+function ledger(): Budget<object> {
+  return new Budget({ total: 1_000, perClient: 3 });
 }
 
 function answerOf(letter: string): Answer {
@@ -201,27 +193,27 @@ test("Produce requests that arrived before the client closed are still served", 
   talk.releaseWaiting?.();
   await talk.answer("?-a");
   expect([talk.begun.join(""), talk.written]).toEqual(["?-a", []]);
-  expect([talk.received.heldBytes, talk.atWork.heldBytes]).toEqual([0, 0]);
+  expect([talk.received.used, talk.atWork.used]).toEqual([0, 0]);
 });
 
 test("a closed connection does not wait for a request of another kind", () => {
   const talk = new Talk();
   talk.send("Wa");
   talk.connection.closed();
-  expect([talk.received.heldBytes, talk.atWork.heldBytes]).toEqual([0, 0]);
+  expect([talk.received.used, talk.atWork.used]).toEqual([0, 0]);
 });
 
 test("an answer that waits for an earlier one counts until it leaves", async () => {
   const talk = new Talk();
   talk.send("abcd");
   await talk.answer("bcd");
-  expect(talk.atWork.heldBytes).toBe(3);
+  expect(talk.atWork.used).toBe(3);
   talk.send("Z");
   expect(talk.begun.join("")).toBe("abcd");
   await talk.answer("a");
   expect(talk.written.join("")).toBe("ABCD");
   talk.leave();
-  expect([talk.begun.join(""), talk.atWork.heldBytes]).toEqual(["abcdZ", 1]);
+  expect([talk.begun.join(""), talk.atWork.used]).toEqual(["abcdZ", 1]);
 });
 
 test("what may not begin is kept as it came, and counts as held", () => {
@@ -230,11 +222,11 @@ test("what may not begin is kept as it came, and counts as held", () => {
   talk.accepts = false;
   talk.connection.receive(Buffer.from("\u00011"));
   talk.send("1".repeat(100));
-  expect([talk.begun.length, talk.received.heldBytes]).toEqual([0, 1 + 100 * 5]);
+  expect([talk.begun.length, talk.received.used]).toEqual([0, 1 + 100 * 5]);
   talk.accepts = true;
   talk.onAccepting?.();
   while (talk.isWriting) talk.leave();
-  expect([talk.begun.length, talk.received.heldBytes]).toEqual([101, 0]);
+  expect([talk.begun.length, talk.received.used]).toEqual([101, 0]);
 });
 
 test("nonsense closes the connection with one reason, and nothing behind it begins", async () => {
@@ -251,7 +243,7 @@ test("nonsense closes the connection with one reason, and nothing behind it begi
 test("the memory of a request that is not whole counts as held until it is closed", () => {
   const talk = new Talk();
   talk.connection.receive(Buffer.from("\0\0\0\u0009half", "latin1"));
-  expect(talk.received.heldBytes).toBe(9);
+  expect(talk.received.used).toBe(9);
   talk.connection.closed();
-  expect(talk.received.heldBytes).toBe(0);
+  expect(talk.received.used).toBe(0);
 });

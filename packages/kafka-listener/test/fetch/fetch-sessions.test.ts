@@ -7,7 +7,7 @@ import { fetchSessionUnknownPartitionsMax as countMax } from "../../src/limits.t
 /** Returns a function that fetches `count` partitions of a topic that does not exist. */
 function connect() {
   const broker = {
-    openCursor: () => ({ hasRoom: true, close: () => undefined }),
+    openCursor: () => ({ hasCapacity: true, close: () => undefined }),
     metadata: { topicState: () => failure("UNKNOWN_TOPIC_OR_PARTITION", "No such topic") },
   };
   const sessions = new FetchSessions(broker as never, {} as never, new FetchSessionCache());

@@ -1,5 +1,5 @@
 import { failure } from "@sordini/base";
-import type { Pause, WideQuestion } from "@sordini/broker";
+import { createLargeRequestLimits } from "@sordini/broker";
 import { apis, decodeRequest, encodeRequest, openRequest } from "@sordini/wire";
 import { expect, test } from "vitest";
 import { metadata } from "../../src/handlers/03-metadata.ts";
@@ -11,6 +11,7 @@ test("many names are looked up in turns, and few of them become topics", async (
   let lookUpsSincePause = 0;
   let lookUpsMax = 0;
   let created: readonly string[] = [];
+  let nowMs = 0;
   const context = {
     version: 5,
     caller: { address: "stranger", listener: "OUTSIDE" },
@@ -23,10 +24,18 @@ test("many names are looked up in turns, and few of them become topics", async (
           return failure("UNKNOWN_TOPIC_OR_PARTITION", `there is no topic ${name}`);
         },
       },
-      wide: {
-        run: (_: WideQuestion, answer: (pause: Pause, waitedMs: number) => Promise<object>) =>
-          answer(() => void (lookUpsSincePause = 0), 0),
-      },
+      // The clock advances with every reading, so each pause finds its time slice used up.
+      wide: createLargeRequestLimits({
+        clock: { monotonicMs: () => (nowMs += 1000), wallMs: () => 0 },
+        timers: {
+          soon: (callback) => void setImmediate(callback),
+          after: (_, callback) => {
+            lookUpsSincePause = 0;
+            setImmediate(callback);
+            return { cancel: () => undefined };
+          },
+        },
+      }),
     },
   } as unknown as Context;
   const header = { apiVersion: 5, correlationId: 1, clientId: null };

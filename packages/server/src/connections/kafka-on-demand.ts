@@ -1,5 +1,6 @@
+import type { Budget } from "@sordini/base";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { BrokerApi, ByteLedger } from "@sordini/broker";
+import type { BrokerApi } from "@sordini/broker";
 import type { KafkaServer, KafkaServerOptions } from "@sordini/kafka-listener";
 import { keepCompiled } from "../keep-compiled.ts";
 import { systemClock, systemTimers } from "../ports/time.ts";
@@ -10,7 +11,7 @@ type KafkaOptions = Omit<KafkaServerOptions, "budgets" | "clock" | "timers"> & {
 };
 
 /** All listeners of the process share it. It is created when the first one is loaded. */
-let requestLedger: ByteLedger | undefined;
+let requestBudget: Budget<object> | undefined;
 
 /**
  * Kafka's protocol on one listener, loaded with its first client: its schemas and handlers are a
@@ -50,10 +51,10 @@ export class KafkaOnDemand {
 }
 
 async function load(options: KafkaOptions, broker: BrokerApi): Promise<KafkaServer> {
-  const { KafkaServer, createRequestLedger } = await import("@sordini/kafka-listener");
+  const { KafkaServer, createRequestBudget } = await import("@sordini/kafka-listener");
   keepCompiled();
-  requestLedger ??= createRequestLedger(systemClock);
-  const budgets = { ...options.budgets, atWork: requestLedger };
+  requestBudget ??= createRequestBudget();
+  const budgets = { ...options.budgets, atWork: requestBudget };
   const server = new KafkaServer({ ...options, budgets, clock: systemClock, timers: systemTimers });
   server.open(broker);
   return server;

@@ -1,14 +1,15 @@
 import {
   assert,
   type BrokerEpoch,
+  Budget,
   type ControllerAddress,
   type DirectoryId,
   type Failure,
   isFailure,
   isUuid,
-  PersistentProblemLogger,
   type PartitionKey,
   partitionKey,
+  PersistentProblemLogger,
 } from "@sordini/base";
 import { DirectoryOfflineError, storageFailure } from "../errors.ts";
 import { Checkpointer } from "../journal/checkpointer.ts";
@@ -37,12 +38,12 @@ import type {
   PartitionLog,
   RepairReport,
 } from "../types.ts";
-import { JobLimiter } from "./job-limiter.ts";
 import { LogOperations } from "./log-operations.ts";
 import { diskSpaceOf } from "./disk-space.ts";
 import { formatVoters, MetaKeeper } from "./meta-properties.ts";
 import type { Reserve } from "./reserve.ts";
 import type { StartOptions } from "./start-options.ts";
+import { runWithin } from "../ports/run-within.ts";
 
 /** What appended bytes pass through. */
 interface JournaledParts {
@@ -70,7 +71,7 @@ export class DiskLogDirectory implements LogDirectory {
   /** The logs of `#damaged` that became corrupt while open. They serve reads until removed. */
   readonly #corruptLogs = new Map<PartitionKey, SegmentedLog>();
   readonly #operations = new LogOperations();
-  readonly #removalLimiter = new JobLimiter(folderRemovalsMax);
+  readonly #removalLimiter = new Budget<null>({ total: folderRemovalsMax });
   readonly #meta: MetaKeeper;
   #entrySync: Promise<void> = Promise.resolve();
   /** Waits for the one that is under way. */
@@ -357,7 +358,7 @@ export class DiskLogDirectory implements LogDirectory {
 
   #removeFolder(id: LogId): Promise<void> {
     const { files, directory } = this.#shared;
-    return this.#removalLimiter.run(async () => {
+    return runWithin(this.#removalLimiter, async () => {
       if (this.outage === "failed") return; // while it waited: the rest is up to recovery (I26)
       await files.remove(`${directory}/${logDirectoryName(id)}`);
       await this.#syncEntries();

@@ -1,6 +1,6 @@
-import type { LogSink } from "@sordini/base";
-import { type BrokerApi, ByteLedger, InboundTurns, type Source } from "@sordini/broker";
-import { createRequestLedger, KafkaServer } from "@sordini/kafka-listener";
+import { Budget, FairScheduler, type LogSink } from "@sordini/base";
+import type { BrokerApi } from "@sordini/broker";
+import { createRequestBudget, KafkaServer } from "@sordini/kafka-listener";
 import type { SimProcess } from "../world/sim-process.ts";
 
 export interface SimKafkaListenerOptions {
@@ -16,15 +16,9 @@ export interface SimKafkaListenerOptions {
  */
 export function openKafkaListener(options: SimKafkaListenerOptions): KafkaServer {
   const { listener, process, broker, log } = options;
-  const now = () => process.monotonicMs();
-  const soon = (callback: () => void) => process.soon(callback);
-  const limits = {
-    connectionBytesMax: 16 << 20,
-    bytesMax: 64 << 20,
-    connectionRoomBytes: 200,
-    roomBytes: 1 << 20,
-    shareBytes: 0,
-    stallMsMax: Number.POSITIVE_INFINITY,
+  const budget = (subject: string) => {
+    const eviction = { subject, total: 64 << 20, perClient: 16 << 20 };
+    return new Budget<object>({ total: 1 << 20, perClient: 200, eviction });
   };
   const server = new KafkaServer({
     listener,
@@ -34,15 +28,14 @@ export function openKafkaListener(options: SimKafkaListenerOptions): KafkaServer
     requestBytesMax: 1 << 20,
     idleMsMax: 60_000,
     budgets: {
-      received: new ByteLedger({ ...limits, what: "requests have not started" }, now),
-      unread: new ByteLedger({ ...limits, what: "responses are not read" }, now),
-      atWork: createRequestLedger(process),
-      inbound: new InboundTurns<Source>({
-        bytesPerTurn: 400,
-        msPerTurn: 1,
-        soon,
-        settled: soon,
-        now,
+      received: budget("Buffered requests"),
+      unread: budget("Unread responses"),
+      atWork: createRequestBudget(),
+      inbound: new FairScheduler({
+        timers: process,
+        costPerTick: 400,
+        timeSlice: { clock: process, ms: 1 },
+        afterTask: (next) => process.soon(next),
       }),
     },
   });

@@ -1,21 +1,21 @@
 import { failure, type Failure } from "@sordini/base";
-import type {
-  BrokerApi,
-  CursorResult,
-  FetchCursor,
-  FetchPartition,
-  FetchResponse,
-  FetchRound,
-  MetadataView,
-  PartitionFailure,
-  ProduceDone,
-  ProducePartition,
-  ProduceRequest,
-  ProduceSuccess,
-  TopicDescription,
-  TopicState,
+import {
+  type BrokerApi,
+  createLargeRequestLimits,
+  type CursorResult,
+  type FetchCursor,
+  type FetchPartition,
+  type FetchResponse,
+  type FetchRound,
+  type MetadataView,
+  type PartitionFailure,
+  type ProduceDone,
+  type ProducePartition,
+  type ProduceRequest,
+  type ProduceSuccess,
+  type TopicDescription,
+  type TopicState,
 } from "@sordini/broker";
-import { WideWork } from "@sordini/broker";
 import { emptyImage, serverConfigValue } from "@sordini/metadata";
 import { iterateBatches, iterateRecords, recordBytesOf, stampBatch } from "@sordini/records";
 import { brokerAdminHandlers, clientHandlers } from "@sordini/grpc-listener";
@@ -138,8 +138,11 @@ export class ScriptedBrokers {
       describeQuorum: nothing,
       changeQuorum: nothing,
       metadata: this.#metadata(brokerId),
-      wide: new WideWork({ clock: this.network.time, timers: this.network.time }),
-      wideCommands: new WideWork({ clock: this.network.time, timers: this.network.time }),
+      wide: createLargeRequestLimits({ clock: this.network.time, timers: this.network.time }),
+      wideCommands: createLargeRequestLimits({
+        clock: this.network.time,
+        timers: this.network.time,
+      }),
     };
   }
 

@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/broker/src/maintenance/partition-manager.ts",
-      fragment: "perTurnMax: partitionsPerTurnMax,\n      work: (ref) => this.#follow(ref),",
-      replacement: "perTurnMax: Number.MAX_SAFE_INTEGER,\n      work: (ref) => this.#follow(ref),",
+      fragment: "costPerTick: partitionsPerTurnMax",
+      replacement: "costPerTick: Number.MAX_SAFE_INTEGER",
     },
   ],
 } satisfies Mutant;

@@ -1,39 +1,40 @@
+import { FairScheduler } from "@sordini/base";
 import { expect, test } from "vitest";
 import type { ProduceRequest } from "../src/api.ts";
 import { produceCostPerTurn } from "../src/limits.ts";
-import { ProduceTurns } from "../src/produce/produce-turns.ts";
 import { batchOf } from "./client.ts";
 import { VirtualTime } from "./virtual-time.ts";
 import { callerAt } from "./client.ts";
+import { type ProduceTarget, scheduleProduce } from "../src/produce/produce-slices.ts";
 
 const batch = batchOf(["x"]);
 
-/** Requests of one batch a partition; notes what was appended, a line for each turn. */
+/** Sends requests with one batch per partition, and records what each tick appends. */
 class Appends {
   readonly time = new VirtualTime();
   readonly appended: string[] = [];
-  readonly perTurn: number[] = [];
-  readonly answered = new Map<string, number[]>();
+  readonly perTick: number[] = [];
+  readonly completed = new Map<string, number[]>();
   #count = 0;
-  readonly #turns = new ProduceTurns({
-    timers: this.time,
-    append: (request, done) => this.#append(request, done),
-  });
+  readonly #target: ProduceTarget = {
+    scheduler: new FairScheduler({ timers: this.time, costPerTick: produceCostPerTurn }),
+    path: { produce: (request, done) => this.#append(request, done) },
+  };
 
   produce(caller: string, partitions: number, first = 0): void {
-    const asked = Array.from({ length: partitions }, (_, index) => ({
+    const requested = Array.from({ length: partitions }, (_, index) => ({
       ...{ topicId: "t", partition: first + index, leaderEpoch: -1, batches: batch },
     }));
-    const request = { caller: callerAt(caller), acks: 1, timeoutMs: 1000, partitions: asked };
-    const answered = this.answered.get(caller) ?? [];
-    this.answered.set(caller, answered);
-    this.#turns.produce(request, (index) => answered.push(first + index));
+    const request = { caller: callerAt(caller), acks: 1, timeoutMs: 1000, partitions: requested };
+    const completed = this.completed.get(caller) ?? [];
+    this.completed.set(caller, completed);
+    scheduleProduce(this.#target, request, (index) => completed.push(first + index));
   }
 
   #append({ caller, partitions }: ProduceRequest, done: (index: number, result: never) => void) {
     if (this.#count === 0) {
       this.time.soon(() => {
-        this.perTurn.push(this.#count);
+        this.perTick.push(this.#count);
         this.#count = 0;
       });
     }
@@ -45,33 +46,33 @@ class Appends {
   }
 }
 
-test("a request that fits into the turn is appended at once", () => {
+test("a request that fits into the tick is appended immediately", () => {
   const appends = new Appends();
   appends.produce("a", 3);
   expect(appends.appended).toEqual(["a-0", "a-1", "a-2"]);
 });
 
-test("a wide one is appended in turns, in its order, and answered by its own numbers", async () => {
+test("a large request is appended over several ticks, in order", async () => {
   const appends = new Appends();
   appends.produce("a", 2000);
   await appends.time.settle();
   const all = Array.from({ length: 2000 }, (_, index) => index);
-  expect(appends.answered.get("a")).toEqual(all);
-  expect(Math.max(...appends.perTurn)).toBeLessThan(produceCostPerTurn);
-  expect(appends.perTurn.length).toBeGreaterThan(2);
+  expect(appends.completed.get("a")).toEqual(all);
+  expect(Math.max(...appends.perTick)).toBeLessThan(produceCostPerTurn);
+  expect(appends.perTick.length).toBeGreaterThan(2);
 });
 
-test("what comes behind a wide request waits for it, what others send does not", async () => {
+test("a large request delays only later requests of its own connection", async () => {
   const appends = new Appends();
-  appends.produce("wide", 5000);
-  appends.produce("wide", 1, 5000);
+  appends.produce("large", 5000);
+  appends.produce("large", 1, 5000);
   appends.produce("other", 1);
   await appends.time.settle();
-  expect(appends.appended.at(-1)).toBe("wide-5000");
+  expect(appends.appended.at(-1)).toBe("large-5000");
   expect(appends.appended.indexOf("other-0")).toBeLessThan(1000);
 });
 
-test("many small requests in one turn are no more than a wide one", async () => {
+test("many small requests are limited per tick like one large request", async () => {
   const appends = new Appends();
   for (let i = 0; i < 3000; i++) appends.produce("a", 1, i);
   expect(appends.appended.length).toBeLessThanOrEqual(produceCostPerTurn / 2);

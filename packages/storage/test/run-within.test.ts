@@ -1,12 +1,13 @@
+import { Budget } from "@sordini/base";
 import { expect, test } from "vitest";
-import { JobLimiter } from "../src/index.ts";
+import { runWithin } from "../src/index.ts";
 
 test("jobs wait in order for a free slot, and a job that fails frees its slot", async () => {
-  const limiter = new JobLimiter(2);
+  const limiter = new Budget<null>({ total: 2 });
   const running: string[] = [];
   const ends = new Map<string, () => void>();
   const run = (name: string, fails = false) =>
-    limiter.run(async () => {
+    runWithin(limiter, async () => {
       running.push(name);
       await new Promise<void>((resolve) => ends.set(name, resolve));
       if (fails) throw new Error(name);

@@ -1,0 +1,197 @@
+import { assert } from "./assert.ts";
+import { Fifo } from "./fifo.ts";
+import type { Clock } from "./ports.ts";
+import type { Millis } from "./types.ts";
+
+export interface BudgetOptions {
+  /** The amount that all clients together may use. */
+  readonly total: number;
+  /** The amount that one client may use. Default: `total`. */
+  readonly perClient?: number;
+  /** A client that uses at most this much has capacity even if `total` is used up. Default: 0. */
+  readonly reserved?: number;
+  readonly eviction?: EvictionPolicy;
+}
+
+/** Hard limits for a budget of bytes whose clients cannot always be made to wait. */
+export interface EvictionPolicy {
+  /** What the bytes are, as the subject of an error message: "Unread responses". */
+  readonly subject: string;
+  /** Above this many bytes, the largest lease of the largest client is evicted. */
+  readonly total: number;
+  /** Above this many bytes of one client, that client's largest lease is evicted. */
+  readonly perClient: number;
+  /** Makes `evictStalled` evict leases that have released nothing for `timeoutMs`. */
+  readonly stall?: { readonly clock: Pick<Clock, "monotonicMs">; readonly timeoutMs: Millis };
+}
+
+/** The part of a client's usage that can be evicted as a whole, such as that of one stream. */
+export interface Lease<Client> {
+  readonly client: Client;
+  /** Only `Budget.resize` changes this. */
+  bytes: number;
+  lastProgressMs: Millis;
+  /** Must resize the lease to 0 before it returns, usually by closing its stream. */
+  readonly evict: (reason: string) => void;
+}
+
+/** Returns an empty lease for use with one budget. */
+export function createLease<Client>(
+  client: Client,
+  evict: (reason: string) => void,
+): Lease<Client> {
+  return { client, bytes: 0, lastProgressMs: 0, evict };
+}
+
+/**
+ * Limits a resource, measured in bytes or as a count, in total and per client (docs/adr/0035).
+ *
+ * Acquiring never fails, because the memory is usually allocated by then. The limit applies one
+ * step earlier: while a client has no capacity, its owner stops reading from it, grants it no
+ * credit or rejects its requests. A client that uses nothing always has capacity, so that other
+ * clients cannot lock it out.
+ *
+ * With an eviction policy, usage is tracked in leases. The budget evicts the largest user rather
+ * than the latest one, so a client that fills the budget harms only itself.
+ */
+export class Budget<Client = string> {
+  readonly total: number;
+  readonly perClient: number;
+  readonly #reserved: number;
+  readonly #eviction: EvictionPolicy | undefined;
+  /** Clients that use nothing have no entry. */
+  readonly #usedByClient = new Map<Client, number>();
+  /** The leases that are not empty. */
+  readonly #leases = new Set<Lease<Client>>();
+  readonly #waiters = new Map<Client, Fifo<() => void>>();
+  #used = 0;
+  /** Whether a client may be waiting for other clients to release their share. */
+  #isContended = false;
+
+  constructor({ total, perClient = total, reserved = 0, eviction }: BudgetOptions) {
+    assert(
+      total > 0 && perClient > 0,
+      `Invalid budget: ${total} in total, ${perClient} per client`,
+    );
+    this.total = total;
+    this.perClient = perClient;
+    this.#reserved = reserved;
+    this.#eviction = eviction;
+  }
+
+  /** The amount that all clients use together. */
+  get used(): number {
+    return this.#used;
+  }
+
+  usedBy(client: Client): number {
+    return this.#usedByClient.get(client) ?? 0;
+  }
+
+  /** Returns whether the client may start more work. */
+  hasCapacity(client: Client): boolean {
+    const own = this.usedBy(client);
+    return own < this.perClient && (this.#used < this.total || own <= this.#reserved);
+  }
+
+  /** Adds to the client's usage. Amounts are integers, because sums of fractions drift. */
+  acquire(client: Client, amount: number): void {
+    assert(Number.isSafeInteger(amount) && amount >= 0, "A budget takes non-negative integers");
+    if (amount === 0) return;
+    this.#used += amount;
+    this.#usedByClient.set(client, this.usedBy(client) + amount);
+  }
+
+  /** Subtracts from the client's usage. May call callbacks of `onceAvailable` synchronously. */
+  release(client: Client, amount: number): void {
+    if (amount === 0) return;
+    const left = this.usedBy(client) - amount;
+    assert(left >= 0, "A client released more than it had acquired");
+    this.#used -= amount;
+    if (left === 0) this.#usedByClient.delete(client);
+    else this.#usedByClient.set(client, left);
+    if (this.#waiters.size === 0) return;
+    this.#wake(client);
+    if (this.#isContended && this.#used < this.total * wakeAllBelowShare) this.#wakeAll();
+  }
+
+  /**
+   * Calls back once when the client has capacity, immediately if it has some now. The callbacks of
+   * one client are called in order, and only while it still has capacity.
+   */
+  onceAvailable(client: Client, callback: () => void): void {
+    const waiters = this.#waiters.get(client) ?? new Fifo();
+    this.#waiters.set(client, waiters);
+    waiters.push(callback);
+    this.#wake(client);
+  }
+
+  /** Sets the size of a lease. Growing it may evict this lease or another one. */
+  resize(lease: Lease<Client>, bytes: number): void {
+    const change = bytes - lease.bytes;
+    if (change === 0) return;
+    if (change < 0 || lease.bytes === 0) {
+      lease.lastProgressMs = this.#eviction?.stall?.clock.monotonicMs() ?? 0;
+    }
+    if (lease.bytes === 0) this.#leases.add(lease);
+    if (bytes === 0) this.#leases.delete(lease);
+    lease.bytes = bytes;
+    if (change < 0) return this.release(lease.client, -change);
+    this.acquire(lease.client, change);
+    if (this.#eviction !== undefined) this.#evictExcess(lease.client, this.#eviction);
+  }
+
+  /** Evicts the leases that have stalled. The owner of the budget calls this periodically. */
+  evictStalled(): void {
+    if (this.#eviction?.stall === undefined) return;
+    const { subject, stall } = this.#eviction;
+    const cutoffMs = stall.clock.monotonicMs() - stall.timeoutMs;
+    for (const lease of [...this.#leases]) {
+      if (lease.bytes === 0 || lease.lastProgressMs > cutoffMs) continue;
+      lease.evict(`${subject} made no progress for ${stall.timeoutMs} ms`);
+    }
+  }
+
+  #evictExcess(client: Client, { subject, total, perClient }: EvictionPolicy): void {
+    while (this.usedBy(client) > perClient) {
+      this.#evictLargestLease(client, `${subject} exceed ${perClient} bytes on this connection`);
+    }
+    while (this.#used > total) {
+      const largest = maxBy(this.#usedByClient.keys(), (each) => this.usedBy(each));
+      this.#evictLargestLease(largest, `${subject} exceed ${total} bytes on all connections`);
+    }
+  }
+
+  #evictLargestLease(client: Client, reason: string): void {
+    const leases = [...this.#leases].filter((lease) => lease.client === client);
+    maxBy(leases, (lease) => lease.bytes).evict(reason);
+  }
+
+  #wake(client: Client): void {
+    const waiters = this.#waiters.get(client);
+    if (waiters === undefined) return;
+    while (waiters.length > 0 && this.hasCapacity(client)) {
+      const callback = waiters.shift();
+      if (waiters.length === 0) this.#waiters.delete(client);
+      callback?.();
+    }
+    if (waiters.length > 0 && this.usedBy(client) < this.perClient) this.#isContended = true;
+  }
+
+  #wakeAll(): void {
+    this.#isContended = false;
+    for (const client of [...this.#waiters.keys()]) this.#wake(client);
+  }
+}
+
+/** Waking all clients only below this share of the total avoids a scan on every release. */
+const wakeAllBelowShare = 0.75;
+
+function maxBy<T>(items: Iterable<T>, sizeOf: (item: T) => number): T {
+  let largest: T | undefined;
+  for (const item of items) {
+    if (largest === undefined || sizeOf(item) > sizeOf(largest)) largest = item;
+  }
+  assert(largest !== undefined, "A budget is over its hard limit but has no lease to evict");
+  return largest;
+}

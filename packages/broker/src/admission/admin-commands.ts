@@ -1,0 +1,88 @@
+import { Budget, type Failure, failure, type Millis } from "@sordini/base";
+import {
+  commandCost,
+  commandCostMax,
+  commandCostPerCallerMax,
+  commandPartitionsCountedMax,
+} from "../limits.ts";
+import type { CallerId } from "./caller.ts";
+import { type LargeRequestLimits, runInTimeSlices } from "./large-requests.ts";
+
+/** What the admin commands of one listener share. See `admitCommand`. */
+export interface CommandLimits {
+  /** The cost of the commands that are waiting for the active controller. */
+  readonly budget: Budget;
+  /** Null on a controller, whose planner splits large commands itself. */
+  readonly largeCommands: LargeRequestLimits | null;
+}
+
+export interface PendingCommand {
+  /** The command or the request for it. Its cost grows with the length of its arrays. */
+  readonly command: object;
+  readonly caller: CallerId;
+  readonly timeoutMs: Millis;
+}
+
+/** Returns the limits for the commands that clients send to a broker. */
+export function brokerCommandLimits(largeCommands: LargeRequestLimits): CommandLimits {
+  const budget = new Budget({ total: commandCostMax, perClient: commandCostPerCallerMax });
+  return { budget, largeCommands };
+}
+
+/** Returns the limits of a controller. Its callers are brokers, which limit their own clients. */
+export function controllerCommandLimits(): CommandLimits {
+  return { budget: new Budget({ total: commandCostMax }), largeCommands: null };
+}
+
+/**
+ * Calls `submit` with the time that the command has left, if the limits allow it. A command stays
+ * in memory until its response or its timeout, which is long while there is no active controller.
+ *
+ * Resolves to THROTTLING_QUOTA_EXCEEDED if too many commands are in flight, or to an error of
+ * `runInTimeSlices`. In those cases `submit` is never called.
+ */
+export async function admitCommand<T extends object>(
+  { budget, largeCommands }: CommandLimits,
+  { command, caller, timeoutMs }: PendingCommand,
+  submit: (remainingMs: Millis) => Promise<T>,
+): Promise<T | Failure> {
+  if (!budget.hasCapacity(caller)) {
+    return failure(
+      "THROTTLING_QUOTA_EXCEEDED",
+      "Too many admin requests are waiting for the active controller. Retry later.",
+    );
+  }
+  const entries = countEntries(command);
+  const cost = commandCost + entries;
+  budget.acquire(caller, cost);
+  try {
+    if (largeCommands === null) return await submit(timeoutMs);
+    const request = { caller, entries, withinMs: timeoutMs };
+    return await runInTimeSlices(largeCommands, request, (_, waitedMs) =>
+      submit(timeoutMs - waitedMs),
+    );
+  } finally {
+    budget.release(caller, cost);
+  }
+}
+
+/** Counts the elements of the command's arrays and the partitions that it would create. */
+function countEntries(command: object): number {
+  let count = 0;
+  for (const list of Object.values(command)) {
+    if (!Array.isArray(list)) continue;
+    count += list.length;
+    for (const entry of list as readonly (string | NewPartitions)[]) {
+      if (typeof entry === "string") continue;
+      const partitions = Math.max(entry.partitions ?? 0, entry.count ?? 0, 0);
+      count += Math.min(partitions, commandPartitionsCountedMax);
+    }
+  }
+  return count;
+}
+
+/** The partition count of a topic in CreateTopics (`partitions`) or CreatePartitions (`count`). */
+interface NewPartitions {
+  readonly partitions?: number;
+  readonly count?: number;
+}

@@ -1,0 +1,132 @@
+import {
+  Budget,
+  type Clock,
+  type Failure,
+  FairScheduler,
+  failure,
+  type Millis,
+  type Timers,
+} from "@sordini/base";
+import {
+  wideAtOnceMax,
+  wideEntriesMax,
+  wideEntriesMin,
+  wideEntriesPerCallerMax,
+  wideStepsPerTurnMax,
+  wideTurnMsMax,
+} from "../limits.ts";
+import type { CallerId } from "./caller.ts";
+
+/** What the large requests of one kind share. See `runInTimeSlices`. */
+export interface LargeRequestLimits {
+  readonly clock: Clock;
+  readonly timers: Timers;
+  /** The entries of the requests that are queued or running. */
+  readonly entries: Budget;
+  /** Decides which requests are running. */
+  readonly slots: FairScheduler;
+  /** Gives the running requests their time slices, one at a time. */
+  readonly slices: FairScheduler;
+}
+
+export interface SizedRequest {
+  readonly caller: CallerId;
+  /** The number of topics, partitions or other items in the request or its response. */
+  readonly entries: number;
+  /** How long the request may be queued. Default: without limit. */
+  readonly withinMs?: Millis | undefined;
+}
+
+/** A handler awaits this between steps. It returns a promise if the time slice is used up. */
+export type Pause = () => Promise<void> | undefined;
+
+/** Returns limits under which at most `concurrency` large requests run, one per connection. */
+export function createLargeRequestLimits(
+  { clock, timers }: { readonly clock: Clock; readonly timers: Timers },
+  concurrency = wideAtOnceMax,
+): LargeRequestLimits {
+  // The pause between two slices leaves at least half of the time to all other work.
+  const afterPause = { soon: (tick: () => void) => void timers.after(wideTurnMsMax, tick) };
+  return {
+    clock,
+    timers,
+    entries: new Budget({ total: wideEntriesMax, perClient: wideEntriesPerCallerMax }),
+    slots: new FairScheduler({ timers, concurrency }),
+    slices: new FairScheduler({ timers: afterPause, costPerTick: 1 }),
+  };
+}
+
+/**
+ * Runs the handler of a request that may be large enough to delay heartbeats. A small request runs
+ * immediately. A large one is queued and then runs in time slices; `waitedMs` is its queue time.
+ *
+ * Resolves to THROTTLING_QUOTA_EXCEEDED if too many entries are queued, and to REQUEST_TIMED_OUT if
+ * the request was queued for `withinMs`. In both cases the handler is never called.
+ */
+export async function runInTimeSlices<T extends object>(
+  limits: LargeRequestLimits,
+  request: SizedRequest,
+  handler: (pause: Pause, waitedMs: Millis) => Promise<T>,
+): Promise<T | Failure> {
+  const { caller, entries } = request;
+  if (entries <= wideEntriesMin) return handler(() => undefined, 0);
+  if (!limits.entries.hasCapacity(caller)) return tooManyEntries(limits.entries, caller);
+  const queuedAtMs = limits.clock.monotonicMs();
+  limits.entries.acquire(caller, entries);
+  const timedOut = await waitForSlot(limits, request);
+  if (timedOut !== null) return timedOut;
+  try {
+    const pause = createPause(limits, caller);
+    await pause();
+    return await handler(pause, limits.clock.monotonicMs() - queuedAtMs);
+  } finally {
+    leave(limits, request);
+  }
+}
+
+/** A request that times out stays in the queue, and in the budget, until it reaches the front. */
+function waitForSlot(limits: LargeRequestLimits, request: SizedRequest): Promise<Failure | null> {
+  const { caller, withinMs } = request;
+  return new Promise((resolve) => {
+    let hasTimedOut = false;
+    const onTimeout = (): void => {
+      hasTimedOut = true;
+      const message = `Not started: queued behind other large requests for ${withinMs} ms`;
+      resolve(failure("REQUEST_TIMED_OUT", message));
+    };
+    const timer = withinMs === undefined ? null : limits.timers.after(withinMs, onTimeout);
+    limits.slots.enqueue(caller, () => {
+      timer?.cancel();
+      if (hasTimedOut) leave(limits, request);
+      else resolve(null);
+    });
+  });
+}
+
+function leave(limits: LargeRequestLimits, { caller, entries }: SizedRequest): void {
+  limits.slots.finish(caller);
+  limits.entries.release(caller, entries);
+}
+
+/** Steps are counted as well as timed, because the simulator's clock stands still during work. */
+function createPause({ clock, slices }: LargeRequestLimits, caller: CallerId): Pause {
+  let stepsLeft = 0;
+  let sliceEndMs = 0;
+  return () => {
+    stepsLeft -= 1;
+    if (stepsLeft >= 0 && clock.monotonicMs() < sliceEndMs) return undefined;
+    return new Promise((resolve) => {
+      slices.enqueue(caller, () => {
+        stepsLeft = wideStepsPerTurnMax;
+        sliceEndMs = clock.monotonicMs() + wideTurnMsMax;
+        resolve();
+      });
+    });
+  };
+}
+
+function tooManyEntries(budget: Budget, caller: CallerId): Failure {
+  const queued = `${budget.usedBy(caller)} entries on this connection, ${budget.used} in total`;
+  const message = `Too many large requests are queued (${queued}). Send one at a time.`;
+  return failure("THROTTLING_QUOTA_EXCEEDED", message);
+}

@@ -1,0 +1,68 @@
+import type { FairScheduler } from "@sordini/base";
+import { batchLengthAtByte, batchLengthEndsAtByte } from "@sordini/records";
+import type { ProduceDone, ProducePartition, ProduceRequest } from "../api.ts";
+import { produceBytesPerCost, produceCostPerSlice } from "../limits.ts";
+import { newBatchAllowance, type ProducePath } from "./produce.ts";
+
+export interface ProduceTarget {
+  readonly scheduler: FairScheduler;
+  readonly path: Pick<ProducePath, "produce">;
+}
+
+/**
+ * Appends a request immediately if it fits into the current event-loop tick, as nearly all do. A
+ * request with very many partitions or batches is split into slices for later ticks. Later requests
+ * of the same connection queue behind those slices, which keeps their order (I27). The listeners
+ * bound that queue by limiting the requests in flight.
+ */
+export function scheduleProduce(
+  { scheduler, path }: ProduceTarget,
+  request: ProduceRequest,
+  done: ProduceDone,
+): void {
+  const { caller, partitions } = request;
+  const totalCost = partitions.reduce((sum, partition) => sum + costOf(partition), 0);
+  if (totalCost <= scheduler.remainingCost && scheduler.tryStart(caller.address, totalCost)) {
+    path.produce(request, done);
+    return;
+  }
+  const allowance = newBatchAllowance();
+  for (const { start, end, cost } of slicesOf(partitions)) {
+    scheduler.enqueue(caller.address, () => {
+      scheduler.charge(cost);
+      const slice = { ...request, partitions: partitions.slice(start, end) };
+      path.produce(slice, (index, result) => done(start + index, result), allowance);
+    });
+  }
+}
+
+function* slicesOf(partitions: readonly ProducePartition[]) {
+  for (let start = 0, end = 0; start < partitions.length; start = end) {
+    let cost = 0;
+    for (; end < partitions.length && cost < produceCostPerSlice; end++) {
+      cost += costOf(partitions[end] as ProducePartition);
+    }
+    yield { start, end, cost };
+  }
+}
+
+/**
+ * The partition and each of its batches cost 1, plus a cost for their bytes. Counting stops at a
+ * malformed length, because such a partition is cheap to reject.
+ */
+function costOf({ batches }: ProducePartition): number {
+  let count = 1;
+  for (let position = 0; position + batchLengthEndsAtByte <= batches.length; ) {
+    const length = int32At(batches, position + batchLengthAtByte);
+    count += 1;
+    if (length <= 0) break;
+    position += batchLengthEndsAtByte + length;
+  }
+  return count + batches.length / produceBytesPerCost;
+}
+
+function int32At(bytes: Uint8Array, position: number): number {
+  let value = 0;
+  for (let i = 0; i < 4; i++) value = (value << 8) | (bytes[position + i] as number);
+  return value;
+}
