@@ -1,4 +1,4 @@
-// `npm run sim`: clusters under virtual time and seeded faults; cli/options.ts has what it takes.
+// The entry point of `npm run sim`. The options are defined in cli/options.ts.
 
 import { readFileSync } from "node:fs";
 import { UsageError } from "./cli/flags.ts";
@@ -33,17 +33,17 @@ async function main(args: readonly string[]): Promise<number> {
 
 type RunCommand = Exclude<SimCommand, { readonly mode: "help" }>;
 
-interface Ran {
+interface RunOutcome {
   readonly isClean: boolean;
-  /** For `--json`. */
+  /** The output of `--json`. */
   readonly json: object;
 }
 
-function run(command: RunCommand): Promise<Ran> {
+function run(command: RunCommand): Promise<RunOutcome> {
   return command.mode === "one" ? one(command.options) : many(command.options);
 }
 
-async function one(options: OneOptions): Promise<Ran> {
+async function one(options: OneOptions): Promise<RunOutcome> {
   const scenario = scenarioOf(options);
   print(`seed ${scenario.seed}`);
   const { result, shrunk } = await runOne(scenario, options, print);
@@ -64,7 +64,7 @@ function scenarioOf({ source }: OneOptions): Scenario {
   }
 }
 
-async function many(options: ManyOptions): Promise<Ran> {
+async function many(options: ManyOptions): Promise<RunOutcome> {
   print(`first seed ${options.from}`);
   const onProgress = (line: string): void => void process.stderr.write(`${line}\n`);
   const report = await runMany(options, { onProgress });

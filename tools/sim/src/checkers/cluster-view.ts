@@ -5,40 +5,40 @@ import type { CommittedEntry } from "@sordini/metadata";
 import type { Index, Message, Peer, Term, Voter } from "@sordini/raft";
 import type { LogDirectory } from "@sordini/storage";
 
-// What a checker may look at in a simulated cluster: the running code itself, and what its disks
-// would hold after a power loss. Checkers only look, they never call anything that changes a node.
+// The read-only view that checkers have of a simulated cluster: the running production code, and
+// what its disks would hold after a power loss. Checkers never call anything that changes a node.
 
-/** One node whose process runs. */
+/** A node whose process is running. */
 export interface NodeView {
   readonly nodeId: NodeId;
-  /** Counts the starts of this node's process. */
+  /** The number of times that this node's process has started. */
   readonly incarnation: number;
-  /** Null in a node without that role, and until its disk is open. */
+  /** Null if the node does not have the role, or has not opened its disk yet. */
   readonly controller: Controller | null;
   readonly broker: Broker | null;
-  /** The broker's, as soon as it is open. */
+  /** The broker's log directory, once it is open. */
   readonly logDirectory: LogDirectory | null;
 }
 
-/** What one controller's disk holds for certain: what a start after a power loss would find. */
+/** The synced Raft state of one controller, which a restart after a power loss would find. */
 export interface DurableRaft {
-  /** Node and directory that the disk belongs to. */
+  /** The node id and directory id of the disk. */
   readonly peer: Peer;
   readonly term: Term;
   readonly vote: Peer | null;
-  /** Everything up to here is in a snapshot, or was never there. */
+  /** The log starts after this index. Earlier entries are in a snapshot. */
   readonly base: Index;
   readonly last: Index;
-  /** The term of an entry; undefined when it is not there. */
+  /** Returns the term of an entry, or undefined if the log does not have it. */
   termOf(index: Index): Term | undefined;
 }
 
 /** The whole simulated cluster. */
 export interface ClusterView {
   readonly nowMs: number;
-  /** Nodes whose process runs, by id. */
+  /** Returns the nodes whose process is running. */
   nodes(): Iterable<NodeView>;
-  /** One for each controller's disk, whether its process runs or not. */
+  /** Returns the synced state of every controller, whether or not it is running. */
   durableRafts(): Iterable<DurableRaft>;
 }
 
@@ -55,7 +55,7 @@ export interface MetadataPush {
   readonly entries: readonly CommittedEntry[];
 }
 
-/** A client was told that a partition ends here, or was given records up to here. */
+/** A broker returned this end offset to a client, or returned records up to it. */
 export interface Shown {
   readonly topicId: TopicId;
   readonly partition: number;
@@ -63,8 +63,8 @@ export interface Shown {
 }
 
 /**
- * A checker of invariants over states. Throws `InvariantViolation` as soon as one is broken. Called
- * after each event of one node with that node, so that a check costs what one node costs.
+ * Checks invariants of the cluster's state, and throws `InvariantViolation` as soon as one is
+ * violated. After each event it only receives the nodes that ran, which keeps a check cheap.
  */
 export interface StateChecker {
   readonly name: string;
@@ -72,18 +72,18 @@ export interface StateChecker {
   onRaftSend?(send: RaftSend): void;
   onMetadataPush?(push: MetadataPush): void;
   onShown?(shown: Shown): void;
-  /** The process has ended (crash or stop); what it knew is gone, its disk stays. */
+  /** Called when a process has crashed or stopped. Its memory is gone, but its disk remains. */
   onNodeEnded?(nodeId: NodeId): void;
-  /** A fault changed files of the node's logs behind its back, or gave it another disk. */
+  /** Called when a fault has modified the node's log files or replaced its disk. */
   onDiskHarmed?(nodeId: NodeId, how: DiskHarm): void;
 }
 
 export interface DiskHarm {
-  /** A start may not see it, but a later one. */
+  /** True if the corruption may go unnoticed at the next start and surface at a later one. */
   readonly isLasting: boolean;
 }
 
-/** An invariant is broken. `invariant` is its number, I1 to I50 or L1 to L10. */
+/** Reports a violated invariant. `invariant` is its number, I1 to I50 or L1 to L10. */
 export class InvariantViolation extends Error {
   override readonly name = "InvariantViolation";
   readonly invariant: string;

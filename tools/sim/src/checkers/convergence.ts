@@ -16,35 +16,35 @@ import { isSameImage } from "./image-text.ts";
 import { imageOf } from "./raft/broker-images.ts";
 import { firstDifference } from "./replication/partition-model.ts";
 
-// What must hold once the faults are over and the cluster has had its time: everything that runs
-// agrees. Partitions of which no in-sync replica runs are left out: unavailable, but not wrong.
+// Once the faults have ended, all running nodes must converge on the same state. Partitions without
+// a running in-sync replica are skipped, because they are unavailable but not incorrect.
 
-/** What was lost in a way that nothing promises to survive. */
-export interface Exceptions {
+/** The partitions and brokers that are exempt because a fault exceeded the guarantees. */
+export interface ConvergenceExemptions {
   readonly isUnavailable: (state: PartitionState) => boolean;
-  /** A broker that the controllers rightly keep out. */
+  /** Returns true for a broker that the controllers correctly refuse to register. */
   readonly isKeptOut: (nodeId: NodeId) => boolean;
 }
 
-/** What keeps a cluster from rest; asked after each event, so it is no error with a stack yet. */
-export interface Unrest {
+/** Why the cluster has not converged. It is computed per event, so it avoids an Error's cost. */
+export interface Divergence {
   /** L1, L2, L3, L8 or L9. */
   readonly invariant: string;
   readonly text: string;
 }
 
-const none: Exceptions = { isUnavailable: () => false, isKeptOut: () => false };
+const none: ConvergenceExemptions = { isUnavailable: () => false, isKeptOut: () => false };
 
 /**
- * Why the cluster is not at rest yet: L1, L8, L9 of the controllers, L2 and L3 of the partitions.
- * Null when it is. Reads no disk, so that it can be asked again and again while time passes.
+ * Returns divergence the cluster has not converged yet, or null if it has. It checks L1, L8 and L9 for the
+ * controllers, and L2 and L3 for the partitions. It reads no disk, so it can recordSet after every event.
  */
-export function whyNotAtRest(cluster: ClusterView, exceptions: Exceptions = none): Unrest | null {
+export function whyNotAtRest(cluster: ClusterView, exemptions: ConvergenceExemptions = none): Divergence | null {
   const controllers: Controller[] = [];
   const brokers = new Map<NodeId, Broker>();
   for (const { nodeId, controller, broker } of cluster.nodes()) {
     if (controller !== null) controllers.push(controller);
-    if (broker !== null && !exceptions.isKeptOut(nodeId)) brokers.set(nodeId, broker);
+    if (broker !== null && !exemptions.isKeptOut(nodeId)) brokers.set(nodeId, broker);
   }
   const active = controllers.filter(({ isActive }) => isActive);
   const [leader] = active;
@@ -52,14 +52,14 @@ export function whyNotAtRest(cluster: ClusterView, exceptions: Exceptions = none
     return { invariant: "L1", text: `${active.length} controllers are active` };
   }
   return (
-    whyControllersDiffer(leader, controllers) ?? whyBrokersLag(leader.image, brokers, exceptions)
+    whyControllersDiffer(leader, controllers) ?? whyBrokersLag(leader.image, brokers, exemptions)
   );
 }
 
 /**
- * I20 in bytes: whatever runs and is in sync holds the same batches below the high watermark, from
- * the same epochs; but for a log that is being cut at present. Call at rest; throws
- * `InvariantViolation`, and what a log's `read` rejects with.
+ * Checks that all running replicas hold the same batches below the high watermark, from the same
+ * epochs (I20). Replicas that are being truncated are skipped. Call it after the cluster has
+ * converged. Throws `InvariantViolation`, or the error of a failed read.
  */
 export async function checkLogsAgree(cluster: ClusterView): Promise<void> {
   const replicas = new Map<string, ReplicaView[]>();
@@ -77,7 +77,7 @@ export async function checkLogsAgree(cluster: ClusterView): Promise<void> {
 function whyControllersDiffer(
   leader: Controller,
   controllers: readonly Controller[],
-): Unrest | null {
+): Divergence | null {
   const { core, applied } = leader.raft;
   const open = core.log.voters.entries.at(-1)?.index ?? 0;
   if (open > core.commit) return { invariant: "L9", text: "a voter change is not committed" };
@@ -95,7 +95,7 @@ function whyControllersDiffer(
       return { invariant: "L8", text };
     }
     if (isSameImage(image, leader.image)) continue;
-    return { invariant: "L8", text: `controller ${self.nodeId} has another image` };
+    return { invariant: "L8", text: `controller ${self.nodeId} has a different image` };
   }
   return null;
 }
@@ -103,12 +103,12 @@ function whyControllersDiffer(
 function whyBrokersLag(
   image: Image,
   brokers: ReadonlyMap<NodeId, Broker>,
-  { isUnavailable }: Exceptions,
-): Unrest | null {
+  { isUnavailable }: ConvergenceExemptions,
+): Divergence | null {
   const partitions = new Map<string, Map<NodeId, ReplicaView>>();
   for (const [nodeId, broker] of brokers) {
     if (!isSameImage(imageOf(broker), image)) {
-      return { invariant: "L8", text: `broker ${nodeId} has another image` };
+      return { invariant: "L8", text: `broker ${nodeId} has a different image` };
     }
     for (const partition of broker.replicas) {
       const name = nameOf(partition.ref);
@@ -121,9 +121,9 @@ function whyBrokersLag(
       if (isUnavailable(state)) continue;
       const replicas = partitions.get(nameOf(state)) ?? new Map<NodeId, ReplicaView>();
       const alive = state.replicas.filter((nodeId) => brokers.has(nodeId));
-      const why = whyPartitionLags(state, { alive, replicas });
+      const divergence = whyPartitionLags(state, { alive, replicas });
       const name = `${topic.name}-${state.partition}`;
-      if (why !== null) return { ...why, text: `${name}: ${why.text}` };
+      if (divergence !== null) return { ...divergence, text: `${name}: ${divergence.text}` };
     }
   }
   return null;
@@ -135,26 +135,26 @@ function whyPartitionLags(
     readonly alive: readonly NodeId[];
     readonly replicas: ReadonlyMap<NodeId, ReplicaView>;
   },
-): Unrest | null {
+): Divergence | null {
   const { alive, replicas } = parts;
   if (!isr.some((nodeId) => alive.includes(nodeId))) return null;
-  const leads = replicas.get(leader)?.replica;
-  if (leads?.role !== "leader") return { invariant: "L3", text: "no replica leads" };
+  const leaderReplica = replicas.get(leader)?.replica;
+  if (leaderReplica?.role !== "leader") return { invariant: "L3", text: "no replica is the leader" };
   for (const nodeId of alive) {
     const { log, replica } = replicas.get(nodeId) ?? { log: null, replica: null };
     if (log?.online !== true) {
-      return { invariant: "L3", text: `the log of replica ${nodeId} is not in service` };
+      return { invariant: "L3", text: `the log of replica ${nodeId} is offline` };
     }
     if (replica?.leaderEpoch !== leaderEpoch || replica.role === "offline") {
-      return { invariant: "L3", text: `replica ${nodeId} has no part in epoch ${leaderEpoch}` };
+      return { invariant: "L3", text: `replica ${nodeId} has no role in epoch ${leaderEpoch}` };
     }
     const { highWatermark } = replica;
-    if (log.durableEnd === leads.logEnd && highWatermark === leads.logEnd) continue;
-    const text = `replica ${nodeId} is durable to ${log.durableEnd}, committed ${highWatermark}`;
-    return { invariant: "L2", text: `${text}, of ${leads.logEnd}` };
+    if (log.durableEnd === leaderReplica.logEnd && highWatermark === leaderReplica.logEnd) continue;
+    const text = `replica ${nodeId} is durable to ${log.durableEnd}, committed to ${highWatermark}`;
+    return { invariant: "L2", text: `${text}, but the leader's log ends at ${leaderReplica.logEnd}` };
   }
   if (isr.length === alive.length && alive.every((nodeId) => isr.includes(nodeId))) return null;
-  return { invariant: "L3", text: `in sync are ${isr.join(", ")}, alive ${alive.join(", ")}` };
+  return { invariant: "L3", text: `the ISR is ${isr.join()}, but ${alive.join()} are running` };
 }
 
 function nameOf(ref: { readonly topicId: string; readonly partition: number }): string {
@@ -173,7 +173,7 @@ async function compareReplicas(partitions: readonly ReplicaView[]): Promise<void
   if (first === undefined) return;
   const from = Math.max(...open.map(({ log }) => log.logStart));
   const to = Math.min(...open.map(({ replica }) => replica.highWatermark));
-  // Retention goes on, and where nobody leads a log may be cut: then what was read says nothing.
+  // Retention or a truncation may change a log during the comparison, which must then restart.
   const hasMoved = () => open.some((it) => it.partition.isBusy || it.log.logStart > from);
   const isCompacted = first.log.config.compaction !== null;
   const digest = isCompacted ? lastValuesOf : digestOf;
@@ -181,10 +181,10 @@ async function compareReplicas(partitions: readonly ReplicaView[]): Promise<void
   for (const { log } of others) {
     const found = await digest(log, { from, to });
     if (hasMoved()) return compareReplicas(partitions);
-    // Of offsets that nobody has a record at any more replicas may have learnt different epochs.
+    // Replicas may have learned different epochs for offsets that compaction has removed.
     const offset = isCompacted ? null : firstDifference(first.log.epochs, log.epochs, { from, to });
     if (offset !== null) {
-      throw new InvariantViolation("I20", `${name}: ${offset} is of two epochs in two replicas`);
+      throw new InvariantViolation("I20", `${name}: replicas differ in the epoch of ${offset}`);
     }
     if (found === expected && found !== null) continue;
     const text = `${name}: two replicas differ between ${from} and ${to}`;
@@ -193,7 +193,7 @@ async function compareReplicas(partitions: readonly ReplicaView[]): Promise<void
 }
 
 const readBytes = 1_048_576;
-const unpack = { compression: nodeCompression, bytesMax: decompressedBytesMax };
+const decompression = { compression: nodeCompression, bytesMax: decompressedBytesMax };
 
 interface OffsetRange {
   readonly from: Offset;
@@ -201,44 +201,44 @@ interface OffsetRange {
 }
 
 /**
- * FNV-1a over whole batches, and their size: replicas may hand them out in other portions. Null:
- * the log does not hold all that (any more).
+ * Returns the FNV-1a hash and the size of the batches in the range, regardless of how reads split
+ * them. Returns null if the log does not hold the whole range.
  */
 async function digestOf(log: PartitionLog, range: OffsetRange): Promise<string | null> {
   let hash = 0x811c9dc5;
   let sizeBytes = 0;
-  const isWhole = await readEach(log, range, (run) => {
-    sizeBytes += run.length;
-    for (const byte of run) hash = Math.imul(hash ^ byte, 0x01000193);
+  const isComplete = await readEach(log, range, (recordSet) => {
+    sizeBytes += recordSet.length;
+    for (const byte of recordSet) hash = Math.imul(hash ^ byte, 0x01000193);
   });
-  return isWhole ? `${(hash >>> 0).toString(16)} of ${sizeBytes} bytes` : null;
+  return isComplete ? `${(hash >>> 0).toString(16)} of ${sizeBytes} bytes` : null;
 }
 
-/** I44: each replica is cleaned by its own broker, and only the last value of a key is in all. */
+/** Replicas are compacted independently, so only the last value of each key must match (I44). */
 async function lastValuesOf(log: PartitionLog, range: OffsetRange): Promise<string | null> {
   const last = new Map<string, string>();
   const { sizeBytes } = log;
-  const isWhole = await readEach(log, range, (run) => {
-    for (const batch of iterateBatches(run)) {
+  const isComplete = await readEach(log, range, (recordSet) => {
+    for (const batch of iterateBatches(recordSet)) {
       const { leaderEpoch } = batch.header;
-      for (const record of iterateRecords(recordBytesOf(run, batch, unpack), batch.header)) {
+      for (const record of iterateRecords(recordBytesOf(recordSet, batch, decompression), batch.header)) {
         const key = record.key?.join() ?? "";
         last.delete(key);
-        if (record.value === null) continue; // a tombstone may be gone in one of them
+        if (record.value === null) continue; // Another replica may have removed the tombstone.
         last.set(key, `${record.offset} of ${leaderEpoch}: ${record.value.join()}`);
       }
     }
   });
-  // A cleaner that overtakes the reader takes the tombstone of a value that it has read.
+  // The cleaner may have removed the tombstone of a value that was already read, so read again.
   if (log.sizeBytes !== sizeBytes) return lastValuesOf(log, range);
-  return isWhole ? JSON.stringify([...last]) : null;
+  return isComplete ? JSON.stringify([...last]) : null;
 }
 
-/** False: the log does not hold all that (any more). */
+/** Passes each record set in the range to the callback. Returns false if the log lacks a part. */
 async function readEach(
   log: PartitionLog,
   { from, to }: OffsetRange,
-  onRun: (run: Uint8Array) => void,
+  onRecordSet: (recordSet: Uint8Array) => void,
 ): Promise<boolean> {
   let offset = from;
   while (offset < to) {
@@ -246,7 +246,7 @@ async function readEach(
     const end = Math.min(to, log.logEnd);
     const { runs, nextOffset } = await log.read({ offset, bytesMax: readBytes, end });
     if (nextOffset <= offset) return false;
-    for (const run of runs) onRun(run);
+    for (const recordSet of runs) onRecordSet(recordSet);
     offset = nextOffset;
   }
   return true;

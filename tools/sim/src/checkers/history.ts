@@ -1,13 +1,13 @@
-// What clients did and saw, one event a line, written while a run goes on and judged afterwards.
-// The same form serves simulated clusters and real processes.
+// The history of what clients did and saw. It is recorded during a run and checked afterwards.
+// Simulated clusters and chaos tests use the same format.
 
 /**
- * Names one record: counted from 0 over the whole run, in the order of sending. A number, so that a
- * judge can keep what it knows about millions of records in flat arrays.
+ * Identifies a record. Records are numbered from 0 in the order of sending, so that the checkers
+ * can track millions of them in flat arrays.
  */
 export type RecordName = number;
 
-/** Read in place of a name: bytes that no producer of the run wrote. */
+/** Stands for a record that was read but that no producer of the run wrote. */
 export const unknownRecord: RecordName = -1;
 
 export type HistoryEvent =
@@ -23,12 +23,12 @@ export type HistoryEvent =
 
 export interface Sent {
   readonly kind: "sent";
-  /** Milliseconds since the run began, as in all events. */
+  /** Milliseconds since the start of the run, as in all events. */
   readonly atMs: number;
   readonly name: RecordName;
-  /** Who sends: what one producer sends to one partition has an order. */
+  /** The producer. Its records to one partition must keep their order. */
   readonly producer: number;
-  /** However often it is sent, it may stand there once: its producer is idempotent. */
+  /** True if the record must be stored at most once, even if it is retried. */
   readonly once?: boolean;
 }
 
@@ -40,17 +40,17 @@ export interface Acknowledged {
   readonly offset: number;
 }
 
-/** The producer gave up; the record may be there or not, unless the failure is definite. */
+/** The producer gave up. Unless the failure is definite, the record may still have been stored. */
 export interface Failed {
   readonly kind: "failed";
   readonly atMs: number;
   readonly name: RecordName;
   readonly error: string;
-  /** The error says that the record was never appended (I23). */
+  /** True if the error guarantees that the record was never appended (I23). */
   readonly definite?: boolean;
 }
 
-/** A partition told an idempotent producer that its sequence or epoch is not the next one. */
+/** A broker rejected the sequence number or epoch of an idempotent producer. */
 export interface Refused {
   readonly kind: "refused";
   readonly atMs: number;
@@ -68,7 +68,7 @@ export interface Read {
   readonly name: RecordName;
 }
 
-/** A client asked for the latest offset of a partition. */
+/** A client received the latest offset of a partition. */
 export interface Listed {
   readonly kind: "listed";
   readonly atMs: number;
@@ -77,7 +77,7 @@ export interface Listed {
   readonly offset: number;
 }
 
-/** Retention may have dropped what stands below that offset: nobody has to have read it. */
+/** Retention may have deleted the records below this offset before they were read. */
 export interface Expired {
   readonly kind: "expired";
   readonly atMs: number;
@@ -85,10 +85,7 @@ export interface Expired {
   readonly offset: number;
 }
 
-/**
- * After the faults are over, this reader was given everything from the start to the end of every
- * partition.
- */
+/** This reader has read every partition from start to end after the faults ended. */
 export interface ReadToEnd {
   readonly kind: "readToEnd";
   readonly atMs: number;

@@ -1,9 +1,9 @@
 import { type Image, imageToRecords } from "@sordini/metadata";
 
-/** An image never changes, so that its text is made once however often it is compared. */
+/** Images are immutable, so each one is serialized only once. */
 const texts = new WeakMap<Image, string>();
 
-/** Equal in content, whatever history led to them. */
+/** Returns true if two images have the same content. */
 export function isSameImage(a: Image, b: Image): boolean {
   return a === b || textOf(a) === textOf(b);
 }

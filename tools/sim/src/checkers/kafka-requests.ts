@@ -4,7 +4,7 @@ import { InvariantViolation } from "./cluster-view.ts";
 
 /** What one connection sent to one partition without waiting, and what it received. */
 export interface PipelinedRequests {
-  /** Names the partition and the broker in a violation. */
+  /** Identifies the partition and the broker in a violation message. */
   readonly name: string;
   /** In the order of sending, up to the last request that had a response. */
   readonly outcomes: readonly RequestOutcome[];
@@ -18,8 +18,8 @@ export type RequestOutcome = ProduceOutcome | ReadOutcome;
 interface Outcome {
   readonly error: ErrorName;
   /**
-   * The broker was connected to a controller, its disk worked, and the response came before any of
-   * its waits could have reached its bound.
+   * True if the broker was connected to a controller, its disk worked, and the response came before
+   * any of its timeouts could have expired.
    */
   readonly wasAbleToWait: boolean;
 }
@@ -59,7 +59,7 @@ export function checkPipelinedRequests(requests: PipelinedRequests): void {
   /** The log reaches at least this far; exactly this far while `isEndExact`. */
   let logEnd = 0;
   let isEndExact = isNew;
-  /** Where the last record that was acknowledged with acks=all ends. */
+  /** The end offset of the last batch that was acknowledged with acks=all. */
   let committedEnd = 0;
   for (const [index, outcome] of outcomes.entries()) {
     const fail = (invariant: string, text: string): never => {
@@ -69,7 +69,7 @@ export function checkPipelinedRequests(requests: PipelinedRequests): void {
       fail("FirstRecord", `was refused by the leader with ${outcome.error}`);
     }
     if (outcome.error !== "NONE") {
-      // A Produce request that failed may have been appended all the same.
+      // A Produce request that failed may still have been appended.
       isEndExact &&= outcome.api !== "Produce";
     } else if (outcome.api !== "Produce") {
       const text = `saw the end at ${outcome.highWatermark}`;

@@ -3,13 +3,13 @@ import type { Offset } from "@sordini/base";
 export interface KeyedRecord {
   readonly offset: Offset;
   readonly key: string;
-  /** Null: a tombstone. */
+  /** Null for a tombstone. */
   readonly value: string | null;
 }
 
 /**
- * I44: of what was acknowledged only that may be missing which has a later record of its key. A
- * sentence names one that has none; null: all is well.
+ * Checks that an acknowledged record is missing only if a later record has its key (I44). Returns a
+ * description of the first violation, or null.
  */
 export function whyKeyIsLost(
   records: Iterable<KeyedRecord>,
@@ -20,21 +20,22 @@ export function whyKeyIsLost(
   for (const { key, value, offset } of acknowledged) {
     const found = last.get(key) ?? -1;
     if (found >= offset) continue;
-    const what = `${key}=${value ?? "nothing"} was acknowledged at ${offset}`;
-    return `${what}, its last record is at ${found}`;
+    const what = `${key}=${value} was acknowledged at ${offset}`;
+    return `${what}, but the key's last record is at ${found}`;
   }
   return null;
 }
 
-/** What may have happened where tombstones go. */
+/** The uncertain deletions of a topic whose tombstones expire. */
 export interface Deletions {
-  /** Keys of which a tombstone got no answer: it may stand anywhere, or nowhere. */
+  /** The keys with an unacknowledged tombstone, which may be at any offset or at none. */
   readonly inDoubt: ReadonlySet<string>;
 }
 
 /**
- * I44 where tombstones go: a key is gone only if it was deleted last, and none shows what stood
- * before an acknowledged record. A sentence names one that does; null: all is well.
+ * Checks I44 for a topic whose tombstones expire: a key is missing only if it was deleted last, and
+ * no key has a value older than its last acknowledged record. Returns a description of the first
+ * violation, or null.
  */
 export function whyKeyIsWrong(
   records: Iterable<KeyedRecord>,
@@ -44,12 +45,12 @@ export function whyKeyIsWrong(
   const shown = lastOf(records);
   for (const [key, { value, offset }] of lastOf(acknowledged)) {
     const found = shown.get(key);
-    const what = `${key}=${value ?? "nothing"} was acknowledged at ${offset}`;
+    const what = `${key}=${value} was acknowledged at ${offset}`;
     if (found !== undefined && found.offset < offset) {
-      return `${what}, and ${found.value ?? "nothing"} of ${found.offset} is back`;
+      return `${what}, but ${found.value} from offset ${found.offset} has reappeared`;
     }
     const isMissing = (found?.offset ?? -1) < offset;
-    if (isMissing && value !== null && !inDoubt.has(key)) return `${what}, and is gone`;
+    if (isMissing && value !== null && !inDoubt.has(key)) return `${what}, but is missing`;
   }
   return null;
 }

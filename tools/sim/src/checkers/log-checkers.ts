@@ -1,69 +1,71 @@
 import type { Listed, Read } from "./history.ts";
 import type { Place, RunIndex } from "./run-index.ts";
 
-/** Finds one kind of broken promise; several of them make a verdict. */
+/** Detects one kind of violation in a history. Each hook describes the violations it finds. */
 export interface HistoryChecker {
   readonly name: string;
-  /** Looks at a read before it becomes part of `run`; a sentence when it must not be. */
+  /** Checks a read before it is added to `run`. */
   readonly onRead?: (read: Read, run: RunIndex) => string | undefined;
   readonly onListed?: (listed: Listed, run: RunIndex) => string | undefined;
-  /** Looks at a whole run. */
+  /** Checks the complete history. */
   readonly atEnd?: (run: RunIndex) => Iterable<string>;
 }
 
 /**
- * The promise itself: what was acknowledged is read, at the offset that was named then, unless
- * retention took it before anybody read it.
+ * Checks the main guarantee: every acknowledged record is read at its acknowledged offset, unless
+ * retention deleted it first.
  */
 export const noAcknowledgedLoss: HistoryChecker = {
   name: "NoAcknowledgedLoss",
   *atEnd(run) {
     for (let name = 0; name < run.nameEnd; name++) {
-      const promised = run.acknowledgedAt(name);
-      if (promised === undefined) continue;
-      const there = run.nameAt(promised);
-      const hasExpired = promised.offset < run.expiredEnd(promised.partition);
-      if (there === name || (there === undefined && hasExpired)) continue;
+      const acknowledgedAt = run.acknowledgedAt(name);
+      if (acknowledgedAt === undefined) continue;
+      const stored = run.nameAt(acknowledgedAt);
+      const hasExpired = acknowledgedAt.offset < run.expiredEnd(acknowledgedAt.partition);
+      if (stored === name || (stored === undefined && hasExpired)) continue;
       const found = run.firstPlaceOf(name);
-      const where = found === undefined ? "is nowhere to be read" : `was read at ${text(found)}`;
-      yield `record ${name} was acknowledged at ${text(promised)} and ${where}`;
+      const where = found === undefined ? "was never read" : `was read at ${format(found)}`;
+      yield `record ${name} was acknowledged at ${format(acknowledgedAt)} and ${where}`;
     }
   },
 };
 
-/** I24: (partition, offset) names one record for ever, whoever reads and whenever. */
+/**
+ * Checks that an offset of a partition holds the same record for every reader at any time (I24).
+ */
 export const oneRecordPerOffset: HistoryChecker = {
   name: "OneRecordPerOffset",
   onRead(read, run) {
     const before = run.nameAt(read);
     if (before === undefined || before === read.name) return undefined;
-    return `${text(read)} was record ${before} before, and ${read.name} for ${read.reader}`;
+    return `${read.reader} read record ${read.name} at ${format(read)}, which held record ${before}`;
   },
 };
 
-/** A reader sees offsets of a partition in ascending order, each once. */
+/** Checks that each reader receives the offsets of a partition in strictly ascending order. */
 export const readsAscend: HistoryChecker = {
   name: "ReadsAscend",
   onRead(read, run) {
     const before = run.spanOf(read)?.last;
     if (before === undefined || before < read.offset) return undefined;
-    return `${read.reader} read ${text(read)} after offset ${before}`;
+    return `${read.reader} read ${format(read)} after offset ${before}`;
   },
 };
 
-/** Nothing is read that nobody sent. */
+/** Checks that every record that is read was sent by a producer. */
 export const onlyWhatWasSent: HistoryChecker = {
   name: "OnlyWhatWasSent",
   onRead(read, run) {
     if (run.wasSent(read.name)) return undefined;
-    return `${read.reader} read something at ${text(read)} that nobody sent`;
+    return `${read.reader} read a record at ${format(read)} that was never sent`;
   },
 };
 
 /**
- * I24: what one producer sent to a partition earlier stands earlier, by the first place of each
- * record: a retry after a lost answer may append a record twice, but never move it. Not known where
- * retention took records that nobody had read, which may be such first places.
+ * Checks that the records of one producer keep their order in a partition (I24). It compares the
+ * first copy of each record, because a retry may append a second one. Partitions in which retention
+ * deleted unread records are skipped, because those may have been first copies.
  */
 export const orderKept: HistoryChecker = {
   name: "OrderKept",
@@ -71,21 +73,21 @@ export const orderKept: HistoryChecker = {
     const last = new Map<string, { readonly name: number; readonly offset: number }>();
     const unknown = new Set([...run.partitions()].filter((each) => run.mayMiss(each)));
     for (let name = 0; name < run.nameEnd; name++) {
-      const place = run.firstPlaceOf(name);
-      if (place === undefined || unknown.has(place.partition)) continue;
-      const key = `${run.producerOf(name)} ${place.partition}`;
+      const position = run.firstPlaceOf(name);
+      if (position === undefined || unknown.has(position.partition)) continue;
+      const key = `${run.producerOf(name)} ${position.partition}`;
       const before = last.get(key);
-      last.set(key, { name, offset: place.offset });
-      if (before === undefined || before.offset < place.offset) continue;
-      yield `record ${name} at ${text(place)} was sent after ${before.name} at ${before.offset}`;
+      last.set(key, { name, offset: position.offset });
+      if (before === undefined || before.offset < position.offset) continue;
+      yield `record ${name} at ${format(position)} was sent after ${before.name} at ${before.offset}`;
     }
   },
 };
 
 /**
- * I24: if A was acknowledged before B was sent, A stands before B, whoever sent them. Together with
- * `oneRecordPerOffset` this makes a partition a linearizable log: no search is needed, since the
- * offsets say which order to explain.
+ * Checks that if A was acknowledged before B was sent, A has the lower offset (I24). Together with
+ * `oneRecordPerOffset`, this makes a partition linearizable. No search is needed, because the
+ * offsets already define the order.
  */
 export const realTimeOrder: HistoryChecker = {
   name: "RealTimeOrder",
@@ -97,12 +99,12 @@ export const realTimeOrder: HistoryChecker = {
         if (name === undefined) continue;
         const sentAtMs = run.sentAtMs(name);
         if (first.atMs < sentAtMs) {
-          const where = `record ${name} at ${text({ partition, offset })}`;
-          yield `${where} was sent when ${first.name}, which is behind it, had its answer`;
+          const where = `record ${name} at ${format({ partition, offset })}`;
+          yield `${where} was sent after the later record ${first.name} was acknowledged`;
         }
-        const promised = run.acknowledgedAt(name);
+        const acknowledgedAt = run.acknowledgedAt(name);
         const atMs = run.acknowledgedAtMs(name);
-        const isHere = promised?.offset === offset && promised.partition === partition;
+        const isHere = acknowledgedAt?.offset === offset && acknowledgedAt.partition === partition;
         if (isHere && atMs < first.atMs) first = { name, atMs };
       }
     }
@@ -110,22 +112,22 @@ export const realTimeOrder: HistoryChecker = {
 };
 
 /**
- * I27: what an idempotent producer repeats, or others send once, stands there once. When retention
- * has taken the first copy, a partition may have forgotten it.
+ * Checks that a record is stored only once if its producer is idempotent or never retries (I27). A
+ * duplicate is allowed after retention has deleted the first copy.
  */
 export const neverTwice: HistoryChecker = {
   name: "NeverTwice",
   *atEnd(run) {
     for (const { name, places } of run.repeated) {
       const [first, second] = places.toSorted((a, b) => a.offset - b.offset) as [Place, Place];
-      const isOne = first.partition === second.partition;
-      if (isOne && first.offset < run.expiredEnd(first.partition)) continue;
-      yield `record ${name} stands at ${text(first)} and again at ${text(second)}`;
+      const isSamePartition = first.partition === second.partition;
+      if (isSamePartition && first.offset < run.expiredEnd(first.partition)) continue;
+      yield `record ${name} is stored at ${format(first)} and again at ${format(second)}`;
     }
   },
 };
 
-/** I27: who sends one batch after the other, each until it has an answer, is never out of order. */
+/** Checks that a producer that retries each batch in order gets no sequence error (I27). */
 export const neverRefused: HistoryChecker = {
   name: "NeverRefused",
   *atEnd(run) {
@@ -135,20 +137,20 @@ export const neverRefused: HistoryChecker = {
   },
 };
 
-/** I23: what failed for certain was never appended, so nobody may read it (G1a). */
+/** Checks that a record that failed with a definite error is never read (I23, anomaly G1a). */
 export const noReadOfFailed: HistoryChecker = {
   name: "NoReadOfFailed",
   *atEnd(run) {
     for (const name of run.definiteFailures) {
-      const place = run.firstPlaceOf(name);
-      if (place !== undefined) yield `record ${name} failed for certain and is at ${text(place)}`;
+      const position = run.firstPlaceOf(name);
+      if (position !== undefined) yield `record ${name} definitely failed but is at ${format(position)}`;
     }
   },
 };
 
 /**
- * A reader is given every record between those that it is given. One that others saw there and it
- * did not was read uncommitted (G1a), or is lost by now.
+ * Checks that a reader skips no record that other readers received. Such a record was either read
+ * before it was committed (anomaly G1a) or has been lost since.
  */
 export const nothingSkipped: HistoryChecker = {
   name: "NothingSkipped",
@@ -157,13 +159,13 @@ export const nothingSkipped: HistoryChecker = {
       const kept = Math.max(from, run.expiredEnd(partition));
       const missing = run.firstKnownIn(partition, { from: kept, to });
       if (missing === undefined) continue;
-      const place = text({ partition, offset: missing });
-      yield `${reader} read on at ${to} without ${place}, which others read`;
+      const position = format({ partition, offset: missing });
+      yield `${reader} continued at ${to} and skipped ${position}, which others read`;
     }
   },
 };
 
-/** Once the faults are over nothing is unseen: who reads all is given what anybody ever read. */
+/** Checks that a complete read after the faults returns every record that was ever read. */
 export const nothingUnseen: HistoryChecker = {
   name: "NothingUnseen",
   *atEnd(run) {
@@ -177,20 +179,20 @@ export const nothingUnseen: HistoryChecker = {
         const behind = run.firstKnownIn(partition, { from: next, to: end });
         const missing = before ?? behind;
         if (missing === undefined) continue;
-        yield `${reader} read everything without ${text({ partition, offset: missing })}`;
+        yield `${reader} read to the end but missed ${format({ partition, offset: missing })}`;
       }
     }
   },
 };
 
-/** I15: the latest offset that a client is told does not go back (KIP-207, B38). */
+/** Checks that the latest offset returned to a client never decreases (I15, KIP-207, B38). */
 export const latestAscends: HistoryChecker = {
   name: "LatestAscends",
   onListed(listed, run) {
     const before = run.lastListedOf(listed);
     if (before === undefined || before <= listed.offset) return undefined;
     const { reader, partition, offset } = listed;
-    return `${reader} was told that ${partition} ends at ${before}, and then at ${offset}`;
+    return `${reader} received the latest offset ${before} of ${partition}, and then ${offset}`;
   },
 };
 
@@ -209,6 +211,6 @@ export const historyCheckers: readonly HistoryChecker[] = [
   latestAscends,
 ];
 
-function text({ partition, offset }: Place): string {
+function format({ partition, offset }: Place): string {
   return `${partition}/${offset}`;
 }

@@ -9,7 +9,7 @@ import {
 } from "./log-checkers.ts";
 import { RunIndex } from "./run-index.ts";
 
-/** One broken promise: which checker saw it, and a sentence with the evidence. */
+/** A violation, with the name of the checker that found it and the evidence. */
 export interface Violation {
   readonly checker: string;
   readonly text: string;
@@ -17,31 +17,31 @@ export interface Violation {
 
 export interface Verdict {
   readonly acknowledged: number;
-  /** Different records read. */
+  /** The number of distinct records that were read. */
   readonly read: number;
   readonly lost: number;
   readonly reordered: number;
-  /** Places of a record beyond its first: retries after lost answers. */
+  /** The number of additional copies of records, caused by retries after lost responses. */
   readonly duplicated: number;
-  /** All that were found. */
+  /** The total number of violations. */
   readonly violationCount: number;
-  /** The first of them, at most `violationsMax` of each checker. */
+  /** The first `violationsMax` violations of each checker. */
   readonly violations: readonly Violation[];
 }
 
-/** More sentences would not help the reader, and a broken run has one for each record. */
+/** A broken run can have a violation for every record, and listing all would not help. */
 export const violationsMax = 20;
 
 const readCheckers = historyCheckers.filter(({ onRead }) => onRead !== undefined);
 
-/** Runs every checker over a whole run. */
+/** Runs every checker over a complete history. */
 export function judge(events: Iterable<HistoryEvent>): Verdict {
-  const judging = new Judge();
-  for (const event of events) judging.see(event);
-  return judging.verdict();
+  const verifier = new Judge();
+  for (const event of events) verifier.see(event);
+  return verifier.verdict();
 }
 
-/** `judge` for a run that does not fit in memory: events one at a time, then the verdict, once. */
+/** Checks a history that does not fit in memory. Add each event, then call `verdict` once. */
 export class Judge {
   readonly #run = new RunIndex();
   readonly #violations: Violation[] = [];

@@ -30,7 +30,7 @@ export class ProducerExpiryChecker {
     this.#recent.push(batch);
   }
 
-  /** Throws if a retry that was answered just now, within the idle time, got another offset. */
+  /** Throws if a retry that just completed within the idle time got a different offset. */
   checkRetry(batch: AcknowledgedBatch, offset: Offset): void {
     if (offset === batch.offset || !this.#isRetained(batch)) return;
     throw new InvariantViolation("I27", `${this.#describe(batch)} was stored again at ${offset}`);

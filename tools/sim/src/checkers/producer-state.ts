@@ -8,13 +8,14 @@ import { type ClusterView, InvariantViolation } from "./cluster-view.ts";
 const readBytes = 1_048_576;
 
 /**
- * I28: the producer state of each replica, in memory and in its newest snapshot, matches its log.
- * A batch in the state must be in the log, or a retry would be acknowledged for records that are
- * missing. The last batch of each producer in the log must be in the state, or a retry would be
- * stored twice. A snapshot must cover what was deleted. With `expiresProducers`, a producer may be
- * missing, and producer-expiry.ts checks that it did not expire early.
+ * Checks that the producer state of each replica, in memory and in its newest snapshot, matches its
+ * log (I28). A batch in the state must be in the log, or a retry would be acknowledged for records
+ * that are missing. The last batch of each producer in the log must be in the state, or a retry
+ * would be stored twice. A snapshot must cover what was deleted. With `expiresProducers`, a
+ * producer may be missing, and producer-expiry.ts checks that it did not expire early.
  *
- * Call it at rest. Throws `InvariantViolation`, and what `read` and `loadSnapshot` reject with.
+ * Call it after the cluster has converged. Throws `InvariantViolation`, or the error of a failed
+ * read.
  */
 export async function checkProducerState(
   cluster: ClusterView,
@@ -84,8 +85,8 @@ async function batchesOf(log: PartitionLog, end: Offset): Promise<BatchHeader[] 
   while (offset < end) {
     if (offset < log.logStart || offset >= log.logEnd) return null;
     const read = await log.read({ offset, bytesMax: readBytes, end: Math.min(end, log.logEnd) });
-    for (const run of read.runs) {
-      for (const { header } of iterateBatches(run)) batches.push(header);
+    for (const recordSet of read.runs) {
+      for (const { header } of iterateBatches(recordSet)) batches.push(header);
     }
     if (read.nextOffset <= offset) return null;
     offset = read.nextOffset;

@@ -2,15 +2,15 @@ import type { Millis } from "@sordini/base";
 import type { BatchHeader } from "@sordini/records";
 import type { Shape } from "../cluster/shape.ts";
 
-/** What a topic's settings ask of every batch in its logs. */
+/** The topic settings that every stored batch must satisfy. */
 export type RecordRules = Pick<Shape, "compression" | "timestampType"> & {
   readonly batchBytesMax: number;
 };
 
-/** Clocks may be an hour off; a producer's time of long ago is not a broker's. */
+/** A simulated clock is at most an hour off, while old producer timestamps are off by years. */
 const appendTimeErrorMsMax = 24 * 3_600_000;
 
-/** How a batch differs from what the settings ask for, as the end of a sentence; else null. */
+/** Returns how the batch violates the settings, as the end of a sentence, or null. */
 export function whyNotAsSet(
   header: BatchHeader,
   { compression, timestampType, batchBytesMax }: RecordRules,
@@ -18,15 +18,15 @@ export function whyNotAsSet(
 ): string | null {
   const codec = compression === "uncompressed" ? "none" : compression;
   if (codec !== "producer" && header.compression !== codec) {
-    return `is packed with ${header.compression}, and compression.type is ${compression}`;
+    return `is compressed with ${header.compression}, but compression.type is ${compression}`;
   }
   if (header.sizeBytes > batchBytesMax) {
-    return `has ${header.sizeBytes} bytes, and max.message.bytes is ${batchBytesMax}`;
+    return `has ${header.sizeBytes} bytes, but max.message.bytes is ${batchBytesMax}`;
   }
   const isAppendTime = header.timestampType === "logAppendTime";
   if (isAppendTime !== (timestampType === "LogAppendTime")) {
-    return `has the timestamp type ${header.timestampType}, and the topic ${timestampType}`;
+    return `has the timestamp type ${header.timestampType}, but the topic has ${timestampType}`;
   }
   if (!isAppendTime || Math.abs(header.maxTimestamp - now) <= appendTimeErrorMsMax) return null;
-  return `was appended at ${header.maxTimestamp}, and now is ${now}`;
+  return `has the append time ${header.maxTimestamp}, but the current time is ${now}`;
 }

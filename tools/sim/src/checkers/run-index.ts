@@ -15,40 +15,40 @@ export interface Place {
   readonly offset: number;
 }
 
-/** Offsets of one partition, `to` excluded. */
+/** A range of offsets. `to` is exclusive. */
 export interface OffsetRange {
   readonly from: number;
   readonly to: number;
 }
 
-/** Offsets that a reader passed over. */
+/** Offsets that a reader skipped. */
 export interface Gap extends OffsetRange {
   readonly reader: string;
   readonly partition: number;
 }
 
-/** A record that stands at two places, though it may at one only. */
+/** A record that is stored twice although it must be stored at most once. */
 export interface Repeated {
   readonly name: RecordName;
   readonly places: readonly [Place, Place];
 }
 
-/** The first and the last offset that a reader was given of a partition. */
+/** The first and last offset that a reader received from a partition. */
 export interface Span {
   readonly first: number;
   last: number;
 }
 
 /**
- * What a judge remembers of a run: numbers in flat arrays, about 120 bytes a record and nothing for
- * a repeated read, so that a run of an hour is judged in the memory of a test.
+ * An index of a history for the checkers. It uses flat arrays, with about 120 bytes per record and
+ * nothing per repeated read, so that the history of an hour fits in memory.
  */
 export class RunIndex {
   readonly #producers = new Column();
   readonly #sentAtMs = new Column();
   readonly #acknowledgedAtMs = new Column();
-  readonly #acknowledgedAt = new PlaceColumn();
-  readonly #firstPlaces = new PlaceColumn();
+  readonly #acknowledgedAt = new PositionColumn();
+  readonly #firstPositions = new PositionColumn();
   readonly #namesByPartition = new Map<number, Column>();
   readonly #spans = new Map<string, Span>();
   readonly #expiredEnds = new Map<number, number>();
@@ -63,22 +63,22 @@ export class RunIndex {
   #read = 0;
   #duplicated = 0;
 
-  /** Acknowledged records. */
+  /** The number of acknowledged records. */
   get acknowledged(): number {
     return this.#acknowledged;
   }
 
-  /** Different records that were read. */
+  /** The number of distinct records that were read. */
   get read(): number {
     return this.#read;
   }
 
-  /** Places of a record beyond its first: retries after lost answers. */
+  /** The number of additional copies of records, caused by retries after lost responses. */
   get duplicated(): number {
     return this.#duplicated;
   }
 
-  /** Names are below this. */
+  /** One more than the highest record name. */
   get nameEnd(): RecordName {
     return this.#producers.length;
   }
@@ -116,14 +116,14 @@ export class RunIndex {
   }
 
   addRead({ reader, partition, offset, name }: Read): void {
-    this.#pass({ reader, partition, offset });
+    this.#extendSpan({ reader, partition, offset });
     if (!this.wasSent(name) || this.nameAt({ partition, offset }) !== undefined) return;
     this.#namesOf(partition).set(offset, name);
-    const first = this.#firstPlaces.get(name);
+    const first = this.#firstPositions.get(name);
     if (first === undefined) this.#read++;
     else this.#noteRepeated(name, [first, { partition, offset }]);
     if (first !== undefined && (first.partition !== partition || first.offset < offset)) return;
-    this.#firstPlaces.set(name, { partition, offset });
+    this.#firstPositions.set(name, { partition, offset });
   }
 
   wasSent(name: RecordName): boolean {
@@ -134,32 +134,32 @@ export class RunIndex {
     return this.#producers.get(name);
   }
 
-  /** Where the acknowledgement says that the record stands. */
+  /** Returns the position with which the record was acknowledged. */
   acknowledgedAt(name: RecordName): Place | undefined {
     return this.#acknowledgedAt.get(name);
   }
 
-  /** The lowest offset at which the record was read, in the partition where it was read first. */
+  /** Returns the lowest offset of the record, in the partition where it was first read. */
   firstPlaceOf(name: RecordName): Place | undefined {
-    return this.#firstPlaces.get(name);
+    return this.#firstPositions.get(name);
   }
 
-  /** The record that the first reader found there. */
+  /** Returns the record that was first read at this position. */
   nameAt({ partition, offset }: Place): RecordName | undefined {
     return this.#namesByPartition.get(partition)?.get(offset);
   }
 
-  /** Undefined before the reader's first record of this partition. */
+  /** Returns undefined until the reader has read a record of this partition. */
   spanOf({ reader, partition }: Pick<Read, "reader" | "partition">): Span | undefined {
     return this.#spans.get(`${reader} ${partition}`);
   }
 
-  /** Infinity for a record that was never acknowledged. */
+  /** Returns Infinity for a record that was never acknowledged. */
   acknowledgedAtMs(name: RecordName): number {
     return this.#acknowledgedAtMs.get(name) ?? Number.POSITIVE_INFINITY;
   }
 
-  /** -Infinity for a record that was never sent. */
+  /** Returns -Infinity for a record that was never sent. */
   sentAtMs(name: RecordName): number {
     return this.#sentAtMs.get(name) ?? Number.NEGATIVE_INFINITY;
   }
@@ -168,12 +168,12 @@ export class RunIndex {
     return this.#definiteFailures;
   }
 
-  /** Who read everything after the faults. */
+  /** The readers that read everything after the faults. */
   get completeReaders(): ReadonlySet<string> {
     return this.#completeReaders;
   }
 
-  /** Of producers that are idempotent. */
+  /** The duplicates of records that must be stored at most once. */
   get repeated(): readonly Repeated[] {
     return this.#repeated;
   }
@@ -186,12 +186,12 @@ export class RunIndex {
     return this.#gaps;
   }
 
-  /** Below it a partition may have lost records to retention. */
+  /** Returns the offset below which retention may have deleted records. */
   expiredEnd(partition: number): number {
     return this.#expiredEnds.get(partition) ?? 0;
   }
 
-  /** Retention may have taken a record of which nobody has heard. */
+  /** Returns true if retention may have deleted a record that was never read. */
   mayMiss(partition: number): boolean {
     const end = this.expiredEnd(partition);
     for (let offset = 0; offset < end; offset++) {
@@ -200,22 +200,22 @@ export class RunIndex {
     return false;
   }
 
-  /** What the client was told before of the partition's end. */
+  /** Returns the latest offset that this client previously received for the partition. */
   lastListedOf({ reader, partition }: Listed): number | undefined {
     return this.#lastListed.get(`${reader} ${partition}`);
   }
 
-  /** Partitions of which something was read. */
+  /** Returns the partitions from which a record was read. */
   partitions(): Iterable<number> {
     return this.#namesByPartition.keys();
   }
 
-  /** Offsets that anybody read are below this. */
+  /** Returns one more than the highest offset that was read. */
   endOf(partition: number): number {
     return this.#namesByPartition.get(partition)?.length ?? 0;
   }
 
-  /** The first offset in the range at which anybody read a record. */
+  /** Returns the first offset in the range at which a record was read. */
   firstKnownIn(partition: number, { from, to }: OffsetRange): number | undefined {
     const names = this.#namesByPartition.get(partition);
     for (let offset = from; offset < Math.min(to, names?.length ?? 0); offset++) {
@@ -229,7 +229,7 @@ export class RunIndex {
     if (this.#onceProducers.has(this.producerOf(name) ?? -1)) this.#repeated.push({ name, places });
   }
 
-  #pass({ reader, partition, offset }: Omit<Read, "kind" | "atMs" | "name">): void {
+  #extendSpan({ reader, partition, offset }: Omit<Read, "kind" | "atMs" | "name">): void {
     const span = this.spanOf({ reader, partition });
     if (span === undefined) {
       this.#spans.set(`${reader} ${partition}`, { first: offset, last: offset });
@@ -250,7 +250,7 @@ export class RunIndex {
   }
 }
 
-class PlaceColumn {
+class PositionColumn {
   readonly #partitions = new Column();
   readonly #offsets = new Column();
 
@@ -268,7 +268,7 @@ class PlaceColumn {
 
 const absent = -1;
 
-/** Numbers from 0 by index; grows by doubling. */
+/** A growable array of non-negative numbers. */
 class Column {
   #cells = new Float64Array(256).fill(absent);
   #length = 0;

@@ -10,30 +10,31 @@ export interface Sighting extends KeyedRecord {
 }
 
 /**
- * I44: a consumer that has read a value has `delete.retention.ms` to reach the tombstone that
- * deletes it. The checks describe the violation or return null. They assume correct clocks.
+ * Checks that a consumer that has read a value has `delete.retention.ms` to reach the tombstone
+ * that deletes it (I44). The methods describe the violation or return null. They assume correct
+ * clocks.
  */
 export class TombstoneRetentionChecker {
   readonly #retentionMs: Millis;
-  /** By key and offset: the latest sighting of a value, or the earliest horizon of a tombstone. */
-  readonly #sightings = new Map<string, Map<Offset, Sighting>>();
+  /** By key and offset: the latest fetch of a value, or the earliest horizon of a tombstone. */
+  readonly #fetches = new Map<string, Map<Offset, Sighting>>();
 
   constructor(retentionMs: Millis) {
     this.#retentionMs = retentionMs;
   }
 
-  /** Checks that no delete horizon is too close to the last sighting of a value that it covers. */
-  checkSighting(sighting: Sighting): string | null {
-    const { key, offset, value, deleteHorizonMs } = sighting;
-    const known = this.#sightings.get(key) ?? new Map<Offset, Sighting>();
-    this.#sightings.set(key, known);
+  /** Checks that no delete horizon is too close to the last fetch of a value that it covers. */
+  checkSighting(fetched: Sighting): string | null {
+    const { key, offset, value, deleteHorizonMs } = fetched;
+    const known = this.#fetches.get(key) ?? new Map<Offset, Sighting>();
+    this.#fetches.set(key, known);
     const earlierHorizonMs = known.get(offset)?.deleteHorizonMs ?? Number.POSITIVE_INFINITY;
     if (value === null && (deleteHorizonMs === null || deleteHorizonMs >= earlierHorizonMs)) {
       return null;
     }
-    known.set(offset, sighting);
+    known.set(offset, fetched);
     for (const other of known.values()) {
-      const violation = this.#checkPair(other, sighting) ?? this.#checkPair(sighting, other);
+      const violation = this.#checkPair(other, fetched) ?? this.#checkPair(fetched, other);
       if (violation !== null) return violation;
     }
     return null;

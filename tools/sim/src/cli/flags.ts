@@ -1,14 +1,14 @@
-// What the commands of the simulator and of chaos have in common in reading their options.
+// Option parsing that the simulator and the chaos tool share.
 
 /** A week. */
 const minutesMax = 10_080;
 
-/** The message says which option is wrong and what would be right. */
+/** An invalid command line. The message names the option and the expected value. */
 export class UsageError extends Error {
   override readonly name = "UsageError";
 }
 
-/** Throws UsageError when one of the options was given, for a reason that follows its name. */
+/** Throws UsageError if one of the options is set. The message is its name plus `reason`. */
 export function refuse<V extends object>(
   values: V,
   { names, reason }: { readonly names: readonly (keyof V & string)[]; readonly reason: string },
@@ -17,7 +17,7 @@ export function refuse<V extends object>(
   if (given !== undefined) throw new UsageError(`--${given} ${reason}`);
 }
 
-/** The value of `--minutes`. Throws UsageError. */
+/** Parses the value of `--minutes`. Throws UsageError. */
 export function parseMinutes(text: string): number {
   const minutes = Number(text);
   if (/^\d+(\.\d+)?$/.test(text) && minutes > 0 && minutes <= minutesMax) return minutes;
@@ -30,7 +30,7 @@ export interface NumberRule {
   readonly max: number;
 }
 
-/** Both bounds are allowed. Throws UsageError. */
+/** Parses an integer from `min` to `max`, both inclusive. Throws UsageError. */
 export function wholeNumber(text: string, { option, min, max }: NumberRule): number {
   const value = Number(text);
   if (/^\d+$/.test(text) && value >= min && value <= max) return value;

@@ -1,32 +1,31 @@
 import { parseArgs } from "node:util";
 import { parseMinutes, refuse, UsageError, wholeNumber } from "./flags.ts";
 
-/** A week. */
-/** The world's streams take 32 bits of a seed. */
+/** The random streams use 32 bits of the seed. */
 const seedMax = 2 ** 32 - 1;
 
-/** What one run is made of. */
+/** Where the scenario of a single run comes from. */
 export type Source =
   | { readonly kind: "seed"; readonly seed: number }
   | { readonly kind: "file"; readonly path: string };
 
 export interface OneOptions {
   readonly source: Source;
-  /** Null: to the end. */
+  /** The number of events after which the run stops, or null for no limit. */
   readonly steps: number | null;
-  /** Prints every event, as it happens. */
+  /** True to print every event as it happens. */
   readonly trace: boolean;
   readonly shrink: boolean;
 }
 
 export interface ManyOptions {
   readonly from: number;
-  /** The last seed; null: as many as there is time for. */
+  /** The last seed, or null to run until the time is up. */
   readonly to: number | null;
-  /** Null: as long as the seeds take. */
+  /** The time limit, or null for none. */
   readonly minutes: number | null;
   readonly jobs: number;
-  /** Runs each seed in two threads and compares. */
+  /** True to run each seed twice and compare the results. */
   readonly twice: boolean;
 }
 
@@ -43,23 +42,23 @@ Usage: npm run sim -- --seed N [--steps N] [--trace] [--no-shrink]
        npm run sim -- --seeds FROM..TO [--jobs N] [--twice]
        npm run sim -- --minutes M [--seed FIRST] [--jobs N]
 
-One run, with a timeline when it finds something, and the smallest scenario that still does:
-  --seed N          what the seed stands for
-  --scenario FILE   a scenario as JSON, such as the last line of a run that found something
-  --steps N         end after N events
-  --trace           print every event, not only the last ones and the faults
-  --no-shrink       do not look for a smaller scenario
+Single run (after a violation, prints a timeline and the smallest scenario that still fails):
+  --seed N          run the scenario of this seed
+  --scenario FILE   run a scenario in JSON, such as the last output line of a failed run
+  --steps N         stop after N events
+  --trace           print every event, not only the faults and the last events
+  --no-shrink       do not search for a smaller scenario
 
-Many runs, with a summary of what was found and what was tested:
-  --seeds FROM..TO  both included
-  --minutes M       as many as there is time for, from --seed FIRST on; default: chosen, and printed
-  --jobs N          threads that run seeds at the same time; default 2
-  --twice           run each seed in two threads: both must do exactly the same
+Many runs (prints a summary of violations and coverage):
+  --seeds FROM..TO  run this range of seeds, both inclusive
+  --minutes M       run for M minutes, starting at --seed FIRST or at a random seed
+  --jobs N          number of threads (default: 2)
+  --twice           run each seed in two threads and check that the runs are identical
 
-  --json            the last line of stdout is one JSON object with all figures
-  -h, --help        print this
+  --json            print all results as one JSON object on the last line of stdout
+  -h, --help        print this help
 
-Exits with 0 when no invariant was broken, with 1 when one was, and with 2 for a wrong option.
+Exits with 0 if no invariant was violated, 1 if one was, and 2 for an invalid option.
 
 Examples:
   npm run sim -- --seed 13
@@ -68,7 +67,7 @@ Examples:
   npm run sim -- --minutes 60 --json
 `;
 
-/** Throws UsageError. `randomSeed` is the first seed where none is given. */
+/** Parses the command line. `randomSeed` is the default first seed. Throws UsageError. */
 export function parseSimCommand(args: readonly string[], randomSeed: number): SimCommand {
   const values = parse(args);
   const json = values.json ?? false;
@@ -106,7 +105,7 @@ function parse(args: readonly string[]) {
 }
 
 function oneOptions(values: Values): OneOptions {
-  refuse(values, { names: ["jobs", "twice"], reason: "belongs to --seeds or --minutes" });
+  refuse(values, { names: ["jobs", "twice"], reason: "requires --seeds or --minutes" });
   const steps = { option: "--steps", min: 1, max: Number.MAX_SAFE_INTEGER };
   return {
     source: sourceOf(values),
@@ -118,7 +117,7 @@ function oneOptions(values: Values): OneOptions {
 
 function sourceOf(values: Values): Source {
   if (values.scenario !== undefined) {
-    refuse(values, { names: ["seed"], reason: "does not go together with --scenario" });
+    refuse(values, { names: ["seed"], reason: "cannot be combined with --scenario" });
     return { kind: "file", path: values.scenario };
   }
   if (values.seed !== undefined) return { kind: "seed", seed: parseSeed("--seed", values.seed) };
@@ -126,8 +125,8 @@ function sourceOf(values: Values): Source {
 }
 
 function manyOptions(values: Values, randomSeed: number): ManyOptions {
-  const ofOne = ["scenario", "steps", "trace", "no-shrink"] as const;
-  refuse(values, { names: ofOne, reason: "belongs to a single run" });
+  const singleRunOptions = ["scenario", "steps", "trace", "no-shrink"] as const;
+  refuse(values, { names: singleRunOptions, reason: "only applies to a single run" });
   const jobs = values.jobs ?? "2";
   const common = {
     jobs: wholeNumber(jobs, { option: "--jobs", min: 1, max: 256 }),
@@ -135,10 +134,10 @@ function manyOptions(values: Values, randomSeed: number): ManyOptions {
   };
   if (values.seeds !== undefined) {
     const names = ["seed", "minutes"] as const;
-    refuse(values, { names, reason: "does not go together with --seeds" });
+    refuse(values, { names, reason: "cannot be combined with --seeds" });
     return { ...parseSeeds(values.seeds), minutes: null, ...common };
   }
-  refuse(values, { names: ["twice"], reason: "belongs to --seeds" });
+  refuse(values, { names: ["twice"], reason: "requires --seeds" });
   const from = values.seed === undefined ? randomSeed : parseSeed("--seed", values.seed);
   return { from, to: null, minutes: parseMinutes(values.minutes ?? ""), ...common };
 }

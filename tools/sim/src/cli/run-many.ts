@@ -5,13 +5,13 @@ import type { ManyOptions } from "./options.ts";
 import { type SimReport, Tally } from "./tally.ts";
 
 export interface ManyContext extends SeedThreadOptions {
-  /** One line, now and then. */
+  /** Receives an occasional line of progress. */
   readonly onProgress: (line: string) => void;
 }
 
 const progressEveryMs = 10_000;
 
-/** Runs many seeds on threads and sums them up. */
+/** Runs many seeds on worker threads and returns a summary. */
 export async function runMany(options: ManyOptions, context: ManyContext): Promise<SimReport> {
   const startCpu = process.cpuUsage();
   const tally = new Tally(options.from);
@@ -33,19 +33,19 @@ export async function runMany(options: ManyOptions, context: ManyContext): Promi
   return tally.report((user + system) / 1_000);
 }
 
-interface Again extends SeedThreadOptions {
+interface RepeatOptions extends SeedThreadOptions {
   readonly jobs: number;
   readonly tally: Tally;
   readonly progress: Progress;
 }
 
-/** Other threads and the reverse order: what one run leaves behind must not reach the next. */
-async function runAgain(hashes: ReadonlyMap<number, string>, again: Again): Promise<void> {
+/** Repeats the seeds on new threads in reverse order, to detect state that leaks between runs. */
+async function runAgain(hashes: ReadonlyMap<number, string>, options: RepeatOptions): Promise<void> {
   await runSeeds([...hashes.keys()].toReversed(), {
-    ...again,
+    ...options,
     onResult: (result) => {
-      again.progress.add(result);
-      again.tally.addAgain(result, hashes.get(result.seed) ?? "");
+      options.progress.add(result);
+      options.tally.addAgain(result, hashes.get(result.seed) ?? "");
     },
   });
 }

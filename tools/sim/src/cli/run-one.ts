@@ -8,17 +8,17 @@ import { Timeline } from "./timeline.ts";
 
 export interface OneReport {
   readonly result: SeedResult;
-  /** Null when nothing was found, or when nothing smaller was looked for. */
+  /** Null if there was no violation or shrinking was disabled. */
   readonly shrunk: Shrunk | null;
 }
 
-/** Lines of the timeline beside the landmarks. */
+/** The number of recent timeline lines to print, in addition to the faults. */
 const linesShownMax = 200;
 const shrinkRunsMax = 500;
-/** About a minute or two. */
+/** This many events take a minute or two. */
 const shrinkEventsMax = 10_000_000;
 
-/** Runs one scenario here, so that a debugger sees it; tells of it line by line. */
+/** Runs one scenario on the main thread, where a debugger can follow it, and prints the result. */
 export async function runOne(
   scenario: Scenario,
   options: Omit<OneOptions, "source">,
@@ -40,7 +40,7 @@ export async function runOne(
   const { actions } = shrunk.scenario;
   print(
     `${actions.length} of ${scenario.actions.length} actions are enough (${shrunk.runs} runs` +
-      `${shrunk.isMinimal ? "" : ", then given up"}):`,
+      `${shrunk.isMinimal ? "" : ", stopped at the limit"}):`,
   );
   for (const { atMs, fault } of actions) print(`  ${atMs.toFixed(3).padStart(9)}  ${fault}`);
   print("As a scenario for `npm run sim -- --scenario FILE`:");
@@ -48,7 +48,7 @@ export async function runOne(
   return { result, shrunk };
 }
 
-/** In a thread, since what is left of a scenario may loop for ever. */
+/** Shrinks on a worker thread, because a reduced scenario may loop forever. */
 async function shrinkOnThread(scenario: Scenario, violation: FoundViolation): Promise<Shrunk> {
   const thread = new SeedThread();
   try {

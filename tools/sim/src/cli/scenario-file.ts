@@ -2,12 +2,12 @@ import { faults } from "../faults/index.ts";
 import type { Action } from "../faults/fault.ts";
 import { drawScenario, type Scenario } from "../run/scenario.ts";
 
-/** A file is not a scenario; the message says where and what would be right. */
+/** An invalid scenario file. The message names the field and the expected value. */
 export class ScenarioError extends Error {
   override readonly name = "ScenarioError";
 }
 
-/** Reads what `JSON.stringify` made of a scenario. Throws ScenarioError. */
+/** Parses a scenario that was serialized with `JSON.stringify`. Throws ScenarioError. */
 export function parseScenario(text: string): Scenario {
   const value = parseJson(text);
   const template = drawScenario(1);
@@ -17,7 +17,7 @@ export function parseScenario(text: string): Scenario {
     check(action, { atMs: 0, fault: "", dice: 0 } satisfies Action, path);
     if (faults.some(({ name }) => name === action.fault)) continue;
     const names = faults.map(({ name }) => name).join(", ");
-    throw new ScenarioError(`${path}.fault: there is no "${action.fault}", only ${names}`);
+    throw new ScenarioError(`${path}.fault: unknown fault "${action.fault}", expected ${names}`);
   }
   return value as Scenario;
 }
@@ -31,7 +31,7 @@ function parseJson(text: string): unknown {
   }
 }
 
-/** That it has the fields of the template, each of the same type, and no others. */
+/** Checks that the value has exactly the fields of the template, with the same types. */
 function check(value: unknown, template: unknown, path: string): void {
   const expected = typeOf(template);
   if (typeOf(value) !== expected) {

@@ -1,10 +1,10 @@
 import { missingFrom, type SimReport } from "./tally.ts";
 
-/** From here on everything should have happened at least once. */
+/** With this many seeds, every fault and activity should have occurred at least once. */
 export const manySeeds = 200;
 const violationsShownMax = 50;
 
-/** What many runs found and what they tested, for people. */
+/** Formats the violations and the coverage of many runs. */
 export function describeReport(report: SimReport): string {
   const { seeds, firstSeed, violations, simulatedHours, cpuMinutes, events } = report;
   const missing = seeds >= manySeeds ? missingFrom(report) : [];
@@ -12,9 +12,9 @@ export function describeReport(report: SimReport): string {
   const shown = violations.slice(0, violationsShownMax);
   const hidden = violations.length - shown.length;
   return [
-    `${seeds} seeds from ${firstSeed} on: ${events} events`,
+    `${seeds} seeds starting at ${firstSeed}: ${events} events`,
     `${simulatedHours.toFixed(2)} simulated hours in ${cpuMinutes.toFixed(2)} minutes of CPU: ` +
-      `${perMinute} hours a minute`,
+      `${perMinute} hours per minute`,
     "",
     ...table("faults", report.faults),
     "",

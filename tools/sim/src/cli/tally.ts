@@ -9,7 +9,7 @@ export interface Violation {
   readonly text: string;
 }
 
-/** What many runs found, and what they tested. */
+/** The violations and the coverage of many runs. */
 export interface SimReport {
   readonly seeds: number;
   readonly firstSeed: number;
@@ -17,15 +17,15 @@ export interface SimReport {
   readonly simulatedHours: number;
   readonly cpuMinutes: number;
   readonly events: number;
-  /** How often each fault was injected, by name; those that never were with 0. */
+  /** How often each fault was injected, including those with a count of 0. */
   readonly faults: Readonly<Record<string, number>>;
-  /** What clients and cluster did, by name; what never happened with 0. */
+  /** How often each tracked activity occurred, including those with a count of 0. */
   readonly activity: Readonly<Record<string, number>>;
-  /** Everything else that nodes logged. */
+  /** How often the nodes logged each of the remaining messages. */
   readonly facts: Readonly<Record<string, number>>;
 }
 
-/** What must happen in many runs, or they have tested little; and the fact that says it did. */
+/** The activities that many runs must cover, each with the counter or log message that shows it. */
 const activities: Readonly<Record<string, string>> = {
   "records acknowledged": "records acknowledged",
   "records read": "records read",
@@ -55,7 +55,7 @@ const activities: Readonly<Record<string, string>> = {
 const faultPrefix = "fault: ";
 const msPerHour = 3_600_000;
 
-/** Sums runs up. */
+/** Aggregates the results of runs. */
 export class Tally {
   readonly #firstSeed: number;
   readonly #violations: Violation[] = [];
@@ -79,16 +79,16 @@ export class Tally {
     if (violation !== null) this.#violations.push({ seed, ...violation });
   }
 
-  /** A run that was done before: it takes time, and shows nothing new unless chance is at work. */
-  addAgain({ seed, hash, simulatedMs, events }: SeedResult, hashBefore: string): void {
+  /** Adds a repeated run, and records a violation if its hash differs from that of the first. */
+  addRepeated({ seed, hash, simulatedMs, events }: SeedResult, hashBefore: string): void {
     this.#simulatedMs += simulatedMs;
     this.#events += events;
     if (hash === hashBefore) return;
-    const text = `the run is ${hashBefore}, and ${hash} when it is repeated`;
+    const text = `the hash was ${hashBefore} in the first run and ${hash} in the second`;
     this.#violations.push({ seed, invariant: "determinism", text });
   }
 
-  /** `cpuMs`: of all threads, also for what is not simulation. */
+  /** `cpuMs` is the total CPU time of all threads, including overhead. */
   report(cpuMs: number): SimReport {
     return {
       seeds: this.#seeds,
@@ -121,14 +121,14 @@ export class Tally {
   }
 }
 
-/** What never happened in these runs: faults and activities. */
+/** Returns the faults and activities that never occurred. */
 export function missingFrom({ faults: injected, activity }: SimReport): readonly string[] {
   const never = (counts: Readonly<Record<string, number>>): string[] =>
     Object.keys(counts).filter((name) => counts[name] === 0);
   return [...never(injected).map((name) => `fault ${name}`), ...never(activity)];
 }
 
-/** A fact without its particulars: what follows in parentheses or after a colon, except a kind. */
+/** Strips the details after a parenthesis or colon, except from fault and Raft messages. */
 function kindOf(fact: string): string {
   if (/^(fault|raft): /.test(fact)) return fact;
   return fact.replace(/ ?[(:].*$/s, "");

@@ -1,11 +1,11 @@
-/** Lines that say what was done to the cluster and when it ended, rather than what it did. */
+/** Matches the lines that mark faults, the end of the faults, and violations. */
 const landmark = /^ *[\d.]+ {2}(FAULT|HEAL|VIOLATION)\b/;
 
-/** Keeps of a run's lines the last ones, and of those before only the landmarks. */
+/** Keeps the most recent lines of a run, and only the landmarks among the earlier ones. */
 export class Timeline {
   readonly #linesMax: number;
   readonly #landmarks: string[] = [];
-  /** At most twice as many as are shown. */
+  /** Holds at most twice `linesMax` lines. */
   #last: string[] = [];
   #leftOut = 0;
 
@@ -18,11 +18,11 @@ export class Timeline {
     if (this.#last.length >= 2 * this.#linesMax) this.#forget();
   }
 
-  /** In order; where lines are missing, one says so. */
+  /** Returns the kept lines in order, with a marker where lines were omitted. */
   lines(): readonly string[] {
     this.#forget();
     if (this.#leftOut === 0) return [...this.#landmarks, ...this.#last];
-    const gap = `... ${this.#leftOut} other lines before these (--trace shows them) ...`;
+    const gap = `... ${this.#leftOut} earlier lines omitted (--trace shows them) ...`;
     return [...this.#landmarks, gap, ...this.#last];
   }
 

@@ -1,4 +1,4 @@
-/** How often each thing happened: a run in which nothing did has tested nothing. */
+/** Counts events by name, to show what a run has covered. */
 export class Counts {
   readonly #counts = new Map<string, number>();
 
@@ -14,7 +14,7 @@ export class Counts {
     for (const [what, times] of Object.entries(other)) this.add(what, times);
   }
 
-  /** In order of name. */
+  /** Returns the counts, sorted by name. */
   toObject(): Record<string, number> {
     return Object.fromEntries([...this.#counts].toSorted(([a], [b]) => (a < b ? -1 : 1)));
   }

@@ -5,13 +5,13 @@ import { compareKeys, type KeyValue } from "@sordini/storage";
 import type { DurableRaft } from "../checkers/cluster-view.ts";
 import type { SimNode } from "./sim-node.ts";
 
-/** In a stored entry: checksum, checksum of the one before, index, term. */
+/** A stored entry starts with its checksum, the previous checksum, its index and its term. */
 const termAtByte = 16;
 
-/** What each store's content said when it was looked at; a change makes a new array. */
+/** Caches the decoded state. The store creates a new array whenever its content changes. */
 const known = new WeakMap<readonly KeyValue[], DurableRaft | null>();
 
-/** What the node's Raft store holds for certain; null while there is none. */
+/** Returns the synced state of the node's Raft store, or null if there is none. */
 export function durableRaftOf({ nodeId, disk }: SimNode): DurableRaft | null {
   const pairs = disk.place.durable;
   if (pairs === null) return null;

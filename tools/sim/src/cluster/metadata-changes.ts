@@ -1,7 +1,7 @@
 import type { Image, PartitionState } from "@sordini/metadata";
 import type { Counts } from "./counts.ts";
 
-/** Counts what became of partitions between two images; of several changes of one, the sum. */
+/** Counts the net changes of topics and partitions between two images. */
 export function countChanges(before: Image, after: Image, counts: Counts): void {
   if (before.topics === after.topics) return;
   for (const [topicId, topic] of after.topics) {

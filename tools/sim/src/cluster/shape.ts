@@ -7,7 +7,7 @@ import type { Chance } from "../chance.ts";
 import type { NetworkConfig } from "../network/network.ts";
 import { instantIo, type IoMs, type SyncMs } from "./sim-disk.ts";
 
-/** Of members of consumer groups. */
+/** The session timeout of consumer group members. */
 export const sessionMs: Millis = 1_500;
 
 /** `producer.id.expiration.ms` in runs in which producers expire. */
@@ -17,14 +17,14 @@ export const earlyExpirationMs: Millis = 500;
 /** The fastest that a faulty clock runs, relative to true time. */
 export const clockRateMax = 1.5;
 
-/** Everything that a seed decides about a cluster before it starts. */
+/** The cluster configuration and workload that a seed selects. */
 export interface Shape {
-  /** Voters at the start. */
+  /** The number of initial voters. */
   readonly controllers: number;
-  /** Controllers that are not voters, and may become some. */
+  /** The number of controllers that start as observers and may become voters. */
   readonly spareControllers: number;
   readonly brokers: number;
-  /** True: nodes 1 to n are controller and broker; false: controllers are 101 and up. */
+  /** If true, nodes 1 to n have both roles. Otherwise controller ids start at 101. */
   readonly combined: boolean;
   readonly replicationFactor: number;
   readonly minInsync: number;
@@ -38,44 +38,44 @@ export interface Shape {
   readonly replicaLagMs: Millis;
   readonly produceInFlightBytes: number;
   readonly network: NetworkConfig;
-  /** Of Raft messages that vanish although their connection holds. */
+  /** The share of Raft messages that are dropped on a healthy connection. */
   readonly raftLoss: number;
   readonly pushesInFlightMax: number;
   readonly syncMs: SyncMs;
   readonly ioMs: IoMs;
   readonly producers: number;
   readonly readers: number;
-  /** Services that use the SDK, which repeats what got no answer. */
+  /** The number of services that use the SDK, which retries requests. */
   readonly sdks: number;
-  /** Another one uses a topic that is deleted and created again meanwhile. */
+  /** True if another SDK client uses a topic that is repeatedly deleted and recreated. */
   readonly recurs: boolean;
-  /** Consumer groups; the second is of the SDK's members. */
+  /** The number of consumer groups. The second one uses the SDK. */
   readonly groups: number;
-  /** Mean pause of a producer between two batches. */
+  /** The mean pause of a producer between two batches. */
   readonly thinkMs: Millis;
   readonly recordsPerBatchMax: number;
-  /** Producers that repeat each batch until it has an answer, and are idempotent. */
+  /** The number of idempotent producers, which retry each batch until it gets a response. */
   readonly idempotent: number;
   readonly retention: Pick<LogConfig, "retentionMs" | "retentionBytes">;
   readonly segmentMs: Millis;
   readonly messageBytesMax: number;
-  /** How far a record's timestamp may lie behind and ahead of its leader's clock. */
+  /** How far a record's timestamp may be behind or ahead of the leader's clock. */
   readonly timestampMsMax: { readonly before: Millis; readonly after: Millis };
-  /** Administrators who delete records. */
+  /** The number of administrators that delete records. */
   readonly deleters: number;
-  /** Readers stop in uncommitted records, and go on there later. */
+  /** True if readers stop within uncommitted records and resume there later. */
   readonly straggles: boolean;
   readonly timestampType: TopicConfig["timestampType"];
   readonly compression: TopicConfig["compression"];
-  /** Somebody uses a compacted topic, whose logs are cleaned after so long a rest; 0: nobody. */
+  /** `log.cleaner.backoff.ms`, or 0 if the run has no compacted topic. */
   readonly cleanerBackoffMs: Millis;
-  /** Its `delete.retention.ms`. */
+  /** `delete.retention.ms` of the compacted topic. */
   readonly tombstoneMs: Millis;
-  /** Over which nodes and readers are spread, who then read nearby (KIP-392); 0: nobody does. */
+  /** The number of racks for fetching from followers (KIP-392), or 0 to disable it. */
   readonly racks: number;
-  /** Clients do often what is rare: send out of order, retry very late, read from any replica. */
+  /** True if clients often send out of order, retry very late and read from any replica. */
   readonly erratic: boolean;
-  /** The bound of the producer state at the start, which then rises in steps; 0: the default. */
+  /** The initial bound of the producer state, which then rises in steps, or 0 for the default. */
   readonly producerEntriesMax: number;
   /** How many times a client of the Kafka listener pipelines a few requests. */
   readonly kafkaRounds: number;
@@ -83,14 +83,14 @@ export interface Shape {
   readonly expiresProducers: boolean;
 }
 
-/** Of a node, or of the reader with that number. */
+/** Returns the rack of the node or reader with this number. */
 export function rackOf({ racks }: Shape, number: number): string | null {
   return racks === 0 ? null : `rack-${number % racks}`;
 }
 
 export const keepsAll = { retentionMs: -1, retentionBytes: -1 };
 
-/** Neither retention nor an administrator takes records away. */
+/** Returns true if neither retention nor an administrator deletes records. */
 export function keepsRecords({ retention, deleters }: Shape): boolean {
   return retention.retentionMs < 0 && retention.retentionBytes < 0 && deleters === 0;
 }
@@ -98,12 +98,12 @@ export function keepsRecords({ retention, deleters }: Shape): boolean {
 const dayMs = 24 * 3_600_000;
 const shortTailBytes = 500;
 
-/** No run lasts a day. */
+/** Returns true if tombstones can expire within a run. */
 export function dropsTombstones({ tombstoneMs }: Shape): boolean {
   return tombstoneMs < dayMs;
 }
 
-/** Draws a cluster: mostly as people run it, with now and then an extreme in each respect. */
+/** Draws a shape. Most values are typical, and each is occasionally extreme. */
 export function drawShape(chance: Chance): Shape {
   const controllers = chance.pick([1, 3, 3, 3, 3, 5]);
   const brokers = chance.pick([1, 2, 3, 3, 3, 3, 4, 5]);
@@ -140,7 +140,7 @@ export function drawShape(chance: Chance): Shape {
       keepsAll,
       keepsAll,
       { ...keepsAll, retentionBytes: chance.pick([1_000, 10_000]) },
-      { ...keepsAll, retentionMs: 1_000 }, // many of the load's records are older
+      { ...keepsAll, retentionMs: 1_000 }, // Many records have older timestamps.
     ]),
     segmentMs: chance.pick([dayMs, dayMs, 200, 2_000]),
     messageBytesMax: chance.pick([1 << 20, 1 << 20, 150]),
@@ -168,8 +168,8 @@ export function drawShape(chance: Chance): Shape {
   };
   return {
     ...(drawn.expiresProducers ? withoutRetryingProducers(drawn) : drawn),
-    raft: { ...drawn.raft, electionTimeoutMs: timeToElect(drawn) },
-    // With a longer tail they would read nothing but memory.
+    raft: { ...drawn.raft, electionTimeoutMs: electionTimeoutOf(drawn) },
+    // With a larger tail cache, the stragglers would never read from disk.
     straggles: drawn.straggles && drawn.storage.tailBytesMax === shortTailBytes,
   };
 }
@@ -182,19 +182,19 @@ function withoutRetryingProducers(shape: Shape): Shape {
   return { ...shape, idempotent: 0, sdks: 0, recurs: false, groups: Math.min(shape.groups, 1) };
 }
 
-/** Partitions of a crowded cluster: so many that none may be looked at without need. */
-const crowdSize = 1_000;
+/** The number of partitions in runs that test the cost per partition. */
+const manyPartitions = 1_000;
 
-/** Whether a cluster has so many partitions that no checker can look at each after every event. */
+/** Returns true if there are too many partitions to check each one after every event. */
 export function isCrowded({ partitions }: Shape): boolean {
-  return partitions >= crowdSize;
+  return partitions >= manyPartitions;
 }
 
 /**
- * The same cluster as people run it who have many partitions and little to do: it is there to show
- * what costs by the partition, and not what breaks.
+ * Turns a shape into a typical cluster with many partitions and little load. Such runs look for
+ * work that grows with the number of partitions, not for safety violations.
  */
-export function crowded(shape: Shape): Shape {
+export function withManyPartitions(shape: Shape): Shape {
   const size = { controllers: 3, spareControllers: 0, brokers: 3, replicationFactor: 3 };
   const load = {
     producers: 1,
@@ -216,7 +216,7 @@ export function crowded(shape: Shape): Shape {
     messageBytesMax: 1 << 20,
   };
   return {
-    ...{ ...shape, ...size, ...load, ...cleaning, ...logs, ...bytes, partitions: crowdSize },
+    ...{ ...shape, ...size, ...load, ...cleaning, ...logs, ...bytes, partitions: manyPartitions },
     minInsync: Math.min(2, shape.minInsync),
     thinkMs: 80,
     controller: defaultControllerConfig,
@@ -234,16 +234,16 @@ export function crowded(shape: Shape): Shape {
 }
 
 /**
- * A vote takes two messages and two syncs: with timeouts shorter than that nobody is ever elected,
- * and Raft does not promise it (section 5.6; seed 10450).
+ * Lengthens the election timeout to cover a vote, which takes two messages and two syncs. With a
+ * shorter one no leader is ever elected (Raft paper, section 5.6; seed 10450).
  */
-function timeToElect({ raft, network, syncMs, ioMs }: Shape): RaftOptions["electionTimeoutMs"] {
+function electionTimeoutOf({ raft, network, syncMs, ioMs }: Shape): RaftOptions["electionTimeoutMs"] {
   const voteMs = 2 * (network.latencyMs.max + syncMs.max + ioMs.max);
   const min = Math.max(raft.electionTimeoutMs.min, voteMs);
   return { min, max: 2 * min };
 }
 
-/** What every node's server.properties says of topics. */
+/** Returns the settings that every node has in its server.properties. */
 export function staticConfigsOf(shape: Shape): ReadonlyMap<string, string> {
   const { retention, timestampMsMax } = shape;
   return new Map([

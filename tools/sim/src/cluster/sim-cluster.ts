@@ -43,19 +43,19 @@ export interface SimClusterOptions {
   readonly world: World;
   readonly shape: Shape;
   readonly checkers: (view: ClusterView) => readonly StateChecker[];
-  /** Facts that nodes log, for a timeline. */
+  /** True to include the fields of log messages in the timeline. */
   readonly trace: boolean;
 }
 
-/** Whoever was elected last, then and when it first commits something. */
-export type ReignListener = (leader: SimNode, news: "elected" | "commits") => void;
+/** Called when a new Raft leader is elected, and again when it first commits an entry. */
+export type ReignListener = (leader: SimNode, event: "elected" | "commits") => void;
 
 /** The first id of controllers that are not brokers. */
 const firstControllerId = 101;
-/** The first id of processes that are clients. */
+/** The first id of client processes. */
 const firstClientId = 1_001;
 
-/** A cluster of the production code on simulated machines, watched by checkers at each event. */
+/** Runs the production code on simulated machines, and calls the checkers after each event. */
 export class SimCluster implements ClusterView, Doors {
   readonly world: World;
   readonly shape: Shape;
@@ -63,27 +63,27 @@ export class SimCluster implements ClusterView, Doors {
   readonly counts = new Counts();
   readonly clusterId: Uuid;
   readonly machines: ReadonlyMap<NodeId, SimNode>;
-  /** Voters and others. */
+  /** The ids of voters and observers. */
   readonly controllerIds: readonly NodeId[];
   readonly brokerIds: readonly NodeId[];
-  /** The newest committed metadata that any controller ever showed. */
+  /** The newest metadata that any controller has applied. */
   image: Image = emptyImage;
   #imageAt = 0;
-  /** Remembered also while nobody runs who knows it. */
+  /** The committed voter set, which is kept even while no running controller knows it. */
   #committedVoters: VotersAt = { index: -1, voters: [] };
-  /** The changes of the voters that somebody asked for: who carries them out, until it answers. */
-  readonly #voterChanges: { readonly by: SimProcess; isAnswered: boolean }[] = [];
+  /** The requested voter changes, each with the process that executes it. */
+  readonly #voterChanges: { readonly by: SimProcess; isDone: boolean }[] = [];
   readonly #firstVoters: readonly NodeId[];
   readonly #spares: readonly NodeId[];
   readonly #options: SimClusterOptions;
   readonly #checkers: readonly StateChecker[];
   readonly #touched = new Set<SimNode>();
   #clients = 0;
-  /** Of the newest leader that was seen; `commit` as it was then, null since it has grown. */
-  #reign: { readonly term: Term; readonly commit: Index | null } = { term: 0, commit: null };
-  readonly #reignListeners: ReignListener[] = [];
+  /** The newest leader's term, and its commit index at election (null once that has advanced). */
+  #leadership: { readonly term: Term; readonly commit: Index | null } = { term: 0, commit: null };
+  readonly #leadershipListeners: ReignListener[] = [];
   readonly #imageListeners: (() => void)[] = [];
-  /** A node whose process ended by itself: the nemesis may start it again. */
+  /** Called when a node's process exits by itself, so that the nemesis can restart it. */
   onNodeDied: (node: SimNode) => void = () => undefined;
 
   constructor(options: SimClusterOptions) {
@@ -110,7 +110,7 @@ export class SimCluster implements ClusterView, Doors {
 
   node(id: NodeId): SimNode {
     const node = this.machines.get(id);
-    if (node === undefined) throw new Error(`there is no node ${id}`);
+    if (node === undefined) throw new Error(`node ${id} does not exist`);
     return node;
   }
 
@@ -130,60 +130,60 @@ export class SimCluster implements ClusterView, Doors {
     return this.machines.get(id)?.broker ?? undefined;
   }
 
-  /** The controller that leads, as far as it knows. */
+  /** The first running controller that considers itself active. */
   get active(): SimNode | undefined {
     return this.nodes().find(({ controller }) => controller?.isActive === true);
   }
 
   /**
-   * The newest voter set that a running controller knows, and whether it is for certain the only
-   * one that may count, now and until somebody asks for another: since the first change that is so
-   * only where every controller says it, and where none waits to be made.
+   * The newest voter set that a running controller knows. `isCertain` is true if no other set can
+   * become effective without a new request. After the first voter change, that requires all
+   * controllers to agree and no change to be pending.
    */
   get voters(): { readonly voters: readonly Voter[]; readonly isCertain: boolean } {
     const controllers = [...this.machines.values()].filter(({ roles }) => roles.controller);
     const cores = controllers.flatMap(({ controller }) => controller?.raft.core ?? []);
     const sets = cores.map(({ log }) => log.voters.entries.at(-1) as VotersAt);
     const newest = [...sets, this.#committedVoters].reduce((a, b) => (b.index > a.index ? b : a));
-    // Not by index: a snapshot has the set under its own.
+    // Indexes cannot be compared, because a snapshot stores the set under its own index.
     const isSame = sets.every(({ voters }) => isSameSet(voters, newest.voters));
     const isCommitted = cores.some(({ commit }) => commit >= newest.index);
     const isAgreed = cores.length === controllers.length && isSame && isCommitted;
-    const isSettled = this.#voterChanges.every(({ by, isAnswered }) => isAnswered || by.isDead);
+    const isSettled = this.#voterChanges.every(({ by, isDone }) => isDone || by.isDead);
     const isCertain = (isAgreed && isSettled) || this.#voterChanges.length === 0;
     return { voters: newest.voters, isCertain };
   }
 
-  /** Asks the active controller, if there is one. */
+  /** Sends a voter change to the active controller, if there is one. */
   changeVoters(change: VoterChange): void {
     const { controller, process } = this.active ?? {};
     if (!controller || !process) return;
-    const asked = { by: process, isAnswered: false };
-    this.#voterChanges.push(asked);
+    const pending = { by: process, isDone: false };
+    this.#voterChanges.push(pending);
     process.run(() => {
-      void controller.changeVoters(change).then((answer) => {
-        asked.isAnswered = true;
-        this.counts.add(isFailure(answer) ? "voter change refused" : `voters: ${change.kind}`);
+      void controller.changeVoters(change).then((response) => {
+        pending.isDone = true;
+        this.counts.add(isFailure(response) ? "voter change refused" : `voters: ${change.kind}`);
       });
     });
   }
 
-  /** How far some controller has applied the metadata log: `image` is the state there. */
+  /** The metadata offset of `image`. */
   get appliedTo(): Offset {
     return this.#imageAt;
   }
 
-  /** Calls back after each event in which the newest leader got so far. */
+  /** Registers a listener for the election and the first commit of each Raft leader. */
   onReign(listener: ReignListener): void {
-    this.#reignListeners.push(listener);
+    this.#leadershipListeners.push(listener);
   }
 
-  /** Calls back after each event in which more metadata was committed. */
+  /** Registers a listener that runs after each event that commits metadata. */
   onImage(listener: () => void): void {
     this.#imageListeners.push(listener);
   }
 
-  /** A process that is only a client. */
+  /** Creates a client process. */
   newClient(): SimProcess {
     return new SimProcess({
       nodeId: firstClientId + this.#clients++,
@@ -193,12 +193,12 @@ export class SimCluster implements ClusterView, Doors {
     });
   }
 
-  /** The first voters and the brokers. */
+  /** Starts the initial voters and the brokers. */
   startFirst(): void {
     for (const [id, node] of this.machines) if (!this.#spares.includes(id)) node.start();
   }
 
-  /** Controllers that join a running cluster. No other node's settings ever list them. */
+  /** Starts the controllers that join later. The other nodes' initial settings omit them. */
   startSpares(): void {
     for (const id of this.#spares) {
       this.reconfigure(this.node(id));
@@ -206,20 +206,20 @@ export class SimCluster implements ClusterView, Doors {
     }
   }
 
-  /** Gives the node the present addresses of all controllers, as its operator would. */
+  /** Configures the node with the current addresses of all controllers, as an operator would. */
   reconfigure(node: SimNode): void {
     node.configuredVoters = this.controllerIds.map((id) => this.node(id).controllerAddress);
   }
 
   /**
-   * A node finds the quorum only if one controller that it knows of is still there. This controller
-   * is in every node's settings and never moves; once another has moved, it stays a voter.
+   * A controller that is in every node's settings and never moves, because a node needs one known
+   * address to find the quorum. Once another controller has moved, the anchor also stays a voter.
    */
   get anchor(): SimNode {
     return this.node(this.controllerIds[0] as NodeId);
   }
 
-  /** True for the anchor once a controller has moved: other nodes may depend on it. */
+  /** Returns true for the anchor once a controller has moved, because nodes may depend on it. */
   isNeededAnchor(nodeId: NodeId): boolean {
     const hasMoved = this.controllerIds.some((id) => this.node(id).moves > 0);
     return hasMoved && nodeId === this.anchor.nodeId;
@@ -231,26 +231,26 @@ export class SimCluster implements ClusterView, Doors {
     this.ended(node);
   }
 
-  /** To be called after each end of a node's process. */
+  /** Notifies the checkers that a node's process has ended. */
   ended(node: SimNode): void {
     for (const checker of this.#checkers) checker.onNodeEnded?.(node.nodeId);
   }
 
-  /** To be called with what a broker told a client. */
+  /** Notifies the checkers of an offset that a broker returned to a client. */
   wasShown(shown: Shown): void {
-    this.#tell((checker) => checker.onShown?.(shown));
+    this.#notifyCheckers((checker) => checker.onShown?.(shown));
   }
 
-  /** To be called when a fault changes files of the node's logs, or gives it another disk. */
+  /** Notifies the checkers that a fault has modified the node's log files or replaced its disk. */
   harmed({ nodeId }: SimNode, how: DiskHarm): void {
-    this.#tell((checker) => checker.onDiskHarmed?.(nodeId, how));
+    this.#notifyCheckers((checker) => checker.onDiskHarmed?.(nodeId, how));
   }
 
-  /** Lets the checkers look at what the last event changed. */
+  /** Runs the checkers on the nodes that ran in the last event. */
   afterEvent(): void {
     for (const node of this.#touched) {
       this.#noteImage(node);
-      this.#noteReign(node);
+      this.#noteLeadership(node);
       for (const checker of this.#checkers) checker.afterEvent?.(node);
     }
     this.#touched.clear();
@@ -267,7 +267,7 @@ export class SimCluster implements ClusterView, Doors {
       onRan: (node: SimNode) => void this.#touched.add(node),
       onRaftSend: (node: SimNode, message: Uint8Array) => this.#onRaftSend(node, message),
       onMetadata: (node: SimNode, entries: readonly CommittedEntry[]) =>
-        this.#tell((checker) => checker.onMetadataPush?.({ to: node.nodeId, entries })),
+        this.#notifyCheckers((checker) => checker.onMetadataPush?.({ to: node.nodeId, entries })),
       onDied: (node: SimNode, error: unknown) => this.#onDied(node, error),
     };
     const all = [...new Set([...this.brokerIds, ...this.controllerIds])];
@@ -299,17 +299,17 @@ export class SimCluster implements ClusterView, Doors {
       log.voters.entries.findLast(({ index }) => index <= commit) ?? this.#committedVoters;
   }
 
-  #noteReign(node: SimNode): void {
+  #noteLeadership(node: SimNode): void {
     const { role, disk, commit } = node.controller?.raft.core ?? {};
     if (role?.kind !== "leader" || disk === undefined || commit === undefined) return;
     const { term } = disk.hardState;
-    const { term: ledTerm, commit: before } = this.#reign;
+    const { term: ledTerm, commit: before } = this.#leadership;
     if (term > ledTerm) {
-      this.#reign = { term, commit };
-      for (const listener of this.#reignListeners) listener(node, "elected");
+      this.#leadership = { term, commit };
+      for (const listener of this.#leadershipListeners) listener(node, "elected");
     } else if (term === ledTerm && before !== null && commit > before) {
-      this.#reign = { term, commit: null };
-      for (const listener of this.#reignListeners) listener(node, "commits");
+      this.#leadership = { term, commit: null };
+      for (const listener of this.#leadershipListeners) listener(node, "commits");
     }
   }
 
@@ -317,27 +317,27 @@ export class SimCluster implements ClusterView, Doors {
     const from = node.controller?.self;
     if (from === undefined) return;
     const { to, message } = decodeMessage(bytes);
-    this.#tell((checker) => checker.onRaftSend?.({ from, to, message }));
+    this.#notifyCheckers((checker) => checker.onRaftSend?.({ from, to, message }));
   }
 
-  /** What a checker throws is no error of the node in whose event it looks. */
-  #tell(news: (checker: StateChecker) => void): void {
+  /** Catches violations here, so that they are not mistaken for a crash of the running node. */
+  #notifyCheckers(event: (checker: StateChecker) => void): void {
     try {
-      for (const checker of this.#checkers) news(checker);
+      for (const checker of this.#checkers) event(checker);
     } catch (error) {
       this.world.fail(error);
     }
   }
 
-  /** Ending is right for a process whose disk failed, or whose place another one has. */
+  /** A process may exit after a disk failure or when it is replaced. Any other exit is a bug. */
   #onDied(node: SimNode, error: unknown): void {
     const isDiskError = error instanceof FileError || error instanceof KeyValueStoreError;
-    const isExcused =
+    const isExpected =
       error instanceof ReplacedError ||
       error instanceof RoomAgainError ||
       (isDiskError && node.disk.errorsMet > 0) ||
       (node.disk.errorsMet > 0 && /simulator|no space left/.test(String(error)));
-    if (!isExcused || error instanceof InvariantViolation) {
+    if (!isExpected || error instanceof InvariantViolation) {
       this.world.fail(error);
       return;
     }
@@ -360,7 +360,7 @@ export class SimCluster implements ClusterView, Doors {
   }
 }
 
-/** What the summary of a run calls it. */
+/** Returns the name under which the summary counts this exit. */
 function endOf(error: unknown): string {
   if (error instanceof ReplacedError) return "replaced";
   return error instanceof RoomAgainError ? "room again" : "disk failure";

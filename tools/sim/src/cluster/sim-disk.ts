@@ -14,22 +14,22 @@ import type { Chance } from "../chance.ts";
 import { LogDirectoryUsers } from "../checkers/log-directory-users.ts";
 import type { SimProcess } from "../world/sim-process.ts";
 
-/** What the next fitting operation shall meet. */
+/** An error to inject into the next matching operation. */
 export interface DiskError {
   readonly code: FileErrorCode;
   readonly operation: "write" | "sync" | "open" | "truncate" | "rename";
-  /** Only of such a file. */
+  /** Restricts the error to matching paths. */
   readonly path?: RegExp;
 }
 
-/** Why a store that is sound may not open. */
+/** The errors with which an intact store can fail to open. */
 export type StoreRefusal = Exclude<KeyValueStoreErrorCode, "CORRUPTED" | "CLOSED">;
 
 /** How long syncs take. */
 export interface SyncMs {
   readonly min: Millis;
   readonly max: Millis;
-  /** So long takes one now and then: others that began later overtake it. */
+  /** The duration of an occasional slow sync, which later syncs overtake. */
   readonly spike: Millis;
   readonly spikeProbability: number;
 }
@@ -47,7 +47,7 @@ export interface IoMs {
 /** A disk on which only syncs, renames and removals take time. */
 export const instantIo: IoMs = { probability: 0, max: 0, spike: 0, spikeProbability: 0 };
 
-/** One operation that is to take very long. */
+/** A long delay for one operation. */
 export interface Hold {
   readonly matches: (operation: FileOperation) => boolean;
   readonly forMs: Millis;
@@ -71,8 +71,8 @@ const slow: ReadonlySet<FileOperation["kind"]> = new Set([
 ]);
 
 /**
- * The disk of one node: a file system and the key-value store on it. It outlives the node's
- * processes, each of which sees it through `attach`.
+ * The disk of one node, with a file system and a key-value store. It outlives the node's processes,
+ * each of which calls `attach` to use it.
  */
 export class SimDisk {
   files = new MemoryFiles();
@@ -84,12 +84,12 @@ export class SimDisk {
   #users = new LogDirectoryUsers();
   #process: SimProcess | null = null;
   #errors: DiskError[] = [];
-  #ambush: { readonly synced: RegExp; readonly error: DiskError } | null = null;
+  #errorAfterSync: { readonly synced: RegExp; readonly error: DiskError } | null = null;
   #isFull = false;
   #refusal: StoreRefusal | null = null;
   #openRefusal: FileErrorCode | null = null;
   #stalledUntilMs: Millis = 0;
-  /** Errors that this process met so far: it may end, and nobody may blame it. */
+  /** The number of errors injected into the current process. After one, the process may exit. */
   errorsMet = 0;
 
   constructor(chance: Chance, syncMs: SyncMs, ioMs: IoMs = instantIo) {
@@ -99,7 +99,7 @@ export class SimDisk {
     this.place = this.#newPlace();
   }
 
-  /** A process starts to use the disk. */
+  /** Attaches a newly started process. */
   attach(process: SimProcess): void {
     this.#process = process;
     this.#users = new LogDirectoryUsers();
@@ -109,7 +109,7 @@ export class SimDisk {
     this.files.onOperation = (operation) => this.#gate(operation);
   }
 
-  /** The process is gone; what it wrote is there. */
+  /** Simulates the end of the process. Everything that it wrote is kept. */
   kill(): void {
     this.#process = null;
     this.files = this.files.kill();
@@ -117,7 +117,7 @@ export class SimDisk {
     this.#errors = [];
   }
 
-  /** The machine lost power; what was not synced may be gone. */
+  /** Simulates a power loss. Unsynced data may be lost. */
   losePower(): void {
     this.#process = null;
     this.files = this.files.losePower(this.#chance.rng);
@@ -125,7 +125,7 @@ export class SimDisk {
     this.#errors = [];
   }
 
-  /** A new, empty disk in its place. */
+  /** Replaces the disk with an empty one. */
   replace(): void {
     this.#process = null;
     this.files = new MemoryFiles();
@@ -136,12 +136,12 @@ export class SimDisk {
     this.#errors.push(error);
   }
 
-  /** As `failNext`, from the moment on when such a file is synced, also by a later process. */
+  /** Calls `failNext` once a matching file has been synced, even by a later process. */
   failAfterSyncOf(synced: RegExp, error: DiskError): void {
-    this.#ambush = { synced, error };
+    this.#errorAfterSync = { synced, error };
   }
 
-  /** Delays the next operation that matches, also one of a later process. */
+  /** Delays the next matching operation, even one of a later process. */
   holdNext(hold: Hold): void {
     this.#hold = hold;
   }
@@ -151,23 +151,23 @@ export class SimDisk {
     this.files.free = full ? 0 : Number.MAX_SAFE_INTEGER;
   }
 
-  /** The key-value store does not open, for a reason that is no damage; null: it does again. */
+  /** Makes the intact key-value store fail to open with this code. Null ends the fault. */
   set storeRefusal(code: StoreRefusal | null) {
     this.#refusal = code;
   }
 
-  /** With what many an open is refused for now: no descriptors, or no right. */
+  /** Makes half of all opens fail with this code. Null ends the fault. */
   set openRefusal(code: FileErrorCode | null) {
     this.#openRefusal = code;
   }
 
-  /** Nothing that waits for the device ends before then, by the clock of the process. */
+  /** Blocks all disk operations for this long, measured on the clock of the process. */
   stall(forMs: Millis): void {
     if (this.#process !== null) this.#stalledUntilMs = this.#process.monotonicMs() + forMs;
   }
 
   heal(): void {
-    this.#ambush = null;
+    this.#errorAfterSync = null;
     this.#errors = [];
     this.isFull = false;
     this.#refusal = null;
@@ -188,13 +188,13 @@ export class SimDisk {
     if (latencyMs === null) return;
     return this.#users.track(operation, process.sleep(latencyMs)).then(() => {
       this.#checkErrors(kind, path);
-      if (kind !== "sync" || this.#ambush?.synced.test(path) !== true) return;
-      this.failNext(this.#ambush.error);
-      this.#ambush = null;
+      if (kind !== "sync" || this.#errorAfterSync?.synced.test(path) !== true) return;
+      this.failNext(this.#errorAfterSync.error);
+      this.#errorAfterSync = null;
     });
   }
 
-  /** Returns how long the operation takes, or null if it ends at once. */
+  /** Returns how long the operation takes, or null if it completes immediately. */
   #latencyMs(operation: FileOperation, process: SimProcess): Millis | null {
     const hold = this.#hold;
     if (hold?.matches(operation) === true) {
@@ -227,7 +227,7 @@ export class SimDisk {
     throw new FileError((error as DiskError).code, `${path}: ${error?.code} by the simulator`);
   }
 
-  /** F13: a device that fails in a write may have begun it; one sector is old, new, or neither. */
+  /** A failed write may have been started, and can leave its sector corrupt (F13). */
   #garble(path: string): void {
     const bytes = this.files.bytesOf(path);
     if (bytes.length === 0 || this.#chance.isHit(0.5)) return;
@@ -258,7 +258,7 @@ export class SimDisk {
   #checkRefusal(): void {
     const code = this.#refusal;
     if (code === null) return;
-    // A lock is one of the files that are there: in a store made anew nobody has it.
+    // The lock is one of the store's files, so a store that does not exist cannot be locked.
     if (code === "LOCKED" && this.place.durable === null) return;
     this.errorsMet += 1;
     throw new KeyValueStoreError(code, `the store does not open: ${code} by the simulator`);

@@ -11,14 +11,14 @@ import type { RecordInspector } from "@sordini/storage";
 import type { Chance } from "../chance.ts";
 import type { SimProcess } from "../world/sim-process.ts";
 
-/** Longest that a look into a batch takes on the thread that a real node would ask. */
-const lookMsMax = 20;
-/** The same for one that waited for others: the thread keeps up with any load of the simulator. */
-const nextLookMsMax = 1;
+/** The longest time that inspecting a batch takes on a real node's worker thread. */
+const inspectMsMax = 20;
+/** The same for a queued batch. It is short so that the thread keeps up with any workload. */
+const queuedInspectMsMax = 1;
 
 /**
- * Looks into compressed batches, and packs others, as if each were large: the answer comes a while
- * later, behind those that were asked for before it, and in the meantime anything may happen.
+ * Inspects and recompresses batches as if each were large enough for the worker thread. Results
+ * arrive after a delay and in order, so other events can happen in between.
  */
 export class SimInspector implements RecordInspector {
   readonly #process: SimProcess;
@@ -32,17 +32,17 @@ export class SimInspector implements RecordInspector {
 
   inspect<Q extends RecordsQuery>(
     batch: OpaqueBatch,
-    question: Q,
+    request: Q,
   ): RecordsQueryResult<Q> | Promise<RecordsQueryResult<Q>> {
-    const unpack = { compression: nodeCompression, bytesMax: decompressedBytesMax };
-    const answer = inspectRecords(batch, question, unpack);
-    if (batch.header.compression === "none" && !requiresCompression(batch, question)) return answer;
+    const decompression = { compression: nodeCompression, bytesMax: decompressedBytesMax };
+    const result = inspectRecords(batch, request, decompression);
+    if (batch.header.compression === "none" && !requiresCompression(batch, request)) return result;
     const now = this.#process.monotonicMs();
     const isFree = this.#freeMs <= now;
-    const lookMs = this.#chance.within(0, isFree ? lookMsMax : nextLookMsMax);
-    this.#freeMs = Math.max(now, this.#freeMs) + lookMs;
+    const inspectMs = this.#chance.within(0, isFree ? inspectMsMax : queuedInspectMsMax);
+    this.#freeMs = Math.max(now, this.#freeMs) + inspectMs;
     return new Promise((resolve) => {
-      this.#process.after(this.#freeMs - now, () => resolve(answer));
+      this.#process.after(this.#freeMs - now, () => resolve(result));
     });
   }
 }

@@ -39,7 +39,7 @@ import { openKafkaListener } from "./sim-kafka-listener.ts";
 import { SimDisk } from "./sim-disk.ts";
 import { TouchedLogs } from "./touched-logs.ts";
 
-/** What nodes have in common. */
+/** The environment that all nodes share. */
 export interface NodeHost {
   readonly world: World;
   readonly network: Network;
@@ -47,11 +47,11 @@ export interface NodeHost {
   readonly shape: Shape;
   readonly clusterId: Uuid;
   readonly log: (node: SimNode) => LogSink;
-  /** The node has done something: look at it. */
+  /** Called after the node has run, so that it is checked. */
   readonly onRan: (node: SimNode) => void;
   readonly onRaftSend: (node: SimNode, message: Uint8Array) => void;
   readonly onMetadata: (node: SimNode, entries: readonly CommittedEntry[]) => void;
-  /** Its process ended by itself. */
+  /** Called when the node's process exits by itself. */
   readonly onDied: (node: SimNode, error: unknown) => void;
 }
 
@@ -60,13 +60,13 @@ export interface NodeRoles {
   readonly broker: boolean;
 }
 
-/** The listener name under which everybody reaches brokers; a node's port is its id. */
+/** The name of the brokers' only listener. A node's port is its id. */
 export const listenerName = "SIM";
 const replicationPort = (node: NodeId): number => node;
 const metadataDirectory = "/metadata";
 export const logDirectory = "/logs";
 
-/** One machine: its disk, and now and then a process of the production code on it. */
+/** One machine, with its disk and at most one process that runs the production code. */
 export class SimNode implements NodeView {
   readonly nodeId: NodeId;
   readonly roles: NodeRoles;
@@ -80,7 +80,7 @@ export class SimNode implements NodeView {
   broker: Broker | null = null;
   process: SimProcess | null = null;
   logDirectory: LogDirectory | null = null;
-  /** In a crowd only: what a broker does in one turn. */
+  /** Counts the logs accessed per tick. It is only set in runs with many partitions. */
   readonly touchedLogs: TouchedLogs | null;
   /** When the broker's present session with a controller began; Infinity while it has none. */
   sessionSinceMs = Number.POSITIVE_INFINITY;
@@ -96,9 +96,9 @@ export class SimNode implements NodeView {
     this.touchedLogs = isCrowded(host.shape) ? new TouchedLogs(isInTurn) : null;
   }
 
-  /** Its log directory failed: it does nothing with it until it is started anew (I26). */
+  /** True if the log directory has failed. It stays unused until a restart (I26). */
   isOffline = false;
-  /** Its process was asked to end, and gives away what it leads. */
+  /** True during a controlled shutdown. */
   isStopping = false;
 
   get isRunning(): boolean {
@@ -110,7 +110,7 @@ export class SimNode implements NodeView {
     return { nodeId: this.nodeId, host: `controller-${this.nodeId}-${this.moves}`, port: 9093 };
   }
 
-  /** Starts the node's process; what it needs of the disk comes later, in virtual time. */
+  /** Starts the node's process, which opens its disk asynchronously in virtual time. */
   start(): void {
     if (this.process !== null) return;
     const { world, onRan, onDied } = this.#host;
@@ -142,19 +142,19 @@ export class SimNode implements NodeView {
     return this.#kafka;
   }
 
-  /** SIGKILL. */
+  /** Simulates SIGKILL. */
   kill(): void {
     this.#end("reset");
     this.disk.kill();
   }
 
-  /** The machine loses power. */
+  /** Simulates a power loss. */
   losePower(farewell: Farewell): void {
     this.#end(farewell);
     this.disk.losePower();
   }
 
-  /** SIGTERM: controlled shutdown, then the process ends. */
+  /** Simulates SIGTERM, which causes a controlled shutdown. */
   stop(onStopped: () => void): void {
     const { process, broker, controller } = this;
     if (process === null) return;
@@ -284,8 +284,8 @@ export class SimNode implements NodeView {
       }),
       rng: this.#rng("broker"),
       matchTopics,
-      onRoom: (why) => this.#died(process, new RoomAgainError(why)),
-      onReplaced: (why) => this.#died(process, new ReplacedError(why)),
+      onRoom: (reason) => this.#died(process, new RoomAgainError(reason)),
+      onReplaced: (reason) => this.#died(process, new ReplacedError(reason)),
       ...ports,
     });
   }
@@ -313,7 +313,7 @@ export class SimNode implements NodeView {
     return touchedLogs?.directory(opened) ?? opened;
   }
 
-  /** Looks from this process whether another node's process is gone. */
+  /** Returns a probe that checks whether another broker refuses connections. */
   #probe(process: SimProcess): BrokerProbe {
     const { network } = this.#host;
     return {
@@ -336,23 +336,23 @@ export class SimNode implements NodeView {
     };
   }
 
-  /** Random numbers that do not repeat when the node starts again. */
+  /** Returns a random stream that differs for each start of the node. */
   #rng(purpose: string) {
     return this.#host.world.stream(`node ${this.nodeId}.${this.incarnation} ${purpose}`);
   }
 }
 
-/** Another process has this node's id; ending is what it should do. */
+/** The process exits because another process has registered with its node id. */
 export class ReplacedError extends Error {
   override readonly name = "ReplacedError";
 }
 
-/** A full log directory has room again; starting anew is what the server does then. */
+/** The process exits to restart, as a server does when a full log directory has space again. */
 export class RoomAgainError extends Error {
   override readonly name = "RoomAgainError";
 }
 
-/** As the server's, with JavaScript's own engine. */
+/** Matches topics as the server does, but with JavaScript's regular expression engine. */
 function matchTopics(pattern: string, names: readonly string[]): readonly string[] | Failure {
   try {
     const whole = new RegExp(`^(?:${pattern})$`, "u");

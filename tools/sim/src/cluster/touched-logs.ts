@@ -2,21 +2,20 @@ import { isFailure } from "@sordini/base";
 import type { LogDirectory, LogDirectoryEvents, PartitionLog } from "@sordini/storage";
 
 /**
- * Counts the logs that a broker looks at or changes in one turn of its event loop: what it does for
- * a partition it does with its log. The log directory is the production code's; the broker is given
- * this in its place.
+ * Counts the logs that a broker accesses in one event-loop tick, as a measure of the partitions
+ * that it works on. The broker receives proxies of the real log directory and its logs.
  */
 export class TouchedLogs {
   readonly #isInTurn: () => boolean;
   readonly #touched = new Set<PartitionLog>();
-  /** The broker tells logs apart by identity. */
+  /** The broker compares logs by identity, so each log has exactly one proxy. */
   readonly #watched = new WeakMap<PartitionLog, PartitionLog>();
 
   constructor(isInTurn: () => boolean) {
     this.#isInTurn = isInTurn;
   }
 
-  /** Since it was last taken. */
+  /** Returns the number of logs accessed since the previous call. */
   take(): number {
     const { size } = this.#touched;
     this.#touched.clear();
@@ -53,7 +52,7 @@ export class TouchedLogs {
   }
 }
 
-/** `target` with some members in place of its own; `onUse` hears of each look at any. */
+/** Returns a proxy of `target` that overrides `members` and reports each access to `onUse`. */
 function withMembers<T extends object>(
   target: T,
   members: Partial<T>,

@@ -13,8 +13,8 @@ import type { Nemesis } from "./nemesis.ts";
 import { type BitFlip, drawBitFlip, logPathOf } from "./segment-bits.ts";
 
 /**
- * F15: machines lose power, and when they come back a bit is wrong in a group of the journal that
- * was durable, while the segments may lack what it holds. On as many as the partitions survive.
+ * Cuts the power of up to three machines and flips a bit in a durable journal group, whose records
+ * the segments may not have yet (F15). The corruption budget limits the machines.
  */
 export const rot: Fault = {
   name: "rot",
@@ -22,25 +22,24 @@ export const rot: Fault = {
   inject(nemesis, chance) {
     const { cluster, budget } = nemesis;
     const countMax = chance.pick([1, 1, 2, 3]);
-    const rotten: SimNode[] = [];
+    const corrupted: SimNode[] = [];
     for (const node of shuffled(chance.rng, cluster.nodes())) {
-      if (rotten.length === countMax || !budget.allowsLogs(node)) continue;
-      rotten.push(node);
+      if (corrupted.length === countMax || !budget.allowsLogs(node)) continue;
+      corrupted.push(node);
       node.losePower("silent");
       cluster.ended(node);
       budget.spendLogs(node);
-      // Nothing waits for a device, so it is over before the next event.
+      // No process is attached to the disk, so this completes before the next event.
       void flipInJournal(node, { chance, fileCount: cluster.shape.storage.journalFileCount });
       nemesis.startLater(node, nemesis.pickDownMs(chance));
     }
-    return rotten.length === 0 ? null : rotten.map(({ nodeId }) => `n${nodeId}`).join(" ");
+    return corrupted.length === 0 ? null : corrupted.map(({ nodeId }) => `n${nodeId}`).join(" ");
   },
 };
 
 /**
- * F15: a bit of a segment is wrong when the process is back, and nothing at its start looks there.
- * The replica is in sync, leads perhaps, until somebody reads that batch: `readThrough` at the
- * latest, as a consumer would that begins anew.
+ * Flips a bit of a segment while the process is down (F15). Recovery does not read it, so the
+ * replica stays in sync and may lead until the batch is read, at the latest by `readThrough`.
  */
 export const silentRot: Fault = {
   name: "silent rot",
@@ -59,7 +58,7 @@ export const silentRot: Fault = {
   },
 };
 
-/** F15: a bit of a segment flips while the broker runs, and may be reading or cleaning it. */
+/** Flips a bit of a segment while the broker runs and may be reading or cleaning it (F15). */
 export const liveRot: Fault = {
   name: "live rot",
   weight: 3,
@@ -74,8 +73,8 @@ export const liveRot: Fault = {
 };
 
 /**
- * F10, F15: one file operation of a log's job takes very long, and meanwhile the log turns out to
- * be corrupt. The broker then wants to replace a log whose job is still running (docs/adr/0028).
+ * Delays one file operation of a log's job and corrupts that log in the meantime (F10, F15). The
+ * broker then has to replace a log whose job is still running (docs/adr/0028).
  */
 export const slowJobAndRot: Fault = {
   name: "slow job and rot",
@@ -99,14 +98,14 @@ export const slowJobAndRot: Fault = {
   },
 };
 
-/** Leaves out what the group commit does to a segment, because that would stall every log. */
+/** Excludes the group commit's operations, because delaying one would stall every log. */
 function belongsToJob({ kind, path }: FileOperation): boolean {
   if (logPathOf(path) === undefined) return false;
   const isAppendedTo = /\/\d{20}\.log$/.test(path);
   return !isAppendedTo || kind === "read" || kind === "remove" || kind === "truncate";
 }
 
-/** Flips the bit, has the node's logs read later, and describes the fault. */
+/** Flips the bit, schedules a read of the node's logs, and returns a description. */
 function corrupt(
   nemesis: Nemesis,
   node: SimNode,
@@ -121,7 +120,7 @@ function corrupt(
   return `n${node.nodeId}, ${path}, byte ${position}`;
 }
 
-/** Reads all that the node's logs hold, as far as it is sound. */
+/** Reads each of the node's logs up to its end or its first corrupt batch. */
 export async function readThrough({ broker }: SimNode): Promise<void> {
   for (const { log } of [...(broker?.replicas ?? [])]) {
     if (log !== null) await readLog(log).catch((error: unknown) => storageErrorOr(error));
@@ -138,7 +137,7 @@ async function readLog(log: PartitionLog): Promise<void> {
   }
 }
 
-/** Spares the last group, which would look like one that was torn: that nobody can notice. */
+/** Spares the last group, because corruption there is indistinguishable from a torn write. */
 async function flipInJournal(
   { disk: { files } }: SimNode,
   of: { readonly chance: Chance; readonly fileCount: number | undefined },

@@ -4,7 +4,7 @@ import type { Voter } from "@sordini/raft";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { SimNode } from "../cluster/sim-node.ts";
 
-/** A byte of a segment that is not what was written. */
+/** A corrupted byte of a segment. */
 export interface RottenByte {
   readonly path: string;
   readonly at: number;
@@ -12,16 +12,16 @@ export interface RottenByte {
 }
 
 /**
- * Which disks may still be damaged without breaking a promise: less than half of the voters, and
- * of each partition only replicas beside a sound member of the ISR.
+ * Limits corruption to what the guarantees cover: a minority of the voters, and only replicas whose
+ * partition has another intact member of the ISR.
  */
 export class DamageBudget {
   readonly #cluster: SimCluster;
-  /** Brokers with a damaged disk, and their process at that time. */
+  /** The brokers with a corrupted disk, each with its incarnation at the time of the fault. */
   readonly #brokers = new Map<NodeId, number>();
   readonly #controllers = new Set<NodeId>();
-  /** Of brokers that are in sync, and do not know it, perhaps: nobody has read there. */
-  readonly #rotten = new Map<NodeId, RottenByte[]>();
+  /** The flipped bytes of each broker. It may still be in sync because it has not read them. */
+  readonly #flips = new Map<NodeId, RottenByte[]>();
 
   constructor(cluster: SimCluster) {
     this.#cluster = cluster;
@@ -30,14 +30,14 @@ export class DamageBudget {
   allowsRaft(node: SimNode): boolean {
     if (!node.roles.controller) return false;
     const { voters, isCertain } = this.#cluster.voters;
-    const damaged = this.#damagedVoters(voters);
-    damaged.add(node.nodeId);
-    return isCertain && voters.length > 0 && damaged.size <= (voters.length - 1) >> 1;
+    const corrupt = this.#corruptVoters(voters);
+    corrupt.add(node.nodeId);
+    return isCertain && voters.length > 0 && corrupt.size <= (voters.length - 1) >> 1;
   }
 
-  /** No voter's disk is in doubt: the set may change, or lose a member for a while. */
+  /** True if no voter is corrupted, so that the voter set may change or lose a member. */
   get areVotersSound(): boolean {
-    return this.#damagedVoters(this.#cluster.voters.voters).size === 0;
+    return this.#corruptVoters(this.#cluster.voters.voters).size === 0;
   }
 
   /** A controller that may lose its log needs current settings, or it could found a new quorum. */
@@ -51,9 +51,9 @@ export class DamageBudget {
     if (!node.roles.broker || shape.durability !== "fsync") return false;
     for (const id of [...this.#brokers.keys()])
       if (this.#hasRecovered(id)) this.#brokers.delete(id);
-    const isSound = (id: NodeId) =>
-      id !== node.nodeId && !this.#brokers.has(id) && !this.#isRotten(id);
-    return replicasOn(image, node.nodeId).every(({ isr }) => isr.some(isSound));
+    const isIntact = (id: NodeId) =>
+      id !== node.nodeId && !this.#brokers.has(id) && !this.#hasFlippedByte(id);
+    return replicasOn(image, node.nodeId).every(({ isr }) => isr.some(isIntact));
   }
 
   spendLogs(node: SimNode): void {
@@ -61,24 +61,24 @@ export class DamageBudget {
     this.#brokers.set(node.nodeId, node.incarnation);
   }
 
-  /** The node starts as if nothing were wrong. */
-  spendByte(node: SimNode, rotten: RottenByte): void {
+  /** Records a flipped byte, which the node will not notice when it starts. */
+  spendByte(node: SimNode, flips: RottenByte): void {
     this.#cluster.harmed(node, { isLasting: true });
-    this.#rotten.set(node.nodeId, [...(this.#rotten.get(node.nodeId) ?? []), rotten]);
+    this.#flips.set(node.nodeId, [...(this.#flips.get(node.nodeId) ?? []), flips]);
   }
 
   /**
-   * The last in-sync replica was lost with a disk: until a person decides, the partition is rightly
-   * unavailable, and its broker is kept out. It had a sound peer when the disk was lost, which
-   * meanwhile left the ISR; without KIP-966's eligible leader replicas that is the end of it.
+   * Returns true if the partition's last in-sync replica was lost with a disk. It is then correctly
+   * unavailable until an operator intervenes. This happens when the intact replica leaves the ISR
+   * after the fault; recovering from it would need eligible leader replicas (KIP-966).
    */
   isUnavailable(state: PartitionState): boolean {
     const isLost = (id: NodeId) =>
-      (this.#brokers.has(id) && !this.#hasRecovered(id)) || this.#knowsOfRot(id, state);
-    return state.isr.every(isLost) && !this.#isLed(state);
+      (this.#brokers.has(id) && !this.#hasRecovered(id)) || this.#hasDetectedCorruption(id, state);
+    return state.isr.every(isLost) && !this.#hasLeader(state);
   }
 
-  #isLed({ leader, topicId, partition }: PartitionState): boolean {
+  #hasLeader({ leader, topicId, partition }: PartitionState): boolean {
     return [...(this.#cluster.brokerAt(leader)?.replicas ?? [])].some(
       ({ ref, replica, log }) =>
         ref.topicId === topicId &&
@@ -88,20 +88,22 @@ export class DamageBudget {
     );
   }
 
-  /** A disk that was not damaged, or whose node votes again. */
+  /** Returns true if the controller was never corrupted, or has recovered and canVoteAgain again. */
   isRaftSound(id: NodeId): boolean {
-    return !this.#controllers.has(id) || this.#votes(id);
+    return !this.#controllers.has(id) || this.#canVoteAgain(id);
   }
 
-  #damagedVoters(voters: readonly Voter[]): Set<NodeId> {
-    for (const id of [...this.#controllers]) if (this.#votes(id)) this.#controllers.delete(id);
+  #corruptVoters(voters: readonly Voter[]): Set<NodeId> {
+    for (const id of [...this.#controllers]) if (this.#canVoteAgain(id)) this.#controllers.delete(id);
     return new Set(
       [...this.#controllers].filter((id) => voters.some(({ nodeId }) => nodeId === id)),
     );
   }
 
-  /** A controller whose log was damaged votes again: it proved what it holds. */
-  #votes(id: NodeId): boolean {
+  /**
+   * Returns true if the controller is a voter that may vote, which proves that it has recovered.
+   */
+  #canVoteAgain(id: NodeId): boolean {
     const raft = this.#cluster.controllerAt(id)?.raft;
     const voters = raft?.core.log.voters.current ?? [];
     const isVoter = voters.some(
@@ -123,23 +125,23 @@ export class DamageBudget {
     );
   }
 
-  /** Somebody has read what rotted of the partition: its log is out of service. */
-  #knowsOfRot(nodeId: NodeId, { topicId, partition }: PartitionState): boolean {
-    const damaged = this.#cluster.node(nodeId).logDirectory?.damaged() ?? [];
-    const isKnown = damaged.some(({ id }) => id.topicId === topicId && id.partition === partition);
-    return isKnown && this.#isRotten(nodeId);
+  /** Returns true if the node has detected the flipped byte and taken the log offline. */
+  #hasDetectedCorruption(nodeId: NodeId, { topicId, partition }: PartitionState): boolean {
+    const corrupt = this.#cluster.node(nodeId).logDirectory?.corrupt() ?? [];
+    const isKnown = corrupt.some(({ id }) => id.topicId === topicId && id.partition === partition);
+    return isKnown && this.#hasFlippedByte(nodeId);
   }
 
   /**
    * A flipped byte counts while it is on the disk, and while its log is marked as corrupt. The mark
    * outlives the byte when recovery rewrites the segment from the journal.
    */
-  #isRotten(nodeId: NodeId): boolean {
-    const flipped = this.#rotten.get(nodeId);
+  #hasFlippedByte(nodeId: NodeId): boolean {
+    const flipped = this.#flips.get(nodeId);
     if (flipped === undefined) return false;
     const { disk, logDirectory } = this.#cluster.node(nodeId);
     const paths = disk.files.paths();
-    const corruptLogs = logDirectory?.damaged() ?? [];
+    const corruptLogs = logDirectory?.corrupt() ?? [];
     return flipped.some(({ path, at, wrong }) => {
       if (paths.includes(path) && disk.files.bytesOf(path)[at] === wrong) return true;
       return corruptLogs.some(({ id }) => path.includes(`/${id.topicId}-${id.partition}/`));

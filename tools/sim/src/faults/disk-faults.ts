@@ -7,7 +7,7 @@ import type { Nemesis } from "./nemesis.ts";
 import { losePower } from "./process-faults.ts";
 import { liveRot, rot, silentRot, slowJobAndRot } from "./bit-rot.ts";
 
-/** F12: the next operation of a kind fails; what ails the disk may soon take the machine too. */
+/** Fails the next operation of one kind, and sometimes cuts the power soon afterwards (F12). */
 const deviceError: Fault = {
   name: "disk error",
   weight: 2,
@@ -26,9 +26,7 @@ const deviceError: Fault = {
   },
 };
 
-/**
- * F12: the journal fails just when it is to say that a cleaned segment takes the place of others.
- */
+/** Fails the journal just as it records that a cleaned segment replaces others (F12). */
 const errorAtSwap: Fault = {
   name: "disk error at a swap",
   weight: 2,
@@ -42,7 +40,7 @@ const errorAtSwap: Fault = {
   },
 };
 
-/** F11: no space left, for a while. */
+/** Fills the disk for a while (F11). */
 const full: Fault = {
   name: "disk full",
   weight: 1,
@@ -57,7 +55,7 @@ const full: Fault = {
   },
 };
 
-/** Files cannot be opened for a while: too few descriptors, or a folder whose rights changed. */
+/** Makes opens fail for a while, for lack of file descriptors or of permissions. */
 function refusedOpens(name: string, code: "EMFILE" | "EACCES"): Fault {
   return {
     name,
@@ -74,7 +72,7 @@ function refusedOpens(name: string, code: "EMFILE" | "EACCES"): Fault {
   };
 }
 
-/** F10: the device does not answer for a while. */
+/** Blocks the device for a while (F10). */
 const stall: Fault = {
   name: "disk stall",
   weight: 2,
@@ -88,8 +86,8 @@ const stall: Fault = {
 };
 
 /**
- * F16: the machine comes back with an empty disk, as another voter and another directory. Others
- * hear of its end, or still count on it when it is back (B33).
+ * Restarts a machine with an empty disk and thus a new directory id (F16). The other nodes either
+ * notice the crash, or still count on the old process when the new one starts (B33).
  */
 const lost: Fault = {
   name: "lost disk",
@@ -109,7 +107,7 @@ const lost: Fault = {
   },
 };
 
-/** F13, F15: bits change or files go, while the process is down. */
+/** Corrupts, truncates or deletes log files while the process is down (F13, F15). */
 const damage: Fault = {
   name: "damaged files",
   weight: 3,
@@ -117,37 +115,36 @@ const damage: Fault = {
     const target = pickRunning(nemesis, chance);
     if (target === null || !nemesis.budget.allowsLogs(target)) return null;
     const { shape } = nemesis.cluster;
-    const mayGo = (path: string) => isLogFile(path) && (keepsRecords(shape) || !isSnapshot(path));
-    const paths = target.disk.files.paths().filter(mayGo);
+    const mayCorrupt = (path: string) => isLogFile(path) && (keepsRecords(shape) || !isSnapshot(path));
+    const paths = target.disk.files.paths().filter(mayCorrupt);
     if (paths.length === 0) return null;
     nemesis.cluster.kill(target);
     nemesis.budget.spendLogs(target);
     const path = chance.pick(paths);
-    const how = chance.isHit(0.15) ? loseAll(target, paths) : harm(target, path, chance);
+    const how = chance.isHit(0.15) ? loseAll(target, paths) : corruptFile(target, path, chance);
     nemesis.startLater(target, nemesis.pickDownMs(chance));
     return `n${target.nodeId}, ${path} ${how}`;
   },
 };
 
-/** What LevelDB was seen to do when its files are damaged: to open and say nothing. */
-const lies: Fault = {
-  name: "store lies",
+/** Makes the Raft store lose data, mostly silently, as LevelDB can when its files are corrupt. */
+const storeDataLoss: Fault = {
+  name: "store data loss",
   weight: 3,
   inject(nemesis, chance) {
     const target = pickRunning(nemesis, chance);
     if (target === null || !nemesis.budget.allowsRaft(target)) return null;
     nemesis.cluster.kill(target);
     nemesis.budget.spendRaft(target);
-    const how = lie(target, chance);
+    const how = loseStoreData(target, chance);
     nemesis.startLater(target, nemesis.pickDownMs(chance));
     return `n${target.nodeId}: ${how}`;
   },
 };
 
 /**
- * Nothing is wrong with the stores, but they do not open: somebody has them open, or the disk is
- * full. Often on all machines at once, as after a mistake in a script: with room again, or alone
- * again, everybody must have everything.
+ * Makes intact Raft stores fail to open, for example because of a lock or a full disk. It often
+ * hits all controllers, as a faulty script would. No data may be missing once the cause is gone.
  */
 const refusal: Fault = {
   name: "store refused",
@@ -169,7 +166,7 @@ const refusal: Fault = {
   },
 };
 
-function lie({ disk: { place } }: SimNode, chance: Chance): string {
+function loseStoreData({ disk: { place } }: SimNode, chance: Chance): string {
   const from = chance.between(1, 30);
   switch (chance.between(1, 6)) {
     case 1:
@@ -193,15 +190,15 @@ function lie({ disk: { place } }: SimNode, chance: Chance): string {
   }
 }
 
-/** Damage that an opening log directory must notice, or that costs nothing. */
-function harm({ disk: { files } }: SimNode, path: string, chance: Chance): string {
+/** Corrupts a file in a way that is either harmless or must be detected at the next start. */
+function corruptFile({ disk: { files } }: SimNode, path: string, chance: Chance): string {
   const bytes = files.bytesOf(path);
-  // A journal that ends early, or with a wrong bit in its last group, looks like one that was torn:
-  // nobody can miss that group (seeds 16278, 18065). "rot" knows where the groups are.
+  // A truncated journal, or one with a flipped bit in its last group, looks like a torn write and
+  // cannot be detected (seeds 16278, 18065). The "journal rot" fault corrupts journals instead.
   const mayChange = bytes.length > 0 && !path.includes("/journal-");
   if (mayChange && chance.isHit(0.3)) {
     files.plant(path, bytes.subarray(0, chance.between(0, bytes.length - 1)));
-    return "was cut";
+    return "was truncated";
   }
   if (mayChange && !path.endsWith(".log") && chance.isHit(0.7)) {
     const at = chance.between(0, bytes.length - 1);
@@ -213,19 +210,19 @@ function harm({ disk: { files } }: SimNode, path: string, chance: Chance): strin
   return "is gone";
 }
 
-/** A person keeps what seemed needed for a start: whose directory it is. */
+/** Deletes everything except meta.properties, as an operator might. */
 function loseAll({ disk: { files } }: SimNode, paths: readonly string[]): string {
   const names = paths.map((path) => path.split("/").slice(0, 3).join("/"));
   for (const name of new Set(names)) files.unlink(name);
   return "and all the rest are gone";
 }
 
-/** Without a readable meta.properties a node does not start until a person has looked. */
+/** Excludes meta.properties, without which a node does not start until an operator intervenes. */
 function isLogFile(path: string): boolean {
   return path.startsWith("/logs/") && !path.endsWith("meta.properties");
 }
 
-/** Who wrote records that are deleted stands nowhere else: a damaged one is rightly forgotten. */
+/** A snapshot is the only record of producers whose batches were deleted, so it cannot be lost. */
 function isSnapshot(path: string): boolean {
   return path.endsWith(".producers");
 }
@@ -258,6 +255,6 @@ export const diskFaults: readonly Fault[] = [
   silentRot,
   liveRot,
   slowJobAndRot,
-  lies,
+  storeDataLoss,
   refusal,
 ];

@@ -2,19 +2,19 @@ import type { Millis } from "@sordini/base";
 import type { Chance } from "../chance.ts";
 import type { Nemesis } from "./nemesis.ts";
 
-/** One kind of trouble. */
+/** One kind of fault. */
 export interface Fault {
   readonly name: string;
-  /** How often it is drawn against the others. */
+  /** The relative frequency with which the fault is drawn. */
   readonly weight: number;
   /**
-   * Does it now, as the dice say, and undoes it later where it does not last. What happened, in a
-   * few words; null when nothing could.
+   * Injects the fault now, and schedules its end if it is temporary. Returns a short description,
+   * or null if the fault is not applicable at the moment.
    */
   inject(nemesis: Nemesis, chance: Chance): string | null;
 }
 
-/** One decision of a run: what shall happen when. The dice decide the rest at that time. */
+/** A scheduled fault. Its seed determines the details when it is injected. */
 export interface Action {
   readonly atMs: Millis;
   readonly fault: string;

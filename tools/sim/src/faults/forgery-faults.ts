@@ -10,37 +10,36 @@ import { NodePeers } from "../network/node-peers.ts";
 import type { Fault } from "./fault.ts";
 import type { Nemesis } from "./nemesis.ts";
 
-// Somebody who belongs to no cluster and gets through to the peers' listeners (docs/adr/0021). It
-// knows all that clients may know, and no directory.
+// These faults simulate an attacker that reaches the inter-node listeners (docs/adr/0021). It knows
+// everything that clients can learn, but no directory id.
 
-const staysMs = 400;
+const attackMs = 400;
 
 /**
- * F19: it says that it is a follower, in an epoch of its own or with directories of its own, and
- * acknowledges whatever it is sent. Were it believed, records would count as replicated that are on
- * one disk.
+ * Impersonates a follower with a made-up broker epoch or directory id, and acknowledges everything
+ * (F19). If the leader trusted it, records on a single disk would count as replicated.
  */
 const forgedFollower: Fault = {
   name: "forged follower",
   weight: 2,
   inject(nemesis, chance) {
     const { cluster } = nemesis;
-    const led = topicsOf(cluster.image)
+    const replicated = topicsOf(cluster.image)
       .flatMap((topic) => partitionsOf(topic))
       .filter(({ leader, replicas }) => leader >= 0 && replicas.length > 1);
-    if (led.length === 0) return null;
-    const { leader: leaderId, replicas } = chance.pick(led);
+    if (replicated.length === 0) return null;
+    const { leader: leaderId, replicas } = chance.pick(replicated);
     const followerId = chance.pick(replicas.filter((id) => id !== leaderId));
     const known = cluster.image.brokers.get(followerId)?.brokerEpoch ?? 0;
     const brokerEpoch = known + chance.pick([0, 1, 1_000]);
-    const shared = led.filter(
+    const shared = replicated.filter(
       (one) => one.leader === leaderId && one.replicas.includes(followerId),
     );
     const stream = acknowledgeAll(nemesis, shared, {
       ...{ clusterId: cluster.clusterId, followerId, brokerEpoch, leaderId },
       directoryIds: [randomUuid(chance.rng)],
     });
-    nemesis.later(staysMs, "the stranger leaves", () => stream.close());
+    nemesis.later(attackMs, "the attacker disconnects", () => stream.close());
     return `of n${leaderId}, as n${followerId} in epoch ${brokerEpoch}`;
   },
 };
@@ -64,26 +63,26 @@ function acknowledgeAll(
     onClosed: () => undefined,
   });
   const positions = partitions.map(({ topicId, partition, leaderEpoch }): ReplicaPosition => {
-    const place = { topicId, partition, leaderEpoch, cleaning: noCleaningProgress };
-    return { ...place, attachId: 1, logStart: 0, logEnd: 0, durableEnd: 0, lastEpoch: -1 };
+    const partitionEpoch = { topicId, partition, leaderEpoch, cleaning: noCleaningProgress };
+    return { ...partitionEpoch, attachId: 1, logStart: 0, logEnd: 0, durableEnd: 0, lastEpoch: -1 };
   });
   stream.send({ positions, detach: [], creditBytes: 1 << 20 });
   return stream;
 }
 
-/** Whatever came is on its disk at once, it says. */
+/** Returns a position that claims that the pushed records are already durable. */
 function claimOf({ runs, baseOffset, ...push }: ReplicaPush): ReplicaPosition {
   let end = baseOffset;
-  for (const run of runs) for (const { header } of iterateBatches(run)) end = header.nextOffset;
+  for (const recordSet of runs) for (const { header } of iterateBatches(recordSet)) end = header.nextOffset;
   const { topicId, partition, leaderEpoch } = push;
-  const place = { topicId, partition, leaderEpoch };
+  const partitionEpoch = { topicId, partition, leaderEpoch };
   const ends = { logStart: 0, logEnd: end, durableEnd: end, cleaning: noCleaningProgress };
-  return { ...place, attachId: 0, ...ends, lastEpoch: leaderEpoch };
+  return { ...partitionEpoch, attachId: 0, ...ends, lastEpoch: leaderEpoch };
 }
 
 /**
- * F20: it speaks to controllers as one of them, or as nobody whom they know: as a leader of a later
- * term, as somebody who votes or asks for votes, and in no language at all.
+ * Impersonates a known or unknown controller (F20). It sends messages of a leader with a later
+ * term, vote requests, votes and malformed bytes.
  */
 const forgedController: Fault = {
   name: "forged controller",
@@ -95,15 +94,15 @@ const forgedController: Fault = {
     const from = { nodeId, directoryId: randomUuid(chance.rng) };
     for (const to of controllerIds) {
       const stream = network.connect({
-        ...{ from: process, to, door: "controller", what: "stranger" },
+        ...{ from: process, to, door: "controller", what: "attacker" },
         onBroken: (side) => {
           if (side === "server") cluster.controllerAt(to)?.peerLost(nodeId, from.directoryId);
         },
       });
-      for (const bytes of lies(cluster.active?.controller?.raft.applied ?? 0, to, chance)) {
+      for (const bytes of forgedMessages(cluster.active?.controller?.raft.applied ?? 0, to, chance)) {
         stream.deliver("server", () => {
-          if (!isTaken(() => cluster.controllerAt(to)?.receive(from, bytes)))
-            stream.break("nonsense");
+          if (!isAccepted(() => cluster.controllerAt(to)?.receive(from, bytes)))
+            stream.break("malformed message");
         });
       }
       stream.close("client");
@@ -112,8 +111,8 @@ const forgedController: Fault = {
   },
 };
 
-/** A listener closes the stream on which something came that makes no sense (DataPath). */
-function isTaken(receive: () => void): boolean {
+/** Returns false for a malformed message, after which a real listener closes the stream. */
+function isAccepted(receive: () => void): boolean {
   try {
     receive();
     return true;
@@ -123,14 +122,14 @@ function isTaken(receive: () => void): boolean {
   }
 }
 
-function lies(applied: number, to: NodeId, chance: Chance): Uint8Array[] {
+function forgedMessages(applied: number, to: NodeId, chance: Chance): Uint8Array[] {
   const directoryId = chance.isHit(0.5) ? null : randomUuid(chance.rng);
   const term = chance.pick([1, 100, 2 ** 40]);
   const index = applied + 1;
-  const stranger: Peer = { nodeId: 999, directoryId: randomUuid(chance.rng) };
+  const attacker: Peer = { nodeId: 999, directoryId: randomUuid(chance.rng) };
   const body = { kind: "records", payload: utf8Encode("[]") } as const;
   const prev = { index: 0, term: 0 };
-  const snapshot = { index, term, voters: [stranger] };
+  const snapshot = { index, term, voters: [attacker] };
   const bytes = new Uint8Array(1);
   const messages: Message[] = [
     { kind: "append", term, prev, commit: 1, round: 0, entries: [{ index: 1, term, body }] },
@@ -150,8 +149,8 @@ function lies(applied: number, to: NodeId, chance: Chance): Uint8Array[] {
 }
 
 /**
- * F21: it says to the controllers that it is a partition's leader, in the epoch that this has, and
- * that all replicas are in sync. Were it believed, one that lacks records could be elected.
+ * Impersonates a partition's leader and asks the controller to add all live replicas to the ISR
+ * (F21). If the controller trusted it, a replica that lacks records could be elected.
  */
 const forgedLeader: Fault = {
   name: "forged leader",

@@ -19,24 +19,24 @@ export const faults: readonly Fault[] = [
   ...strangerFaults,
 ];
 
-/** How many of all kinds of faults a run meets: all sorts of them, or few and these often. */
+/** The share of all fault kinds that a run uses: either many kinds, or a few more often. */
 const kindShares = [0.2, 0.5, 0.5];
 
-/** Draws what shall go wrong: some kinds of faults, and how much of them. */
+/** Draws a subset of the fault kinds, and a schedule of faults of those kinds. */
 export function drawActions(chance: Chance, horizonMs: Millis): Action[] {
   const share = chance.pick(kindShares);
   const kinds = faults.filter(() => chance.isHit(share));
   return scatter(chance, kinds, { meanMs: chance.pick([40, 100, 300]), horizonMs });
 }
 
-const movers = new Set(["coordinator deposed", "kill", "pause", "clean restart"]);
+const coordinatorFaults = new Set(["coordinator deposed", "kill", "pause", "clean restart"]);
 
 /**
- * Faults that move coordinators, so far apart that groups get to work in between: in a storm hardly
- * anything is committed, so that nobody can tell what is out of date.
+ * Draws faults that move coordinators, far enough apart for groups to commit in between. Under
+ * frequent faults almost nothing is committed, so stale offsets could not be detected.
  */
 export function drawLulls(chance: Chance, horizonMs: Millis): Action[] {
-  const kinds = faults.filter(({ name }) => movers.has(name));
+  const kinds = faults.filter(({ name }) => coordinatorFaults.has(name));
   return scatter(chance, kinds, { meanMs: 700, horizonMs });
 }
 

@@ -13,15 +13,15 @@ import type { Fault } from "./fault.ts";
 import type { Nemesis } from "./nemesis.ts";
 import { both, cutFor, delayMessages, pairs } from "./network-faults.ts";
 
-// Faults that follow the leadership of one partition wherever it goes, so that its epochs are
-// short: what belongs to one is still under way, or waited for, or in one log only, in the next.
+// These faults follow the leadership of one partition and keep its epochs short. Messages, pending
+// requests and unreplicated records of one epoch are then still around in the next.
 
 const chaseMs = 2_000;
-const lookMs = 10;
+const pollMs = 10;
 
-/** F1: whoever leads dies, and soon after whoever leads then (B26, B27). */
-const hunt: Fault = {
-  name: "leader hunt",
+/** Kills several successive leaders (F1, B26, B27). */
+const leaderKills: Fault = {
+  name: "leader kills",
   weight: 2,
   inject(nemesis, chance) {
     const chased = chase(nemesis, chance, {
@@ -35,49 +35,49 @@ const hunt: Fault = {
 };
 
 /**
- * F6: whoever leads loses its controllers until it is replaced. It lives, and so do its connections
- * to followers and clients; it is soon in sync again, and may lead again (I22).
+ * Disconnects successive leaders from the controllers until they are replaced (F6). They keep their
+ * connections to followers and clients, rejoin the ISR soon, and may lead again (I22).
  */
-const contest: Fault = {
-  name: "leader contest",
+const leaderIsolation: Fault = {
+  name: "leader isolation",
   weight: 3,
   inject(nemesis, chance) {
     const { disconnectGraceMs } = nemesis.cluster.shape.controller;
-    const cutMs = disconnectGraceMs + chance.pick([10, 50, 300, 1_000]);
+    const blockMs = disconnectGraceMs + chance.pick([10, 50, 300, 1_000]);
     const chased = chase(nemesis, chance, {
-      strike: (leader) => loseControllers(nemesis, leader, cutMs),
+      strike: (leader) => loseControllers(nemesis, leader, blockMs),
     });
     return chased && `${nameOf(chased)}, ${delaySomeReplicas(nemesis, chance, chased)}`;
   },
 };
 
 /**
- * F6, F8: only the preferred leader is struck, so that leadership comes back to its deputy, who
- * follows in between and keeps its connections. What deputies send comes late: what one says in an
- * epoch is heard in the next that it leads (B30).
+ * Repeatedly disconnects only the preferred leader, so that leadership returns to the same second
+ * replica (F6, F8). Its messages are delayed, so that those of one epoch arrive in the next epoch
+ * that it leads (B30).
  */
-const seesaw: Fault = {
-  name: "leader seesaw",
+const leaderFlapping: Fault = {
+  name: "leader flapping",
   weight: 3,
   inject(nemesis, chance) {
     const { disconnectGraceMs } = nemesis.cluster.shape.controller;
-    const cutMs = disconnectGraceMs + chance.pick([10, 50]);
+    const blockMs = disconnectGraceMs + chance.pick([10, 50]);
     const chased = chase(nemesis, chance, {
       isSpared: ({ leader, replicas }) => leader !== replicas[0],
-      strike: (leader) => loseControllers(nemesis, leader, cutMs),
+      strike: (leader) => loseControllers(nemesis, leader, blockMs),
     });
     if (chased === null) return null;
     const maxMs = chance.pick([300, 1_000]);
-    const [, ...deputies] = chased.replicas;
-    const links = pairs(deputies, chased.replicas).filter(([from, to]) => from !== to);
+    const [, ...others] = chased.replicas;
+    const links = pairs(others, chased.replicas).filter(([from, to]) => from !== to);
     delayMessages(nemesis, links, { maxMs, isAnswersOnly: true, forMs: chaseMs });
-    return `${nameOf(chased)}, its deputies up to ${maxMs} ms late`;
+    return `${nameOf(chased)}, its other replicas up to ${maxMs} ms late`;
   },
 };
 
 /**
- * F6: a group coordinator hears no other node for so long that members commit elsewhere, while
- * clients still reach it (B59).
+ * Isolates a group coordinator from all other nodes, but not from clients, for long enough that
+ * members commit to its successor (F6, B59).
  */
 const deposition: Fault = {
   name: "coordinator deposed",
@@ -89,29 +89,29 @@ const deposition: Fault = {
     const { leader } = chance.pick(partitionsOf(topic));
     if (leader === -1) return null;
     const others = nemesis.nodeIds.filter((id) => id !== leader);
-    const cutMs = shape.controller.disconnectGraceMs + chance.pick([1_000, 2_000]);
-    cutFor(nemesis, both(pairs([leader], others)), cutMs);
+    const blockMs = shape.controller.disconnectGraceMs + chance.pick([1_000, 2_000]);
+    cutFor(nemesis, both(pairs([leader], others)), blockMs);
     for (const id of others) network.reset(leader, id);
-    return `n${leader} for ${cutMs} ms`;
+    return `n${leader} for ${blockMs} ms`;
   },
 };
 
-function loseControllers(nemesis: Nemesis, { nodeId }: SimNode, cutMs: Millis): void {
+function loseControllers(nemesis: Nemesis, { nodeId }: SimNode, blockMs: Millis): void {
   const { network, controllerIds } = nemesis.cluster;
   const controllers = controllerIds.filter((id) => id !== nodeId);
-  cutFor(nemesis, both(pairs([nodeId], controllers)), cutMs);
+  cutFor(nemesis, both(pairs([nodeId], controllers)), blockMs);
   for (const id of controllers) network.reset(nodeId, id);
 }
 
 interface Chase {
   readonly strike: (leader: SimNode) => void;
-  /** Who leads now is left alone; leadership may be given back to the preferred leader. */
+  /** Returns true to skip the current leader. A preferred election may then replace it. */
   readonly isSpared?: (partition: PartitionState) => boolean;
 }
 
 /**
- * Strikes the leader of one partition soon after it began to lead, a few times over. Returns the
- * partition as it is at first; null when none is led.
+ * Strikes several successive leaders of one partition, each soon after its election. Returns the
+ * initial state of the partition, or null if no partition has a leader.
  */
 function chase(
   nemesis: Nemesis,
@@ -125,7 +125,7 @@ function chase(
   const endMs = cluster.nowMs + chaseMs;
   let strikes = chance.between(2, 6);
   let epoch = first.leaderEpoch - 1;
-  const look = (): void => {
+  const poll = (): void => {
     const now = partitionOf(cluster.image, first);
     if (now === undefined || strikes === 0 || cluster.nowMs > endMs) return;
     if (now.leader !== -1 && now.leaderEpoch > epoch && !isSpared(now)) {
@@ -136,13 +136,13 @@ function chase(
         if (leader.isRunning) strike(leader);
       });
     } else if (now.leader !== now.replicas[0] && chance.isHit(0.2)) nemesis.topics.electPreferred();
-    nemesis.later(lookMs, "looks for a leader", look);
+    nemesis.later(pollMs, "polls for a new leader", poll);
   };
-  look();
+  poll();
   return first;
 }
 
-/** Mostly the first one, which producers write to most. */
+/** Prefers the first partition, which receives the most records. */
 function pickPartition({ cluster }: Nemesis, chance: Chance): PartitionState | undefined {
   const led = topicsOf(cluster.image)
     .flatMap((topic) => partitionsOf(topic))
@@ -151,11 +151,11 @@ function pickPartition({ cluster }: Nemesis, chance: Chance): PartitionState | u
 }
 
 /**
- * Mostly, some links to replicas are late (F8), each by its own measure: so logs part, and epochs
- * are over before all replicas know them.
+ * Usually delays some links to the replicas, each by a different amount (F8). Logs then diverge,
+ * and epochs end before all replicas have learned of them.
  */
 function delaySomeReplicas(nemesis: Nemesis, chance: Chance, { replicas }: PartitionState): string {
-  if (chance.isHit(0.3)) return "messages in time";
+  if (chance.isHit(0.3)) return "no delays";
   const lateMs = chance.pick([30, 300, 1_000]);
   for (const link of pairs(nemesis.nodeIds, replicas)) {
     if (link[0] === link[1] || chance.isHit(0.5)) continue;
@@ -169,4 +169,4 @@ function nameOf({ partition, leader }: PartitionState): string {
   return `over partition ${partition}, led by n${leader}`;
 }
 
-export const leaderFaults: readonly Fault[] = [hunt, contest, seesaw, deposition];
+export const leaderFaults: readonly Fault[] = [leaderKills, leaderIsolation, leaderFlapping, deposition];

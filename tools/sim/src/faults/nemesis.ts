@@ -7,12 +7,10 @@ import type { SimNode } from "../cluster/sim-node.ts";
 import type { Topics } from "../workload/topics.ts";
 import { DamageBudget } from "./corruption-budget.ts";
 
-/** How long a machine stays down, mostly. */
+/** The typical times for which a machine stays down. */
 const downMs = [0, 5, 50, 300, 1_500];
 
-/**
- * Carries faults out and takes them back; knows what may still be broken without a promise broken.
- */
+/** Schedules and ends faults, and tracks how much more the cluster is guaranteed to survive. */
 export class Nemesis {
   readonly cluster: SimCluster;
   readonly topics: Topics;
@@ -40,19 +38,19 @@ export class Nemesis {
     return chance.pick(downMs);
   }
 
-  /** Something that takes a fault back, unless the end of all faults has done so before. */
-  later(delayMs: Millis, what: string, undo: () => void): void {
+  /** Schedules a later step of a fault. It is skipped if all faults have been ended by then. */
+  later(delayMs: Millis, what: string, step: () => void): void {
     this.cluster.world.after(delayMs, what, () => {
-      if (!this.#isOver) undo();
+      if (!this.#isOver) step();
     });
   }
 
-  /** Watches the newest leaders for a while, at most until the end of all faults. */
+  /** Reports new Raft leaders to the listener for `forMs`, or until all faults have been ended. */
   watchReigns(forMs: Millis, listener: ReignListener): void {
     const { world } = this.cluster;
     const endMs = world.nowMs + forMs;
-    this.cluster.onReign((leader, news) => {
-      if (!this.#isOver && world.nowMs < endMs) listener(leader, news);
+    this.cluster.onReign((leader, event) => {
+      if (!this.#isOver && world.nowMs < endMs) listener(leader, event);
     });
   }
 
@@ -64,19 +62,19 @@ export class Nemesis {
   }
 
   /**
-   * Takes nodes away for good that the others can do without: they must go on and converge. Not
-   * while the voters change: who is none yet may be needed next.
+   * Permanently stops a node that the cluster must be able to converge without. Controllers are
+   * spared during a voter change, because an observer may be about to become a voter.
    */
   retireSome(chance: Chance): SimNode[] {
     const { cluster, budget } = this;
     const { voters, isCertain } = cluster.voters;
     const isVoter = ({ nodeId }: SimNode) => voters.some((voter) => voter.nodeId === nodeId);
-    const isSpared = (node: SimNode) =>
+    const isDispensable = (node: SimNode) =>
       !cluster.isNeededAnchor(node.nodeId) &&
       (!node.roles.controller || isCertain) &&
       (!isVoter(node) || (voters.length >= 3 && budget.areVotersSound)) &&
       (!node.roles.broker || (budget.allowsLogs(node) && this.#isNotNeeded(node)));
-    const candidates = cluster.nodes().filter(isSpared);
+    const candidates = cluster.nodes().filter(isDispensable);
     const retired = candidates.length === 0 ? [] : [chance.pick(candidates)];
     for (const node of retired) {
       this.#retired.add(node);
@@ -85,7 +83,7 @@ export class Nemesis {
     return retired;
   }
 
-  /** The ISR of its partitions stays large enough without it. */
+  /** Returns true if the ISRs of the node's partitions stay large enough without it. */
   #isNotNeeded({ nodeId }: SimNode): boolean {
     const { image, shape } = this.cluster;
     return replicasOn(image, nodeId).every(
@@ -93,12 +91,12 @@ export class Nemesis {
     );
   }
 
-  /** Its leader has asked for another ISR, which may be smaller and commit yet (seed 3028). */
+  /** Returns true if the leader has a pending ISR proposal, which may shrink it (seed 3028). */
   #isChanging({ topicId, partition, leader }: PartitionState): boolean {
     const replicas = [...(this.cluster.brokerAt(leader)?.replicas ?? [])];
-    const isIt = ({ ref }: ReplicaView) => ref.topicId === topicId && ref.partition === partition;
-    const led = replicas.find(isIt);
-    return led?.replica.role === "leader" && led.replica.proposal !== null;
+    const isPartition = ({ ref }: ReplicaView) => ref.topicId === topicId && ref.partition === partition;
+    const hosted = replicas.find(isPartition);
+    return hosted?.replica.role === "leader" && hosted.replica.proposal !== null;
   }
 
   isRetired(id: NodeId): boolean {
@@ -106,8 +104,8 @@ export class Nemesis {
   }
 
   /**
-   * The end of all faults: links, clocks and disks are well, what is down is started, and what has
-   * given its disk up is started again, as a person would do.
+   * Ends all faults. Heals links, clocks and disks, starts the nodes that are down, and restarts
+   * those with an offline log directory, as an operator would.
    */
   end(): void {
     this.#isOver = true;

@@ -8,7 +8,7 @@ type Pair = readonly [from: NodeId, to: NodeId];
 
 const forMs = [20, 150, 600, 2_500];
 
-/** F5: one node on its own. */
+/** Isolates one node (F5). */
 const isolate: Fault = {
   name: "isolate",
   weight: 2,
@@ -20,7 +20,7 @@ const isolate: Fault = {
   },
 };
 
-/** F5: two groups that do not hear each other. */
+/** Splits the nodes into two groups (F5). */
 const split: Fault = {
   name: "partition",
   weight: 2,
@@ -34,7 +34,7 @@ const split: Fault = {
   },
 };
 
-/** F5: every node hears a majority, and no two the same one. */
+/** Arranges the nodes in a ring, in which each only reaches its neighbors (F5). */
 const ring: Fault = {
   name: "ring partition",
   weight: 1,
@@ -51,40 +51,40 @@ const ring: Fault = {
   },
 };
 
-/** F6: one direction between two nodes, or from one to all. */
+/** Blocks one direction between a node and either one or all of the others (F6). */
 const oneWay: Fault = {
-  name: "one-way cut",
+  name: "one-direction cut",
   weight: 3,
   inject(nemesis, chance) {
     const from = chance.pick(nemesis.nodeIds);
     const others = nemesis.nodeIds.filter((id) => id !== from);
     if (others.length === 0) return null;
     const to = chance.isHit(0.5) ? others : [chance.pick(others)];
-    const mute = pairs([from], to);
-    cut(nemesis, chance, chance.isHit(0.5) ? mute : mute.map(reversed));
+    const links = pairs([from], to);
+    cut(nemesis, chance, chance.isHit(0.5) ? links : links.map(reversed));
     return `n${from} and ${to.join(" ")}`;
   },
 };
 
-/** F6: a broker and the controllers do not hear each other, or one side only does not. */
-const planes: Fault = {
+/** Blocks one or both directions between a broker and the controllers (F6). */
+const controlPlaneCut: Fault = {
   name: "control plane cut",
   weight: 3,
   inject(nemesis, chance) {
     const { brokerIds, controllerIds } = nemesis.cluster;
     const broker = chance.pick(brokerIds);
-    const there = pairs(
+    const outbound = pairs(
       [broker],
       controllerIds.filter((id) => id !== broker),
     );
-    const way = chance.pick(["deaf", "mute", "both"] as const);
-    if (way === "mute") cut(nemesis, chance, there);
-    else cut(nemesis, chance, way === "deaf" ? there.map(reversed) : both(there));
-    return `n${broker}, ${way}`;
+    const direction = chance.pick(["inbound", "outbound", "both"] as const);
+    if (direction === "outbound") cut(nemesis, chance, outbound);
+    else cut(nemesis, chance, direction === "inbound" ? outbound.map(reversed) : both(outbound));
+    return `n${broker}, ${direction}`;
   },
 };
 
-/** F9: connections break; what is under way on them is lost. */
+/** Resets connections, which loses the messages in flight (F9). */
 const reset: Fault = {
   name: "reset",
   weight: 3,
@@ -97,7 +97,7 @@ const reset: Fault = {
   },
 };
 
-/** F7: everything takes long for a while. */
+/** Slows down all links for a while (F7). */
 const slow: Fault = {
   name: "slow links",
   weight: 1,
@@ -113,8 +113,8 @@ const slow: Fault = {
 };
 
 /**
- * F8: what one node sends, or is sent, comes late for a while, and overtakes what was sent on other
- * connections. Records, positions, metadata and answers then arrive in a world that has moved on.
+ * Delays the messages from or to one node, so that messages on other connections overtake them
+ * (F8). Records, positions, metadata and responses then arrive after they have become stale.
  */
 const lateMessages: Fault = {
   name: "late messages",
@@ -127,12 +127,12 @@ const lateMessages: Fault = {
     const maxMs = chance.pick([50, 300, 1_000]);
     const isAnswersOnly = chance.isHit(0.3);
     delayMessages(nemesis, links, { maxMs, isAnswersOnly, forMs: chance.pick(forMs) });
-    const what = isAnswersOnly ? "answers" : "messages";
+    const what = isAnswersOnly ? "responses" : "messages";
     return `${what} ${isSender ? "from" : "to"} n${node}, up to ${maxMs} ms`;
   },
 };
 
-/** For `forMs`, the messages on these links are late. */
+/** Delays the messages on these links for `forMs`. */
 export function delayMessages(
   nemesis: Nemesis,
   links: readonly Pair[],
@@ -140,29 +140,29 @@ export function delayMessages(
 ): void {
   const { network } = nemesis.cluster;
   for (const [from, to] of links) network.delay(from, to, late);
-  nemesis.later(late.forMs, "messages are in time", () => {
+  nemesis.later(late.forMs, "message delays end", () => {
     for (const [from, to] of links) network.hasten(from, to);
   });
 }
 
-/** F6: nothing of what the node sends reaches one of the others for a while; which one. */
+/** Temporarily blocks the node's messages to one other node, and returns that node (F6). */
 export function muteTowardsOne(nemesis: Nemesis, chance: Chance, nodeId: NodeId): NodeId | null {
   const others = nemesis.nodeIds.filter((id) => id !== nodeId);
   if (others.length === 0) return null;
-  const deaf = chance.pick(others);
-  cut(nemesis, chance, pairs([nodeId], [deaf]));
-  return deaf;
+  const receiver = chance.pick(others);
+  cut(nemesis, chance, pairs([nodeId], [receiver]));
+  return receiver;
 }
 
 function cut(nemesis: Nemesis, chance: Chance, links: readonly Pair[]): void {
   cutFor(nemesis, links, chance.pick(forMs));
 }
 
-/** Nothing passes these links for so long. */
+/** Blocks these links for `lastsMs`. */
 export function cutFor(nemesis: Nemesis, links: readonly Pair[], lastsMs: Millis): void {
   const { network } = nemesis.cluster;
   for (const [from, to] of links) network.block(from, to);
-  nemesis.later(lastsMs, "links are whole", () => {
+  nemesis.later(lastsMs, "links are restored", () => {
     for (const [from, to] of links) network.unblock(from, to);
   });
 }
@@ -184,7 +184,7 @@ export const networkFaults: readonly Fault[] = [
   split,
   ring,
   oneWay,
-  planes,
+  controlPlaneCut,
   reset,
   slow,
   lateMessages,

@@ -2,7 +2,7 @@ import { clockRateMax } from "../cluster/shape.ts";
 import { isSame, type Peer, type Voter } from "@sordini/raft";
 import type { Fault } from "./fault.ts";
 
-/** F17: a clock runs faster or slower, and its wall time jumps. */
+/** Changes the speed of a node's clock and makes its wall time jump (F17). */
 const clock: Fault = {
   name: "clock",
   weight: 2,
@@ -16,14 +16,14 @@ const clock: Fault = {
   },
 };
 
-/** F18: topics come, go and grow, leaders are moved, settings change. */
+/** Creates, deletes or grows a topic, elects leaders, or changes a setting (F18). */
 const administration: Fault = {
   name: "administration",
   weight: 6,
   inject: ({ topics }, chance) => topics.act(chance),
 };
 
-/** F18: a controller becomes a voter, or stops being one (I10). */
+/** Adds or removes a voter (F18, I10). */
 const membership: Fault = {
   name: "voters",
   weight: 3,
@@ -48,8 +48,8 @@ const membership: Fault = {
 };
 
 /**
- * F18: a controller comes back at another address, with its disk or, as the replacement of a dead
- * machine, with a new one. Only its own settings change (docs/adr/0031).
+ * Restarts a controller at another address, with its old disk or an empty one (F18). Only its own
+ * settings change (docs/adr/0031).
  */
 const moved: Fault = {
   name: "controller moves",

@@ -6,8 +6,8 @@ import type { Nemesis } from "./nemesis.ts";
 import { muteTowardsOne } from "./network-faults.ts";
 
 /**
- * F1: kill -9; the machine goes on, so that others hear of it at once. Or all but one: for that one
- * the process still stands when the next one is there already (B33).
+ * Kills a process (F1). Its connections are reset, so the other nodes notice immediately. Sometimes
+ * one node misses that, and still counts on the old process when the new one starts (B33).
  */
 const kill: Fault = {
   name: "kill",
@@ -16,14 +16,14 @@ const kill: Fault = {
     const target = pickTarget(nemesis, chance);
     if (target === null) return null;
     const downMs = nemesis.pickDownMs(chance);
-    const deaf = chance.isHit(0.3) ? muteTowardsOne(nemesis, chance, target.nodeId) : null;
+    const unaware = chance.isHit(0.3) ? muteTowardsOne(nemesis, chance, target.nodeId) : null;
     nemesis.cluster.kill(target);
     nemesis.startLater(target, downMs);
-    return `n${target.nodeId} for ${downMs} ms${deaf === null ? "" : `, unheard by n${deaf}`}`;
+    return `n${target.nodeId} for ${downMs} ms${unaware === null ? "" : `, unnoticed by n${unaware}`}`;
   },
 };
 
-/** F14: a machine loses power; what was not synced may be gone, and nobody is told. */
+/** Cuts a machine's power (F14). Unsynced data may be lost, and no connection is reset. */
 const powerLoss: Fault = {
   name: "power loss",
   weight: 4,
@@ -35,7 +35,7 @@ const powerLoss: Fault = {
   },
 };
 
-/** Everything loses power at once: only what is on disks is left. */
+/** Cuts the power of all machines at the same time. */
 const blackout: Fault = {
   name: "blackout",
   weight: 1,
@@ -47,7 +47,7 @@ const blackout: Fault = {
   },
 };
 
-/** Every process is killed. */
+/** Kills every process. */
 const killAll: Fault = {
   name: "kill all",
   weight: 1,
@@ -61,7 +61,7 @@ const killAll: Fault = {
   },
 };
 
-/** F4: one node dies again and again, also while it recovers. */
+/** Crashes one node repeatedly, including during its recovery (F4). */
 const storm: Fault = {
   name: "restart storm",
   weight: 2,
@@ -81,7 +81,7 @@ const storm: Fault = {
   },
 };
 
-/** F2: SIGSTOP, perhaps of a majority. */
+/** Pauses one process or a majority, as SIGSTOP does (F2). */
 const pause: Fault = {
   name: "pause",
   weight: 3,
@@ -94,13 +94,13 @@ const pause: Fault = {
     const forMs = chance.pick([10, 100, 400, 2_000]);
     for (const { process } of paused) {
       process?.pause();
-      nemesis.later(forMs, "goes on", () => process?.resume());
+      nemesis.later(forMs, "resumes", () => process?.resume());
     }
     return `${names(paused)} for ${forMs} ms`;
   },
 };
 
-/** F3: SIGTERM and a start. */
+/** Shuts a node down cleanly and starts it again (F3). */
 const restart: Fault = {
   name: "clean restart",
   weight: 2,
@@ -113,7 +113,7 @@ const restart: Fault = {
   },
 };
 
-/** F3: an upgrade of all brokers, one after the other, by somebody in a hurry. */
+/** Restarts all brokers in turn, without waiting for them to catch up (F3). */
 const rolling: Fault = {
   name: "rolling restart",
   weight: 2,
@@ -145,14 +145,14 @@ function losePowerOrKill(nemesis: Nemesis, target: SimNode, chance: Chance): voi
   } else cluster.kill(target);
 }
 
-/** It starts again after a while. */
+/** Cuts a machine's power and schedules its restart. */
 export function losePower(nemesis: Nemesis, target: SimNode, chance: Chance): void {
   target.losePower("silent");
   nemesis.cluster.ended(target);
   nemesis.startLater(target, nemesis.pickDownMs(chance));
 }
 
-/** Mostly somebody who matters. */
+/** Picks a running node, with a bias towards the active controller. */
 function pickTarget({ cluster }: Nemesis, chance: Chance): SimNode | null {
   const running = cluster.nodes();
   if (running.length === 0) return null;

@@ -49,7 +49,7 @@ function isInBaseOffset(segment: Uint8Array, position: number): boolean {
   return false;
 }
 
-/** A log that has no role yet has not got its topic's settings, so it may be a compacted one. */
+/** A log without a role has not received its topic's settings yet, so it may be compacted. */
 function mayHaveGaps({ broker }: SimNode, path: string): boolean {
   for (const { ref, log } of broker?.replicas ?? []) {
     if (`${logDirectory}/${logDirectoryName(ref)}` !== logPathOf(path)) continue;

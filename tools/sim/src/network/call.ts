@@ -5,8 +5,8 @@ import type { Door } from "./listeners.ts";
 import type { Network } from "./network.ts";
 
 /**
- * How a request over the network ended. `notSent`: nobody received it, for certain. `unknown`:
- * perhaps it was carried out, perhaps not, perhaps it will be.
+ * The outcome of a request. With `notSent`, the server definitely did not receive it. With
+ * `timedOut` and `unknown`, it may have been executed or may still be.
  */
 export type CallResult<T> =
   | { readonly outcome: "answered"; readonly reply: T }
@@ -20,15 +20,15 @@ export interface Call<S, T> {
   readonly to: NodeId;
   readonly host?: string;
   readonly door: Door;
-  /** A few words for the timeline. */
+  /** A short description for the timeline. */
   readonly what: string;
   readonly timeoutMs: Millis;
-  /** The server as it is when the request arrives. */
+  /** Looks up the server at the moment when the request arrives. */
   readonly server: () => S | undefined;
   readonly ask: (server: S) => Promise<T>;
 }
 
-/** One request and its answer over a connection of its own. Never rejects. */
+/** Sends one request over a new connection and resolves to its outcome. Never rejects. */
 export function call<S, T>(options: Call<S, T>): Promise<CallResult<T>> {
   const { network, from, to, host, door, what, timeoutMs, server, ask } = options;
   return new Promise((resolve) => {
@@ -48,7 +48,7 @@ export function call<S, T>(options: Call<S, T>): Promise<CallResult<T>> {
       resolve({ outcome: "timedOut" });
       connection.close("client");
     });
-    const answer = (reply: T): void => {
+    const respond = (reply: T): void => {
       connection.deliver("client", () => {
         timer.cancel();
         resolve({ outcome: "answered", reply });
@@ -56,9 +56,9 @@ export function call<S, T>(options: Call<S, T>): Promise<CallResult<T>> {
       });
     };
     connection.deliver("server", () => {
-      const asked = server();
-      if (asked === undefined) connection.break("nobody there");
-      else void ask(asked).then(answer);
+      const target = server();
+      if (target === undefined) connection.break("no server is listening");
+      else void ask(target).then(respond);
     });
   });
 }

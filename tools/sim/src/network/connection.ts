@@ -10,39 +10,39 @@ export interface ConnectOptions {
   readonly to: NodeId;
   /** The host name that was dialed, if it matters: a controller may have moved to another. */
   readonly host?: string | undefined;
-  /** Which of that node's listeners. */
+  /** The listener of that node to connect to. */
   readonly door: Door;
-  /** A few words for the timeline. */
+  /** A short description for the timeline. */
   readonly what: string;
   /**
-   * The connection is gone, seen from that side; once a side. `wasOpen` false: it never came about,
-   * so nothing of it was received.
+   * Called once per side when the connection is lost. If `wasOpen` is false, it was never
+   * established and the server received nothing.
    */
   readonly onBroken: (side: Side, reason: string, wasOpen: boolean) => void;
 }
 
-interface Waiting {
-  /** Not before then. */
+interface QueuedMessage {
+  /** The earliest time of arrival. */
   readonly atMs: Millis;
   readonly callback: () => void;
 }
 
-/** One way of a connection. */
+/** The messages in flight in one direction of a connection. */
 class Direction {
-  readonly queue: Waiting[] = [];
+  readonly queue: QueuedMessage[] = [];
   drained: { readonly below: number; readonly callback: () => void } | null = null;
   lastAtMs: Millis = 0;
   stalledAtMs: Millis | null = null;
 }
 
-/** One connection: two ordered ways, which break together. */
+/** A simulated TCP connection. Each direction is ordered, and both break together. */
 export class Connection {
   readonly #network: Network;
   readonly #options: ConnectOptions;
-  readonly #ways = { client: new Direction(), server: new Direction() };
+  readonly #directions = { client: new Direction(), server: new Direction() };
   #server: SimProcess | null = null;
   #state: "opening" | "open" | "gone" = "opening";
-  readonly #told = new Set<Side>();
+  readonly #notified = new Set<Side>();
 
   constructor(network: Network, options: ConnectOptions) {
     this.#network = network;
@@ -53,7 +53,7 @@ export class Connection {
     return this.#state === "gone";
   }
 
-  /** Sends the first packet: somebody listens there, or the connection is refused. */
+  /** Sends the first packet. The connection is refused if no process is listening. */
   open(): void {
     const { to, door, host } = this.#options;
     this.#send("server", () => {
@@ -67,59 +67,59 @@ export class Connection {
     });
   }
 
-  /** Lets `callback` happen at that side, after everything that was sent there before. */
+  /** Runs `callback` on the given side, after everything that was sent there before. */
   deliver(to: Side, callback: () => void): void {
     this.#send(to, () => this.#process(to)?.run(callback));
   }
 
-  /** Messages on their way to that side. */
+  /** Returns the number of messages in flight to the given side. */
   inFlight(to: Side): number {
-    return this.#ways[to].queue.length;
+    return this.#directions[to].queue.length;
   }
 
-  /** Calls back the other side, once, when at most `below` messages are on their way to `to`. */
+  /** Runs `callback` once on the sending side when at most `below` messages are in flight. */
   onceDrained(to: Side, below: number, callback: () => void): void {
-    this.#ways[to].drained = { below, callback };
+    this.#directions[to].drained = { below, callback };
   }
 
-  /** That side closes: the other one hears of it behind all that was sent. */
+  /** Closes one side. The other side notices after it has received everything that was sent. */
   close(by: Side): void {
-    this.#told.add(by);
+    this.#notified.add(by);
     const other = by === "client" ? "server" : "client";
     this.#send(other, () => this.break("closed by the other side"));
   }
 
-  /** Ends a connection of one request that was answered: nobody needs to hear of it. */
+  /** Ends a connection whose only request is complete, without notifying either side. */
   done(): void {
     this.#state = "gone";
     this.#network.forget(this);
-    this.#ways.client.queue.length = 0;
-    this.#ways.server.queue.length = 0;
+    this.#directions.client.queue.length = 0;
+    this.#directions.server.queue.length = 0;
   }
 
-  /** Breaks it; what is under way is lost. Both sides hear of it. */
+  /** Breaks the connection, drops the messages in flight, and notifies both sides. */
   break(reason: string): void {
     if (this.#state === "gone") return;
     const wasOpen = this.#state === "open";
     this.#state = "gone";
     this.#network.forget(this);
     for (const side of ["client", "server"] as const) {
-      this.#ways[side].queue.length = 0;
-      this.#tell(side, reason, wasOpen);
+      this.#directions[side].queue.length = 0;
+      this.#notify(side, reason, wasOpen);
     }
   }
 
-  /** One of the two processes has ended. */
+  /** Handles the end of one of the two processes. */
   endedBy(process: SimProcess, farewell: Farewell): void {
     const side: Side = process === this.#options.from ? "client" : "server";
     const other: Side = side === "client" ? "server" : "client";
-    this.#told.add(side);
+    this.#notified.add(side);
     const [from, to] = this.#ends(other);
     const chance = this.#network.chance(from, to);
-    // A process that ends may have handed its last words to the system, or not.
-    if (chance.isHit(0.5)) this.#ways[other].queue.length = 0;
+    // The process may or may not have passed its last messages to the kernel.
+    if (chance.isHit(0.5)) this.#directions[other].queue.length = 0;
     const delay = farewell === "silent" ? this.#network.abortMs(from, to) : 0;
-    this.#network.world.after(delay, `${this.#options.what} farewell`, () => {
+    this.#network.world.after(delay, `${this.#options.what} closes`, () => {
       this.#send(other, () => this.break("reset by peer"));
     });
   }
@@ -133,25 +133,25 @@ export class Connection {
     return (from.nodeId === a && to === b) || (from.nodeId === b && to === a);
   }
 
-  /** A block was lifted: what was held goes on. */
-  flow(): void {
+  /** Resumes the delivery of held messages after a link was unblocked. */
+  resume(): void {
     for (const side of ["client", "server"] as const) {
-      const way = this.#ways[side];
-      if (way.stalledAtMs === null || this.#network.isBlocked(...this.#ends(side))) continue;
-      way.stalledAtMs = null;
-      for (const { atMs } of way.queue) this.#schedule(side, atMs);
+      const direction = this.#directions[side];
+      if (direction.stalledAtMs === null || this.#network.isBlocked(...this.#ends(side))) continue;
+      direction.stalledAtMs = null;
+      for (const { atMs } of direction.queue) this.#schedule(side, atMs);
     }
   }
 
   #send(to: Side, callback: () => void): void {
     if (this.#state === "gone") return;
-    const way = this.#ways[to];
+    const direction = this.#directions[to];
     const { world } = this.#network;
     const arrival = world.nowMs + this.#network.latencyMs(...this.#ends(to), to);
-    const atMs = Math.max(way.lastAtMs, arrival);
-    way.lastAtMs = atMs;
-    way.queue.push({ atMs, callback });
-    if (way.stalledAtMs === null) this.#schedule(to, atMs);
+    const atMs = Math.max(direction.lastAtMs, arrival);
+    direction.lastAtMs = atMs;
+    direction.queue.push({ atMs, callback });
+    if (direction.stalledAtMs === null) this.#schedule(to, atMs);
   }
 
   #schedule(to: Side, atMs: Millis): void {
@@ -162,44 +162,44 @@ export class Connection {
   }
 
   /**
-   * The oldest message of that way arrives, unless the way is blocked. None may be due: a message
-   * that was held, or dropped, leaves an arrival behind.
+   * Delivers the oldest message unless the link is blocked. There may be no message due, because
+   * arrival events are not cancelled when a message is held or dropped.
    */
   #arrive(to: Side): void {
-    const way = this.#ways[to];
-    const [oldest] = way.queue;
-    if (this.#state === "gone" || way.stalledAtMs !== null) return;
+    const direction = this.#directions[to];
+    const [oldest] = direction.queue;
+    if (this.#state === "gone" || direction.stalledAtMs !== null) return;
     if (oldest === undefined || oldest.atMs > this.#network.world.nowMs) return;
     if (this.#network.isBlocked(...this.#ends(to))) this.#stall(to);
     else {
-      way.queue.shift();
+      direction.queue.shift();
       oldest.callback();
       this.#checkDrained(to);
     }
   }
 
   #checkDrained(to: Side): void {
-    const way = this.#ways[to];
-    if (way.drained === null || way.queue.length > way.drained.below) return;
-    const { callback } = way.drained;
-    way.drained = null;
+    const direction = this.#directions[to];
+    if (direction.drained === null || direction.queue.length > direction.drained.below) return;
+    const { callback } = direction.drained;
+    direction.drained = null;
     this.#process(to === "client" ? "server" : "client")?.run(callback);
   }
 
   #stall(to: Side): void {
-    const way = this.#ways[to];
+    const direction = this.#directions[to];
     const { world } = this.#network;
     const stalledAtMs = world.nowMs;
-    way.stalledAtMs = stalledAtMs;
+    direction.stalledAtMs = stalledAtMs;
     world.after(this.#network.abortMs(...this.#ends(to)), `${this.#options.what} aborts`, () => {
-      if (way.stalledAtMs === stalledAtMs) this.break("timed out");
+      if (direction.stalledAtMs === stalledAtMs) this.break("timed out");
     });
   }
 
-  /** The news of the end needs no network where both ways are dead: each side finds out alone. */
-  #tell(side: Side, reason: string, wasOpen: boolean): void {
-    if (this.#told.has(side)) return;
-    this.#told.add(side);
+  /** Notifies one side even if the link is blocked, because each side detects the loss itself. */
+  #notify(side: Side, reason: string, wasOpen: boolean): void {
+    if (this.#notified.has(side)) return;
+    this.#notified.add(side);
     const process = this.#process(side);
     if (process === null) return;
     const [from, to] = this.#ends(side);

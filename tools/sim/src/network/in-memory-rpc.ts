@@ -15,43 +15,42 @@ import {
 } from "@sordini/rpc";
 import type { InMemoryServer, ServerEnd } from "./in-memory-server.ts";
 
-// The client's transport over a simulated network. Messages cross it as the bytes of their codecs,
-// so that neither side ever holds the other's memory; when each arrives, and whether it does, is
-// the link's decision alone.
+// The SDK's transport detach a simulated network. Messages are serialized, so that the two sides
+// never share memory. The link alone decides whether and when each message arrives.
 
 export type Side = "client" | "server";
 
-/** A process's way to others; connections are ordered both ways and break as a whole, as TCP's. */
+/** Opens connections that behave like TCP: each direction is ordered, and both break together. */
 export interface Link {
-  /** Nothing is called back before this has returned. */
+  /** Never invokes a callback before it has returned. */
   connect(options: {
     readonly to: Address;
     /**
-     * The connection is gone, seen from that side; once a side, and nothing is delivered there any
-     * more. `wasOpen` false: it never came about, so nothing of it was received.
+     * Called once per side when the connection is lost. Nothing is delivered to that side
+     * afterwards. If `wasOpen` is false, it was never established and the server received nothing.
      */
     readonly onBroken: (side: Side, reason: string, wasOpen: boolean) => void;
   }): LinkConnection;
 }
 
 export interface LinkConnection {
-  /** Lets `callback` happen at that side, after everything that was sent there before. */
+  /** Runs `callback` on the given side, after everything that was sent there before. */
   deliver(to: Side, callback: () => void): void;
-  /** How much is on its way to that side. */
+  /** Returns the number of messages in flight to the given side. */
   inFlight(to: Side): number;
-  /** Calls the other side back, once, when at most `below` are on their way to `to`. */
+  /** Runs `callback` once on the sending side when at most `below` messages are in flight. */
   onceDrained(to: Side, below: number, callback: () => void): void;
-  /** That side ends the connection: the other one hears of it behind all that was sent. */
+  /** Closes one side. The other side notices after it has received everything that was sent. */
   close(by: Side): void;
 }
 
 export interface InMemoryTransportOptions {
   readonly link: Link;
-  /** Of the client's process. */
+  /** The timers of the client's process. */
   readonly timers: Timers;
-  /** What listens there; asked at the server's side when a call begins. */
+  /** Looks up the server at an address. It runs on the server's side when a call begins. */
   readonly serverAt: (address: Address) => InMemoryServer | undefined;
-  /** Messages on their way beyond which `write` says so; grpc-js's streams take 16. */
+  /** The number of messages in flight at which `write` returns false. grpc-js uses 16. */
   readonly inFlightMax?: number;
 }
 
@@ -61,7 +60,7 @@ export function inMemoryTransport(options: InMemoryTransportOptions): Transport 
   return { connect: (address) => new InMemoryConnection(address, options) };
 }
 
-/** A channel: connects when it is needed, and anew after a loss. */
+/** A channel that connects on demand, and reconnects after a connection is lost. */
 class InMemoryConnection implements Connection {
   readonly #address: Address;
   readonly #options: InMemoryTransportOptions;
@@ -92,7 +91,7 @@ class InMemoryConnection implements Connection {
       });
       const timer = this.#options.timers.after(timeoutMs, () => {
         call.cancel();
-        reject(new CallError("timedOut", `no answer within ${timeoutMs} ms`));
+        reject(new CallError("timedOut", `no response within ${timeoutMs} ms`));
       });
       call.write(request);
     });
@@ -117,28 +116,28 @@ class InMemoryConnection implements Connection {
   }
 }
 
-/** What a connection must tell of a call when it goes away. */
+/** The part of a call that is notified when its connection is lost. */
 interface ClientEnd {
   fail(error: CallError): void;
 }
 
 /**
- * Tells connections apart. It goes on from run to run, and groups write their members' addresses to
- * a log: so all have one length, or what ran before would decide when a checkpoint is due.
+ * Numbers the connections across all runs. Groups write their members' addresses to a log, so
+ * addresses have a fixed length. Otherwise earlier runs would affect when a checkpoint is due.
  */
 let wireCount = 0;
 
-/** One connection of the link, with the calls on it. */
+/** One connection of the link, with its calls. */
 class Wire {
   readonly #options: InMemoryTransportOptions;
   readonly #address: Address;
   readonly #connection: LinkConnection;
   readonly #onGone: () => void;
-  /** As the server knows it. */
+  /** The client's address as the server sees it. */
   readonly peer: string;
   readonly clientEnds = new Set<ClientEnd>();
   readonly serverEnds = new Set<ServerEnd>();
-  readonly #waitingForRoom: Record<Side, (() => void)[]> = { client: [], server: [] };
+  readonly #drainListeners: Record<Side, (() => void)[]> = { client: [], server: [] };
 
   constructor(address: Address, options: InMemoryTransportOptions, onGone: () => void) {
     this.#address = address;
@@ -154,7 +153,7 @@ class Wire {
     });
   }
 
-  /** Asked at the server's side. */
+  /** The server. Only use it on the server's side. */
   get server(): InMemoryServer | undefined {
     return this.#options.serverAt(this.#address);
   }
@@ -163,12 +162,12 @@ class Wire {
     this.#connection.deliver(to, callback);
   }
 
-  /** False: the way there is full, and `onRoom` is called when it is not any more. */
-  hasRoom(to: Side, onRoom: () => void): boolean {
+  /** Returns false if the direction is full, and then calls `onDrain` once it has drained. */
+  hasRoom(to: Side, onDrain: () => void): boolean {
     const { inFlightMax = inFlightMaxDefault } = this.#options;
     if (this.#connection.inFlight(to) < inFlightMax) return true;
-    const waiting = this.#waitingForRoom[to];
-    waiting.push(onRoom);
+    const waiting = this.#drainListeners[to];
+    waiting.push(onDrain);
     if (waiting.length === 1) {
       this.#connection.onceDrained(to, inFlightMax >> 1, () => {
         for (const call of waiting.splice(0)) call();
@@ -182,7 +181,7 @@ class Wire {
     this.#failAll(new CallError("cancelled", "the connection was closed"));
   }
 
-  /** The server's side ends the connection: nothing serves there. */
+  /** Closes the connection from the server's side, because no server is running there. */
   refuse(): void {
     this.#connection.close("server");
   }
@@ -198,15 +197,15 @@ class Wire {
   }
 }
 
-/** The client's end of one call, a stream or a question with its one answer. */
+/** The client's end of one unary or streaming call. */
 class ClientCall<M extends Method> implements OpenStream<M>, ClientEnd {
   readonly #wire: Wire;
   readonly #method: M;
   readonly #handlers: StreamHandlers<M>;
-  readonly #onRoom = (): void => {
+  readonly #onDrain = (): void => {
     if (this.#isOpen) this.#handlers.onDrain();
   };
-  /** Touched at the server's side only. */
+  /** Only used on the server's side. */
   #serverEnd: ServerEnd | null = null;
   #isOpen = true;
 
@@ -222,10 +221,10 @@ class ClientCall<M extends Method> implements OpenStream<M>, ClientEnd {
     if (!this.#isOpen) return true;
     const bytes = bytesOf(this.#method.requestSerialize(message as never));
     this.#wire.deliver("server", () => this.#serverEnd?.receive(bytes));
-    return this.#wire.hasRoom("server", this.#onRoom);
+    return this.#wire.hasRoom("server", this.#onDrain);
   }
 
-  /** All has come that was asked for. */
+  /** Marks the call as complete. */
   finish(): void {
     this.#isOpen = false;
     this.#wire.clientEnds.delete(this);
@@ -234,7 +233,7 @@ class ClientCall<M extends Method> implements OpenStream<M>, ClientEnd {
   cancel(): void {
     if (!this.#isOpen) return;
     this.finish();
-    this.#wire.deliver("server", () => this.#over()?.cancel());
+    this.#wire.deliver("server", () => this.#detach()?.cancel());
   }
 
   fail(error: CallError): void {
@@ -253,12 +252,12 @@ class ClientCall<M extends Method> implements OpenStream<M>, ClientEnd {
       peer: wire.peer,
       message: (bytes) => wire.deliver("client", () => this.#receive(bytes)),
       answer: (bytes) => {
-        this.#over();
+        this.#detach();
         wire.deliver("client", () => this.#receive(bytes));
       },
       hasRoom: (onDrain) => wire.hasRoom("client", onDrain),
       end: (error) => {
-        this.#over();
+        this.#detach();
         const ended = error ?? new CallError("broken", "the broker ended the stream");
         wire.deliver("client", () => this.fail(ended));
       },
@@ -272,8 +271,8 @@ class ClientCall<M extends Method> implements OpenStream<M>, ClientEnd {
     this.#handlers.onMessage(message as ReceivedResponseOf<M>);
   }
 
-  /** At the server's side: nothing of this call is served any more. */
-  #over(): ServerEnd | null {
+  /** Detaches the server's end of the call and returns it. It runs on the server's side. */
+  #detach(): ServerEnd | null {
     const end = this.#serverEnd;
     this.#serverEnd = null;
     if (end !== null) this.#wire.serverEnds.delete(end);

@@ -11,23 +11,23 @@ import {
   type UnaryHandler,
 } from "@sordini/rpc";
 
-/** Where a call's answers go: back over the connection on which it came. */
-export interface Answers {
-  /** Names the connection. */
+/** Sends the responses of a call back over its connection. */
+export interface Responder {
+  /** The client's address. */
   readonly peer: string;
   message(bytes: Buffer): void;
-  /** The one answer to a question: with it the call is over. */
+  /** Sends the response to a unary call, which ends the call. */
   answer(bytes: Buffer): void;
-  /** False: the connection is full, and `onDrain` is called back when it is not. */
+  /** Returns false if the connection is full, and then calls `onDrain` once it has drained. */
   hasRoom(onDrain: () => void): boolean;
-  /** The call is over without another message, well (null) or not. */
+  /** Ends the call without another message. A null error means success. */
   end(error: CallError | null): void;
 }
 
 /** The server's end of one call. */
 export interface ServerEnd {
   receive(bytes: Buffer): void;
-  /** The client gave the call up, or the connection is gone. */
+  /** Called when the client cancels the call or the connection is lost. */
   cancel(): void;
 }
 
@@ -36,7 +36,7 @@ interface Served {
   readonly handler: unknown;
 }
 
-/** A listening port of a simulated process: the counterpart of GrpcServer. */
+/** The simulated counterpart of GrpcServer. */
 export class InMemoryServer {
   readonly #served = new Map<string, Served>();
 
@@ -47,18 +47,18 @@ export class InMemoryServer {
     }
   }
 
-  /** Begins a call; one of an unknown method is over at once. */
-  accept(path: string, answers: Answers): ServerEnd | null {
+  /** Starts a call. For an unknown method, it ends the call and returns null. */
+  accept(path: string, responder: Responder): ServerEnd | null {
     const served = this.#served.get(path);
     if (served === undefined) {
-      answers.end(new CallError("unknownMethod", `nothing serves ${path}`));
+      responder.end(new CallError("unknownMethod", `nothing serves ${path}`));
       return null;
     }
     const { method, handler } = served;
     if (!method.requestStream) {
-      return unaryEnd({ method, answers, handler: handler as UnaryHandler<Method> });
+      return unaryEnd({ method, responder, handler: handler as UnaryHandler<Method> });
     }
-    const stream = new InMemoryServerStream(method, answers);
+    const stream = new InMemoryServerStream(method, responder);
     (handler as (stream: ServerStream<Method>) => void)(stream);
     return stream;
   }
@@ -66,47 +66,47 @@ export class InMemoryServer {
 
 function unaryEnd({
   method,
-  answers,
+  responder,
   handler,
 }: {
   readonly method: Method;
-  readonly answers: Answers;
+  readonly responder: Responder;
   readonly handler: UnaryHandler<Method>;
 }): ServerEnd {
   return {
     receive: (bytes) => {
       const request = method.requestDeserialize(bytes);
       Promise.resolve()
-        .then(() => handler(request, originOf(answers)))
+        .then(() => handler(request, originOf(responder)))
         .then(
-          (response) => answers.answer(bytesOf(method.responseSerialize(response))),
-          (error: unknown) => answers.end(toCallError(sendable(error))),
+          (response) => responder.answer(bytesOf(method.responseSerialize(response))),
+          (error: unknown) => responder.end(toCallError(sendable(error))),
         );
     },
-    // As with grpc-js, a unary handler is not told: what it has begun takes effect.
+    // As in grpc-js, a unary handler is not notified and runs to completion.
     cancel: () => {},
   };
 }
 
-/** Nothing comes with a call but its messages. */
+/** Simulated calls carry no gRPC metadata. */
 const metadata: Origin["metadata"] = { get: () => [] };
 
-function originOf({ peer }: Answers): Origin {
+function originOf({ peer }: Responder): Origin {
   return { getPeer: () => peer, metadata };
 }
 
 type Listener = (argument: never) => void;
 
-/** What grpc-js's ServerDuplexStream is to a handler. */
+/** The simulated counterpart of grpc-js's ServerDuplexStream. */
 class InMemoryServerStream implements ServerStream<Method>, ServerEnd {
   readonly #method: Method;
-  readonly #answers: Answers;
+  readonly #responder: Responder;
   readonly #listeners = new Map<string, Listener[]>();
   #isOpen = true;
 
-  constructor(method: Method, answers: Answers) {
+  constructor(method: Method, responder: Responder) {
     this.#method = method;
-    this.#answers = answers;
+    this.#responder = responder;
   }
 
   on(event: string, listener: Listener): this {
@@ -117,7 +117,7 @@ class InMemoryServerStream implements ServerStream<Method>, ServerEnd {
   }
 
   getPeer(): string {
-    return this.#answers.peer;
+    return this.#responder.peer;
   }
 
   get metadata(): Origin["metadata"] {
@@ -126,8 +126,8 @@ class InMemoryServerStream implements ServerStream<Method>, ServerEnd {
 
   write(message: never, sent: () => void = () => {}): boolean {
     if (!this.#isOpen) return true;
-    this.#answers.message(bytesOf(this.#method.responseSerialize(message)));
-    const hasRoom = this.#answers.hasRoom(() => {
+    this.#responder.message(bytesOf(this.#method.responseSerialize(message)));
+    const hasRoom = this.#responder.hasRoom(() => {
       if (!this.#isOpen) return;
       sent();
       this.#fire("drain");
@@ -139,14 +139,14 @@ class InMemoryServerStream implements ServerStream<Method>, ServerEnd {
   end(): void {
     if (!this.#isOpen) return;
     this.#isOpen = false;
-    this.#answers.end(null);
+    this.#responder.end(null);
   }
 
   emit(event: "error", error: Error): boolean {
     if (!this.#isOpen) return false;
     this.#isOpen = false;
     this.#fire(event, error);
-    this.#answers.end(toCallError(error));
+    this.#responder.end(toCallError(error));
     return true;
   }
 

@@ -30,7 +30,7 @@ export interface KafkaSocketOptions {
   readonly brokerId: NodeId;
   /** The `host:port` by which the broker knows this connection; unique in a run. */
   readonly address: string;
-  /** Looks the listener up at the moment when the connection arrives. */
+  /** Looks up the listener at the moment when the connection arrives. */
   readonly endpoint: () => KafkaEndpoint | undefined;
   /** The client closes the connection after this long. */
   readonly timeoutMs: Millis;

@@ -2,10 +2,10 @@ import type { NodeId } from "@sordini/base";
 import type { Broker } from "@sordini/broker";
 import type { Controller } from "@sordini/controller";
 
-/** A node's listeners, by the role that they lead to. */
+/** Identifies one of a node's listeners by the role that it serves. */
 export type Door = "controller" | "broker";
 
-/** What stands behind the doors now; undefined where nothing listens. */
+/** Looks up the component behind a listener. The result is undefined if it is not running. */
 export interface Doors {
   controllerAt(node: NodeId): Controller | undefined;
   brokerAt(node: NodeId): Broker | undefined;

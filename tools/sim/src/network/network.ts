@@ -5,32 +5,32 @@ import type { World } from "../world/world.ts";
 import type { Door } from "./listeners.ts";
 import { Connection, type ConnectOptions, type Side } from "./connection.ts";
 
-/** How links behave in one world, drawn by seed. */
+/** The behavior of all links in a run. */
 export interface NetworkConfig {
-  /** One way, between two nodes, when nothing is wrong. */
+  /** The normal one-key latency between two nodes. */
   readonly latencyMs: { readonly min: Millis; readonly max: Millis };
-  /** Now and then a message takes up to so long. */
+  /** The maximum latency of an occasional slow message. */
   readonly spikeMs: Millis;
   readonly spikeProbability: number;
-  /** A blocked connection breaks after so long, drawn for each. */
+  /** The range of times after which a blocked connection breaks. */
   readonly abortMs: { readonly min: Millis; readonly max: Millis };
 }
 
-/** By how much messages of one node to another are late. */
+/** An extra delay for the messages from one node to another. */
 export interface Late {
   readonly maxMs: Millis;
   /**
-   * Only on connections that the receiver has opened: what a leader pushes to its follower is late,
-   * and what it sends as the follower of another is not.
+   * Restricts the delay to connections that the receiver opened. A leader's pushes are then
+   * delayed, but not what the same broker sends as a follower.
    */
   readonly isAnswersOnly: boolean;
 }
 
-/** What may happen to a connection of a process that ends. */
+/** What happens to the connections of a process that ends. */
 export type Farewell =
-  /** The system closes its connections: the others hear of it. */
+  /** The kernel resets the connections, so the peers notice immediately. */
   | "reset"
-  /** The machine is gone: nobody hears anything. */
+  /** The machine is gone, so the peers only notice after a timeout. */
   | "silent";
 
 export const defaultNetwork: NetworkConfig = {
@@ -41,22 +41,22 @@ export const defaultNetwork: NetworkConfig = {
 };
 
 /**
- * Links between processes as TCP is: ordered within a connection, and a connection that breaks
- * loses what was under way. A blocked direction holds what is sent until it is free again or the
- * connection is given up.
+ * Simulates TCP between processes. Messages are ordered within a connection, and a broken
+ * connection loses those in flight. A blocked link holds messages until it is unblocked or the
+ * connection times out.
  */
 export class Network {
   config: NetworkConfig = defaultNetwork;
   readonly world: World;
   readonly #isListening: Network["listener"];
   readonly #connections = new Set<Connection>();
-  readonly #blocked = new Set<Way>();
-  readonly #late = new Map<Way, Late>();
-  readonly #chances = new Map<Way, Chance>();
+  readonly #blocked = new Set<LinkKey>();
+  readonly #late = new Map<LinkKey, Late>();
+  readonly #chances = new Map<LinkKey, Chance>();
 
   constructor(
     world: World,
-    /** The process behind a door, when there is one. */
+    /** Returns the process behind a listener, if it is running. */
     isListening: Network["listener"],
   ) {
     this.world = world;
@@ -74,13 +74,13 @@ export class Network {
     return this.#isListening(node, door, host);
   }
 
-  /** Nothing gets from one node to the other until `unblock`. */
+  /** Blocks all messages from one node to the other until `unblock` is called. */
   block(from: NodeId, to: NodeId): void {
-    this.#blocked.add(wayOf(from, to));
+    this.#blocked.add(linkKeyOf(from, to));
   }
 
   unblock(from: NodeId, to: NodeId): void {
-    if (!this.#blocked.delete(wayOf(from, to))) return;
+    if (!this.#blocked.delete(linkKeyOf(from, to))) return;
     for (const connection of this.#connections) connection.flow();
   }
 
@@ -90,26 +90,26 @@ export class Network {
   }
 
   isBlocked(from: NodeId, to: NodeId): boolean {
-    return this.#blocked.has(wayOf(from, to));
+    return this.#blocked.has(linkKeyOf(from, to));
   }
 
   /**
-   * Each message from one node to the other takes longer, until `hasten`: in order within a
-   * connection, but another one may overtake it.
+   * Delays all messages from one node to the other until `clearDelay` is called. They stay ordered
+   * within a connection, but other connections may overtake them.
    */
   delay(from: NodeId, to: NodeId, late: Late): void {
-    this.#late.set(wayOf(from, to), late);
+    this.#late.set(linkKeyOf(from, to), late);
   }
 
   hasten(from: NodeId, to: NodeId): void {
-    this.#late.delete(wayOf(from, to));
+    this.#late.delete(linkKeyOf(from, to));
   }
 
   hastenAll(): void {
     this.#late.clear();
   }
 
-  /** Breaks every connection between the two nodes; what is under way is lost. */
+  /** Breaks every connection between two nodes, and returns how many there were. */
   reset(a: NodeId, b: NodeId): number {
     let count = 0;
     for (const connection of [...this.#connections]) {
@@ -120,7 +120,7 @@ export class Network {
     return count;
   }
 
-  /** A process has ended. */
+  /** Closes the connections of a process that has ended. */
   ended(process: SimProcess, farewell: Farewell): void {
     for (const connection of [...this.#connections]) {
       if (connection.belongsTo(process)) connection.endedBy(process, farewell);
@@ -131,11 +131,11 @@ export class Network {
     this.#connections.delete(connection);
   }
 
-  /** Of one message; `side` is the end of its connection that it goes to. */
+  /** Draws the latency of one message. `side` is the end of the connection that receives it. */
   latencyMs(from: NodeId, to: NodeId, side: Side): Millis {
     const { latencyMs, spikeMs, spikeProbability } = this.config;
     const chance = this.chance(from, to);
-    const late = this.#late.get(wayOf(from, to));
+    const late = this.#late.get(linkKeyOf(from, to));
     if (late !== undefined && (side === "client" || !late.isAnswersOnly)) {
       return chance.within(latencyMs.min, latencyMs.max + late.maxMs);
     }
@@ -148,21 +148,21 @@ export class Network {
     return this.chance(from, to).within(abortMs.min, abortMs.max);
   }
 
-  /** The dice of one direction. */
+  /** Returns the random stream of one direction between two nodes. */
   chance(from: NodeId, to: NodeId): Chance {
-    const way = wayOf(from, to);
-    let chance = this.#chances.get(way);
+    const key = linkKeyOf(from, to);
+    let chance = this.#chances.get(key);
     if (chance === undefined) {
       chance = new Chance(this.world.stream(`net ${from}>${to}`));
-      this.#chances.set(way, chance);
+      this.#chances.set(key, chance);
     }
     return chance;
   }
 }
 
-/** One direction between two nodes: a number, since a text would be made for each message. */
-type Way = number;
+/** One direction between two nodes. It is a number to avoid building a string per message. */
+type LinkKey = number;
 
-function wayOf(from: NodeId, to: NodeId): Way {
+function linkKeyOf(from: NodeId, to: NodeId): LinkKey {
   return from * 0x1_0000 + to;
 }

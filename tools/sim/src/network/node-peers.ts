@@ -38,15 +38,15 @@ export interface NodePeersOptions {
   readonly process: SimProcess;
   readonly network: Network;
   readonly doors: Doors;
-  /** Entries of the metadata log arrive from a controller. */
+  /** Called when entries of the metadata log arrive from a controller. */
   readonly onMetadata: (entries: readonly CommittedEntry[]) => void;
-  /** A controller has accepted the broker's session, or the broker has closed it. */
+  /** Called when a controller accepts the broker's session, or the broker closes it. */
   readonly onSession?: (isOpen: boolean) => void;
-  /** Pushes on their way on one stream beyond which it says that it is full. */
+  /** The number of pushes in flight above which a stream reports that it is full. */
   readonly pushesInFlightMax: number;
 }
 
-/** A broker's way to other nodes over the simulated network; the port of each is its node id. */
+/** Connects a broker to other nodes over the simulated network. A node's port is its id. */
 export class NodePeers implements Peers {
   readonly #options: NodePeersOptions;
 
@@ -77,7 +77,7 @@ export class NodePeers implements Peers {
     };
     connection.deliver("server", () => {
       const accepted = this.#options.doors.brokerAt(leader)?.acceptReplication(hello, stream);
-      if (accepted === undefined) connection.break("nobody there");
+      if (accepted === undefined) connection.break("no server is listening");
       else if (isFailure<SenderEvents>(accepted)) connection.break(accepted.message);
       else sender = accepted;
     });
@@ -102,24 +102,24 @@ export class NodePeers implements Peers {
         else handle?.onClosed();
       },
     });
-    const down = (callback: () => void): boolean => {
+    const sendToBroker = (callback: () => void): boolean => {
       connection.deliver("client", callback);
       return this.#hasRoom(connection, () => handle?.onDrain());
     };
     const sink: SessionSink = {
       rejected: (redirect) => {
-        down(() => events.onRejected(redirect));
+        sendToBroker(() => events.onRejected(redirect));
         connection.close("server");
       },
       accepted: (accepted) =>
-        void down(() => {
+        void sendToBroker(() => {
           if (!isClosed) this.#options.onSession?.(true);
           events.onAccepted(accepted);
         }),
-      heartbeatReply: (reply) => void down(() => events.onHeartbeatReply(reply)),
-      snapshot: (part) => down(() => events.onSnapshot(part)),
+      heartbeatReply: (reply) => void sendToBroker(() => events.onHeartbeatReply(reply)),
+      snapshot: (part) => sendToBroker(() => events.onSnapshot(part)),
       entries: (entries, highWatermark) =>
-        down(() => {
+        sendToBroker(() => {
           this.#options.onMetadata(entries);
           events.onEntries(entries, highWatermark);
         }),
@@ -142,7 +142,7 @@ export class NodePeers implements Peers {
     command: Parameters<Controller["submit"]>[0],
     timeoutMs: number,
   ): Promise<CommandReply | Redirect> {
-    const ask = (asked: Controller) => asked.submit(command);
+    const ask = (target: Controller) => target.submit(command);
     return this.#call(controller, { what: command.kind, timeoutMs, ask });
   }
 
@@ -150,7 +150,7 @@ export class NodePeers implements Peers {
     controller: ControllerAddress,
     timeoutMs: Millis,
   ): Promise<QuorumDescription | Redirect> {
-    const ask = (asked: Controller) => asked.describeQuorum();
+    const ask = (target: Controller) => target.describeQuorum();
     const call = { what: "describeQuorum", timeoutMs, ask };
     return this.#call(controller, call);
   }
@@ -160,7 +160,7 @@ export class NodePeers implements Peers {
     change: QuorumChange,
     timeoutMs: number,
   ): Promise<QuorumVoters | Redirect> {
-    const ask = (asked: Controller) => asked.changeVoters(change, timeoutMs);
+    const ask = (target: Controller) => target.changeVoters(change, timeoutMs);
     return this.#call(controller, { what: change.kind, timeoutMs, ask });
   }
 
@@ -202,7 +202,7 @@ export class NodePeers implements Peers {
     return network.connect({ from: process, to, door, ...rest });
   }
 
-  /** False when the stream is full: then `onDrain` follows once it has room again. */
+  /** Returns false if the stream is full, and then calls `onDrain` once it has drained. */
   #hasRoom(connection: Connection, onDrain: () => void): boolean {
     const { pushesInFlightMax } = this.#options;
     if (connection.inFlight("client") <= pushesInFlightMax) return true;
@@ -212,20 +212,20 @@ export class NodePeers implements Peers {
 }
 
 function failureOf(result: Exclude<CallResult<unknown>, { outcome: "answered" }>): Failure {
-  if (result.outcome === "timedOut") return failure("REQUEST_TIMED_OUT", "no answer in time");
+  if (result.outcome === "timedOut") return failure("REQUEST_TIMED_OUT", "the request timed out");
   const error = result.outcome === "unknown" ? "NETWORK_EXCEPTION" : "BROKER_NOT_AVAILABLE";
   return failure(error, result.why);
 }
 
-/** What crosses a network is a copy, and one block. */
+/** Copies the records into one buffer, as sending them over a real network would. */
 function copyOf(push: ReplicaPush): ReplicaPush {
-  const size = push.runs.reduce((sum, run) => sum + run.length, 0);
+  const size = push.runs.reduce((sum, recordSet) => sum + recordSet.length, 0);
   if (size === 0) return push;
   const whole = new Uint8Array(size);
   let position = 0;
-  for (const run of push.runs) {
-    whole.set(run, position);
-    position += run.length;
+  for (const recordSet of push.runs) {
+    whole.set(recordSet, position);
+    position += recordSet.length;
   }
   return { ...push, runs: [whole] };
 }

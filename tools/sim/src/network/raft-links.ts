@@ -10,19 +10,19 @@ export interface RaftLinksOptions {
   readonly process: SimProcess;
   readonly network: Network;
   readonly doors: Doors;
-  /** Known once the store is open. */
+  /** Returns this controller's identity, which is known once its store is open. */
   readonly self: () => Peer;
   readonly onSend: (message: Uint8Array) => void;
   /** Where this controller listens. */
   readonly endpoint: Endpoint;
   readonly onConnectionFailed: (address: ControllerAddress) => void;
-  /** Messages to one peer on their way, beyond which more are dropped. */
+  /** The number of messages in flight to one peer above which further ones are dropped. */
   readonly queuedMessagesMax: number;
-  /** Of messages that are dropped for no reason at all: the port may lose them. */
+  /** The probability of dropping a message at random, which the transport contract allows. */
   readonly lossProbability: number;
 }
 
-/** One stream to each address, opened by the first message and again after it broke. */
+/** Keeps one stream per address, which is opened on demand and reopened after it breaks. */
 export class RaftLinks implements RaftTransport {
   readonly #options: RaftLinksOptions;
   readonly #streams = new Map<string, Connection>();

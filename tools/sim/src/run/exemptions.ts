@@ -5,8 +5,8 @@ import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { Nemesis } from "../faults/nemesis.ts";
 
 /**
- * What may rightly stay away or stand still at the end of a run. As narrow as can be: what is
- * excused here, no seed finds.
+ * Decides which brokers and partitions may legitimately stay unavailable at the end of a run. Keep
+ * the exemptions narrow, because no seed can find a bug that they cover.
  */
 export class Excuses implements Exceptions {
   readonly #cluster: SimCluster;
@@ -17,7 +17,7 @@ export class Excuses implements Exceptions {
     this.#nemesis = nemesis;
   }
 
-  /** By what the controllers have committed, and as the broker's process itself sees it. */
+  /** Returns true if both the committed metadata and the broker itself say that it is unfenced. */
   isUnfenced(id: NodeId): boolean {
     const { broker } = this.#cluster.node(id);
     const registered = this.#cluster.image.brokers.get(id);
@@ -25,7 +25,7 @@ export class Excuses implements Exceptions {
     return isLive(registered) && registered?.brokerEpoch === broker.brokerEpoch;
   }
 
-  /** It has lost the last in-sync replica of something, so that nobody lets it in. */
+  /** Returns true if the broker cannot register because it lost a last in-sync replica. */
   readonly isKeptOut = (id: NodeId): boolean => {
     if (this.isUnfenced(id)) return false;
     return replicasOn(this.#cluster.image, id).some(
@@ -33,20 +33,20 @@ export class Excuses implements Exceptions {
     );
   };
 
-  /** Nobody can read it to its end. */
+  /** Returns true if the partition cannot be read to its end. */
   readonly isUnavailable = (state: PartitionState): boolean =>
     this.isLost(state) || this.#isTooFew(state);
 
   /**
-   * With a disk, or with a node that was retired in the very moment in which it was created there:
-   * no older partition needs that one (seed 14124).
+   * Returns true if the partition was lost with a disk, or was created on a node just as that node
+   * was retired (seed 14124).
    */
   isLost(state: PartitionState): boolean {
     const isRetired = (id: NodeId) => this.#nemesis.isRetired(id);
     return state.replicas.every(isRetired) || this.#nemesis.budget.isUnavailable(state);
   }
 
-  /** It has more of the partition than its disk has synced: no reason yet to let it in. */
+  /** Returns true if the replica has unsynced records, which may keep it out of the ISR for now. */
   waitsForDisk({ topicId, partition }: PartitionState, id: NodeId): boolean {
     for (const { ref, log } of this.#cluster.brokerAt(id)?.replicas ?? []) {
       if (ref.topicId !== topicId || ref.partition !== partition) continue;
@@ -55,7 +55,7 @@ export class Excuses implements Exceptions {
     return false;
   }
 
-  /** Without so many replicas its high watermark rightly stands still (KIP-966, B36). */
+  /** Returns true if too few replicas remain for the high watermark to advance (KIP-966, B36). */
   #isTooFew({ replicas }: PartitionState): boolean {
     const isAdmitted = (id: NodeId) => !this.isKeptOut(id) && !this.#nemesis.isRetired(id);
     const { minInsync } = this.#cluster.shape;

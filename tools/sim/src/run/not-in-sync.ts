@@ -4,34 +4,34 @@ import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { Nemesis } from "../faults/nemesis.ts";
 import type { Excuses } from "./exemptions.ts";
 
-/** Somebody who is not in sync. */
+/** Why the cluster is not fully in sync. */
 interface NotInSync {
   readonly text: string;
-  /** Each replica that is missing has yet to sync what it was sent. */
+  /** True if every missing replica is only waiting for its disk to sync. */
   readonly waitsForDisk: boolean;
 }
 
-interface Judged {
+interface RunParts {
   readonly cluster: SimCluster;
   readonly nemesis: Nemesis;
   readonly excuses: Excuses;
 }
 
-/** Whoever is not unfenced, or not in the ISR of its partitions; null: nobody. */
-export function notInSync({ cluster, nemesis, excuses }: Judged): NotInSync | null {
+/** Returns null if every broker is unfenced and in all of its ISRs, or else the reason. */
+export function notInSync({ cluster, nemesis, excuses }: RunParts): NotInSync | null {
   const because = (text: string): NotInSync => ({ text, waitsForDisk: false });
-  // What it gives away may leave too few in sync for somebody else to be retired (seed 882).
+  // A controlled shutdown shrinks ISRs, which may make it unsafe to retire a node (seed 882).
   const stopping = cluster.nodes().find(({ isStopping }) => isStopping);
   if (stopping !== undefined) return because(`node ${stopping.nodeId} has not stopped yet`);
   const { image, brokerIds, active } = cluster;
-  // It may be about to fence brokers that were silent, and so may the image (seed 13266).
+  // The uncommitted entries may fence brokers that the image still shows as live (seed 13266).
   const core = active?.controller?.raft.core;
   if (core !== undefined && core.log.last.index > core.commit) {
-    return because(`controller ${active?.nodeId} has not committed all that it decided`);
+    return because(`controller ${active?.nodeId} has uncommitted entries`);
   }
   const live = new Set(brokerIds.filter((id) => excuses.isUnfenced(id)));
-  const isExcused = (id: NodeId) => excuses.isKeptOut(id) || nemesis.isRetired(id);
-  const fenced = brokerIds.find((id) => !live.has(id) && !isExcused(id));
+  const isExempt = (id: NodeId) => excuses.isKeptOut(id) || nemesis.isRetired(id);
+  const fenced = brokerIds.find((id) => !live.has(id) && !isExempt(id));
   if (fenced !== undefined) return because(`broker ${fenced} is fenced`);
   for (const topic of topicsOf(image)) {
     for (const state of partitionsOf(topic)) {

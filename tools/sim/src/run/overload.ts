@@ -19,8 +19,8 @@ export function watchOverload(
     if (isBehind) leftMs -= world.nowMs - calledMs;
     calledMs = world.nowMs;
     if (leftMs >= 0) return false;
-    world.note("RELIEVED of its load");
-    counts.add("load stopped: more than a disk carries");
+    world.note("LOAD STOPPED");
+    counts.add("load stopped because a disk was overloaded");
     return true;
   };
 }

@@ -1,26 +1,26 @@
 import type { Millis } from "@sordini/base";
 import { Chance } from "../chance.ts";
-import { crowded, drawShape, type Shape } from "../cluster/shape.ts";
+import { withManyPartitions, drawShape, type Shape } from "../cluster/shape.ts";
 import type { Action } from "../faults/fault.ts";
 import { drawActions, drawLulls } from "../faults/index.ts";
 import { World } from "../world/world.ts";
 
-/** Everything that is decided before a run. Shrinking takes decisions away. */
+/** All decisions that are made before a run. Shrinking simplifies them. */
 export interface Scenario {
   readonly seed: number;
   readonly shape: Shape;
-  /** How long there are faults. */
+  /** The duration of the fault phase. */
   readonly faultsMs: Millis;
   readonly actions: readonly Action[];
 }
 
-/** One seed in so many has a thousand partitions. */
-const crowdedEvery = 250;
+/** One in this many seeds has a thousand partitions. */
+const manyPartitionsEvery = 250;
 
-/** What the seed stands for. */
+/** Returns the scenario of a seed. */
 export function drawScenario(seed: number): Scenario {
   const streams = new World({ seed });
-  if (seed % crowdedEvery === crowdedEvery - 1) return drawCrowded(seed, streams);
+  if (seed % manyPartitionsEvery === manyPartitionsEvery - 1) return drawManyPartitions(seed, streams);
   const chance = new Chance(streams.stream("scenario"));
   const shape = drawShape(new Chance(streams.stream("shape")));
   const faultsMs = chance.pick([1_500, 3_000, 3_000, 8_000]);
@@ -43,10 +43,10 @@ function withOpeningDeposition(scenario: Scenario, chance: Chance): Scenario {
   return { ...scenario, faultsMs: faultsMs + delayMs, actions: [opening, ...delayed] };
 }
 
-/** Few and short troubles, in which many replicas change at once: each event costs a lot here. */
-function drawCrowded(seed: number, streams: World): Scenario {
+/** Draws a single fault that changes many replicas, because events are expensive in such runs. */
+function drawManyPartitions(seed: number, streams: World): Scenario {
   const chance = new Chance(streams.stream("crowd"));
-  const shape = crowded(drawShape(new Chance(streams.stream("shape"))));
+  const shape = withManyPartitions(drawShape(new Chance(streams.stream("shape"))));
   const fault = chance.pick(["kill", "clean restart", "reset", "controller cut off"]);
   const actions = [{ atMs: 100, fault, dice: chance.rng.uint32() }];
   return { seed, shape, faultsMs: 1_000, actions };

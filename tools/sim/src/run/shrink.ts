@@ -1,38 +1,37 @@
-// Shrinking: a seed that fails does so among dozens of faults, of which a few matter. Delta
-// debugging (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input") finds a
-// scenario that fails in the same way and of which no single decision can be taken away. Taking one
-// away does not disturb the others much, since each action carries its own dice and each purpose
-// has its own stream of random numbers.
+// A failing seed has dozens of faults, of which only a few matter. Delta debugging (Zeller and
+// Hildebrandt, "Simplifying and Isolating Failure-Inducing Input") finds a minimal scenario that
+// fails in the same way. Removing one action barely affects the others, because each action has its
+// own seed and each component has its own random stream.
 //
-// Bounded in runs and simulated events rather than in real time, so that the same seed shrinks to
-// the same scenario on every machine.
+// Shrinking is bounded by runs and simulated events rather than by real time, so that a seed
+// shrinks to the same scenario on every machine.
 
 import type { Shape } from "../cluster/shape.ts";
 import type { Scenario } from "./scenario.ts";
 
 export interface Trial {
-  /** Whether it went wrong in the same way as the scenario that is shrunk. */
+  /** True if the candidate failed in the same way as the original scenario. */
   readonly isSame: boolean;
-  /** Simulated events that it took. */
+  /** The number of simulated events of the run. */
   readonly events: number;
 }
 
 export interface ShrinkOptions {
   readonly attempt: (candidate: Scenario) => Promise<Trial>;
   readonly runsMax: number;
-  /** Of all runs together; the last one may go beyond. */
+  /** The total number of events. The last run may exceed it. */
   readonly eventsMax: number;
 }
 
 export interface Shrunk {
-  /** Fails as the given one did. */
+  /** A scenario that fails in the same way as the original. */
   readonly scenario: Scenario;
   readonly runs: number;
-  /** False when a bound was met before nothing more could be taken away. */
+  /** False if shrinking stopped at a limit. */
   readonly isMinimal: boolean;
 }
 
-/** The smallest scenario found that still fails as the given one, which is taken to fail. */
+/** Returns the smallest scenario found that fails like the given one, which must be failing. */
 export async function shrink(scenario: Scenario, options: ShrinkOptions): Promise<Shrunk> {
   const shrinker = new Shrinker(scenario, options);
   let before: Scenario;
@@ -41,17 +40,17 @@ export async function shrink(scenario: Scenario, options: ShrinkOptions): Promis
     await shrinker.dropActions();
     for (const simplify of simplifications) await shrinker.repeat(simplify);
   } while (shrinker.scenario !== before);
-  return { scenario: shrinker.scenario, runs: shrinker.runs, isMinimal: !shrinker.isSpent };
+  return { scenario: shrinker.scenario, runs: shrinker.runs, isMinimal: !shrinker.isExhausted };
 }
 
 class Shrinker {
   scenario: Scenario;
   runs = 0;
   #events = 0;
-  /** As JSON: what was tried once fails or passes again. */
+  /** The candidates that were already tried, as JSON. Runs are deterministic, so once is enough. */
   readonly #tried = new Set<string>();
-  /** A candidate was not tried any more. */
-  isSpent = false;
+  /** True once a limit has prevented a candidate from being tried. */
+  isExhausted = false;
   readonly #options: ShrinkOptions;
 
   constructor(scenario: Scenario, options: ShrinkOptions) {
@@ -59,17 +58,17 @@ class Shrinker {
     this.#options = options;
   }
 
-  /** All at once, then ever smaller pieces, until no single one can go. */
+  /** Tries to drop all actions, then ever smaller chunks, until no single action can be dropped. */
   async dropActions(): Promise<void> {
     let size = this.scenario.actions.length;
     while (size >= 1) {
-      const isSmaller = await this.#dropPieces(size);
+      const isSmaller = await this.#dropChunks(size);
       if (size > 1) size = Math.ceil(size / 2);
       else if (!isSmaller) return;
     }
   }
 
-  /** Tries what `simplify` proposes, first to last, and anew as long as one of them fails. */
+  /** Applies `simplify` repeatedly, for as long as one of its candidates still fails. */
   async repeat(simplify: Simplify): Promise<void> {
     for (;;) {
       const before = this.scenario;
@@ -80,8 +79,8 @@ class Shrinker {
     }
   }
 
-  /** The last ones first: what comes after the failure goes most easily. */
-  async #dropPieces(size: number): Promise<boolean> {
+  /** Starts at the end, because actions after the failure are the most likely to be irrelevant. */
+  async #dropChunks(size: number): Promise<boolean> {
     let isSmaller = false;
     for (let end = this.scenario.actions.length; end > 0; end -= size) {
       const { actions } = this.scenario;
@@ -95,8 +94,8 @@ class Shrinker {
     const { attempt, runsMax, eventsMax } = this.#options;
     const key = JSON.stringify(candidate);
     if (this.#tried.has(key)) return false;
-    this.isSpent ||= this.runs >= runsMax || this.#events >= eventsMax;
-    if (this.isSpent) return false;
+    this.isExhausted ||= this.runs >= runsMax || this.#events >= eventsMax;
+    if (this.isExhausted) return false;
     this.#tried.add(key);
     const { isSame, events } = await attempt(candidate);
     this.runs += 1;
@@ -106,7 +105,7 @@ class Shrinker {
   }
 }
 
-/** Simpler scenarios than the given one, the simplest first; none when there is none. */
+/** Returns simpler variants of a scenario, with the simplest first. */
 type Simplify = (scenario: Scenario) => readonly Scenario[];
 
 const simplifications: readonly Simplify[] = [
@@ -122,7 +121,7 @@ const simplifications: readonly Simplify[] = [
   fewer("spareControllers", 0),
   fewer("controllers"),
   fewer("replicationFactor"),
-  calm("raftLoss"),
+  disable("raftLoss"),
 ];
 
 function shorter(scenario: Scenario): Scenario[] {
@@ -152,19 +151,19 @@ function fewer(key: Count, least = 1): Simplify {
     });
 }
 
-function calm(key: "raftLoss"): Simplify {
+function disable(key: "raftLoss"): Simplify {
   return (scenario) =>
     scenario.shape[key] === 0 ? [] : [{ ...scenario, shape: { ...scenario.shape, [key]: 0 } }];
 }
 
-/** The least, and what is halfway to it. */
+/** Returns the minimum and the value halfway to it. */
 function lessThan(value: number, least: number): number[] {
   if (value <= least) return [];
   const half = Math.floor((value + least) / 2);
   return half === least ? [least] : [least, half];
 }
 
-/** No more replicas than brokers, and no more in sync than there are. */
+/** Caps the replication factor and `min.insync.replicas` after a count has been reduced. */
 function consistent(shape: Shape): Shape {
   const replicationFactor = Math.min(shape.replicationFactor, shape.brokers);
   return { ...shape, replicationFactor, minInsync: Math.min(shape.minInsync, replicationFactor) };

@@ -6,7 +6,7 @@ export interface FoundViolation {
   readonly text: string;
 }
 
-/** What was thrown in a run, as its finding. */
+/** Converts an error that ended a run into a violation. */
 export function violationOf(error: unknown): FoundViolation {
   if (error instanceof InvariantViolation) {
     const { invariant, message } = error;

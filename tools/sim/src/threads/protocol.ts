@@ -2,15 +2,15 @@ import type { Mutant } from "../mutants/mutant.ts";
 import type { SeedResult } from "../run/run-seed.ts";
 import type { Scenario } from "../run/scenario.ts";
 
-// What a thread that runs scenarios and its owner say to each other.
+// The messages between a worker thread that runs scenarios and its parent.
 
-/** What a runner's module exports. */
+/** The function that a runner module exports. */
 export type RunScenario = (scenario: Scenario) => Promise<SeedResult>;
 
 export interface ThreadOptions {
   /** A module that exports `runScenario`. */
   readonly runnerUrl: string;
-  /** Planted before the runner is loaded. */
+  /** The bug to plant before the runner is loaded. */
   readonly mutant: Mutant | null;
 }
 

@@ -3,13 +3,13 @@ import { drawScenario } from "../run/scenario.ts";
 import { SeedThread, type SeedThreadOptions } from "./seed-thread.ts";
 
 export interface PoolOptions extends SeedThreadOptions {
-  /** Threads, each with one seed at a time. */
+  /** The number of threads. Each runs one seed at a time. */
   readonly jobs: number;
-  /** In the order in which runs end. */
+  /** Called in the order in which runs finish. */
   readonly onResult: (result: SeedResult) => void;
 }
 
-/** Runs every seed on one of several threads. An endless iterable ends when it wants to. */
+/** Runs the seeds on a pool of threads. The iterable is consumed lazily. */
 export async function runSeeds(seeds: Iterable<number>, options: PoolOptions): Promise<void> {
   const { jobs, onResult } = options;
   const queue = seeds[Symbol.iterator]();

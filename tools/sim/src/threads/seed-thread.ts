@@ -7,26 +7,26 @@ import type { Scenario } from "../run/scenario.ts";
 import type { RunOrder, ThreadNews, ThreadOptions } from "./protocol.ts";
 
 export interface SeedThreadOptions {
-  /** A module that exports `runScenario`; the simulator itself unless a test says otherwise. */
+  /** A module that exports `runScenario`. Tests use it to replace the simulator. */
   readonly runnerUrl?: URL;
-  /** Real milliseconds after which a run counts as hanging. A sound one takes a second or two. */
+  /** The real time after which a run counts as hung. A normal run takes a second or two. */
   readonly runMsMax?: number;
-  /** A bug that is planted into the code before it is loaded; null: the code as it is. */
+  /** A bug to plant before the code is loaded, or null to run the unmodified code. */
   readonly mutant?: Mutant | null;
 }
 
-/** Real milliseconds in which a thread loads its modules, also where all processors are busy. */
+/** The real time in which a thread must load its modules, even on a busy machine. */
 const startMsMax = 120_000;
 
-/** A thread that uses no processor at all is given up after so many looks at it. */
-const hangLooksMax = 10;
+/** A thread that uses no CPU counts as hung after this many checks. */
+const hangChecksMax = 10;
 
 const simulatorUrl = new URL("../run/run-seed.ts", import.meta.url);
 
 /**
- * Runs scenarios one after the other in a thread of its own, with modules and globals of its own.
- * So a run that loops for ever, eats all memory or brings its thread down is a finding like any
- * other, and names its seed; the next run gets a new thread.
+ * Runs scenarios one at a time on a worker thread, which has its own modules and globals. A run
+ * that loops forever, exhausts memory or crashes the thread is reported as a violation of its seed,
+ * and the next run gets a new thread.
  */
 export class SeedThread {
   readonly #options: ThreadOptions;
@@ -39,13 +39,13 @@ export class SeedThread {
     this.#runMsMax = runMsMax;
   }
 
-  /** Rejects only when the runner or the mutant cannot be loaded at all. One run at a time. */
+  /** Runs one scenario. Rejects only if the runner or the mutant cannot be loaded. */
   async run(scenario: Scenario): Promise<SeedResult> {
     this.#worker ??= await this.#start();
     try {
-      const news = await next(this.#worker, this.#runMsMax, { scenario });
-      if (news.kind === "ran") return news.result;
-      throw new Error(`the thread said ${news.kind} instead of a result`);
+      const message = await next(this.#worker, this.#runMsMax, { scenario });
+      if (message.kind === "ran") return message.result;
+      throw new Error(`the thread sent "${message.kind}" instead of a result`);
     } catch (error) {
       await this.close();
       return resultOfLost(scenario, violationOf(error as Error));
@@ -71,33 +71,33 @@ export class SeedThread {
   }
 }
 
-/** Sends the order, if there is one, and waits for what the thread says next. */
-async function next(worker: Worker, msMax: number, order?: RunOrder): Promise<ThreadNews> {
-  const answered = new AbortController();
+/** Sends the request, if there is one, and waits for the thread's next message. */
+async function next(worker: Worker, msMax: number, request?: RunOrder): Promise<ThreadNews> {
+  const settled = new AbortController();
   try {
     return await new Promise((resolve, reject) => {
       worker.once("message", resolve);
       worker.once("error", reject);
       worker.once("exit", (code) => reject(new Error(`the thread ended with exit code ${code}`)));
-      untilHanging(worker, msMax, answered.signal).then(() => reject(new HangError(msMax)), reject);
+      untilHanging(worker, msMax, settled.signal).then(() => reject(new HangError(msMax)), reject);
       // oxlint-disable-next-line unicorn/require-post-message-target-origin -- not a window
-      if (order !== undefined) worker.postMessage(order);
+      if (request !== undefined) worker.postMessage(request);
     });
   } finally {
-    answered.abort();
-    // Not all at once: the worker has listeners of its own, without which it hears nothing.
+    settled.abort();
+    // The worker needs its internal listeners, so only these events are cleared.
     for (const event of ["message", "error", "exit"]) worker.removeAllListeners(event);
   }
 }
 
 /**
- * Resolves after `msMax`, or later while the thread is only short of a processor: on an overloaded
- * machine a sound seed would count as a finding, and any planted bug as caught.
+ * Resolves after `msMax`, or later if the thread is starved of CPU. Otherwise an overloaded machine
+ * would make correct seeds fail, and every planted bug would count as caught.
  */
 async function untilHanging(worker: Worker, msMax: number, signal: AbortSignal): Promise<void> {
   await setTimeout(msMax / 2, null, { signal });
   const before = await worker.cpuUsage();
-  for (let looks = 0; looks < hangLooksMax; looks++) {
+  for (let checks = 0; checks < hangChecksMax; checks++) {
     await setTimeout(msMax / 2, null, { signal });
     const { user, system } = await worker.cpuUsage(before);
     if ((user + system) / 1_000 >= msMax / 4) return;
@@ -108,7 +108,7 @@ class HangError extends Error {
   override readonly name = "HangError";
 
   constructor(msMax: number) {
-    super(`the thread did not answer within ${msMax / 1000} s`);
+    super(`the thread did not respond within ${msMax / 1000} s`);
   }
 }
 
@@ -116,7 +116,7 @@ function violationOf(error: Error): FoundViolation {
   return { invariant: error instanceof HangError ? "hang" : "crash", text: error.message };
 }
 
-/** What is known of a run whose thread did not live to tell. */
+/** Returns the result of a run whose thread crashed or hung. */
 function resultOfLost({ seed }: Scenario, violation: FoundViolation): SeedResult {
   return { seed, hash: "", violation, simulatedMs: 0, events: 0, counts: {} };
 }

@@ -17,7 +17,7 @@ export interface PartitionName {
   readonly partition: number;
 }
 
-/** Where a partition is, as far as this client knows. */
+/** The leader of a partition, according to this client's cached metadata. */
 export interface Location {
   readonly topicId: TopicId;
   readonly partition: number;
@@ -27,27 +27,27 @@ export interface Location {
 
 export const callMs = 1_000;
 
-interface Asked {
+interface RequestOptions {
   readonly broker: NodeId;
   readonly what: string;
   readonly timeoutMs: Millis;
 }
 
-/** A caller as the core knows it, with a name in place of an address. */
+/** Returns a caller that has a descriptive name as its address. */
 export function callerNamed(address: string): Caller {
   return { address, listener: listenerName, clientId: "simulated", principal: anonymousPrincipal };
 }
 
 /**
- * Speaks to the brokers' own interface, over the simulated network, without any retry: so that a
- * history of it has one attempt an operation, and a duplicate is never the client's doing.
+ * Calls the broker API directly over the simulated network. It never retries, so each operation in
+ * the history is a single attempt and the client cannot cause a duplicate.
  */
 export class ClusterClient {
   readonly cluster: SimCluster;
   readonly process: SimProcess;
   readonly chance: Chance;
   readonly #topics = new Map<string, TopicDescription>();
-  /** The newest leader epochs that it heard of. */
+  /** The highest leader epoch seen for each partition. */
   readonly #epochs = new Map<string, number>();
 
   constructor(cluster: SimCluster) {
@@ -56,7 +56,7 @@ export class ClusterClient {
     this.chance = new Chance(cluster.world.stream(`client ${this.process.nodeId}`));
   }
 
-  /** A request to one broker. */
+  /** Sends a request to one broker. */
   ask<T>(
     broker: NodeId,
     what: string,
@@ -65,9 +65,9 @@ export class ClusterClient {
     return this.wait({ broker, what, timeoutMs: callMs }, ask);
   }
 
-  /** The same with another patience. */
+  /** Sends a request with a custom timeout. */
   wait<T>(
-    { broker, what, timeoutMs }: Asked,
+    { broker, what, timeoutMs }: RequestOptions,
     ask: (broker: Broker) => Promise<T>,
   ): Promise<CallResult<T>> {
     const { network } = this.cluster;
@@ -85,18 +85,18 @@ export class ClusterClient {
     });
   }
 
-  /** Hands a command to whichever broker, which forwards it. */
+  /** Sends a command to a random broker, which forwards it to the controller. */
   submit<C extends Command>(
     command: C,
     timeoutMs: Millis,
   ): Promise<CallResult<ReplyTo<C> | Failure>> {
     const broker = this.chance.pick(this.cluster.brokerIds);
-    return this.ask(broker, command.kind, (asked) =>
-      asked.submit(command, { caller: callerNamed(`client ${this.process.nodeId}`), timeoutMs }),
+    return this.ask(broker, command.kind, (target) =>
+      target.submit(command, { caller: callerNamed(`client ${this.process.nodeId}`), timeoutMs }),
     );
   }
 
-  /** Where the partition is, from what was learnt; null: not known, `learn` first. */
+  /** Returns the cached leader, or null if `refreshMetadata` must be called first. */
   locate({ topic, partition }: PartitionName): Location | null {
     const description = this.#topics.get(topic);
     const found = description?.partitions[partition];
@@ -106,10 +106,9 @@ export class ClusterClient {
   }
 
   /**
-   * The same for who goes on with what it knows of a partition. Like the SDK it never goes back to
-   * an earlier leader epoch (KIP-320): a leader that does not know yet that it was replaced may end
-   * below what was committed since, and know nothing of batches that were acknowledged (seeds 230
-   * and 3705).
+   * Like `locate`, but never returns an earlier leader epoch than before, as in the SDK (KIP-320).
+   * A deposed leader may lack records and batches that were acknowledged since (seeds 230 and
+   * 3705).
    */
   locateOnward(name: PartitionName): Location | null {
     const location = this.locate(name);
@@ -124,16 +123,16 @@ export class ClusterClient {
   }
 
   /**
-   * Whether another leader came after this one, who may not know it yet. `locateOnward` does not
-   * tell: who is elected again answers what it was asked in an earlier epoch, and the answer names
-   * none. Then the leader between them seems to be a new one (seed 4815).
+   * Returns true if a later leader epoch has been committed. `locateMonotonic` cannot detect every
+   * such case: a re-elected leader may respond to a request from its earlier epoch, and responses
+   * carry no epoch. The leader in between then looks like the newest one (seed 4815).
    */
   isReplaced({ topicId, partition, leaderEpoch }: Location): boolean {
     const state = partitionOf(this.cluster.image, { topicId, partition });
     return state === undefined || state.leaderEpoch > leaderEpoch;
   }
 
-  /** Asks a broker about the topic. False: it could not say. */
+  /** Fetches the topic's metadata from a random broker. Returns false if that fails. */
   async learn(topic: string): Promise<boolean> {
     const broker = this.chance.pick(this.cluster.brokerIds);
     const result = await this.ask(broker, "metadata", async ({ metadata }) =>

@@ -8,7 +8,7 @@ import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { callerNamed, ClusterClient } from "./cluster-client.ts";
 import { LoadLoop } from "./load-loop.ts";
 
-/** The history checkers ignore this topic, because a late retry is rightly stored twice. */
+/** The history checkers ignore this topic, because a late retry may correctly be stored twice. */
 export const expiringTopic = "expiring";
 const partition = { topic: expiringTopic, partition: 0 };
 const submitMs = 2_000;

@@ -7,39 +7,39 @@ import { batchOf, rebuiltBatchOf } from "./load-batches.ts";
 import type { LoadProducerOptions } from "./load-producer.ts";
 import { LoadLoop } from "./load-loop.ts";
 
-/** Of the batches of one producer id to one partition: then another id begins. */
+/** The maximum number of batches per producer id. */
 const batchesMax = 40;
 /** Replaces `batchesMax` when the producer state has a small bound, so that runs reach it. */
 const shortLivedBatchesMax = 4;
-/** A pause before a batch is sent again. */
+/** The possible pauses before a retry. */
 const retryMs = [1, 20, 200];
-/** How long a leader may wait before it answers. */
+/** The possible timeouts of a Produce request. */
 const waitMs = [50, 300, 900];
-/** What a producer's events are dated, before now: a day old, in the future, or new. */
+/** The possible ages of timestamps: current, about a day old, or in the future. */
 const agesMs: readonly Millis[] = [0, 0, 100_000_000, -1_800_000];
 const sequenceEnd = 2 ** 31;
-/** What no producer is told that sends one batch after the other. */
+/** The errors that a producer must never receive if it sends its batches in order. */
 const refusals: ReadonlySet<ErrorName> = new Set<ErrorName>([
   "OUT_OF_ORDER_SEQUENCE_NUMBER",
   "INVALID_PRODUCER_EPOCH",
   "DUPLICATE_SEQUENCE_NUMBER",
 ]);
-/** What is wrong with the records: no other answer will come. */
+/** The errors that reject the records themselves, so that a retry is pointless. */
 const recordErrors: ReadonlySet<ErrorName> = new Set(["MESSAGE_TOO_LARGE", "INVALID_TIMESTAMP"]);
 
-/** Of answers after which their batch comes again, as over a network that was slow. */
-const againProbability = 0.3;
+/** The probability of resending an acknowledged batch, as a slow network might. */
+const resendProbability = 0.3;
 /** The share of those repeated batches that are built again with other timestamps. */
 const rebuiltProbability = 0.3;
-/** Of batches before which a producer begins its sequence anew, in its next epoch. */
+/** The probability of bumping the epoch and restarting the sequence before a batch. */
 const nextEpochProbability = 0.1;
-/** Of producer ids that give the place of their last batch to other records in the end. */
+/** The probability that a producer finally reuses its last sequence numbers for other records. */
 const reuseProbability = 0.2;
-/** Of batches before which an erratic client sends one that comes too early, or very late. */
+/** The probability that an erratic client first sends a batch far too early or very late. */
 const erraticProbability = 0.25;
-/** More than one producer id ever sends: however long a batch is on its way, the gap stays. */
+/** This exceeds what one producer id ever sends, so the gap remains however late a batch is. */
 const sequenceGap = 10_000;
-/** Batches of which a partition knows that it has them (I27). */
+/** The number of recent batches per producer that a partition deduplicates (I27). */
 const rememberedMax = 5;
 
 interface Batch {
@@ -54,13 +54,13 @@ interface StoredBatch extends Batch {
 }
 
 /**
- * Sends each batch again and again until it has an answer, as idempotent producers do: whatever
- * happens on the way, each record stands there once, and in its order (I27).
+ * Retries each batch until it gets a response, as idempotent producers do. Under any fault, each
+ * record must be stored once and in order (I27).
  */
 export class IdempotentProducer extends LoadLoop {
   readonly #options: LoadProducerOptions;
   #ids = 0;
-  /** Sends a batch again, for each producer id that is done. */
+  /** For each finished producer id, a function that resends one of its batches. */
   readonly #lateRetries: (() => Promise<void>)[] = [];
 
   constructor(options: LoadProducerOptions) {
@@ -75,7 +75,7 @@ export class IdempotentProducer extends LoadLoop {
     if (known.length > 0 && !this.isStopped) await this.#write(client.chance.pick(known));
   }
 
-  /** Batches under one producer id, as long as the partition is the one that it was. */
+  /** Writes batches with a new producer id. Stops early if the topic is deleted. */
   async #write(partition: PartitionName): Promise<void> {
     const { client, recorder, thinkMs, recordsPerBatchMax } = this.#options;
     const { chance, process } = client;
@@ -86,7 +86,7 @@ export class IdempotentProducer extends LoadLoop {
     const ageMs = chance.pick(agesMs);
     const producer = { id: process.nodeId * 1_000 + this.#ids++, epoch: 0 };
     let late: StoredBatch | null = null;
-    // A producer that nobody knows may begin anywhere: here sometimes short of the last sequence.
+    // An unknown producer may start at any sequence. Some start just before the wraparound.
     let baseSequence = chance.pick([0, 0, sequenceEnd - 5]);
     const stored: StoredBatch[] = [];
     const lifetime =
@@ -105,7 +105,7 @@ export class IdempotentProducer extends LoadLoop {
       recorder.pending += 1;
       if (stored.length > 0 && this.#isErratic()) {
         const ahead = { ...producer, baseSequence: (baseSequence + sequenceGap) % sequenceEnd };
-        await this.#sendOutOfTurn([recorder.sent(number)], ahead, { partition, topicId });
+        await this.#sendOutOfOrder([recorder.sent(number)], ahead, { partition, topicId });
       }
       if (this.#lateRetries.length > 0 && this.#isErratic()) await chance.pick(this.#lateRetries)();
       const baseOffset = await this.#deliver({ names, bytes }, partition, topicId);
@@ -114,7 +114,7 @@ export class IdempotentProducer extends LoadLoop {
         late = null;
         const rebuilt = rebuiltBatchOf(names, { startMs, producer: { ...producer, baseSequence } });
         stored.push({ names, bytes, rebuilt, baseOffset });
-        if (chance.isHit(againProbability)) await this.#again(stored, partition, topicId);
+        if (chance.isHit(resendProbability)) await this.#resend(stored, partition, topicId);
       }
       recorder.pending -= 1;
       if (baseOffset === null) return;
@@ -123,13 +123,13 @@ export class IdempotentProducer extends LoadLoop {
     }
     const last = stored.at(-1);
     if (last === undefined) return;
-    this.#lateRetries.push(() => this.#again(stored, partition, topicId));
+    this.#lateRetries.push(() => this.#resend(stored, partition, topicId));
     if (!chance.isHit(reuseProbability)) return;
-    // Records that the broker packs anew cannot be told from others.
+    // A broker cannot compare the content of batches that it has recompressed.
     if (!["producer", "uncompressed"].includes(client.cluster.shape.compression)) return;
     const names = last.names.map(() => recorder.sent(number));
     baseSequence = (baseSequence - names.length + sequenceEnd) % sequenceEnd;
-    await this.#sendOutOfTurn(names, { ...producer, baseSequence }, { partition, topicId });
+    await this.#sendOutOfOrder(names, { ...producer, baseSequence }, { partition, topicId });
   }
 
   #isErratic(): boolean {
@@ -138,11 +138,11 @@ export class IdempotentProducer extends LoadLoop {
   }
 
   /**
-   * A batch may overtake others; and a client may not know that its last batch is stored, and give
-   * its place in the sequence to other records. They may be refused, but not stored out of order,
-   * nor answered as if they were there.
+   * Sends a batch that skips ahead in the sequence, or that reuses a sequence for other records.
+   * The broker may reject it, but must neither store it out of order nor acknowledge it as a
+   * duplicate.
    */
-  async #sendOutOfTurn(
+  async #sendOutOfOrder(
     names: readonly RecordName[],
     producer: { readonly id: number; readonly epoch: number; readonly baseSequence: number },
     { partition, topicId }: { readonly partition: PartitionName; readonly topicId: string },
@@ -150,27 +150,25 @@ export class IdempotentProducer extends LoadLoop {
     const { recorder } = this.#options;
     const bytes = batchOf(names, { producer });
     const location = await this.#locate(partition);
-    const isThere = location?.topicId === topicId;
-    const result = isThere ? await this.#send(bytes, location) : null;
+    const topicExists = location?.topicId === topicId;
+    const result = topicExists ? await this.#send(bytes, location) : null;
     const number = recorder.partition(topicId, partition.partition);
     for (const [i, name] of names.entries()) {
-      if (result === null) recorder.hasFailed(name, "no answer");
+      if (result === null) recorder.hasFailed(name, "no response");
       else if (isFailure<ProduceSuccess>(result)) recorder.hasFailed(name, result.error);
       else recorder.isAcknowledged(name, number, result.baseOffset + i);
     }
   }
 
-  /**
-   * Its offset. Null: nobody knows whether it is there, and nobody will ask any more.
-   */
+  /** Retries a batch and returns its offset, or null if the producer gave up. */
   async #deliver(batch: Batch, partition: PartitionName, topicId: string): Promise<number | null> {
     const { client, recorder } = this.#options;
-    let why = "the run is over";
+    let reason = "the run is over";
     while (!this.isStopped) {
       const location = await this.#locate(partition);
-      const isGone = location === null ? !this.#isThere(partition) : location.topicId !== topicId;
+      const isGone = location === null ? !this.#topicExists(partition) : location.topicId !== topicId;
       if (isGone) {
-        why = "its topic was deleted";
+        reason = "its topic was deleted";
         break;
       }
       const result = location === null ? null : await this.#send(batch.bytes, location);
@@ -182,7 +180,7 @@ export class IdempotentProducer extends LoadLoop {
         return result.baseOffset;
       }
       if (result !== null && recordErrors.has(result.error)) {
-        why = result.error;
+        reason = result.error;
         break;
       }
       if (result !== null && refusals.has(result.error)) {
@@ -192,18 +190,18 @@ export class IdempotentProducer extends LoadLoop {
           recorder.partition(topicId, partition.partition),
           result.message,
         );
-        why = result.error;
+        reason = result.error;
         break;
       }
       client.forget(partition.topic);
       await client.process.sleep(client.chance.pick(retryMs));
     }
-    for (const name of batch.names) recorder.hasFailed(name, why);
+    for (const name of batch.names) recorder.hasFailed(name, reason);
     return null;
   }
 
-  /** One that was answered comes again: the answer must be the same, whoever leads by now. */
-  async #again(
+  /** Resends an acknowledged batch. Any leader must respond with the same offset. */
+  async #resend(
     stored: readonly StoredBatch[],
     partition: PartitionName,
     topicId: string,
@@ -225,13 +223,13 @@ export class IdempotentProducer extends LoadLoop {
     } else if (refusals.has(result.error)) recorder.wasRefused(first, number, result.message);
   }
 
-  /** A copy from an epoch that is over: whatever is answered, it must not be stored again. */
+  /** Resends a batch of an old producer epoch. It must not be stored again. */
   async #sendLate({ bytes }: Batch, partition: PartitionName, topicId: string): Promise<void> {
     const location = await this.#locate(partition);
     if (location?.topicId === topicId) await this.#send(bytes, location);
   }
 
-  #isThere({ topic }: PartitionName): boolean {
+  #topicExists({ topic }: PartitionName): boolean {
     return this.#options.partitions().some((known) => known.topic === topic);
   }
 
@@ -242,15 +240,15 @@ export class IdempotentProducer extends LoadLoop {
   }
 
   /**
-   * Null: no answer, or none that counts. A leader that was replaced lacks what was acknowledged
-   * since, and refuses what follows on that; whoever leads now is asked the same again.
+   * Returns null if there is no usable response. A deposed leader may lack acknowledged batches and
+   * report a sequence error, which is ignored so that the batch is retried with the new leader.
    */
   async #send(bytes: Uint8Array, to: Location): Promise<ProduceSuccess | PartitionFailure | null> {
     const { client } = this.#options;
     const { topicId, partition, leader, leaderEpoch } = to;
     const timeoutMs = client.chance.pick(waitMs);
     const result = await client.ask(leader, "produce again", (broker) => {
-      const batches = bytes.slice(); // the broker writes into what it is given
+      const batches = bytes.slice(); // The broker modifies the buffer.
       const partitions = [{ topicId, partition, leaderEpoch, batches }];
       const request = {
         caller: callerNamed(`idempotent ${client.process.nodeId}`),
@@ -258,7 +256,7 @@ export class IdempotentProducer extends LoadLoop {
         timeoutMs,
       };
       return new Promise<ProduceSuccess | PartitionFailure>((resolve) => {
-        broker.produce({ ...request, partitions }, (_, answer) => resolve(answer));
+        broker.produce({ ...request, partitions }, (_, response) => resolve(response));
       });
     });
     if (result.outcome !== "answered") return null;

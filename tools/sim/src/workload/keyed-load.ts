@@ -18,16 +18,16 @@ import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { callerNamed, ClusterClient, type Location } from "./cluster-client.ts";
 import { loadCodecs } from "./load-batches.ts";
 
-/** The compacted topic: one that others write to has no keys. */
+/** The compacted topic. The other workloads write records without keys. */
 export const keyedTopic = "latest";
 const partition = { topic: keyedTopic, partition: 0 };
 const keyCount = 8;
 const submitMs = 2_000;
-const unpack = { compression: nodeCompression, bytesMax: decompressedBytesMax };
+const decompression = { compression: nodeCompression, bytesMax: decompressedBytesMax };
 
 /**
- * One producer that writes values of a few keys again and again, and one consumer that reads them
- * from the start. What is in between may go: so all is judged by the last value of each key (I44).
+ * One producer that keeps overwriting a few keys, and one consumer that reads them from the start.
+ * Compaction may remove earlier values, so only the last value of each key is checked (I44).
  */
 export class KeyedLoad {
   readonly #cluster: SimCluster;
@@ -35,12 +35,12 @@ export class KeyedLoad {
   readonly #reader: ClusterClient;
   readonly #thinkMs: number;
   readonly #acknowledged = new Map<Offset, KeyedRecord>();
-  /** Keys of which a tombstone got no answer. */
+  /** The keys with an unacknowledged tombstone. */
   readonly #inDoubt = new Set<string>();
   readonly #retention: TombstoneRetentionChecker;
   #count = 0;
   #isStopped = false;
-  /** Of calls that have no answer yet. */
+  /** The number of requests in flight. */
   pending = 0;
 
   constructor({ cluster, thinkMs }: { readonly cluster: SimCluster; readonly thinkMs: number }) {
@@ -65,16 +65,16 @@ export class KeyedLoad {
   async judge(): Promise<void> {
     const acknowledged = this.#acknowledged.values();
     const drops = dropsTombstones(this.#cluster.shape);
-    const records = await (drops ? this.#readUntilSteady() : this.#readSurely());
-    const why = drops
+    const records = await (drops ? this.#readUntilSteady() : this.#readWithRetries());
+    const violation = drops
       ? whyKeyIsWrong(records, acknowledged, { inDoubt: this.#inDoubt })
       : whyKeyIsLost(records, acknowledged);
-    if (why !== null) throw new InvariantViolation("I44", `${keyedTopic}: ${why}`);
+    if (violation !== null) throw new InvariantViolation("I44", `${keyedTopic}: ${violation}`);
     this.#cluster.counts.add("keyed records acknowledged", this.#acknowledged.size);
     this.#cluster.counts.add("keyed records left", records.length);
   }
 
-  async #readSurely(): Promise<readonly KeyedRecord[]> {
+  async #readWithRetries(): Promise<readonly KeyedRecord[]> {
     for (;;) {
       const records = await this.#readThrough();
       await this.#reader.process.sleep(5);
@@ -82,10 +82,10 @@ export class KeyedLoad {
     }
   }
 
-  /** A cleaner that overtakes the reader takes the tombstone of a value that it has read. */
+  /** Reads until the result is stable, since the cleaner may remove a tombstone during a read. */
   async #readUntilSteady(): Promise<readonly KeyedRecord[]> {
     for (let count = -1; ; ) {
-      const records = await this.#readSurely();
+      const records = await this.#readWithRetries();
       if (records.length === count) return records;
       count = records.length;
     }
@@ -121,7 +121,7 @@ export class KeyedLoad {
       await this.#writer.learn(keyedTopic);
       return;
     }
-    // Where tombstones go, keys go out of use: a later value would hide that one has come back.
+    // If tombstones expire, keys go out of use. A later value would hide a resurrected key.
     const drops = dropsTombstones(this.#cluster.shape);
     const first = drops ? Math.floor(this.#count / 3) : 0;
     const records = Array.from({ length: chance.between(1, 2) }, () => ({
@@ -155,7 +155,7 @@ export class KeyedLoad {
       "produce keyed",
       (broker) =>
         new Promise<ProduceSuccess | PartitionFailure>((resolve) => {
-          broker.produce({ ...request, partitions }, (_, answer) => resolve(answer));
+          broker.produce({ ...request, partitions }, (_, response) => resolve(response));
         }),
     );
     this.pending -= 1;
@@ -169,7 +169,7 @@ export class KeyedLoad {
     }
   }
 
-  /** From the first record to the last; null: nobody could say. What was acknowledged is so. */
+  /** Reads the whole partition and checks the records. Returns null if a fetch fails. */
   async #readThrough(): Promise<readonly KeyedRecord[] | null> {
     const { process } = this.#reader;
     const startedMs = process.wallMs();
@@ -178,8 +178,8 @@ export class KeyedLoad {
       const fetchedAtMs = process.wallMs();
       const fetched = await this.#fetch(offset);
       if (fetched === null) return null;
-      for (const run of fetched.runs) {
-        for (const record of recordsOf(run, fetchedAtMs)) {
+      for (const recordSet of fetched.runs) {
+        for (const record of recordsOf(recordSet, fetchedAtMs)) {
           if (record.offset >= offset) records.push(this.#checked(record));
           this.#failRetention(this.#retention.checkSighting(record));
         }
@@ -206,7 +206,7 @@ export class KeyedLoad {
     const [is, was] = [JSON.stringify(record), JSON.stringify(known)];
     throw new InvariantViolation(
       "I24",
-      `${keyedTopic}: ${is} stands where ${was} was acknowledged`,
+      `${keyedTopic}: read ${is}, but ${was} was acknowledged at that offset`,
     );
   }
 
@@ -239,9 +239,9 @@ export class KeyedLoad {
   }
 }
 
-function recordsOf(run: Uint8Array, fetchedAtMs: Millis): Sighting[] {
-  return [...iterateBatches(run)].flatMap((batch) =>
-    [...iterateRecords(recordBytesOf(run, batch, unpack), batch.header)].map((record) => ({
+function recordsOf(recordSet: Uint8Array, fetchedAtMs: Millis): Sighting[] {
+  return [...iterateBatches(recordSet)].flatMap((batch) =>
+    [...iterateRecords(recordBytesOf(recordSet, batch, decompression), batch.header)].map((record) => ({
       offset: record.offset,
       key: textOf(record.key) ?? "",
       value: textOf(record.value),

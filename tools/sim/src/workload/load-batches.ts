@@ -12,14 +12,14 @@ import {
 import type { RecordName } from "../checkers/history.ts";
 import type { Chance } from "../chance.ts";
 
-/** Codecs of which one is drawn for each batch: mostly none, as the rest takes time on a broker. */
+/** The codecs to draw from. Most batches are uncompressed, because the others cost broker time. */
 export const loadCodecs: readonly CompressionCodec[] = ["none", "none", "none", "gzip", "lz4"];
 
 export interface BatchOptions {
   readonly codec?: CompressionCodec;
-  /** Timestamp of the record with the name 0. */
+  /** The base timestamp. Each record's name is added to it. */
   readonly startMs?: Millis;
-  /** Null: none that is idempotent. */
+  /** Only set for an idempotent producer. */
   readonly producer?: {
     readonly id: number;
     readonly epoch: number;
@@ -27,7 +27,7 @@ export interface BatchOptions {
   };
 }
 
-/** The records of `batchOf` without compression, all with the same timestamp. */
+/** Builds the records of `batchOf` without compression, all with the same timestamp. */
 export function rebuiltBatchOf(
   names: readonly RecordName[],
   { startMs, producer }: Required<Pick<BatchOptions, "startMs" | "producer">>,
@@ -37,7 +37,7 @@ export function rebuiltBatchOf(
   return builder.build({ crc32c, producer });
 }
 
-/** One record for each name, whose value is the name in digits. */
+/** Builds a batch with one record per name. The value is the name in decimal. */
 export function batchOf(
   names: readonly RecordName[],
   { codec = "none", startMs = 1_000, producer }: BatchOptions = {},
@@ -48,37 +48,37 @@ export function batchOf(
   return builder.build({ crc32c, compressWith, ...(producer === undefined ? {} : { producer }) });
 }
 
-/** A year: beyond what any topic of the simulator allows. */
+/** A year, which is further in the future than any simulated topic allows. */
 const aheadMs = 365 * 24 * 3_600_000;
 
-type Spoil = (view: DataView, bytes: Uint8Array) => void;
+type Corruption = (view: DataView, bytes: Uint8Array) => void;
 
-const spoils: readonly Spoil[] = [
+const corruptions: readonly Corruption[] = [
   (view) => setCount(view, view.getInt32(recordCountAtByte) + 1),
   (view) => setCount(view, 2 ** 31 - 1),
   (_, bytes) => (bytes[offsetDeltaAtByte] = 2 * 5),
   (_, bytes) => (bytes[batchOverheadBytes] = 2 * 60),
-  (view) => view.setInt16(attributesAtByte, 1), // gzip that is none
-  (view) => view.setInt16(attributesAtByte, 0x20), // a control batch
+  (view) => view.setInt16(attributesAtByte, 1), // Claims gzip for uncompressed records.
+  (view) => view.setInt16(attributesAtByte, 0x20), // Claims to be a control batch.
 ];
 
-/** Of the first record: after its length, attributes and timestamp delta of one byte each. */
+/** The first record's offset delta follows its length, attributes and timestamp delta. */
 const offsetDeltaAtByte = batchOverheadBytes + 3;
 
 /**
- * A batch that no broker may take, with its CRC in order. `now` is null where a producer may say
- * any time.
+ * Builds a batch with a valid CRC that every broker must reject. Pass null for `now` if the topic
+ * accepts any timestamp.
  */
 export function wildBatch(
   names: readonly RecordName[],
   chance: Chance,
   now: Millis | null,
 ): Uint8Array {
-  const isEarly = chance.isHit(1 / (spoils.length + 1));
-  if (isEarly && now !== null) return batchOf(names, { startMs: now + aheadMs });
+  const isInFuture = chance.isHit(1 / (corruptions.length + 1));
+  if (isInFuture && now !== null) return batchOf(names, { startMs: now + aheadMs });
   const bytes = batchOf(names);
   const view = viewOf(bytes);
-  chance.pick(spoils)(view, bytes);
+  chance.pick(corruptions)(view, bytes);
   view.setUint32(crcAtByte, crc32c(bytes.subarray(attributesAtByte)));
   return bytes;
 }

@@ -1,4 +1,4 @@
-/** Does one thing after the other until it is stopped: what producers, readers and such share. */
+/** The base class of workloads that repeat one step until they are stopped. */
 export abstract class LoadLoop {
   #isStopped = false;
 
@@ -18,6 +18,6 @@ export abstract class LoadLoop {
     while (!this.#isStopped) await this.next();
   }
 
-  /** A pause, and the next thing. */
+  /** Pauses and then performs one step. */
   protected abstract next(): Promise<void>;
 }

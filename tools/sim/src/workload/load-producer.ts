@@ -21,7 +21,7 @@ export interface LoadProducerOptions {
   readonly recordsPerBatchMax: number;
 }
 
-/** What says for certain that nothing was appended (I23). */
+/** The errors that guarantee that nothing was appended (I23). */
 const definiteErrors: ReadonlySet<ErrorName> = new Set<ErrorName>([
   "BROKER_NOT_AVAILABLE",
   "NOT_ENOUGH_REPLICAS",
@@ -33,25 +33,25 @@ const definiteErrors: ReadonlySet<ErrorName> = new Set<ErrorName>([
   "THROTTLING_QUOTA_EXCEEDED",
 ]);
 
-/** What is wrong with the records, and not with where they were sent. */
+/** The errors that reject the records themselves, and do not indicate stale metadata. */
 const recordErrors: ReadonlySet<ErrorName> = new Set(["MESSAGE_TOO_LARGE", "INVALID_TIMESTAMP"]);
 
-/** When many a record is said to have happened. */
+/** The very old timestamp that half of the batches have. */
 const longAgoMs = 1_000;
-/** Batches under way to the same partition at a time. */
+/** The maximum number of batches in one burst. */
 const inFlightMax = 3;
-/** Of bursts with a batch among them that no broker may take. */
-const wildProbability = 0.05;
-/** Bursts at a time: one that gets no answer does not hold up the others. */
+/** The probability that a burst includes an invalid batch. */
+const invalidProbability = 0.05;
+/** The maximum number of concurrent bursts. A stalled burst does not block the others. */
 const burstsMax = 10;
-/** How long a leader may wait before it answers. */
+/** The possible timeouts of a Produce request. */
 const waitMs = [500, 3_000];
-/** How long a producer waits for an answer beyond that. */
-const patienceMs = 500;
+/** How much longer than the request timeout the producer waits for a response. */
+const graceMs = 500;
 
 /**
- * Sends batches until it is stopped, without a producer id. Nothing is sent twice, so that whatever
- * is read twice is the cluster's doing.
+ * Sends batches without a producer id until it is stopped. It never retries, so any duplicate is
+ * the cluster's fault.
  */
 export class LoadProducer extends LoadLoop {
   readonly #options: LoadProducerOptions;
@@ -73,7 +73,7 @@ export class LoadProducer extends LoadLoop {
     void burst.then(() => (this.#bursts -= 1));
   }
 
-  /** A few batches in a row to one partition over one connection, whatever becomes of the first. */
+  /** Pipelines a few batches to one partition over one connection. */
   async #burst(name: PartitionName): Promise<void> {
     const { client, recorder, recordsPerBatchMax } = this.#options;
     if (client.locate(name) === null) await client.learn(name.topic);
@@ -91,15 +91,13 @@ export class LoadProducer extends LoadLoop {
       recorder.pending -= 1;
       return this.#record(result, { names, location });
     });
-    if (client.chance.isHit(wildProbability)) results.push(this.#sendWild(stream));
+    if (client.chance.isHit(invalidProbability)) results.push(this.#sendInvalid(stream));
     if ((await Promise.all(results)).includes(false)) client.forget(name.topic);
     stream.close();
   }
 
-  /**
-   * One among them that must not be taken: whatever its answer says, nobody may ever see any of it.
-   */
-  async #sendWild(stream: ProduceStream): Promise<boolean> {
+  /** Sends an invalid batch, which must be rejected and must never be read. */
+  async #sendInvalid(stream: ProduceStream): Promise<boolean> {
     const { client, recorder } = this.#options;
     const producer = recorder.newProducer();
     const names = [recorder.sent(producer), recorder.sent(producer)];
@@ -109,7 +107,7 @@ export class LoadProducer extends LoadLoop {
     const result = await stream.send(batch);
     recorder.pending -= 1;
     if (!isFailure<ProduceSuccess>(result)) {
-      const what = `a wild batch of ${names.join()} was taken at ${result.baseOffset}`;
+      const what = `the invalid batch of records ${names.join()} was appended at ${result.baseOffset}`;
       client.cluster.world.fail(new InvariantViolation("I24", what));
       return true;
     }
@@ -117,7 +115,7 @@ export class LoadProducer extends LoadLoop {
     return true;
   }
 
-  /** False: perhaps it was sent to the wrong place. */
+  /** Records the result. Returns false if the cached metadata may be stale. */
   #record(
     result: ProduceResult,
     sent: { readonly names: readonly RecordName[]; readonly location: Location },
@@ -139,7 +137,7 @@ export class LoadProducer extends LoadLoop {
 
 type ProduceResult = ProduceSuccess | PartitionFailure;
 
-/** Produce requests to one partition's leader, in order, as over one stream of the SDK. */
+/** Sends ordered Produce requests to a partition's leader, as one stream of the SDK does. */
 class ProduceStream {
   readonly #client: ClusterClient;
   readonly #location: Location;
@@ -163,8 +161,8 @@ class ProduceStream {
           this.#fail(wasOpen ? "NETWORK_EXCEPTION" : "BROKER_NOT_AVAILABLE", reason);
       },
     });
-    this.#timer = process.after(this.#timeoutMs + patienceMs, () =>
-      this.#fail("REQUEST_TIMED_OUT", "no answer in time"),
+    this.#timer = process.after(this.#timeoutMs + graceMs, () =>
+      this.#fail("REQUEST_TIMED_OUT", "the request timed out"),
     );
   }
 
@@ -198,8 +196,8 @@ class ProduceStream {
     );
   }
 
-  #fail(error: ErrorName, why: string): void {
-    for (const resolve of this.#waiting) resolve(failure(error, why));
+  #fail(error: ErrorName, message: string): void {
+    for (const resolve of this.#waiting) resolve(failure(error, message));
     this.#waiting.clear();
   }
 }

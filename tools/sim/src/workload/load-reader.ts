@@ -26,21 +26,21 @@ export interface LoadReaderOptions {
   readonly recorder: Recorder;
   readonly partitions: () => readonly PartitionName[];
   readonly name: string;
-  /** Null: it reads from leaders alone. */
+  /** Null if the reader only fetches from leaders. */
   readonly rack: string | null;
 }
 
 const latest = -1;
 const earliest = -2;
-const unpack = { compression: nodeCompression, bytesMax: decompressedBytesMax };
+const decompression = { compression: nodeCompression, bytesMax: decompressedBytesMax };
 const bytesMaxes = [1, 200, 100_000];
 
-/** Reads every partition from its start, again and again where it left off, until it is stopped. */
+/** Reads every partition from its start, and keeps polling until it is stopped. */
 export class LoadReader extends LoadLoop {
   readonly #options: LoadReaderOptions;
   readonly #next = new Map<string, number>();
-  /** Followers to which it was sent, by partition (KIP-392). */
-  readonly #nearby = new Map<string, NodeId>();
+  /** The preferred read replica of each partition (KIP-392). */
+  readonly #readReplicas = new Map<string, NodeId>();
 
   constructor(options: LoadReaderOptions) {
     super();
@@ -53,22 +53,22 @@ export class LoadReader extends LoadLoop {
     const known = partitions();
     if (known.length === 0) return;
     if (client.chance.isHit(0.1)) await this.#list(client.chance.pick(known));
-    else await this.#pollSomewhere(client.chance.pick(known));
+    else await this.#pollAnyReplica(client.chance.pick(known));
   }
 
-  /** Advice that is out of date may lead to a replica that is far behind, or to none. */
-  async #pollSomewhere(name: PartitionName): Promise<void> {
+  /** Sometimes polls a random broker, as a client with a stale preferred replica would. */
+  async #pollAnyReplica(name: PartitionName): Promise<void> {
     const { client, rack } = this.#options;
     const { chance, cluster } = client;
-    const strays = cluster.shape.erratic && rack !== null && chance.isHit(0.3);
-    const location = strays ? client.locateOnward(name) : null;
-    if (location !== null) this.#nearby.set(keyOf(location), chance.pick(cluster.brokerIds));
+    const usesRandomBroker = cluster.shape.erratic && rack !== null && chance.isHit(0.3);
+    const location = usesRandomBroker ? client.locateOnward(name) : null;
+    if (location !== null) this.#readReplicas.set(keyOf(location), chance.pick(cluster.brokerIds));
     await this.poll(name);
   }
 
   /**
-   * Reads on in one partition. True: it is at the end, as the replica says that it reads; null:
-   * nobody could say.
+   * Fetches the next records of a partition. Returns true if the reader has reached the replica's
+   * high watermark, or null if the fetch failed.
    */
   async poll(name: PartitionName): Promise<boolean | null> {
     const { client } = this.#options;
@@ -81,26 +81,26 @@ export class LoadReader extends LoadLoop {
     const offset = this.#next.get(key) ?? 0;
     const fetched = await this.#fetch(location, offset);
     if (fetched === null || isFailure<FetchedPartition>(fetched)) {
-      if (fetched?.error === "OFFSET_OUT_OF_RANGE") await this.#startOver(location, offset);
-      this.#nearby.delete(key);
+      if (fetched?.error === "OFFSET_OUT_OF_RANGE") await this.#resetOffset(location, offset);
+      this.#readReplicas.delete(key);
       client.forget(name.topic);
       return null;
     }
     if (fetched.preferredReplica !== undefined) {
-      this.#nearby.set(key, fetched.preferredReplica);
+      this.#readReplicas.set(key, fetched.preferredReplica);
       return false;
     }
     const { runs, nextOffset, highWatermark } = fetched;
     const { topicId, partition } = location;
     client.cluster.wasShown({ topicId, partition, end: Math.max(nextOffset, highWatermark) });
-    for (const run of runs) this.#record(location, run, offset);
-    const isNearby = this.#nearby.has(key);
-    if (isNearby) client.cluster.counts.add("records read from followers", nextOffset - offset);
+    for (const recordSet of runs) this.#record(location, recordSet, offset);
+    const isFromFollower = this.#readReplicas.has(key);
+    if (isFromFollower) client.cluster.counts.add("records read from followers", nextOffset - offset);
     this.#next.set(key, nextOffset);
     return nextOffset >= highWatermark;
   }
 
-  /** Asks the leader where the partition ends: what it says never goes back (I15, KIP-207). */
+  /** Requests the latest offset from the leader. It must never decrease (I15, KIP-207). */
   async #list(name: PartitionName): Promise<void> {
     const { client, recorder, name: reader } = this.#options;
     const location = client.locateOnward(name);
@@ -115,8 +115,8 @@ export class LoadReader extends LoadLoop {
     recorder.wasListed({ reader, partition: recorder.partition(topicId, partition), offset });
   }
 
-  /** What was read stays readable: the log may not end below it. It may begin above. */
-  async #startOver(location: Location, offset: number): Promise<void> {
+  /** Handles OFFSET_OUT_OF_RANGE, which is only legal if the log start has passed the offset. */
+  async #resetOffset(location: Location, offset: number): Promise<void> {
     const { name, client } = this.#options;
     const start = keepsRecords(client.cluster.shape) ? 0 : await this.#offsetOf(location, earliest);
     if (start === null) return;
@@ -129,15 +129,15 @@ export class LoadReader extends LoadLoop {
     );
   }
 
-  /** Null: nobody said. */
+  /** Returns null if the request fails. */
   async #offsetOf(location: Location, timestampMs: number): Promise<number | null> {
     const { client, recorder, name: reader } = this.#options;
     const { topicId, partition, leader, leaderEpoch } = location;
     recorder.pending += 1;
     const result = await client.ask(leader, "list offsets", async (broker) => {
-      const asked = [{ topicId, partition, leaderEpoch, timestampMs }];
+      const partitions = [{ topicId, partition, leaderEpoch, timestampMs }];
       return (
-        await broker.listOffsets(asked, { caller: callerNamed(reader), timeoutMs: 60_000 })
+        await broker.listOffsets(partitions, { caller: callerNamed(reader), timeoutMs: 60_000 })
       )[0] as ListedOffset | PartitionFailure;
     });
     recorder.pending -= 1;
@@ -151,7 +151,7 @@ export class LoadReader extends LoadLoop {
   ): Promise<FetchedPartition | PartitionFailure | null> {
     const { client, recorder, rack } = this.#options;
     const { topicId, partition, leader, leaderEpoch } = location;
-    const from = this.#nearby.get(keyOf(location)) ?? leader;
+    const from = this.#readReplicas.get(keyOf(location)) ?? leader;
     const bytesMax = client.chance.pick(bytesMaxes);
     const maxWaitMs = client.chance.pick([0, 0, 50, 500]);
     recorder.pending += 1;
@@ -165,26 +165,26 @@ export class LoadReader extends LoadLoop {
         maxWaitMs,
         bytesMax,
       });
-      const [answer] = await response;
-      return answer as FetchedPartition | PartitionFailure;
+      const [fetchedPartition] = await response;
+      return fetchedPartition as FetchedPartition | PartitionFailure;
     });
     recorder.pending -= 1;
     return result.outcome === "answered" ? result.reply : null;
   }
 
-  #record(location: Location, run: Uint8Array, from: number): void {
+  #record(location: Location, recordSet: Uint8Array, from: number): void {
     const { recorder, name: reader, client } = this.#options;
     const partition = recorder.partition(location.topicId, location.partition);
-    for (const batch of iterateBatches(run)) {
-      const wrong = isBatchIntact(run, batch.position, crc32c)
+    for (const batch of iterateBatches(recordSet)) {
+      const problem = isBatchIntact(recordSet, batch.position, crc32c)
         ? whyNotAsSet(batch.header, this.#rulesOf(location), client.process.wallMs())
-        : "is damaged";
-      if (wrong !== null) {
+        : "is corrupt";
+      if (problem !== null) {
         const where = `${keyOf(location)}/${batch.header.baseOffset}`;
-        client.cluster.world.fail(new InvariantViolation("I24", `the batch at ${where} ${wrong}`));
+        client.cluster.world.fail(new InvariantViolation("I24", `the batch at ${where} ${problem}`));
         return;
       }
-      for (const record of iterateRecords(recordBytesOf(run, batch, unpack), batch.header)) {
+      for (const record of iterateRecords(recordBytesOf(recordSet, batch, decompression), batch.header)) {
         if (record.offset < from) continue;
         const name = nameIn(record.value);
         recorder.wasRead({ reader, partition, offset: record.offset, name });
@@ -192,7 +192,7 @@ export class LoadReader extends LoadLoop {
     }
   }
 
-  /** Administrators let other topics have larger batches. */
+  /** The size limit only applies to the permanent topic, since administrators change the others. */
   #rulesOf({ topicId }: Location): RecordRules {
     const { shape, image } = this.#options.client.cluster;
     const isLasting = image.topics.get(topicId)?.name === lastingTopic;

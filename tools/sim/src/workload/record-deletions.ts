@@ -16,7 +16,7 @@ const highWatermark = -1;
 /** How long a leader may wait for the other replicas. */
 const waitMs = [200, 3_000];
 
-/** An administrator who deletes the oldest records of partitions, or tries to delete too many. */
+/** An administrator that sends DeleteRecords, sometimes for offsets beyond the high watermark. */
 export class RecordDeletions extends LoadLoop {
   readonly #options: RecordDeletionsOptions;
 

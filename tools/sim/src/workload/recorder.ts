@@ -3,19 +3,19 @@ import { type Millis, type TopicId, utf8Decode } from "@sordini/base";
 import { type HistoryEvent, type RecordName, unknownRecord } from "../checkers/history.ts";
 import type { World } from "../world/world.ts";
 
-/** Writes down what clients did and saw, for the judges. */
+/** Records the history of what clients did and saw. */
 export class Recorder {
   readonly events: HistoryEvent[] = [];
   readonly #world: World;
   readonly #partitions = new Map<string, number>();
   readonly #refs: PartitionRef[] = [];
   #names = 0;
-  /** Those that may repeat themselves. */
+  /** The producers whose retries may create duplicates. */
   readonly #repeating = new Set<number>();
   #producers = 0;
   acknowledged = 0;
   read = 0;
-  /** Operations that were begun and did not end yet (L4). */
+  /** The number of operations in flight. All of them must finish eventually (L4). */
   pending = 0;
 
   constructor(world: World) {
@@ -23,8 +23,8 @@ export class Recorder {
   }
 
   /**
-   * A name for a producer: what it sends to one partition has an order, and stands there once,
-   * unless it repeats what got no answer and is not idempotent.
+   * Returns a new producer number. Its records to one partition must keep their order, and must be
+   * stored at most once unless `repeats` is set.
    */
   newProducer({ repeats = false } = {}): number {
     const producer = this.#producers++;
@@ -32,7 +32,7 @@ export class Recorder {
     return producer;
   }
 
-  /** The number of a partition in the history; a topic created anew has others. */
+  /** Returns the number of a partition in the history. A recreated topic gets new numbers. */
   partition(topicId: TopicId, partition: number): number {
     const key = `${topicId}-${partition}`;
     let number = this.#partitions.get(key);
@@ -44,7 +44,7 @@ export class Recorder {
     return number;
   }
 
-  /** By their numbers. */
+  /** The partitions, indexed by their numbers. */
   get partitions(): readonly PartitionRef[] {
     return this.#refs;
   }
@@ -61,12 +61,12 @@ export class Recorder {
     this.#add({ kind: "acknowledged", atMs: this.#atMs, name, partition, offset });
   }
 
-  /** `definite`: the error says that the record was never appended, nor ever will be. */
+  /** Records a failure. `definite` means that the record was not appended and never will be. */
   hasFailed(name: RecordName, error: string, definite = false): void {
     this.#add({ kind: "failed", atMs: this.#atMs, name, error, definite });
   }
 
-  /** An idempotent producer was told that this record is not the next one of its sequence. */
+  /** Records that an idempotent producer received a sequence or epoch error. */
   wasRefused(name: RecordName, partition: number, error: string): void {
     this.#add({ kind: "refused", atMs: this.#atMs, name, partition, error });
   }
@@ -81,7 +81,7 @@ export class Recorder {
     this.#add({ kind: "read", atMs: this.#atMs, ...read });
   }
 
-  /** A client was told where the partition ends. */
+  /** Records the latest offset that a client received. */
   wasListed(listed: {
     readonly reader: string;
     readonly partition: number;
@@ -90,12 +90,12 @@ export class Recorder {
     this.#add({ kind: "listed", atMs: this.#atMs, ...listed });
   }
 
-  /** Retention may have taken what stands below `offset`. */
+  /** Records that retention may have deleted the records below `offset`. */
   hasExpired(partition: number, offset: number): void {
     this.#add({ kind: "expired", atMs: this.#atMs, partition, offset });
   }
 
-  /** This reader has read everything, after the faults. */
+  /** Records that the reader has read everything after the faults. */
   readToEnd(reader: string): void {
     this.#add({ kind: "readToEnd", atMs: this.#atMs, reader });
   }
@@ -113,7 +113,7 @@ export class Recorder {
   }
 }
 
-/** The record whose value that is: producers write its name. Not an own one: `unknownRecord`. */
+/** Returns the record name in a value, or `unknownRecord` if no producer wrote such a value. */
 export function nameIn(value: unknown): RecordName {
   const text = value instanceof Uint8Array ? utf8Decode(value) : "";
   return /^\d+$/.test(text) ? Number(text) : unknownRecord;

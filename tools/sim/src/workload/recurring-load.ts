@@ -14,11 +14,11 @@ export interface RecurringLoadOptions {
   readonly thinkMs: number;
 }
 
-/** A name that has another topic again and again. */
+/** The topic that is repeatedly deleted and recreated. */
 const recurringTopic = "recurring";
 const submitMs = 1_000;
-/** Longer than all troubles: nobody may conclude that the topic is gone for good. */
-const patience = { topicTimeoutMs: 60_000 };
+/** This outlasts all faults, so that the SDK never concludes that the topic is gone for good. */
+const timeouts = { topicTimeoutMs: 60_000 };
 const keys = ["a", "b", "c", "d"];
 const finalCount = 20;
 
@@ -28,27 +28,27 @@ interface Seen {
 }
 
 /**
- * The SDK on a topic that an administrator deletes and creates again, with other partitions. While
- * that goes on, nobody can say of which topic an acknowledgement speaks. So it is judged by its
- * end: when the faults are over, a last topic takes all that the same producer sends, each key in
- * its order, and the same consumer reads it from the first record on.
+ * Uses the SDK on a topic that is repeatedly deleted and recreated with different partition counts.
+ * During that phase, an acknowledgement cannot be attributed to a topic id, so only the end is
+ * checked. After the faults, the final topic must store everything that the same producer sends, in
+ * order per key, and the same consumer must read it from the first record.
  */
 export class RecurringLoad {
   readonly #options: RecurringLoadOptions;
   readonly #administrator: ClusterClient;
   readonly #sdk: ReturnType<typeof createSdk>;
   readonly #producer;
-  /** What is sent with one key has an order, in whichever partition that is. */
+  /** One producer number per key, because order is guaranteed per key. */
   readonly #numbers: ReadonlyMap<string, number>;
-  /** What the consumer was given of the newest topic, by partition. */
+  /** The records that the consumer received from the newest topic, by partition. */
   readonly #seen = new Map<number, Seen[]>();
-  /** Sent to the last topic: where they are, once that is known. */
+  /** The records sent to the final topic, each with its partition once it is acknowledged. */
   readonly #finals = new Map<RecordName, number | null>();
   readonly #unread = new Set<RecordName>();
   #isCalm = false;
-  /** Nothing is deleted any more. */
+  /** True once the topic is no longer deleted. */
   #isLast = false;
-  /** The last topic was used, and holds what it should. */
+  /** True once the final records have been acknowledged and read. */
   isDone = false;
 
   constructor(options: RecurringLoadOptions) {
@@ -56,7 +56,7 @@ export class RecurringLoad {
     this.#options = options;
     this.#administrator = new ClusterClient(cluster);
     this.#sdk = createSdk(cluster, cluster.newClient(), { requestTimeoutMs: 1_000 });
-    this.#producer = this.#sdk.producer({ ...patience, deliveryTimeoutMs: 60_000 });
+    this.#producer = this.#sdk.producer({ ...timeouts, deliveryTimeoutMs: 60_000 });
     this.#numbers = new Map(keys.map((key) => [key, recorder.newProducer({ repeats: true })]));
   }
 
@@ -67,15 +67,15 @@ export class RecurringLoad {
     void this.#administrate().catch(failed);
   }
 
-  /** The faults are over: what follows is the last topic. */
+  /** Signals the end of the faults. The next topic is the final one. */
   calm(): void {
     this.#isCalm = true;
   }
 
-  /** What is missing, for people. */
+  /** Describes the work that is still outstanding. */
   get left(): string {
-    const unanswered = [...this.#finals.values()].filter((partition) => partition === null).length;
-    return `of ${finalCount} records ${unanswered} have no answer, ${this.#unread.size} are unread`;
+    const pending = [...this.#finals.values()].filter((partition) => partition === null).length;
+    return `${pending} of ${finalCount} records are unacknowledged, ${this.#unread.size} unread`;
   }
 
   async #administrate(): Promise<void> {
@@ -87,7 +87,7 @@ export class RecurringLoad {
       await process.sleep(chance.within(0, 200));
     }
     this.#isLast = true;
-    while (!this.#areBrokersThere) await process.sleep(10);
+    while (!this.#areRegistrationsCurrent) await process.sleep(10);
     const topicId = await this.#create();
     while (!this.#isKnownEverywhere(topicId)) await process.sleep(10);
     for (let i = 0; i < finalCount; i++) {
@@ -97,7 +97,7 @@ export class RecurringLoad {
     while (this.#unread.size > 0 || [...this.#finals.values()].includes(null)) {
       await process.sleep(10);
     }
-    this.#tellWhatWasSeen(topicId);
+    this.#recordReads(topicId);
     this.isDone = true;
     await this.#sdk.close();
   }
@@ -120,7 +120,7 @@ export class RecurringLoad {
     }
   }
 
-  /** By its id: a request that was long under way must not meet the next topic. */
+  /** Deletes by id, so that a delayed request cannot hit the next topic. */
   async #delete(topicId: TopicId): Promise<void> {
     const { cluster } = this.#options;
     while (topicByName(cluster.image, recurringTopic)?.topicId === topicId) {
@@ -131,10 +131,10 @@ export class RecurringLoad {
   }
 
   /**
-   * A partition that is given to a broker whose disk was lost, before anybody noticed, waits for
-   * that disk.
+   * True if every live broker in the metadata is still the running process. A partition that is
+   * assigned to a broker whose disk loss is still unnoticed would wait for that disk forever.
    */
-  get #areBrokersThere(): boolean {
+  get #areRegistrationsCurrent(): boolean {
     const { cluster } = this.#options;
     return [...cluster.image.brokers].every(([id, registered]) => {
       const broker = cluster.brokerAt(id);
@@ -175,7 +175,7 @@ export class RecurringLoad {
       const topicId = topicByName(cluster.image, recurringTopic)?.topicId ?? "unknown";
       recorder.isAcknowledged(name, recorder.partition(topicId, partition), offset);
     } catch (error) {
-      const what = `record ${name}, sent to a topic without trouble: ${String(error)}`;
+      const what = `record ${name} failed after the faults had ended: ${String(error)}`;
       cluster.world.fail(new InvariantViolation("L4", what));
     }
   }
@@ -203,22 +203,22 @@ export class RecurringLoad {
 
   async #readFromStart(): Promise<void> {
     const { process, chance } = this.#administrator;
-    const consumer = this.#sdk.consumer({ ...patience, from: "earliest" });
+    const consumer = this.#sdk.consumer({ ...timeouts, from: "earliest" });
     for await (const { partition, offset, value } of consumer.subscribe([recurringTopic])) {
       const name = nameIn(value);
       const seen = this.#seen.get(partition) ?? [];
-      // Each topic begins at 0, and nothing of it expires.
+      // Each topic starts at offset 0, and its records never expire.
       if (offset <= (seen.at(-1)?.offset ?? 0)) seen.length = 0;
       seen.push({ offset, name });
       this.#seen.set(partition, seen);
       this.#unread.delete(name);
-      // What arrived before a deletion lies there when the next topic begins.
+      // The pause leaves batches of the deleted topic buffered when the next topic is created.
       if (!this.#isLast && chance.isHit(0.1)) await process.sleep(chance.within(0, 300));
     }
   }
 
-  /** Of partitions with a record of the last topic; what was seen of others may be older. */
-  #tellWhatWasSeen(topicId: TopicId): void {
+  /** Only records partitions with a final record, since the others may show an older topic. */
+  #recordReads(topicId: TopicId): void {
     const { recorder } = this.#options;
     for (const partition of new Set(this.#finals.values())) {
       if (partition === null) continue;

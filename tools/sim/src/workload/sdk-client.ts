@@ -10,10 +10,10 @@ import { inMemoryTransport, type Link } from "../network/in-memory-rpc.ts";
 import { InMemoryServer } from "../network/in-memory-server.ts";
 import type { SimProcess } from "../world/sim-process.ts";
 
-/** The broker's client services behind its door; a new process of a broker has new ones. */
+/** The RPC server of each broker process. */
 const servers = new WeakMap<Broker, InMemoryServer>();
 
-/** The SDK, whole, in a process of its own that reaches the simulated cluster's brokers. */
+/** Creates a real SDK client that runs in `process` and connects to the simulated brokers. */
 export function createSdk(
   cluster: SimCluster,
   process: SimProcess,

@@ -15,11 +15,11 @@ export interface SdkLoadOptions {
   readonly thinkMs: number;
 }
 
-/** The shorter ones end while a leader is being replaced: some batches of a request, not all. */
+/** The shorter timeouts expire during a leader change, for only some batches of a request. */
 const deliveryTimeoutsMs = [4_000, 1_500, 1_050];
 /**
- * With the smallest, a batch is full after five records: of a burst some are under way, and others
- * closed behind them, whose order is lost as soon as a retry forgets that they are there.
+ * The smallest batches hold five records. A burst then has batches in flight and others queued
+ * behind them, which a faulty retry would reorder.
  */
 const sizes = [
   {},
@@ -27,13 +27,12 @@ const sizes = [
   { batchBytes: 128, requestBytes: 300 },
   { batchBytes: 200, requestBytes: 400 },
 ];
-/** Records of one key share a partition; those without one change theirs with each batch. */
+/** Records with a key share a partition. Records without one change partition with each batch. */
 const keys = [null, "a", "b"];
 
 /**
- * The SDK as a service uses it: sends and reads the lasting topic. It repeats what got no answer:
- * an idempotent producer's record stands there once nonetheless, that of another one perhaps twice,
- * and none out of order.
+ * Produces to and consumes from the permanent topic with the SDK, which retries requests. Records
+ * must keep their order, and may only be duplicated if the producer is not idempotent.
  */
 export class SdkLoad {
   readonly #options: SdkLoadOptions;
@@ -41,7 +40,7 @@ export class SdkLoad {
   readonly #chance: Chance;
   readonly #sdk: ReturnType<typeof createSdk>;
   readonly #producer;
-  /** Records at a time. */
+  /** The maximum number of records in one burst. */
   readonly #burstMax: number;
   #isStopped = false;
 
@@ -100,7 +99,7 @@ export class SdkLoad {
     recorder.pending -= 1;
   }
 
-  /** A service that starts anew after an error from which the SDK says that it may pass. */
+  /** Restarts the consumer after each retriable error, as a service would. */
   async #read(): Promise<void> {
     for (let times = 0; !this.#isStopped; times++) {
       try {
@@ -119,7 +118,7 @@ export class SdkLoad {
       if (this.#isStopped) return;
       const number = this.#partition(partition);
       recorder.wasRead({ reader, partition: number, offset, name: nameIn(value) });
-      // What arrives meanwhile lies there while leaders change.
+      // The pause leaves fetched batches buffered while leaders change.
       if (this.#chance.isHit(0.02)) await this.#process.sleep(this.#chance.within(0, 300));
     }
   }

@@ -8,16 +8,16 @@ import type { SimProcess } from "../world/sim-process.ts";
 import { LoadLoop } from "./load-loop.ts";
 
 /**
- * Readers that stop in the uncommitted part of a log, and go on there when it is committed: by then
- * a truncation may have put another leader's batches in its place. Slow followers do that, but too
- * rarely to be a test, so these read the logs directly.
+ * Readers that stop in the uncommitted part of a log and resume there once it is committed. By
+ * then, a truncation may have replaced it with another leader's batches. Slow followers do the
+ * same, but too rarely for a test, so these readers access the logs directly.
  */
 export class Stragglers extends LoadLoop {
   readonly #cluster: SimCluster;
   readonly #process: SimProcess;
   readonly #chance: Chance;
   readonly #mayRot: boolean;
-  /** Where readers have stopped. */
+  /** The offsets at which readers have stopped. */
   readonly #stops = new WeakMap<PartitionLog, Set<Offset>>();
 
   constructor(cluster: SimCluster, { mayRot }: { readonly mayRot: boolean }) {
@@ -37,7 +37,7 @@ export class Stragglers extends LoadLoop {
     }
   }
 
-  /** Waits for no read: that of a process that dies never ends. */
+  /** Does not await the reads, because a read never completes if its process dies. */
   #visit(log: PartitionLog, highWatermark: Offset): void {
     const stops = this.#stops.get(log) ?? new Set();
     this.#stops.set(log, stops);
@@ -46,19 +46,19 @@ export class Stragglers extends LoadLoop {
       stops.delete(stop);
       void this.#readBatch(log, stop);
     }
-    if (this.#cluster.shape.erratic) void this.#readBehindSnapshot(log);
+    if (this.#cluster.shape.erratic) void this.#readAfterSnapshot(log);
     if (highWatermark >= log.logEnd) return;
     const offset = this.#chance.between(highWatermark, log.logEnd - 1);
     void this.#readBatch(log, offset).then((stop) => stops.add(stop));
   }
 
-  /** A snapshot says where the log went on when it was taken: that may have been cut since. */
-  async #readBehindSnapshot(log: PartitionLog): Promise<void> {
-    const kept = await log.loadSnapshot().catch((error: unknown) => void storageErrorOr(error));
-    if (kept && log.online) await this.#readBatch(log, kept.end);
+  /** Reads at the end of a snapshot, whose stored file position may predate a truncation. */
+  async #readAfterSnapshot(log: PartitionLog): Promise<void> {
+    const snapshot = await log.loadSnapshot().catch((error: unknown) => void storageErrorOr(error));
+    if (snapshot && log.online) await this.#readBatch(log, snapshot.end);
   }
 
-  /** Resolves to where the read ended. */
+  /** Reads one batch and returns the next offset. */
   async #readBatch(log: PartitionLog, offset: Offset): Promise<Offset> {
     if (offset < log.logStart || offset >= log.logEnd) return offset;
     try {
@@ -68,9 +68,9 @@ export class Stragglers extends LoadLoop {
       if (first <= offset || this.#cluster.shape.cleanerBackoffMs > 0) return nextOffset;
       throw new InvariantViolation("I45", `a read at offset ${offset} began at ${first}`);
     } catch (error) {
-      const trouble = storageErrorOr(error);
-      if (this.#mayRot || !(trouble instanceof LogDamagedError)) return offset;
-      throw new InvariantViolation("I45", `damaged on a sound disk: ${trouble.message}`);
+      const storageError = storageErrorOr(error);
+      if (this.#mayRot || !(storageError instanceof LogDamagedError)) return offset;
+      throw new InvariantViolation("I45", `corruption without a disk fault: ${storageError.message}`);
     }
   }
 }

@@ -10,10 +10,10 @@ import {
 } from "../checkers/metadata/topic-model.ts";
 import type { CallResult } from "../network/call.ts";
 
-/** Of an answer that says for certain that nothing was done, or of a request that never arrived. */
+/** The outcome of a request that never arrived, or whose error guarantees that it had no effect. */
 export const withoutEffect = Symbol("without effect");
 
-/** What administrators did to topics and were told, to be judged as a whole (I12). */
+/** Records the administrators' topic operations, and checks that they are linearizable (I12). */
 export class TopicHistory {
   readonly #operations: (TopicOperation | null)[] = [];
   readonly #now: () => Millis;
@@ -22,7 +22,7 @@ export class TopicHistory {
     this.#now = now;
   }
 
-  /** A call that begins now; what it returns is to be called with the answer, at most once. */
+  /** Records the start of a call. Pass its outcome to the returned function, at most once. */
   begin(call: TopicCall): (answer: TopicAnswer | null | typeof withoutEffect) => void {
     const calledAt = this.#now();
     const index = this.#operations.push({ call, calledAt, returned: null }) - 1;
@@ -33,18 +33,18 @@ export class TopicHistory {
     };
   }
 
-  /** Throws InvariantViolation when no order of the operations explains the answers. */
+  /** Throws InvariantViolation if no order of the operations explains the responses. */
   judge(): void {
     const known = this.#operations.filter((operation) => operation !== null);
     for (const part of linearizableByKey(topicModel, known, ({ name }) => name)) {
       if (part.verdict === "yes") continue;
-      const why = part.verdict === "no" ? JSON.stringify(part.stuckAt) : "the search was cut short";
-      throw new InvariantViolation("I12", `topic ${part.key} is not linearizable: ${why}`);
+      const reason = part.verdict === "no" ? JSON.stringify(part.stuckAt) : "the search hit its cap";
+      throw new InvariantViolation("I12", `topic ${part.key} is not linearizable: ${reason}`);
     }
   }
 }
 
-// Errors after which nothing was changed, nor will be.
+// These errors guarantee that the command had no effect.
 const refusals: ReadonlySet<string> = new Set([
   "BROKER_NOT_AVAILABLE",
   "INVALID_REPLICATION_FACTOR",
@@ -53,12 +53,12 @@ const refusals: ReadonlySet<string> = new Set([
   "THROTTLING_QUOTA_EXCEEDED",
 ]);
 
-const answers: Readonly<Record<string, TopicAnswer>> = {
+const responses: Readonly<Record<string, TopicAnswer>> = {
   TOPIC_ALREADY_EXISTS: { kind: "exists" },
   UNKNOWN_TOPIC_OR_PARTITION: { kind: "absent" },
 };
 
-/** What the outcome of a command about one topic says; null: nobody knows. */
+/** Translates the result of a command about one topic. Returns null if the outcome is unknown. */
 export function answerOf(
   command: AdminCommand,
   result: CallResult<CommandReply | Failure>,
@@ -73,12 +73,12 @@ export function answerOf(
   if (command.kind === "createPartitions" && found.error === "INVALID_PARTITIONS") {
     return { kind: "notMore" };
   }
-  return answers[found.error] ?? (refusals.has(found.error) ? withoutEffect : null);
+  return responses[found.error] ?? (refusals.has(found.error) ? withoutEffect : null);
 }
 
 type TopicResult = { readonly topicId?: string | null } | Failure;
 
-/** The one result in the reply. */
+/** Returns the only result in the reply. */
 function resultIn(reply: CommandReply): TopicResult | undefined {
   switch (reply.kind) {
     case "createTopics":

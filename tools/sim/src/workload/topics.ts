@@ -8,7 +8,7 @@ import { groupConfigCommand } from "./group-configs.ts";
 import { wildCommand } from "./fuzzed-commands.ts";
 import { answerOf, TopicHistory, withoutEffect } from "./topic-history.ts";
 
-/** The topic that lives from the start to the end of every run. */
+/** The permanent topic, which exists for the whole of every run. */
 export const lastingTopic = "lasting";
 const sizedByDefault = "churn-b";
 const churningTopics = ["churn-a", sizedByDefault];
@@ -17,14 +17,14 @@ const partitionsMax = 8;
 
 type Outcome = TopicAnswer | null | typeof withoutEffect;
 
-/** The topics of a run, and what administrators do to them. */
+/** Manages the topics of a run, as administrators would. */
 export class Topics {
   readonly history: TopicHistory;
   readonly #cluster: SimCluster;
   readonly #client: ClusterClient;
   readonly #sizes = new Map<string, number>();
-  /** Topics that came to go again. */
-  #onceCount = 0;
+  /** The number of temporary topics so far. */
+  #temporaryCount = 0;
 
   constructor(cluster: SimCluster) {
     this.#cluster = cluster;
@@ -32,13 +32,13 @@ export class Topics {
     this.history = new TopicHistory(() => cluster.nowMs);
   }
 
-  /** Every partition that there is, as far as the administrators know. */
+  /** Returns every partition that the administrators know of. */
   readonly partitions = (): readonly PartitionName[] =>
     [...this.#sizes].flatMap(([topic, size]) =>
       Array.from({ length: size }, (_, partition) => ({ topic, partition })),
     );
 
-  /** Tries until the topic is there. */
+  /** Retries until the permanent topic exists. */
   async createLasting(): Promise<void> {
     while (!this.#sizes.has(lastingTopic)) {
       await this.#create(lastingTopic);
@@ -46,7 +46,7 @@ export class Topics {
     }
   }
 
-  /** One act of administration. What it was, in a word. */
+  /** Starts a random admin operation and returns its description. */
   act(chance: Chance): string {
     const name = chance.pick(churningTopics);
     const act = chance.pick([
@@ -59,7 +59,7 @@ export class Topics {
       "elect",
       "configure",
       "configure-group",
-      "wild",
+      "fuzz",
     ] as const);
     switch (act) {
       case "create":
@@ -80,7 +80,7 @@ export class Topics {
       case "configure-group":
         void this.#submit(groupConfigCommand(chance));
         break;
-      case "wild":
+      case "fuzz":
         void this.#submit(wildCommand(chance));
         break;
       default:
@@ -89,24 +89,24 @@ export class Topics {
     return `${act} ${name}`;
   }
 
-  /** Gives leaderships back to preferred leaders. */
+  /** Triggers a preferred leader election for all partitions. */
   electPreferred(): void {
     void this.#submit({ kind: "electLeaders", election: "preferred", partitions: null });
   }
 
   /**
-   * A topic comes and goes under a name that nobody else uses: so no other command, of which nobody
-   * knows whether it was carried out, can explain a wrong answer.
+   * Creates and deletes a topic with a unique name. No other command with an unknown outcome can
+   * then explain a wrong response.
    */
   async comeAndGo(): Promise<void> {
-    const name = `once-${this.#onceCount++}`;
+    const name = `once-${this.#temporaryCount++}`;
     await this.#create(name);
     await this.#delete(name);
   }
 
   async #create(name: string): Promise<void> {
     const { partitions, replicationFactor } = this.#cluster.shape;
-    // The settings of every node say the same.
+    // The brokers' defaults have the same values.
     const sizes =
       name === sizedByDefault
         ? { partitions: -1, replicationFactor: -1 }
@@ -116,8 +116,8 @@ export class Topics {
       { kind: "create", name, partitions },
       { kind: "createTopics", validateOnly: false, topics },
     );
-    const isThere = isAnswer(answer, "done") || isAnswer(answer, "exists");
-    if (isThere && !this.#sizes.has(name)) this.#sizes.set(name, partitions);
+    const exists = isAnswer(answer, "done") || isAnswer(answer, "exists");
+    if (exists && !this.#sizes.has(name)) this.#sizes.set(name, partitions);
   }
 
   async #delete(name: string): Promise<void> {
@@ -145,11 +145,11 @@ export class Topics {
     );
   }
 
-  /** What a controller says of the topic after a quorum read: whichever asks must be right. */
+  /** Describes the topic with a quorum read on a random controller. */
   async #describe(name: string): Promise<void> {
     const { chance } = this.#client;
-    const asked = this.#cluster.nodes().filter(({ controller }) => controller !== null);
-    const node = asked.length === 0 ? undefined : chance.pick(asked);
+    const controllers = this.#cluster.nodes().filter(({ controller }) => controller !== null);
+    const node = controllers.length === 0 ? undefined : chance.pick(controllers);
     const { controller, process } = node ?? {};
     if (controller === null || controller === undefined) return;
     process?.run(() => {

@@ -2,13 +2,13 @@ import type { Millis } from "@sordini/base";
 
 export interface QueuedEvent {
   readonly atMs: Millis;
-  /** Drawn by seed: decides among events of one moment, which is where races are found. */
+  /** A random tie-breaker for simultaneous events, which is what exposes races. */
   readonly order: number;
-  /** Counts the events, so that the order is total. */
+  /** A counter that makes the order total. */
   readonly sequence: number;
 }
 
-/** A binary heap: the earliest event first. */
+/** A binary heap that returns the earliest event first. */
 export class EventQueue<E extends QueuedEvent> {
   readonly #heap: E[] = [];
 

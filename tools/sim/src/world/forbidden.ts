@@ -1,7 +1,7 @@
-// Whoever uses real time or real chance in a simulated world makes a run that cannot be repeated.
-// While a world runs these throw, so that it is found the first time and not in a failing seed.
+// Real time and real randomness would make a run impossible to reproduce. These functions throw
+// during a simulation, so that any use is caught immediately.
 
-/** Each with the object that holds it. */
+/** The forbidden globals, each with the object that holds it. */
 const forbidden: readonly { readonly owner: object; readonly name: string }[] = [
   { owner: globalThis, name: "Date" },
   { owner: globalThis, name: "setTimeout" },
@@ -16,14 +16,14 @@ const forbidden: readonly { readonly owner: object; readonly name: string }[] = 
   { owner: crypto, name: "getRandomValues" },
 ];
 
-/** Runs `action` in a world where real time and real chance throw. Not to be nested. */
+/** Runs `action` while real time and real randomness throw. Calls must not be nested. */
 export async function withoutRealWorld<T>(action: () => Promise<T>): Promise<T> {
   const before = forbidden.map(({ owner, name }) => Object.getOwnPropertyDescriptor(owner, name));
   for (const { owner, name } of forbidden) {
     function refuse(): never {
-      throw new Error(`${name} is of the real world: take the port (Clock, Timers or Rng)`);
+      throw new Error(`${name} is not deterministic: use the Clock, Timers or Rng port instead`);
     }
-    // Whatever is done with it: `Date()`, `new Date()`, `Date.now()`.
+    // The proxy traps every use: `Date()`, `new Date()` and `Date.now()`.
     const value = new Proxy(refuse, { apply: refuse, construct: refuse, get: refuse });
     Object.defineProperty(owner, name, { value, configurable: true, writable: true });
   }

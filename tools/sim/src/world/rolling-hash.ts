@@ -1,6 +1,6 @@
 /**
- * A fingerprint of everything that happened, in order: two runs with the same fingerprint did the
- * same. Two 32-bit FNV-1a lanes with different starts; fast rather than strong.
+ * A fingerprint of all events in order, used to check that two runs are identical. It has two
+ * 32-bit FNV-1a lanes with different seeds, and is fast rather than cryptographically strong.
  */
 export class RollingHash {
   #a = 0x811c9dc5;
@@ -25,7 +25,7 @@ export class RollingHash {
     this.#b = Math.imul(this.#b ^ low ^ (rest << 7), 0x85ebca6b) ^ (this.#b >>> 13);
   }
 
-  /** 16 hexadecimal digits. */
+  /** The hash as 16 hexadecimal digits. */
   get digest(): string {
     return hex(this.#a) + hex(this.#b);
   }

@@ -1,10 +1,10 @@
 import type { Clock, Millis, NodeId, Timer, Timers } from "@sordini/base";
 import type { World } from "./world.ts";
 
-/** Its clock against true time: `rate` 1.01 gains one percent. */
+/** The error of a process's clock. A `rate` of 1.01 runs one percent fast. */
 export interface ClockFault {
   readonly rate: number;
-  /** Added to the wall clock only: a jump. */
+  /** A jump, which only affects the wall clock. */
   readonly wallOffsetMs: Millis;
 }
 
@@ -12,8 +12,8 @@ const exact: ClockFault = { rate: 1, wallOffsetMs: 0 };
 const epochMs = 1_700_000_000_000;
 
 /**
- * One simulated process: its clock and timers, and the only way by which anything reaches it. What
- * is dead does nothing any more; what is paused does later, in the same order, all that it missed.
+ * One simulated process, with its clock and timers. All of its callbacks go through `run`. A dead
+ * process drops them, and a paused process runs them in order when it resumes.
  */
 export class SimProcess implements Clock, Timers {
   readonly nodeId: NodeId;
@@ -21,24 +21,24 @@ export class SimProcess implements Clock, Timers {
   readonly #onRan: (process: SimProcess) => void;
   readonly #onThrown: (process: SimProcess, error: unknown) => void;
   #isDead = false;
-  /** What is to be done at the end of this turn, in order. */
+  /** The callbacks that are waiting for the end of the current tick, in order. */
   readonly #soon: (() => void)[] = [];
-  /** While it is paused, and until it has caught up. */
+  /** The deferred callbacks. It is null unless the process is paused or still catching up. */
   #missed: (() => void)[] | null = null;
   #isStopped = false;
   #clock = exact;
-  /** The machine's wall clock went on while no process ran. */
+  /** The virtual time of the start, which is the base of the wall clock. */
   readonly #startedMs: Millis;
-  /** Where the clock stood, in its own and in true time, when its rate changed last. */
+  /** The clock's own time and the true time at the last change of its rate. */
   #ownMs: Millis = 0;
   #trueMs: Millis;
 
   constructor(options: {
     readonly nodeId: NodeId;
     readonly world: World;
-    /** After each thing that this process did. */
+    /** Called after each callback of this process. */
     readonly onRan: (process: SimProcess) => void;
-    /** It threw: a real process would have ended. */
+    /** Called when a callback throws, which would have ended a real process. */
     readonly onThrown: (process: SimProcess, error: unknown) => void;
   }) {
     this.nodeId = options.nodeId;
@@ -67,7 +67,7 @@ export class SimProcess implements Clock, Timers {
   }
 
   after(delayMs: Millis, callback: () => void): Timer {
-    // It may be cancelled after it is due: by what a paused process does before, when it goes on.
+    // A timer that fired during a pause can still be cancelled by an earlier deferred callback.
     let isCancelled = false;
     const due = this.#world.after(delayMs / this.#clock.rate, `n${this.nodeId} timer`, () => {
       this.run(() => {
@@ -90,33 +90,33 @@ export class SimProcess implements Clock, Timers {
     });
   }
 
-  /** A promise of this process that resolves `delayMs` from now; never once it is dead. */
+  /** Resolves after `delayMs`, unless the process dies first. */
   sleep(delayMs: Millis): Promise<void> {
     return new Promise((resolve) => {
       this.after(delayMs, resolve);
     });
   }
 
-  /** Lets the process do something now, or when it goes on. */
+  /** Runs the callback now, or when the process resumes. */
   run(callback: () => void): void {
     if (this.#isDead) return;
     if (this.#missed === null) this.#perform(callback);
     else this.#missed.push(callback);
   }
 
-  /** SIGKILL: nothing of it happens any more. */
+  /** Simulates SIGKILL. No further callback runs. */
   kill(): void {
     this.#isDead = true;
     this.#missed = null;
   }
 
-  /** SIGSTOP. */
+  /** Simulates SIGSTOP. */
   pause(): void {
     this.#isStopped = true;
     this.#missed ??= [];
   }
 
-  /** SIGCONT: what it missed happens first, one after the other. */
+  /** Simulates SIGCONT. The deferred callbacks run first, one per event. */
   resume(): void {
     if (!this.#isStopped) return;
     this.#isStopped = false;

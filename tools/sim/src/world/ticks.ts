@@ -1,22 +1,22 @@
-// Taken before anything forbids it: the world itself needs the real event loop.
+// The simulator itself needs the real event loop, so this is captured before it is forbidden.
 const { setImmediate } = globalThis;
 
-/** Callbacks that one turn of the real event loop makes: between two of them microtasks drain. */
-const callbacksPerTurn = 64;
+/** The callbacks per tick of the real event loop. Node drains microtasks between any two. */
+const callbacksPerTick = 64;
 
 /**
- * Waits until every promise that can settle has. Callbacks are ordered in advance, many at once: a
- * turn of the loop costs more than what most events do.
+ * Waits until the microtask queue is empty. Callbacks are scheduled in bulk, because a tick of the
+ * real event loop costs more than most simulated events.
  */
-export class Turns {
-  #ordered = 0;
+export class MicrotaskDrainer {
+  #scheduled = 0;
   #waiter: (() => void) | null = null;
 
-  /** Resolves after all microtasks, and those that they led to. One at a time. */
+  /** Resolves after all pending microtasks and their follow-ups. Calls must not overlap. */
   drain(): Promise<void> {
-    if (this.#ordered === 0) {
-      this.#ordered = callbacksPerTurn;
-      for (let i = 0; i < callbacksPerTurn; i++) setImmediate(this.#onCallback);
+    if (this.#scheduled === 0) {
+      this.#scheduled = callbacksPerTick;
+      for (let i = 0; i < callbacksPerTick; i++) setImmediate(this.#onCallback);
     }
     return new Promise((resolve) => {
       this.#waiter = resolve;
@@ -24,7 +24,7 @@ export class Turns {
   }
 
   readonly #onCallback = (): void => {
-    this.#ordered -= 1;
+    this.#scheduled -= 1;
     const waiter = this.#waiter;
     this.#waiter = null;
     waiter?.();

@@ -1,15 +1,15 @@
 import { type Millis, Prng } from "@sordini/base";
 import { type QueuedEvent, EventQueue } from "./event-queue.ts";
 import { RollingHash } from "./rolling-hash.ts";
-import { Turns } from "./ticks.ts";
+import { MicrotaskDrainer } from "./ticks.ts";
 
-/** A callback of the world to come; `cancel` after it has run does nothing. */
+/** A scheduled event. Cancelling it after it has run has no effect. */
 export interface Scheduled {
   cancel(): void;
 }
 
 interface WorldEvent extends QueuedEvent, Scheduled {
-  /** What it is, in a few words: a line of the timeline. */
+  /** A short description for the timeline. */
   readonly what: string;
   readonly run: () => void;
   isCancelled: boolean;
@@ -17,29 +17,29 @@ interface WorldEvent extends QueuedEvent, Scheduled {
 
 export interface WorldOptions {
   readonly seed: number;
-  /** Called with each event, for a timeline; costs a string an event. */
+  /** Receives a timeline line for each event. Tracing costs one string per event. */
   readonly trace?: ((line: string) => void) | undefined;
-  /** After each event and all that its promises led to. */
+  /** Called after each event, once its microtasks have run. */
   readonly afterEvent?: () => void;
 }
 
 const startMs = 1_000;
-/** The grain of time: a power of two, so that sums of it are exact. */
-const tickMs = 1 / 1_024;
+/** The resolution of virtual time. It is a power of two, so that sums are exact. */
+const resolutionMs = 1 / 1_024;
 
 /**
- * Virtual time and the one queue of everything that will happen. Between two events every promise
- * that can settle does, so that the same seed gives the same run. Randomness comes in named
- * streams, so that one fault less does not reshuffle all the others.
+ * Virtual time and the queue of all future events. Microtasks are drained between events, so that a
+ * seed always produces the same run. Randomness comes from named streams, so that removing one
+ * fault does not change all the others.
  */
 export class World {
   readonly seed: number;
   readonly hash = new RollingHash();
-  /** A clock has been wrong at some time in this run, so timestamps cannot be compared. */
+  /** True if any clock has been wrong during this run, so timestamps cannot be compared. */
   hasClockFaults = false;
   readonly #options: WorldOptions;
   readonly #queue = new EventQueue<WorldEvent>();
-  readonly #turns = new Turns();
+  readonly #microtasks = new MicrotaskDrainer();
   readonly #scheduling: Prng;
   #nowMs: Millis = startMs;
   #sequence = 0;
@@ -57,17 +57,17 @@ export class World {
     return this.#nowMs;
   }
 
-  /** Events run so far. */
+  /** The number of events that have run. */
   get events(): number {
     return this.#events;
   }
 
-  /** An event happens, and what its promises lead to: one turn of some process's event loop. */
+  /** True while an event or its microtasks run, which corresponds to one event-loop tick. */
   get isInTurn(): boolean {
     return this.#isInTurn;
   }
 
-  /** Random numbers for one purpose: what others draw does not change them. */
+  /** Returns a random stream that is independent of those for other purposes. */
   stream(purpose: string): Prng {
     let hash = this.seed % 0x1_0000_0000;
     for (let i = 0; i < purpose.length; i++) {
@@ -76,10 +76,10 @@ export class World {
     return new Prng(hash * 0x10_0000 + (this.seed % 0x10_0000));
   }
 
-  /** Runs `run` `delayMs` from now; among events of one moment chance decides. */
+  /** Schedules `run` after `delayMs`. Simultaneous events run in random order. */
   after(delayMs: Millis, what: string, run: () => void): Scheduled {
     const event: WorldEvent = {
-      atMs: delayMs > 0 ? this.#nowMs + toTicks(delayMs) : this.#nowMs,
+      atMs: delayMs > 0 ? this.#nowMs + roundUp(delayMs) : this.#nowMs,
       order: this.#scheduling.uint32(),
       sequence: this.#sequence++,
       what,
@@ -93,20 +93,20 @@ export class World {
     return event;
   }
 
-  /** Ends the run: nothing may go on after what was found. */
+  /** Ends the run with this error after the current event. Only the first error is kept. */
   fail(error: unknown): void {
     this.#failure ??= { error };
   }
 
-  /** One more line of the timeline; without its detail part of the fingerprint as well. */
+  /** Adds a line to the timeline and to the hash. `detail` is not hashed. */
   note(line: string, detail = ""): void {
     this.hash.add(line);
     this.#options.trace?.(`${this.#nowMs.toFixed(3).padStart(12)}  ${line} ${detail}`);
   }
 
   /**
-   * Runs events in order until `isDone` holds after one of them (true), or none is left before
-   * `untilMs` (false; then it is that time). Throws what `fail` was given.
+   * Runs events in order. Returns true as soon as `isDone` holds after an event. Otherwise it
+   * advances to `untilMs` and returns false. Throws the error that was passed to `fail`.
    */
   async run(untilMs: Millis, isDone: () => boolean = () => false): Promise<boolean> {
     for (;;) {
@@ -128,14 +128,14 @@ export class World {
     this.note(event.what);
     this.#isInTurn = true;
     event.run();
-    await this.#turns.drain();
+    await this.#microtasks.drain();
     this.#isInTurn = false;
     this.#options.afterEvent?.();
     if (this.#failure !== null) throw this.#failure.error;
   }
 }
 
-/** Whole ticks, at least one: a wait that is lost in rounding would be repeated for ever. */
-function toTicks(delayMs: Millis): Millis {
-  return Math.ceil(delayMs / tickMs) * tickMs;
+/** Rounds a delay up, because a wait that is rounded to zero would be repeated forever. */
+function roundUp(delayMs: Millis): Millis {
+  return Math.ceil(delayMs / resolutionMs) * resolutionMs;
 }

@@ -1,12 +1,12 @@
 import type { Millis } from "@sordini/base";
 import { InvariantViolation } from "../cluster-view.ts";
 
-/** A commit or a deletion of an offset, from when it was sent until it can have no more effect. */
+/** A commit or deletion of an offset, from when it was sent until it can no longer take effect. */
 interface Write {
   /** Null for a deletion. */
   readonly offset: number | null;
   readonly sentMs: Millis;
-  /** Infinity: the outcome is unknown, so it may still take effect. */
+  /** Infinity if the outcome is unknown, because the write may still take effect. */
   endedMs: Millis;
   isAcknowledged: boolean;
   isRefused: boolean;
@@ -15,8 +15,8 @@ interface Write {
 /** An OffsetFetch response. A null offset means that the group has none. */
 interface Fetch {
   readonly offset: number | null;
-  readonly askedMs: Millis;
-  readonly answeredMs: Millis;
+  readonly requestedMs: Millis;
+  readonly respondedMs: Millis;
 }
 
 const initialState: Write = {
@@ -51,7 +51,7 @@ export class Commits {
     Object.assign(this.#writes[id] as Write, { endedMs: nowMs, isAcknowledged: true });
   }
 
-  /** The error says that the write did not take effect, and never will. */
+  /** Records an error that guarantees that the write did not take effect and never will. */
   refused(id: number, nowMs: Millis): void {
     Object.assign(this.#writes[id] as Write, { endedMs: nowMs, isRefused: true });
   }
@@ -63,20 +63,20 @@ export class Commits {
   /** Throws at the first response that no order of the writes explains. */
   judge(name: string): void {
     const acknowledged = this.#writes.filter((write) => write.isAcknowledged);
-    for (const { offset, askedMs, answeredMs } of this.#fetches) {
+    for (const { offset, requestedMs, respondedMs } of this.#fetches) {
       const fail = (reason: string): never => {
-        const text = `${name}: OffsetFetch returned ${offset ?? "no offset"} at ${answeredMs}`;
+        const text = `${name}: OffsetFetch returned ${offset ?? "no offset"} at ${respondedMs}`;
         throw new InvariantViolation("I41", `${text}, ${reason}`);
       };
       const sent = this.#writes.filter(
-        (each) => each.offset === offset && each.sentMs <= answeredMs,
+        (each) => each.offset === offset && each.sentMs <= respondedMs,
       );
       if (sent.length === 0) fail("which was never committed");
       const sources = sent.filter(({ isRefused }) => !isRefused);
       if (sources.length === 0) fail("whose commit was refused");
       // A write with an unknown outcome may have taken effect after any other.
       const endedMs = Math.max(...sources.map((source) => source.endedMs));
-      const later = acknowledged.find((each) => each.sentMs > endedMs && each.endedMs < askedMs);
+      const later = acknowledged.find((each) => each.sentMs > endedMs && each.endedMs < requestedMs);
       if (later === undefined) continue;
       fail(`but ${later.offset ?? "a deletion"} was acknowledged at ${later.endedMs}`);
     }

@@ -1,37 +1,37 @@
 import type { Millis } from "@sordini/base";
 import { InvariantViolation } from "../cluster-view.ts";
 
-/** A member, as it sees itself. */
+/** A group member's own view of its membership. */
 export interface Owner {
   readonly name: string;
-  /** Its generation, or its member epoch. */
+  /** The generation or member epoch. */
   readonly generation: number;
-  /** When it sent the last request that its coordinator has taken. */
+  /** When the member sent the last request that the coordinator accepted. */
   readonly heardMs: Millis;
-  /** So long its coordinator waits for it at least, whatever it waits for. */
+  /** The shortest time for which the coordinator waits before it removes the member. */
   readonly patienceMs: Millis;
 }
 
 /**
- * GroupOwnsPartitionOnce (I39): who of one group believes to have which partition. A partition is
- * given to somebody else once its owner has let go of it, or was silent for so long that it was
- * given up. What the owner believes is what counts: it reads as long as it does.
+ * Checks GroupOwnsPartitionOnce (I39) for one group. A partition may be reassigned only after its
+ * owner has released it or has timed out. The checker tracks the members' own views, because a
+ * member keeps consuming for as long as it considers itself the owner.
  */
 export class Ownership {
   readonly #groupId: string;
   readonly #owners = new Map<string, Owner>();
-  /** Who had a partition in a generation. */
+  /** The owner of each partition in each generation. */
   readonly #generations = new Map<string, string>();
 
   constructor(groupId: string) {
     this.#groupId = groupId;
   }
 
-  /** `owner` was told that it has the partition. */
+  /** Records that `owner` received the partition in an assignment. Throws if it is still owned. */
   given(partition: string, owner: Owner, nowMs: Millis): void {
     const before = this.#owners.get(partition);
-    // An answer that was under way for a whole session may arrive after that of the next owner: the
-    // same history as the other way round, and its receiver is the one who was given up.
+    // A response that was delayed for a whole session may arrive after that of the next owner. In
+    // that case its receiver is the member that timed out, and the current owner stays.
     const isOvertaken =
       before !== undefined &&
       owner.generation < before.generation &&
@@ -40,7 +40,7 @@ export class Ownership {
     const key = `${partition} in ${owner.generation}`;
     const first = this.#generations.get(key) ?? owner.name;
     this.#generations.set(key, owner.name);
-    const what = `${partition} of ${this.#groupId} is given to ${owner.name}`;
+    const what = `${partition} of ${this.#groupId} is assigned to ${owner.name}`;
     if (first !== owner.name) {
       const text = `${what} in generation ${owner.generation}, in which ${first} had it`;
       throw new InvariantViolation("I39", text);
@@ -48,7 +48,7 @@ export class Ownership {
     if (before === undefined || before.name === owner.name || isOvertaken) return;
     const silentMs = nowMs - before.heardMs;
     if (silentMs >= before.patienceMs) return;
-    const text = `${what}, and ${before.name} has it, who was heard from ${silentMs} ms ago`;
+    const text = `${what}, but its owner ${before.name} was active ${silentMs} ms ago`;
     throw new InvariantViolation("I39", text);
   }
 
@@ -63,7 +63,7 @@ export class Ownership {
     return 0;
   }
 
-  /** Its owner was heard from. */
+  /** Records that the coordinator accepted another request from the owner. */
   renewed(partition: string, owner: Owner): void {
     if (this.#owners.get(partition)?.name === owner.name) this.#owners.set(partition, owner);
   }
@@ -72,7 +72,7 @@ export class Ownership {
     if (this.#owners.get(partition)?.name === name) this.#owners.delete(partition);
   }
 
-  /** Partitions by owner, as they believe. */
+  /** The name of each partition's owner. */
   get owned(): ReadonlyMap<string, string> {
     return new Map([...this.#owners].map(([partition, { name }]) => [partition, name]));
   }

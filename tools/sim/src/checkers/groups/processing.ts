@@ -1,28 +1,29 @@
 import type { Offset } from "@sordini/base";
 import { InvariantViolation } from "../cluster-view.ts";
 
-/** A member for as long as it has a partition. */
+/** The period during which one member owns a partition. */
 export interface Tenure {
   readonly name: string;
-  /** Its member epoch when it got the partition. */
+  /** The member epoch in which the partition was assigned. */
   readonly epoch: number;
 }
 
-interface Place {
+interface Position {
   readonly offset: Offset;
   readonly logStart: Offset;
 }
 
 /**
- * What programs that share one partition by the SDK can see of its promises: a record is skipped by
- * nobody (NoRecordSkipped), an acknowledged commit holds (I41), and whoever has a successor commits
- * no more (I39). Judged at the end, when it is known what may have been lost with a disk.
+ * Checks the guarantees of the SDK's group consumer for one partition, as applications see them: no
+ * record is skipped (NoRecordSkipped), an acknowledged commit is not lost (I41), and a former owner
+ * cannot commit (I39). Violations are thrown at the end of a run, when it is known which partitions
+ * were lost with a disk.
  */
 export class Processing {
   readonly #name: string;
   readonly #finished = new Set<Offset>();
-  /** All below it is finished, or was deleted. */
-  #through: Offset = 0;
+  /** Every record below this offset has been processed or deleted. */
+  #processedEnd: Offset = 0;
   #newest: Tenure | null = null;
   #committed = { offset: 0, epoch: 0 };
   #violation: InvariantViolation | null = null;
@@ -35,46 +36,47 @@ export class Processing {
     this.#finished.add(offset);
   }
 
-  /** The group goes on at `offset`, or would: all before it must be finished, or deleted. */
-  reached({ offset, logStart }: Place): void {
-    this.#through = Math.max(this.#through, logStart);
-    while (this.#finished.delete(this.#through)) this.#through += 1;
-    if (offset <= this.#through) return;
-    this.#found("NoRecordSkipped", `the group is at ${offset}, and ${this.#through} is unfinished`);
+  /** Records that the group would resume at `offset`. Earlier records must be done or deleted. */
+  reached({ offset, logStart }: Position): void {
+    this.#processedEnd = Math.max(this.#processedEnd, logStart);
+    while (this.#finished.delete(this.#processedEnd)) this.#processedEnd += 1;
+    if (offset <= this.#processedEnd) return;
+    this.#recordViolation("NoRecordSkipped", `the group is at ${offset}, but ${this.#processedEnd} is unfinished`);
   }
 
-  assigned(tenure: Tenure, at: Place): void {
+  assigned(tenure: Tenure, at: Position): void {
     const what = `${tenure.name} begins at ${at.offset} in epoch ${tenure.epoch}`;
     this.reached(at);
     if (tenure.epoch > this.#committed.epoch && at.offset < this.#committed.offset) {
-      this.#found("I41", `${what}, and ${this.#committed.offset} was committed`);
+      this.#recordViolation("I41", `${what}, but ${this.#committed.offset} was committed`);
     }
     if (tenure.epoch === this.#newest?.epoch && tenure.name !== this.#newest.name) {
-      this.#found("I39", `${what}, in which ${this.#newest.name} had it`);
+      this.#recordViolation("I39", `${what}, in which ${this.#newest.name} had it`);
     }
     if (tenure.epoch >= (this.#newest?.epoch ?? 0)) this.#newest = tenure;
   }
 
-  /** A commit is asked for. What is returned is to be called when it is acknowledged. */
+  /** Records the start of a commit. Call the returned function when it is acknowledged. */
   committing(tenure: Tenure, offset: Offset): () => void {
     const newest = this.#newest;
     return () => {
-      if (tenure !== newest)
-        this.#found("I39", `${tenure.name} commits after ${newest?.name} came`);
+      if (tenure !== newest) {
+        this.#recordViolation("I39", `${tenure.name} committed after ${newest?.name} took over`);
+      }
       if (offset > this.#committed.offset) this.#committed = { offset, epoch: tenure.epoch };
     };
   }
 
   revokedTooEarly(name: string): void {
-    this.#found("I39", `${name} gives it up while it is busy with one of its records`);
+    this.#recordViolation("I39", `${name} released the partition while it was processing a record`);
   }
 
-  /** Throws the first thing that cannot be. */
+  /** Throws the first violation, if any. */
   judge(): void {
     if (this.#violation !== null) throw this.#violation;
   }
 
-  #found(invariant: string, text: string): void {
+  #recordViolation(invariant: string, text: string): void {
     this.#violation ??= new InvariantViolation(invariant, `${this.#name}: ${text}`);
   }
 }

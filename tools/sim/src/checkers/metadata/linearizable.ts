@@ -1,66 +1,67 @@
 /**
- * Is there an order of operations that explains all answers, in which each takes effect at one
- * moment between its call and its return? The search of Wing and Gong ("Testing and verifying
- * concurrent objects", 1993) with Lowe's memoization ("Testing for linearizability", 2017): take
- * any operation that was called before the first return still open, see whether the model allows
- * its answer, go on; where nothing fits go back. A set of operations already taken, together with
- * the state that it led to, is tried once.
+ * Checks linearizability: whether some order of the operations explains all responses, with each
+ * operation taking effect at one instant between its call and its return.
  *
- * The problem is NP-hard, so the search has a cap. It is cheap in practice when histories are split
- * by what does not interact (Herlihy and Wing: an object is linearizable if all its parts are):
- * see `linearizableByKey`.
+ * This is the search of Wing and Gong ("Testing and verifying concurrent objects", 1993) with
+ * Lowe's memoization ("Testing for linearizability", 2017). It picks an operation that was called
+ * before the first unexplained return, checks its response against the model, and backtracks when
+ * no operation fits. Each combination of chosen operations and resulting state is tried only once.
+ *
+ * The problem is NP-hard, so the search is capped. In practice it is cheap if the history is split
+ * into independent parts, which Herlihy and Wing showed to be equivalent. See `linearizableByKey`.
  */
 
-export interface Operation<Call, Answer> {
+export interface Operation<Call, Response> {
   readonly call: Call;
-  /** Any clock; what returned at t was before what was called after t, not what was called at t. */
+  /** A time on any clock. A call and a return at the same time count as concurrent. */
   readonly calledAt: number;
   /**
-   * Null: nobody knows. It may have taken effect at any time since the call, may do so yet, or
-   * never. What failed for certain and without effect does not belong into a history.
+   * Null if the outcome is unknown: the operation may take effect at any time after the call, or
+   * never. Operations that definitely had no effect must be left out of the history.
    */
-  readonly returned: { readonly at: number; readonly answer: Answer } | null;
+  readonly returned: { readonly at: number; readonly answer: Response } | null;
 }
 
-/** An object as one client sees it that is alone with it. */
-export interface Model<State, Call, Answer> {
+/** The sequential specification of an object. */
+export interface Model<State, Call, Response> {
   readonly initial: State;
   /**
-   * The state after the call, undefined when it cannot be answered like that. `answer` is undefined
-   * where nobody knows it: then the effect that the call would have.
+   * Returns the state after the call, or undefined if the response is impossible. If the response
+   * is unknown (undefined), it returns the state that the call would produce.
    */
-  step(state: State, call: Call, answer: Answer | undefined): State | undefined;
-  /** Equal states, and only those, have equal keys. */
+  step(state: State, call: Call, answer: Response | undefined): State | undefined;
+  /** Returns a key that is equal for two states exactly if they are equal. */
   keyOf(state: State): string;
 }
 
-export type Linearizability<Call, Answer> =
+export type Linearizability<Call, Response> =
   | { readonly verdict: "yes" }
-  /** `stuckAt`: the operation that returned before any order could explain it. */
-  | { readonly verdict: "no"; readonly stuckAt: Operation<Call, Answer> }
-  /** The cap was reached: whoever asks must take this for a failure of the test. */
+  /** `stuckAt` is the operation whose response no order can explain. */
+  | { readonly verdict: "no"; readonly stuckAt: Operation<Call, Response> }
+  /** The search reached its cap. Callers must treat this as a test failure. */
   | { readonly verdict: "unknown"; readonly visited: number };
 
-/** Sets of operations with the state that they led to, before the search gives up. */
+/** The number of search states after which the search gives up. */
 export const visitedMax = 500_000;
 
-export function linearizable<State, Call, Answer>(
-  model: Model<State, Call, Answer>,
-  history: readonly Operation<Call, Answer>[],
+/** Checks a history against a model, visiting at most `limit` search states. */
+export function linearizable<State, Call, Response>(
+  model: Model<State, Call, Response>,
+  history: readonly Operation<Call, Response>[],
   limit: number = visitedMax,
-): Linearizability<Call, Answer> {
+): Linearizability<Call, Response> {
   const timeline = new Timeline(history);
   const visited = new Set<string>();
-  const path: { readonly entry: CallEntry<Call, Answer>; readonly before: State }[] = [];
+  const path: { readonly entry: CallEntry<Call, Response>; readonly before: State }[] = [];
   let state = model.initial;
-  let stuckAt: Operation<Call, Answer> | null = null;
+  let stuckAt: Operation<Call, Response> | null = null;
   let deepest = -1;
   let entry = timeline.first;
   while (timeline.openReturns > 0) {
     if (entry?.kind === "call") {
       const { call, returned } = entry.operation;
       const next = model.step(state, call, returned?.answer);
-      const name = next === undefined ? "" : timeline.nameWith(entry, model.keyOf(next));
+      const name = next === undefined ? "" : timeline.keyWith(entry, model.keyOf(next));
       if (next === undefined || visited.has(name)) {
         entry = entry.next;
         continue;
@@ -87,47 +88,47 @@ export function linearizable<State, Call, Answer>(
   return { verdict: "no", stuckAt };
 }
 
-/** The same for each part of a history: operations with different keys never interact. */
-export function* linearizableByKey<State, Call, Answer>(
-  model: Model<State, Call, Answer>,
-  history: Iterable<Operation<Call, Answer>>,
+/** Checks the operations of each key separately. Different keys must never interact. */
+export function* linearizableByKey<State, Call, Response>(
+  model: Model<State, Call, Response>,
+  history: Iterable<Operation<Call, Response>>,
   keyOf: (call: Call) => string,
-): Generator<{ readonly key: string } & Linearizability<Call, Answer>, void> {
+): Generator<{ readonly key: string } & Linearizability<Call, Response>, void> {
   const parts = Map.groupBy(history, ({ call }) => keyOf(call));
   for (const [key, part] of parts) yield { key, ...linearizable(model, part) };
 }
 
-interface CallEntry<Call, Answer> extends Links<Call, Answer> {
+interface CallEntry<Call, Response> extends Links<Call, Response> {
   readonly kind: "call";
   readonly number: number;
-  /** Null for an operation of which nobody knows the end. */
-  readonly returnEntry: ReturnEntry<Call, Answer> | null;
+  /** Null if the outcome of the operation is unknown. */
+  readonly returnEntry: ReturnEntry<Call, Response> | null;
 }
 
-interface ReturnEntry<Call, Answer> extends Links<Call, Answer> {
+interface ReturnEntry<Call, Response> extends Links<Call, Response> {
   readonly kind: "return";
 }
 
-interface Links<Call, Answer> {
-  readonly operation: Operation<Call, Answer>;
-  before: Entry<Call, Answer> | null;
-  next: Entry<Call, Answer> | null;
+interface Links<Call, Response> {
+  readonly operation: Operation<Call, Response>;
+  before: Entry<Call, Response> | null;
+  next: Entry<Call, Response> | null;
 }
 
-type Entry<Call, Answer> = CallEntry<Call, Answer> | ReturnEntry<Call, Answer>;
+type Entry<Call, Response> = CallEntry<Call, Response> | ReturnEntry<Call, Response>;
 
-/** Calls and returns that are not explained yet, in order of time: a list to take from. */
-class Timeline<Call, Answer> {
-  first: Entry<Call, Answer> | null = null;
+/** A linked list of the calls and returns that are not explained yet, ordered by time. */
+class Timeline<Call, Response> {
+  first: Entry<Call, Response> | null = null;
   openReturns = 0;
   readonly #taken: Uint32Array;
 
-  constructor(history: readonly Operation<Call, Answer>[]) {
+  constructor(history: readonly Operation<Call, Response>[]) {
     this.#taken = new Uint32Array(Math.ceil(history.length / 32));
     const moments = history.flatMap((operation, number) => momentsOf(operation, number));
-    // At one moment calls come first: then the operations overlap.
+    // Calls sort before returns of the same instant, so that those operations overlap.
     moments.sort((a, b) => a.at - b.at || rankOf(a.entry) - rankOf(b.entry));
-    let before: Entry<Call, Answer> | null = null;
+    let before: Entry<Call, Response> | null = null;
     for (const { entry } of moments) {
       entry.before = before;
       if (before === null) this.first = entry;
@@ -137,7 +138,7 @@ class Timeline<Call, Answer> {
     }
   }
 
-  take(entry: CallEntry<Call, Answer>): void {
+  take(entry: CallEntry<Call, Response>): void {
     this.#flip(entry);
     this.#unlink(entry);
     if (entry.returnEntry === null) return;
@@ -145,8 +146,8 @@ class Timeline<Call, Answer> {
     this.openReturns--;
   }
 
-  /** In the opposite order of `take`, so that the links of the entry still fit. */
-  putBack(entry: CallEntry<Call, Answer>): void {
+  /** Undoes `take`. Calls must be in reverse order, so that the entry's links are still valid. */
+  putBack(entry: CallEntry<Call, Response>): void {
     this.#flip(entry);
     if (entry.returnEntry !== null) {
       this.#link(entry.returnEntry);
@@ -155,26 +156,26 @@ class Timeline<Call, Answer> {
     this.#link(entry);
   }
 
-  /** Names what would be taken with `entry` added, and a state. */
-  nameWith(entry: CallEntry<Call, Answer>, state: string): string {
+  /** Returns the memoization key of the taken operations plus `entry`, and the given state. */
+  keyWith(entry: CallEntry<Call, Response>, state: string): string {
     this.#flip(entry);
     const name = `${this.#taken.join()} ${state}`;
     this.#flip(entry);
     return name;
   }
 
-  #flip({ number }: CallEntry<Call, Answer>): void {
+  #flip({ number }: CallEntry<Call, Response>): void {
     const word = number >>> 5;
     this.#taken[word] = (this.#taken[word] as number) ^ (1 << (number & 31));
   }
 
-  #unlink({ before, next }: Entry<Call, Answer>): void {
+  #unlink({ before, next }: Entry<Call, Response>): void {
     if (before === null) this.first = next;
     else before.next = next;
     if (next !== null) next.before = before;
   }
 
-  #link(entry: Entry<Call, Answer>): void {
+  #link(entry: Entry<Call, Response>): void {
     const { before, next } = entry;
     if (before === null) this.first = entry;
     else before.next = entry;
@@ -182,21 +183,21 @@ class Timeline<Call, Answer> {
   }
 }
 
-interface Moment<Call, Answer> {
+interface Moment<Call, Response> {
   readonly at: number;
-  readonly entry: Entry<Call, Answer>;
+  readonly entry: Entry<Call, Response>;
 }
 
-function momentsOf<Call, Answer>(
-  operation: Operation<Call, Answer>,
+function momentsOf<Call, Response>(
+  operation: Operation<Call, Response>,
   number: number,
-): Moment<Call, Answer>[] {
+): Moment<Call, Response>[] {
   const { calledAt, returned } = operation;
   const links = { operation, before: null, next: null };
-  const returnEntry: ReturnEntry<Call, Answer> | null =
+  const returnEntry: ReturnEntry<Call, Response> | null =
     returned === null ? null : { kind: "return", ...links };
-  const callEntry: CallEntry<Call, Answer> = { kind: "call", number, returnEntry, ...links };
-  const call: Moment<Call, Answer> = { at: calledAt, entry: callEntry };
+  const callEntry: CallEntry<Call, Response> = { kind: "call", number, returnEntry, ...links };
+  const call: Moment<Call, Response> = { at: calledAt, entry: callEntry };
   if (returned === null || returnEntry === null) return [call];
   return [call, { at: returned.at, entry: returnEntry }];
 }

@@ -1,12 +1,12 @@
 import type { Model, Operation } from "./linearizable.ts";
 
-// One setting of a broker or of the cluster: a register that is written and read (I12).
+// Models one broker or cluster setting as a read-write register (I12).
 
 export type RegisterCall =
   | { readonly kind: "write"; readonly key: string; readonly value: string | null }
   | { readonly kind: "read"; readonly key: string };
 
-/** Of a read, what it saw; of a write, what it wrote. Null: not set. */
+/** The value that was read or written. Null means that the setting is not set. */
 export type RegisterAnswer = string | null;
 
 export type RegisterOperation = Operation<RegisterCall, RegisterAnswer>;

@@ -1,32 +1,32 @@
 import { unreachable } from "@sordini/base";
 import type { Model, Operation } from "./linearizable.ts";
 
-// One topic name, as the metadata log has it: absent, or with an id, a number of partitions and
-// settings of its own (I12). Names do not interact, so that each has a history of its own.
+// Models one topic name in the metadata log (I12). The topic is either absent or has an id, a
+// partition count and configs. Names are independent, so each has its own history.
 
 export type TopicCall =
   | { readonly kind: "create"; readonly name: string; readonly partitions: number }
   | { readonly kind: "delete"; readonly name: string }
-  /** `count`: the new total. */
+  /** `count` is the new total. */
   | { readonly kind: "grow"; readonly name: string; readonly count: number }
-  /** `value` null: back to the default. */
+  /** A null `value` restores the default. */
   | {
       readonly kind: "configure";
       readonly name: string;
       readonly key: string;
       readonly value: string | null;
     }
-  /** From the active controller, by a quorum read. */
+  /** A quorum read from the active controller. */
   | { readonly kind: "describe"; readonly name: string };
 
 export type TopicAnswer =
-  /** Of create, delete, grow and configure; `topicId` where the answer names it. */
+  /** A create, delete, grow or configure succeeded. `topicId` is null if it was not returned. */
   | { readonly kind: "done"; readonly topicId: string | null }
-  /** UNKNOWN_TOPIC_OR_PARTITION; of a describe: there is none. */
+  /** UNKNOWN_TOPIC_OR_PARTITION, or a describe found no topic. */
   | { readonly kind: "absent" }
   /** TOPIC_ALREADY_EXISTS. */
   | { readonly kind: "exists" }
-  /** INVALID_PARTITIONS: not more than there are. */
+  /** INVALID_PARTITIONS: the new count is not above the current one. */
   | { readonly kind: "notMore" }
   | { readonly kind: "described"; readonly topic: DescribedTopic };
 
@@ -38,9 +38,9 @@ export interface DescribedTopic {
 
 export type TopicOperation = Operation<TopicCall, TopicAnswer>;
 
-/** Null: there is no such topic. */
+/** Null if the topic does not exist. */
 export type TopicState = {
-  /** Null until somebody was told: the answer to its creation was lost. */
+  /** Null if the response to the creation was lost and no later response has had the id. */
   readonly topicId: string | null;
   readonly partitions: number;
   readonly configs: ReadonlyMap<string, string>;
@@ -57,7 +57,7 @@ export const topicModel: Model<TopicState, TopicCall, TopicAnswer> = {
       case "grow":
         return grow(state, call.count, answer);
       case "configure":
-        return isDone(state, answer) ? named(configure(state, call), answer) : undefined;
+        return isDone(state, answer) ? withLearnedId(configure(state, call), answer) : undefined;
       case "describe":
         return describe(state, answer);
       default:
@@ -72,19 +72,19 @@ export const topicModel: Model<TopicState, TopicCall, TopicAnswer> = {
 };
 
 type Topic = Exclude<TopicState, null>;
-/** Undefined: nobody knows the answer, so that any would do. */
-type Heard = TopicAnswer | undefined;
+/** Undefined if the response is unknown, in which case any response matches. */
+type MaybeResponse = TopicAnswer | undefined;
 
-function create(state: TopicState, partitions: number, answer: Heard): TopicState | undefined {
+function create(state: TopicState, partitions: number, answer: MaybeResponse): TopicState | undefined {
   if (state !== null) return isAnswer(answer, "exists") ? state : undefined;
   if (!isAnswer(answer, "done")) return undefined;
   const topicId = answer?.kind === "done" ? answer.topicId : null;
   return { topicId, partitions, configs: new Map() };
 }
 
-function grow(topic: Topic, count: number, answer: Heard): Topic | undefined {
+function grow(topic: Topic, count: number, answer: MaybeResponse): Topic | undefined {
   if (count <= topic.partitions) return isAnswer(answer, "notMore") ? topic : undefined;
-  return isDone(topic, answer) ? named({ ...topic, partitions: count }, answer) : undefined;
+  return isDone(topic, answer) ? withLearnedId({ ...topic, partitions: count }, answer) : undefined;
 }
 
 function configure(
@@ -97,7 +97,7 @@ function configure(
   return { ...topic, configs };
 }
 
-function describe(topic: Topic, answer: Heard): Topic | undefined {
+function describe(topic: Topic, answer: MaybeResponse): Topic | undefined {
   if (answer === undefined) return topic;
   if (answer.kind !== "described") return undefined;
   const { topicId, partitions, configs } = answer.topic;
@@ -106,11 +106,11 @@ function describe(topic: Topic, answer: Heard): Topic | undefined {
   return isSame ? { ...topic, topicId } : undefined;
 }
 
-function isAnswer(answer: Heard, kind: TopicAnswer["kind"]): boolean {
+function isAnswer(answer: MaybeResponse, kind: TopicAnswer["kind"]): boolean {
   return answer === undefined || answer.kind === kind;
 }
 
-function isDone(topic: Topic, answer: Heard): boolean {
+function isDone(topic: Topic, answer: MaybeResponse): boolean {
   if (answer === undefined) return true;
   return answer.kind === "done" && (answer.topicId === null || isIdOf(topic, answer.topicId));
 }
@@ -119,8 +119,8 @@ function isIdOf(topic: Topic, topicId: string): boolean {
   return topic.topicId === null || topic.topicId === topicId;
 }
 
-/** An answer that names the id tells what the lost answer to the creation would have said. */
-function named(topic: Topic, answer: Heard): Topic {
+/** Learns the topic id from a response, in case the response to the creation was lost. */
+function withLearnedId(topic: Topic, answer: MaybeResponse): Topic {
   if (answer?.kind !== "done" || answer.topicId === null) return topic;
   return { ...topic, topicId: answer.topicId };
 }

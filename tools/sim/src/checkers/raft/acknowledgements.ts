@@ -4,9 +4,9 @@ import type { RaftRule } from "./controller-observation.ts";
 import { diskOf, peerName } from "./peer-name.ts";
 
 /**
- * I8: what a follower acknowledges is synced there and equal to the log of its term's leader.
- * Catches an acknowledgement of what was received only (B6), of a divergent end (B7), and of
- * entries that replaced those whose sync was under way (B9).
+ * Checks that the entries a follower acknowledges are synced and match the leader's log (I8). This
+ * catches acknowledgements of unsynced entries (B6), of a divergent tail (B7), and of entries that
+ * replaced others while a sync was in flight (B9).
  */
 export class Acknowledgements implements RaftRule {
   readonly #cluster: ClusterView;
@@ -17,13 +17,13 @@ export class Acknowledgements implements RaftRule {
     this.#cluster = cluster;
   }
 
-  /** The highest index that the voter acknowledged to the leader of `term`; 0 for none. */
+  /** Returns the highest index that the voter acknowledged in `term`, or 0. */
   of(voter: Voter, term: Term): Index {
     const last = this.#matches.get(peerName(voter));
     return last?.term === term ? last.match : 0;
   }
 
-  /** The entry that a controller acknowledged last, by its name. */
+  /** Returns the last entry that the named controller acknowledged. */
   lastOf(name: string): LogId | undefined {
     return this.#last.get(name);
   }
@@ -31,33 +31,33 @@ export class Acknowledgements implements RaftRule {
   onSend({ from, to, message }: RaftSend): void {
     if (message.kind !== "appendAccepted") return;
     const { term, match } = message;
-    this.#isDurable(from, match);
-    this.#isOfLeader(from, { to, term, match });
+    this.#checkDurable(from, match);
+    this.#checkMatchesLeader(from, { to, term, match });
     const name = peerName(from);
     this.#matches.set(name, { term, match: Math.max(match, this.of(from, term)) });
     const own = diskOf(this.#cluster, from)?.termOf(match);
     if (own !== undefined) this.#last.set(name, { index: match, term: own });
   }
 
-  #isDurable(from: Peer, match: Index): void {
+  #checkDurable(from: Peer, match: Index): void {
     const disk = diskOf(this.#cluster, from);
     if (disk === undefined || match <= disk.last) return;
-    const text = `${peerName(from)} acknowledges ${match}, synced is ${disk.last}`;
+    const text = `${peerName(from)} acknowledged ${match}, but has only synced ${disk.last}`;
     throw new InvariantViolation("I8", text);
   }
 
-  #isOfLeader(
+  #checkMatchesLeader(
     from: Peer,
     { to, term, match }: { readonly to: Voter; readonly term: Term; readonly match: Index },
   ): void {
     const own = diskOf(this.#cluster, from)?.termOf(match);
     const theirs = this.#leaderTermOf(to, { term, match });
     if (own === undefined || theirs === null || own === theirs) return;
-    const text = `${peerName(from)} acknowledges ${match} of term ${own}, the leader's is of`;
-    throw new InvariantViolation("I8", `${text} ${theirs}`);
+    const text = `${peerName(from)} acknowledged ${match} of term ${own}`;
+    throw new InvariantViolation("I8", `${text}, but the leader's entry has term ${theirs}`);
   }
 
-  /** Null when that leader is gone, or has the entry no more. */
+  /** Returns null if that leader is gone or no longer has the entry. */
   #leaderTermOf(
     to: Voter,
     { term, match }: { readonly term: Term; readonly match: Index },

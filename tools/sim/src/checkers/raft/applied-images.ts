@@ -4,17 +4,17 @@ import { InvariantViolation } from "../cluster-view.ts";
 import { isSameImage } from "../image-text.ts";
 import type { ControllerLook, RaftRule } from "./controller-observation.ts";
 
-/** Comparing two images costs their size, so of those that entries led to only one in some is. */
+/** Comparing images is expensive, so they are only compared at every eighth index. */
 const comparedEvery = 8;
-/** Older images are forgotten: nobody is that far behind without a snapshot. */
+/** Older images are dropped, because a controller that far behind receives a snapshot. */
 const imagesMax = 4_096;
 
 /**
- * I7: controllers that have applied the same entries are in the same state. Catches a replay that
- * depends on anything else, and a snapshot that is not the state it stands for (B21, B25, B62).
+ * Checks that controllers that have applied the same entries have the same state (I7). This catches
+ * a nondeterministic replay, and a snapshot with the wrong content (B21, B25, B62).
  */
 export class AppliedImages implements RaftRule {
-  /** The image that the first controller had after each index. */
+  /** The image after each index, from the first controller that applied it. */
   readonly #images = new Map<Index, Image>();
 
   look({ name, applied, image, log, before }: ControllerLook): void {

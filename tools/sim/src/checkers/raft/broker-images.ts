@@ -11,9 +11,10 @@ interface Seen {
 }
 
 /**
- * I12: what a broker knows of the metadata never goes back within one life of its process: broker
- * epochs and partition epochs only grow, and a deleted topic does not return. Catches a feed that
- * begins anew from an older controller. I7: brokers are told committed entries only.
+ * Checks that a broker's metadata never goes back while its process runs (I12): broker epochs and
+ * partition epochs only grow, and a deleted topic does not return. This catches a metadata stream
+ * that restarts from a stale controller. Also checks that brokers only receive committed entries
+ * (I7).
  */
 export class BrokerImages {
   readonly #committed: CommittedLog;
@@ -23,13 +24,13 @@ export class BrokerImages {
     this.#committed = committed;
   }
 
-  /** What leaves a controller is committed at the latest when it arrives. */
+  /** Checks that the entries are committed by the time they reach the broker. */
   onPush({ to, entries }: MetadataPush): void {
     for (const { offset, epoch } of entries) {
       const term = this.#committed.termOf(offset);
       if (term === epoch) continue;
-      const what = term === undefined ? "is not committed" : `is committed as of term ${term}`;
-      const text = `broker ${to} is told entry ${offset}@${epoch}, which ${what}`;
+      const what = term === undefined ? "is not committed" : `is committed with term ${term}`;
+      const text = `broker ${to} received entry ${offset}@${epoch}, which ${what}`;
       throw new InvariantViolation("I7", text);
     }
   }
@@ -55,7 +56,7 @@ export class BrokerImages {
     }
     for (const topicId of seen.deleted) {
       if (!image.topics.has(topicId)) continue;
-      throw new InvariantViolation("I12", `topic ${topicId} came back to broker ${nodeId}`);
+      throw new InvariantViolation("I12", `deleted topic ${topicId} is back on broker ${nodeId}`);
     }
   }
 }
@@ -65,12 +66,12 @@ function comparePartitions(nodeId: NodeId, before: TopicImage, after: TopicImage
     const is = after.partitions.get(was.partition);
     if (is === was || (is !== undefined && is.partitionEpoch >= was.partitionEpoch)) continue;
     const name = `${before.name}-${was.partition}`;
-    const text = `broker ${nodeId} knew ${name} in partition epoch ${was.partitionEpoch}`;
-    throw new InvariantViolation("I12", `${text}, now in ${is?.partitionEpoch ?? "none"}`);
+    const text = `the partition epoch of ${name} on broker ${nodeId} went from ${was.partitionEpoch}`;
+    throw new InvariantViolation("I12", `${text} to ${is?.partitionEpoch ?? "none"}`);
   }
 }
 
-/** The image behind what a broker shows its listeners. */
+/** Returns the image behind a broker's metadata view. */
 export function imageOf({ metadata }: Broker): Image {
   assert("image" in metadata, "a broker's metadata view holds an image");
   return metadata.image as Image;

@@ -6,25 +6,25 @@ import { peerName } from "./peer-name.ts";
 
 interface Contact {
   readonly term: number;
-  /** Time that the leader spent awake, in milliseconds of the world. */
+  /** How long the leader has been running without a pause, in virtual milliseconds. */
   awakeMs: number;
-  lookedAtMs: number;
-  /** By voter: the last contact as the leader notes it, and `awakeMs` when it did. */
+  observedAtMs: number;
+  /** For each voter, the last contact that the leader recorded and `awakeMs` at that moment. */
   readonly heard: Map<string, { readonly contactAt: number; readonly awakeMs: number }>;
 }
 
 /**
- * In election timeouts. Clocks run at different speeds, down to 0.7, and a leader looks once in a
- * timeout: only much longer is wrong.
+ * The longest allowed silence, in election timeouts. The margin covers clocks that run at 0.7 times
+ * true speed, and the fact that a leader only checks its quorum once per timeout.
  */
 const silenceMax = 3.5;
-/** In heartbeats: a leader that is awake has something to do at each. What is longer is a pause. */
+/** A running leader acts at every heartbeat, so a gap of more heartbeats than this is a pause. */
 const awakeMax = 2;
 
 /**
- * I11: a leader that no majority answers resigns. Catches a check-quorum that is switched off, or
- * that non-voters satisfy (B12, B19). Time in which a leader was paused does not count: it cannot
- * resign in its sleep.
+ * Checks that a leader resigns when a majority stops responding (I11). This catches a CheckQuorum
+ * that is disabled or that counts non-voters (B12, B19). Time during which the leader was paused is
+ * not counted.
  */
 export class CheckQuorum implements RaftRule {
   readonly #cluster: ClusterView;
@@ -43,21 +43,21 @@ export class CheckQuorum implements RaftRule {
     const { nowMs } = this.#cluster;
     let contact = before === null ? undefined : this.#contacts.get(name);
     if (contact?.term !== term) {
-      contact = { term, awakeMs: 0, lookedAtMs: nowMs, heard: new Map() };
+      contact = { term, awakeMs: 0, observedAtMs: nowMs, heard: new Map() };
       this.#contacts.set(name, contact);
     }
-    const pauseMs = nowMs - contact.lookedAtMs;
+    const pauseMs = nowMs - contact.observedAtMs;
     contact.awakeMs += Math.min(pauseMs, core.options.heartbeatMs * awakeMax);
-    contact.lookedAtMs = nowMs;
-    listen(contact, role);
+    contact.observedAtMs = nowMs;
+    recordContacts(contact, role);
     const silentMs = contact.awakeMs - quorumHeardAt(contact, { core, self: peer });
     if (silentMs <= core.options.electionTimeoutMs.max * silenceMax) return;
-    const text = `${name} leads term ${term}, and no majority spoke to it for`;
+    const text = `${name} leads term ${term} without contact to a majority for`;
     throw new InvariantViolation("I11", `${text} ${Math.round(silentMs)} ms`);
   }
 }
 
-function listen({ heard, awakeMs }: Contact, { followers }: Leader): void {
+function recordContacts({ heard, awakeMs }: Contact, { followers }: Leader): void {
   for (const { peer, contactAt } of followers.values()) {
     const name = peerName(peer);
     if (heard.get(name)?.contactAt !== contactAt) heard.set(name, { contactAt, awakeMs });

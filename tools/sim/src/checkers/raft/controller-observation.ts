@@ -4,28 +4,28 @@ import type { Entry, Index, Peer, RaftState, Term, Voter } from "@sordini/raft";
 import type { NodeView, RaftSend } from "../cluster-view.ts";
 import { peerName } from "./peer-name.ts";
 
-/** One running controller after an event: what it is now, and what it was at the last look. */
+/** The state of a running controller after an event, and at the previous observation. */
 export interface ControllerLook {
   readonly peer: Peer;
-  /** `peerName` of the peer: the key under which ghost state outlives the process. */
+  /** The result of `peerName`. Rules use it as the key of state that outlives the process. */
   readonly name: string;
   readonly core: RaftState;
   readonly term: Term;
   readonly log: RaftNode["entries"];
   readonly applied: Index;
   readonly image: Image;
-  /** Null at the first look at this process. */
-  readonly before: Milestones | null;
+  /** Null at the first observation of this process. */
+  readonly before: ControllerFacts | null;
   readonly change: LogChange;
 }
 
-/** Some invariants of Raft, seen from outside all nodes. Throws `InvariantViolation`. */
+/** Checks some Raft invariants across all nodes. Throws `InvariantViolation`. */
 export interface RaftRule {
   look?(look: ControllerLook): void;
   onSend?(send: RaftSend): void;
 }
 
-export interface Milestones {
+export interface ControllerFacts {
   readonly term: Term;
   readonly commit: Index;
   readonly applied: Index;
@@ -34,19 +34,19 @@ export interface Milestones {
   readonly voters: readonly Voter[];
 }
 
-/** What happened to a log since the last look. */
+/** How a log has changed since the previous observation. */
 export interface LogChange {
-  /** Entries from here on were dropped or replaced; null for none. */
+  /** The first index that was dropped or replaced, or null if there is none. */
   readonly cutFrom: Index | null;
   /** New entries up to the end of the log, in order. */
   readonly added: readonly Entry[];
 }
 
-/** Follows one process of a controller from its first event to its end. */
+/** Observes one controller process from its first event to its end. */
 export class ControllerWatch {
   readonly incarnation: number;
   readonly #mirror = new LogMirror();
-  #before: Milestones | null = null;
+  #before: ControllerFacts | null = null;
 
   constructor(incarnation: number) {
     this.incarnation = incarnation;
@@ -74,9 +74,8 @@ export class ControllerWatch {
 const noChange: LogChange = { cutFrom: null, added: [] };
 
 /**
- * A copy of a log by reference. An entry is one object for as long as it stands in a log, so that
- * two logs whose ends are the same object are the same: an event that changed nothing costs one
- * comparison.
+ * A shallow copy of a log. Entries keep their identity while they are in a log, so an unchanged
+ * last entry proves an unchanged log. An event without changes therefore costs one comparison.
  */
 export class LogMirror {
   #base: Index = 0;

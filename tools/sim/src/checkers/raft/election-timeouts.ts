@@ -2,24 +2,24 @@ import type { Millis } from "@sordini/base";
 import { type ClusterView, InvariantViolation } from "../cluster-view.ts";
 import type { ControllerLook, RaftRule } from "./controller-observation.ts";
 
-interface Heard {
-  /** As the follower notes it, by its own clock. */
+interface Contact {
+  /** The time of the last contact on the follower's own clock. */
   readonly heardAt: Millis;
-  /** In milliseconds of the world. */
+  /** The same moment in virtual time. */
   readonly atMs: Millis;
 }
 
-/** In shortest election timeouts: the fastest clock makes 1.5 ms of one. */
-const patienceMin = 0.6;
+/** The shortest allowed silence, in minimum election timeouts. Clocks run up to 1.5 times fast. */
+const silenceMin = 0.6;
 
 /**
- * I11: a follower that hears its leader asks nobody to vote against it. Catches a timer that the
- * leader's messages, or some of them, do not put off (B18). Who was told that the connection to the
- * leader broke may campaign at once: it follows nobody in between.
+ * Checks that a follower does not campaign while it hears from its leader (I11). This catches an
+ * election timer that some of the leader's messages fail to reset (B18). A follower whose
+ * connection to the leader broke may campaign immediately, because it first drops its leader.
  */
 export class Patience implements RaftRule {
   readonly #cluster: ClusterView;
-  readonly #heard = new Map<string, Heard>();
+  readonly #heard = new Map<string, Contact>();
 
   constructor(cluster: ClusterView) {
     this.#cluster = cluster;
@@ -37,8 +37,8 @@ export class Patience implements RaftRule {
     this.#heard.delete(name);
     if (role.kind !== "prospective" || heard === undefined) return;
     const silentMs = nowMs - heard.atMs;
-    if (silentMs >= options.electionTimeoutMs.min * patienceMin) return;
-    const text = `${name} asks for votes ${silentMs.toFixed(1)} ms after its leader spoke`;
+    if (silentMs >= options.electionTimeoutMs.min * silenceMin) return;
+    const text = `${name} campaigned ${silentMs.toFixed(1)} ms after it heard from its leader`;
     throw new InvariantViolation("I11", text);
   }
 }

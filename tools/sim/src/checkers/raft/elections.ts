@@ -4,33 +4,34 @@ import type { ControllerLook, RaftRule } from "./controller-observation.ts";
 import { diskOf, peerName } from "./peer-name.ts";
 
 /**
- * I1: at most one leader a term, at most one vote of a voter in a term, and both durable before a
- * message says so. I2: no controller's term goes back, also not across restarts. Catches a vote
- * that is not persisted, or is forgotten, and a term that a truncation brings back (B11).
+ * Checks that each term has at most one leader and one vote per voter, and that both are durable
+ * before a message reveals them (I1). Also checks that a controller's term never decreases, even
+ * across restarts (I2). This catches a vote that is not persisted, and a term that a truncation
+ * lowers (B11).
  */
 export class Elections implements RaftRule {
   readonly #cluster: ClusterView;
   readonly #leaders = new Map<Term, string>();
   readonly #votes = new Map<string, string>();
-  /** The highest term that each controller has told anybody. */
-  readonly #told = new Map<string, Term>();
+  /** The highest term that each controller has sent in a message. */
+  readonly #sentTerm = new Map<string, Term>();
 
   constructor(cluster: ClusterView) {
     this.#cluster = cluster;
   }
 
   look({ name, peer, core, term, before }: ControllerLook): void {
-    // A directory that lost its term also knows that it must not vote any more (I13).
-    if (before === null && !core.canVote) this.#told.set(name, term);
-    const floor = before?.term ?? this.#told.get(name) ?? 0;
+    // A controller that has lost its term also knows that it must not vote (I13).
+    if (before === null && !core.canVote) this.#sentTerm.set(name, term);
+    const floor = before?.term ?? this.#sentTerm.get(name) ?? 0;
     if (term < floor) throw new InvariantViolation("I2", `${name} went from ${floor} to ${term}`);
     if (core.role.kind !== "leader") return;
-    this.#leads(name, term);
+    this.#checkSingleLeader(name, term);
     const isNew = before?.isLeader !== true || before.term !== term;
-    // Who removes itself may have to lead once more, to commit just that (thesis, 4.2.2).
+    // A leader that removes itself may be elected again to commit that (Raft thesis, 4.2.2).
     const sets = core.log.voters.entries.slice(-2);
     if (!isNew || sets.some(({ voters }) => isMember(voters, peer))) return;
-    throw new InvariantViolation("I14", `${name} was elected in ${term} and is no voter`);
+    throw new InvariantViolation("I14", `${name} was elected in ${term} but is not a voter`);
   }
 
   onSend({ from, to, message }: RaftSend): void {
@@ -38,33 +39,34 @@ export class Elections implements RaftRule {
     switch (message.kind) {
       case "preVote":
       case "preVoteReply":
-        return; // They speak of a term that nobody may ever reach.
+        return; // A pre-vote carries a term that may never be reached.
       case "append":
       case "snapshotChunk":
-        this.#leads(name, message.term); // May have waited for the disk while the term went on.
+        // The term may have advanced while this waited for the disk.
+        this.#checkSingleLeader(name, message.term);
         break;
       case "vote":
-        this.#votesFor(from, name, message.term);
-        this.#tells(name, message.term);
+        this.#checkVote(from, name, message.term);
+        this.#checkSentTerm(name, message.term);
         break;
       case "voteReply":
-        if (message.granted) this.#votesFor(from, peerName(to), message.term);
-        this.#tells(name, message.term);
+        if (message.granted) this.#checkVote(from, peerName(to), message.term);
+        this.#checkSentTerm(name, message.term);
         break;
       default:
-        this.#tells(name, message.term);
+        this.#checkSentTerm(name, message.term);
     }
-    this.#isDurable(from, message.term);
+    this.#checkDurable(from, message.term);
   }
 
-  #leads(name: string, term: Term): void {
+  #checkSingleLeader(name: string, term: Term): void {
     const other = this.#leaders.get(term);
     this.#leaders.set(term, name);
     if (other === undefined || other === name) return;
     throw new InvariantViolation("I1", `${other} and ${name} both lead term ${term}`);
   }
 
-  #votesFor(voter: RaftSend["from"], candidate: string, term: Term): void {
+  #checkVote(voter: RaftSend["from"], candidate: string, term: Term): void {
     const name = peerName(voter);
     const key = `${name} in ${term}`;
     const other = this.#votes.get(key);
@@ -75,19 +77,19 @@ export class Elections implements RaftRule {
     const disk = diskOf(this.#cluster, voter);
     if (disk === undefined || disk.term > term) return;
     if (disk.vote !== null && disk.term === term && peerName(disk.vote) === candidate) return;
-    throw new InvariantViolation("I1", `the vote of ${key} for ${candidate} left unsynced`);
+    throw new InvariantViolation("I1", `the vote of ${key} for ${candidate} was sent unsynced`);
   }
 
-  #tells(name: string, term: Term): void {
-    const told = this.#told.get(name) ?? 0;
-    if (term < told) throw new InvariantViolation("I2", `${name} went from ${told} to ${term}`);
-    this.#told.set(name, term);
+  #checkSentTerm(name: string, term: Term): void {
+    const sentTerm = this.#sentTerm.get(name) ?? 0;
+    if (term < sentTerm) throw new InvariantViolation("I2", `${name} went from ${sentTerm} to ${term}`);
+    this.#sentTerm.set(name, term);
   }
 
-  #isDurable(from: RaftSend["from"], term: Term): void {
+  #checkDurable(from: RaftSend["from"], term: Term): void {
     const disk = diskOf(this.#cluster, from);
     if (disk === undefined || disk.term >= term) return;
-    const text = `${peerName(from)} speaks in term ${term}, synced is ${disk.term}`;
+    const text = `${peerName(from)} sent a message in term ${term}, but has synced ${disk.term}`;
     throw new InvariantViolation("I2", text);
   }
 }

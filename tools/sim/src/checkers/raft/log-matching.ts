@@ -9,9 +9,9 @@ interface Known {
 }
 
 /**
- * I3: an entry, named by index and term, has one content and one predecessor everywhere; so, by
- * induction, equal entries have equal prefixes. I5: nobody cuts at or below its commit index.
- * Catches an append that skips the check of its predecessor, and a truncation of committed entries
+ * Checks that an index and term have the same content and predecessor in every log, which implies
+ * equal prefixes (I3). Also checks that no controller truncates at or below its commit index (I5).
+ * This catches an append that skips the consistency check, and a truncation of committed entries
  * (B8, B10).
  */
 export class LogMatching implements RaftRule {
@@ -20,7 +20,7 @@ export class LogMatching implements RaftRule {
   look({ name, core, log, before, change }: ControllerLook): void {
     const { cutFrom, added } = change;
     if (before !== null && cutFrom !== null && cutFrom <= before.commit) {
-      const text = `${name} cut its log at ${cutFrom}, committed is ${before.commit}`;
+      const text = `${name} truncated its log at ${cutFrom}, but had committed ${before.commit}`;
       throw new InvariantViolation("I5", text);
     }
     let predecessor: Entry | undefined;
@@ -42,11 +42,11 @@ export class LogMatching implements RaftRule {
       return;
     }
     if (known.before !== before) {
-      const text = `${id} follows an entry of term ${known.before}, at ${name} of ${before}`;
+      const text = `${id} follows term ${known.before} elsewhere, but term ${before} at ${name}`;
       throw new InvariantViolation("I3", text);
     }
     if (isSameBody(known.entry.body, entry.body)) return;
-    throw new InvariantViolation("I3", `${id} has another content at ${name}`);
+    throw new InvariantViolation("I3", `${id} has different content at ${name}`);
   }
 }
 

@@ -21,13 +21,13 @@ import { Snapshots } from "./snapshots.ts";
 import { VoterSets } from "./voter-sets.ts";
 
 /**
- * I1 to I14 over all controllers of a cluster, and what brokers know of their log: what no
- * single node can see. Each rule is a file of its own; they share what was ever committed. An event
- * that changed nothing costs a few comparisons.
+ * Checks I1 to I14 across all controllers and the brokers' metadata. Each rule has its own file,
+ * and they share a record of the committed entries. An event without changes costs a few
+ * comparisons.
  */
 export class RaftChecker implements StateChecker {
   readonly name = "Raft";
-  readonly #watches = new Map<NodeId, ControllerWatch>();
+  readonly #observers = new Map<NodeId, ControllerWatch>();
   readonly #rules: readonly RaftRule[];
   readonly #brokerImages: BrokerImages;
 
@@ -35,7 +35,7 @@ export class RaftChecker implements StateChecker {
     const committed = new CommittedLog();
     const acknowledgements = new Acknowledgements(cluster);
     this.#brokerImages = new BrokerImages(committed);
-    // In order: whether an entry is committed, later rules ask of the ghost log.
+    // The order matters, because `Commits` updates the committed log that later rules read.
     this.#rules = [
       new LogMatching(),
       new Elections(cluster),
@@ -53,12 +53,12 @@ export class RaftChecker implements StateChecker {
   afterEvent(node: NodeView): void {
     this.#brokerImages.look(node);
     if (node.controller === null) return;
-    let watch = this.#watches.get(node.nodeId);
-    if (watch?.incarnation !== node.incarnation) {
-      watch = new ControllerWatch(node.incarnation);
-      this.#watches.set(node.nodeId, watch);
+    let observer = this.#observers.get(node.nodeId);
+    if (observer?.incarnation !== node.incarnation) {
+      observer = new ControllerWatch(node.incarnation);
+      this.#observers.set(node.nodeId, observer);
     }
-    const look = watch.look(node);
+    const look = observer.look(node);
     if (look === null) return;
     for (const rule of this.#rules) rule.look?.(look);
   }
@@ -72,6 +72,6 @@ export class RaftChecker implements StateChecker {
   }
 
   onNodeEnded(nodeId: NodeId): void {
-    this.#watches.delete(nodeId);
+    this.#observers.delete(nodeId);
   }
 }

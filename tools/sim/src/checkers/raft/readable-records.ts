@@ -3,8 +3,8 @@ import { InvariantViolation } from "../cluster-view.ts";
 import type { ControllerLook, RaftRule } from "./controller-observation.ts";
 
 /**
- * B23: what a leader proposes, every node can read. Nodes pass over the records that version 0.1
- * could write and not read, so that nothing else would notice a new one.
+ * Checks that every record a leader proposes can be decoded (B23). Nodes skip unreadable records,
+ * so no other check would notice one.
  */
 export class ReadableRecords implements RaftRule {
   look({ name, core, change }: ControllerLook): void {
@@ -13,7 +13,7 @@ export class ReadableRecords implements RaftRule {
       if (body.kind !== "records") continue;
       const [unreadable] = decodeBatch(body.payload).unreadable;
       if (unreadable === undefined) continue;
-      const text = `${name} proposes ${index}, which nobody can read: ${unreadable}`;
+      const text = `${name} proposed entry ${index}, which cannot be decoded: ${unreadable}`;
       throw new InvariantViolation("B23", text);
     }
   }

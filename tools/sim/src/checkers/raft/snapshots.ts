@@ -5,9 +5,9 @@ import type { ControllerLook, RaftRule } from "./controller-observation.ts";
 import { diskOf, peerName } from "./peer-name.ts";
 
 /**
- * I9: a snapshot holds committed data only, the log starts exactly behind one, its start never goes
- * back, and a leader loads none. Catches a snapshot of what was appended but not committed, and a
- * log that is deleted past its snapshot (B20).
+ * Checks I9: a snapshot holds only committed data, the log starts right after it, the log start
+ * never decreases, and a leader never loads a snapshot. This catches a snapshot of uncommitted
+ * entries, and a log that is deleted beyond its snapshot (B20).
  */
 export class Snapshots implements RaftRule {
   readonly #cluster: ClusterView;
@@ -21,11 +21,11 @@ export class Snapshots implements RaftRule {
   look({ name, peer, core, log, term, before }: ControllerLook): void {
     const { snapshot } = core.log;
     if (log.base !== snapshot.index) {
-      const text = `the log of ${name} starts behind ${log.base}, its snapshot is`;
+      const text = `the log of ${name} starts after ${log.base}, but its snapshot ends at`;
       throw new InvariantViolation("I9", `${text} ${snapshot.index}`);
     }
     if (log.base === before?.base) return;
-    this.#isCommitted(name, snapshot);
+    this.#checkCommitted(name, snapshot);
     const disk = diskOf(this.#cluster, peer);
     if (disk !== undefined && disk.base > this.#committed.end) {
       throw new InvariantViolation("I9", `the disk of ${name} lost uncommitted entries`);
@@ -40,13 +40,13 @@ export class Snapshots implements RaftRule {
   }
 
   onSend({ from, message }: RaftSend): void {
-    if (message.kind === "snapshotChunk") this.#isCommitted(peerName(from), message.snapshot);
+    if (message.kind === "snapshotChunk") this.#checkCommitted(peerName(from), message.snapshot);
   }
 
-  #isCommitted(name: string, { index, term }: LogId): void {
+  #checkCommitted(name: string, { index, term }: LogId): void {
     const committed = this.#committed.termOf(index);
     if (committed === term) return;
-    const what = committed === undefined ? "nothing is committed" : `${index}@${committed} is`;
+    const what = committed === undefined ? "that is uncommitted" : `term ${committed} is committed`;
     throw new InvariantViolation("I9", `${name} has a snapshot of ${index}@${term}, but ${what}`);
   }
 }

@@ -2,13 +2,13 @@ import { InvariantViolation } from "../cluster-view.ts";
 import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
 
 /**
- * I44: no log is compacted beyond what is committed. A record there may yet be truncated, and the
- * earlier value of its key would be gone with it.
+ * Checks that no log is compacted beyond the high watermark (I44). A record there may still be
+ * truncated, and its key would then have lost the earlier value as well.
  */
 export class CleanedEnds implements ReplicaRule {
   look({ ghost, nodeId, now }: ReplicaLook): void {
     if (now.cleanedEnd <= ghost.highWatermark) return;
     const what = `${ghost.name} on ${nodeId} is compacted up to ${now.cleanedEnd}`;
-    throw new InvariantViolation("I44", `${what}, committed is ${ghost.highWatermark}`);
+    throw new InvariantViolation("I44", `${what}, but only ${ghost.highWatermark} is committed`);
   }
 }

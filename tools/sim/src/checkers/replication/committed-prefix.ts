@@ -3,19 +3,19 @@ import { firstDifference } from "./partition-model.ts";
 import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
 
 /**
- * I20: below its high watermark a replica holds what was committed. Compared by epochs, since one
- * epoch writes an offset once; the bytes are compared at rest (convergence.ts). Catches a follower
- * that adopts a high watermark before it has truncated (B31), or truncates to the wrong place (B26,
- * B27). I43: nothing that is not committed is deleted from the front.
+ * Checks that a replica holds the committed records below its high watermark (I20). It compares
+ * epochs, because an epoch writes each offset once; convergence.ts compares the bytes at the end.
+ * This catches a follower that adopts a high watermark before it truncates (B31), or truncates to
+ * the wrong offset (B26, B27). Also checks that no uncommitted record is deleted (I43).
  */
 export class CommittedPrefix implements ReplicaRule {
   look({ ghost, nodeId, log, now, before }: ReplicaLook): void {
     if (now.isBusy) return;
     if (now.logStart > ghost.highWatermark) {
       const text = `${ghost.name} on ${nodeId} starts at ${now.logStart}`;
-      throw new InvariantViolation("I43", `${text}, committed is ${ghost.highWatermark}`);
+      throw new InvariantViolation("I43", `${text}, but only ${ghost.highWatermark} is committed`);
     }
-    // Offsets that nobody has any more are of whichever epoch: the bytes are compared at rest.
+    // Offsets that compaction removed have no defined epoch, so only the bytes are compared later.
     if (log.config.compaction !== null) return;
     const isSameHistory = before?.epochs === now.epochs && before.role === now.role;
     const from = Math.max(now.logStart, isSameHistory ? before.highWatermark : 0);
@@ -24,6 +24,6 @@ export class CommittedPrefix implements ReplicaRule {
     if (offset === null) return;
     const [committed, own] = [ghost.epochs, log.epochs].map((epochs) => epochs.epochOf(offset));
     const text = `${ghost.name}: offset ${offset} is committed in epoch ${committed}`;
-    throw new InvariantViolation("I20", `${text}, below the high watermark of ${nodeId} in ${own}`);
+    throw new InvariantViolation("I20", `${text}, but broker ${nodeId} committed it in ${own}`);
   }
 }

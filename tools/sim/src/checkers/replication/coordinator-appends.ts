@@ -3,9 +3,9 @@ import { InvariantViolation } from "../cluster-view.ts";
 import type { ReplicaFacts, ReplicaLook, ReplicaRule } from "./replica-observation.ts";
 
 /**
- * A coordinator writes with `acks=all`, so it appends nothing while the ISR is smaller than
- * `min.insync.replicas` (B36). Such a record cannot commit, and would take effect long after its
- * client was told that the coordinator is not available.
+ * Checks that a coordinator, which writes with `acks=all`, appends nothing while the ISR is smaller
+ * than `min.insync.replicas` (B36). Such a record cannot commit, and would take effect long after
+ * its client received COORDINATOR_NOT_AVAILABLE.
  */
 export class CoordinatorAppends implements ReplicaRule {
   look({ ghost, nodeId, replica, now, before }: ReplicaLook): void {

@@ -2,17 +2,18 @@ import { InvariantViolation } from "../cluster-view.ts";
 import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
 
 /**
- * I21: a log's epoch history strictly increases, is never ahead of the log, and a leader writes its
- * epoch down before anything else. I22: an epoch is led once, by one process. Catches a leader that
- * appended nothing and left no trace (B29), and a restart that resumes an epoch.
+ * Checks that a log's epoch history strictly increases and never passes the log end, and that a
+ * leader records its epoch first (I21). Also checks that only one process ever leads an epoch
+ * (I22). This catches an epoch without appends that is not recorded (B29), and a restarted broker
+ * that resumes an epoch.
  */
 export class EpochHistories implements ReplicaRule {
   look(look: ReplicaLook): void {
     const { ghost, nodeId, now, before, log } = look;
     const { name } = ghost;
-    if (now.role === "leader") this.#leads(look);
+    if (now.role === "leader") this.#checkSingleLeader(look);
     if (now.isBusy) return;
-    this.#isWritten(look);
+    this.#checkEpochRecorded(look);
     if (now.epochs === before?.epochs && now.logEnd >= before.logEnd) return;
     const { entries } = now.epochs;
     for (const [i, entry] of entries.entries()) {
@@ -21,23 +22,23 @@ export class EpochHistories implements ReplicaRule {
         previous === undefined || (entry.epoch > previous.epoch && entry.start > previous.start);
       if (isLater && entry.start <= log.logEnd) continue;
       const text = `${name} on ${nodeId}: epoch ${entry.epoch} starts at ${entry.start}`;
-      throw new InvariantViolation("I21", `${text}, the log ends at ${log.logEnd}`);
+      throw new InvariantViolation("I21", `${text}, but the log ends at ${log.logEnd}`);
     }
   }
 
-  #isWritten({ ghost, nodeId, now }: ReplicaLook): void {
+  #checkEpochRecorded({ ghost, nodeId, now }: ReplicaLook): void {
     const { lastEpoch } = now.epochs;
     if (now.role !== "leader" || lastEpoch === now.leaderEpoch || !now.online) return;
-    const text = `${ghost.name}: ${nodeId} leads epoch ${now.leaderEpoch}, its log knows`;
+    const text = `${ghost.name}: ${nodeId} leads epoch ${now.leaderEpoch}, but its log ends in`;
     throw new InvariantViolation("I21", `${text} ${lastEpoch}`);
   }
 
-  #leads({ ghost, nodeId, incarnation, now }: ReplicaLook): void {
-    const who = `${nodeId}.${incarnation}`;
+  #checkSingleLeader({ ghost, nodeId, incarnation, now }: ReplicaLook): void {
+    const process = `${nodeId}.${incarnation}`;
     const other = ghost.leaders.get(now.leaderEpoch);
-    ghost.leaders.set(now.leaderEpoch, who);
-    if (other === undefined || other === who) return;
-    const text = `${ghost.name}: ${other} and ${who} lead epoch ${now.leaderEpoch}`;
+    ghost.leaders.set(now.leaderEpoch, process);
+    if (other === undefined || other === process) return;
+    const text = `${ghost.name}: ${other} and ${process} lead epoch ${now.leaderEpoch}`;
     throw new InvariantViolation("I22", text);
   }
 }

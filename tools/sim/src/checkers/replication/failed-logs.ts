@@ -2,9 +2,8 @@ import { InvariantViolation } from "../cluster-view.ts";
 import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
 
 /**
- * I26: once a log directory is offline, nothing is appended there. Catches appends between an I/O
- * error and its effect (B37). What the journal was syncing when something else failed may become
- * durable yet: that is true, and so it may be said.
+ * Checks that nothing is appended to an offline log directory (I26, B37). The durable end may still
+ * advance, because a sync that was already in flight can succeed.
  */
 export class FailedLogs implements ReplicaRule {
   look({ ghost, nodeId, now, before }: ReplicaLook): void {

@@ -3,9 +3,10 @@ import { InvariantViolation } from "../cluster-view.ts";
 import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
 
 /**
- * I15: no replica's high watermark goes back, none is above what a leader committed, and what
- * clients are shown never goes back from one leader to the next (KIP-207). Catches a new leader
- * that answers before it has reached its epoch's start (B38), and a leader that begins at zero.
+ * Checks I15: a replica's high watermark never decreases and never exceeds what a leader committed,
+ * and the offset that clients see never decreases across leaders (KIP-207). This catches a new
+ * leader that responds before its high watermark reaches the start of its epoch (B38), and a leader
+ * that starts at zero.
  */
 export class HighWatermarks implements ReplicaRule {
   look(look: ReplicaLook): void {
@@ -15,7 +16,7 @@ export class HighWatermarks implements ReplicaRule {
       const text = `${ghost.name} on ${nodeId}: the high watermark went from`;
       throw new InvariantViolation("I15", `${text} ${before.highWatermark} to ${highWatermark}`);
     }
-    // Its disk may have failed in the middle of a truncation: it tells nobody (seed 14490).
+    // The disk may have failed during a truncation. Such a replica serves no requests (seed 14490).
     const isOutOfService = now.role === "offline" && !now.online;
     if (highWatermark > now.logEnd && !now.isBusy && !isOutOfService) {
       const text = `${ghost.name} on ${nodeId}: high watermark ${highWatermark}`;
@@ -23,12 +24,12 @@ export class HighWatermarks implements ReplicaRule {
     }
     if (now.role !== "leader" && highWatermark > ghost.highWatermark) {
       const text = `${ghost.name} on ${nodeId}: high watermark ${highWatermark}`;
-      throw new InvariantViolation("I15", `${text}, but no leader's passed ${ghost.highWatermark}`);
+      throw new InvariantViolation("I15", `${text}, but only ${ghost.highWatermark} is committed`);
     }
-    this.#show(look);
+    this.#checkVisibleOffset(look);
   }
 
-  #show({ ghost, nodeId, replica }: ReplicaLook): void {
+  #checkVisibleOffset({ ghost, nodeId, replica }: ReplicaLook): void {
     if (replica.role !== "leader") return;
     const { leaderEpoch: epoch } = replica;
     const offset = clientHighWatermark(replica);
@@ -39,6 +40,6 @@ export class HighWatermarks implements ReplicaRule {
     ghost.visible = { epoch, offset };
     if (offset >= ghost.visibleBefore) return;
     const text = `${ghost.name}: clients of ${nodeId} see a latest offset of ${offset}`;
-    throw new InvariantViolation("I15", `${text}, an earlier leader said ${ghost.visibleBefore}`);
+    throw new InvariantViolation("I15", `${text}, but had already seen ${ghost.visibleBefore}`);
   }
 }

@@ -5,10 +5,10 @@ import type { PartitionGhost } from "./partition-model.ts";
 import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
 
 /**
- * I18: a leader proposes only new members of whose process the metadata has told it (KIP-903), and
- * that hold, durably, everything below the true high watermark, which may be above its own when it
- * was just elected. What it proposes is remembered, since only that may be committed
- * (`checkIsrChange`).
+ * Checks the replicas that a leader proposes to add to the ISR (I18). The leader must know their
+ * broker epoch from the metadata (KIP-903), and they must durably hold everything below the true
+ * high watermark, which may be above that of a newly elected leader. Proposals are recorded for
+ * `checkIsrChange`.
  */
 export class IsrProposals implements ReplicaRule {
   look({ ghost, nodeId, replica, now, before }: ReplicaLook): void {
@@ -18,27 +18,28 @@ export class IsrProposals implements ReplicaRule {
     if (proposal === null || proposal === before?.proposal) return;
     ghost.proposals.push(proposal);
     const isDeposed = (ghost.state?.leaderEpoch ?? 0) > proposal.leaderEpoch;
-    if (isDeposed) return; // it cannot know, and the controller refuses it
+    // The leader cannot know that, and the controller will reject the proposal.
+    if (isDeposed) return;
     for (const { nodeId: member, brokerEpoch } of proposal.isr) {
       if (now.isr.includes(member)) continue;
       const text = `${ghost.name}: ${nodeId} proposes broker ${member}`;
       const known = progressOf(replica, member)?.registered?.brokerEpoch ?? brokerEpoch;
       if (known < brokerEpoch) {
-        const process = `as the process of epoch ${brokerEpoch}`;
-        throw new InvariantViolation("I18", `${text} ${process}, and knows that of ${known}`);
+        const epoch = `with broker epoch ${brokerEpoch}`;
+        throw new InvariantViolation("I18", `${text} ${epoch}, but only knows epoch ${known}`);
       }
       const sight = ghost.replicas.get(member);
       const end = sight?.brokerEpoch === brokerEpoch ? sight.log.durableEnd : ghost.highWatermark;
       if (end >= ghost.highWatermark) continue;
-      const committed = `committed is ${ghost.highWatermark}`;
+      const committed = `but ${ghost.highWatermark} is committed`;
       throw new InvariantViolation("I18", `${text}, which is durable up to ${end}, ${committed}`);
     }
   }
 }
 
 /**
- * I19: a leader counts each member that is committed, also before it hears of the commit. Catches
- * one that takes a proposal for refused because its answer was lost (B35).
+ * Checks that a leader waits for every member of the committed ISR, even before it learns of the
+ * commit (I19). This catches a leader that treats a lost response as a rejection (B35).
  */
 export function checkCounted({ name, state, replicas }: PartitionGhost): void {
   const leader = state === null ? undefined : replicas.get(state.leader)?.replica;
@@ -47,15 +48,14 @@ export function checkCounted({ name, state, replicas }: PartitionGhost): void {
   const counted = new Set([...leader.isr, ...proposed, ...leader.uncertainMembers]);
   const uncounted = state.isr.find((member) => !counted.has(member));
   if (uncounted === undefined) return;
-  const text = `${name}: broker ${uncounted} is in sync by epoch ${state.partitionEpoch}`;
-  throw new InvariantViolation("I19", `${text}, and the leader ${leader.nodeId} waits for others`);
+  const text = `${name}: broker ${uncounted} is in the ISR of partition epoch ${state.partitionEpoch}`;
+  throw new InvariantViolation("I19", `${text}, but leader ${leader.nodeId} does not wait for it`);
 }
 
 /**
- * I19: the controllers commit an ISR only against the very partition epoch that its leader named,
- * except that they take out who is gone. I18: who joins is still the process that had caught up
- * when the leader proposed it (KIP-903). Changes between two looks that were more than one are not
- * judged.
+ * Checks that the controllers change an ISR only as proposed for that partition epoch, or to remove
+ * brokers that are not live (I19). Also checks that a joining broker still has the broker epoch in
+ * which it caught up (I18, KIP-903). It skips several changes between two observations.
  */
 export function checkIsrChange(
   { name, proposals }: PartitionGhost,
@@ -63,26 +63,26 @@ export function checkIsrChange(
 ): void {
   const isOneStep = now.partitionEpoch === was.partitionEpoch + 1;
   if (!isOneStep || now.leaderEpoch !== was.leaderEpoch) return;
-  const isOther = (broker: number, isr: readonly number[]): boolean => !isr.includes(broker);
-  const joined = now.isr.filter((member) => isOther(member, was.isr));
-  const left = was.isr.filter((member) => isOther(member, now.isr));
-  const asked = proposals.filter((proposal) => asksFor(proposal, { was, now }));
-  if (asked.length === 0) {
+  const isOutside = (broker: number, isr: readonly number[]): boolean => !isr.includes(broker);
+  const joined = now.isr.filter((member) => isOutside(member, was.isr));
+  const left = was.isr.filter((member) => isOutside(member, now.isr));
+  const matching = proposals.filter((proposal) => proposes(proposal, { was, now }));
+  if (matching.length === 0) {
     const isRemoval = left.length > 0 && joined.length === 0;
     if (isRemoval && !left.some((member) => isLive(image.brokers.get(member)))) return;
     const text = `${name}: the ISR went from ${was.isr.join(", ")} to ${now.isr.join(", ")}`;
-    throw new InvariantViolation("I19", `${text}, and nobody asked at epoch ${was.partitionEpoch}`);
+    throw new InvariantViolation("I19", `${text} without a proposal in epoch ${was.partitionEpoch}`);
   }
   for (const member of joined) {
     const registered = image.brokers.get(member)?.brokerEpoch;
-    const epochs = asked.map(({ isr }) => isr.find(({ nodeId }) => nodeId === member)?.brokerEpoch);
+    const epochs = matching.map(({ isr }) => isr.find(({ nodeId }) => nodeId === member)?.brokerEpoch);
     if (epochs.includes(registered)) continue;
-    const text = `${name}: broker ${member} joined as the process of epoch ${epochs.join(", ")}`;
-    throw new InvariantViolation("I18", `${text}, but is that of ${registered}`);
+    const text = `${name}: broker ${member} joined with broker epoch ${epochs.join(", ")}`;
+    throw new InvariantViolation("I18", `${text}, but is registered with ${registered}`);
   }
 }
 
-function asksFor(
+function proposes(
   { leaderEpoch, partitionEpoch, isr }: IsrProposal,
   { was, now }: { readonly was: PartitionState; readonly now: PartitionState },
 ): boolean {

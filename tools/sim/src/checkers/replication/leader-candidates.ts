@@ -4,11 +4,11 @@ import { firstDifference, type PartitionGhost } from "./partition-model.ts";
 import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
 
 /**
- * I16: every running member of the committed ISR holds everything below the true high watermark, so
- * that whichever is elected loses nothing. Catches a truncation to the high watermark (B26), a
- * replica that comes back without its log and joins again (B33), a recovery that cuts what was
- * synced, a deposed leader that still commits (I22). Replicas of `page-cache` durability may lose
- * what they had by design.
+ * Checks that every running member of the committed ISR holds everything below the true high
+ * watermark, so that any election is safe (I16). This catches a truncation to the high watermark
+ * (B26), a replica that rejoins without its log (B33), a recovery that truncates synced records,
+ * and a deposed leader that still commits (I22). Logs with `page-cache` durability are exempt by
+ * design.
  */
 export class LeaderCandidates implements ReplicaRule {
   look(look: ReplicaLook): void {
@@ -20,12 +20,12 @@ export class LeaderCandidates implements ReplicaRule {
       checkCandidates(ghost);
       return;
     }
-    const isCut = before === null || now.logEnd < before.logEnd || now.epochs !== before.epochs;
-    if (isCut && ghost.state?.isr.includes(nodeId) === true) checkCandidate(ghost, nodeId);
+    const mayBeTruncated = before === null || now.logEnd < before.logEnd || now.epochs !== before.epochs;
+    if (mayBeTruncated && ghost.state?.isr.includes(nodeId) === true) checkCandidate(ghost, nodeId);
   }
 }
 
-/** Looks at all members: the true high watermark or the committed ISR has changed. */
+/** Checks every member. Call it when the true high watermark or the committed ISR changes. */
 export function checkCandidates(ghost: PartitionGhost): void {
   for (const member of ghost.state?.isr ?? []) checkCandidate(ghost, member);
 }
@@ -35,15 +35,15 @@ function checkCandidate(ghost: PartitionGhost, member: NodeId): void {
   if (log === undefined || log.config.durability !== "fsync") return;
   const { highWatermark: to, epochs, name } = ghost;
   if (log.logEnd < to) {
-    const text = `${name}: ${member} is in sync and may lead, but ends at ${log.logEnd}`;
-    throw new InvariantViolation("I16", `${text}, committed is ${to}`);
+    const text = `${name}: ${member} is in the ISR, but its log ends at ${log.logEnd}`;
+    throw new InvariantViolation("I16", `${text} and ${to} is committed`);
   }
-  // Of offsets that a cleaner took, a replica that copied the rest knows no epoch. It never takes
-  // the last committed one.
+  // A replica that copied a compacted log does not know the epochs of removed offsets. The cleaner
+  // never removes the last committed record, so only that one is compared.
   const from = log.config.compaction === null ? log.logStart : Math.max(log.logStart, to - 1);
   const offset = firstDifference(epochs, log.epochs, { from, to });
   if (offset === null) return;
-  const text = `${name}: ${member} is in sync and may lead, but holds ${offset} of epoch`;
+  const text = `${name}: ${member} is in the ISR, but has offset ${offset} from epoch`;
   const [own, committed] = [log.epochs, epochs].map((history) => history.epochOf(offset));
-  throw new InvariantViolation("I16", `${text} ${own}, committed is that of ${committed}`);
+  throw new InvariantViolation("I16", `${text} ${own} instead of epoch ${committed}`);
 }

@@ -3,28 +3,28 @@ import type { PartitionState } from "@sordini/metadata";
 import type { IsrProposal } from "@sordini/replication";
 import type { ReplicaSight } from "./replica-observation.ts";
 
-/** What is true of one partition, whatever its replicas believe. */
+/** The true state of one partition, independent of what each replica knows. */
 export class PartitionGhost {
   readonly name: string;
-  /** The running replicas whose log is open, as they were at the last look. */
+  /** The running replicas with an open log, as of the last observation. */
   readonly replicas = new Map<NodeId, ReplicaSight>();
-  /** The highest durable end that each follower ever had in an epoch, in any of its processes. */
+  /** The highest durable end that each follower reached in each epoch, across restarts. */
   readonly #held = new Map<Epoch, Map<NodeId, Offset>>();
-  /** The newest committed state; null before the first, and once the topic is deleted. */
+  /** The newest committed state. It is null before the first one and after the topic's deletion. */
   state: PartitionState | null = null;
-  /** What leaders asked for that may be committed yet, as far as epochs say. */
+  /** The ISR proposals whose partition epoch still allows them to be committed. */
   proposals: IsrProposal[] = [];
-  /** Who led each epoch: "node.incarnation". */
+  /** The leader of each epoch, as "node.incarnation". */
   readonly leaders = new Map<Epoch, string>();
-  /** The highest high watermark that clients could see, and the epoch of the leader who said so. */
+  /** The highest high watermark that clients could see, and the epoch of its leader. */
   visible = { epoch: -1, offset: 0 };
-  /** The same of all epochs before that one. */
+  /** The highest high watermark that clients could see in earlier epochs. */
   visibleBefore = 0;
   /** The highest log start that any replica ever had. */
   logStart: Offset = 0;
-  /** Administrators asked for the deletion of what lies below. */
+  /** The highest offset of any DeleteRecords request. */
   deletionAsked: Offset = 0;
-  /** They were told that nobody has what lies below any more. */
+  /** The highest low watermark of any DeleteRecords response. */
   deletedTo: Offset = 0;
   #highWatermark: Offset = 0;
   #epochs = EpochHistory.empty;
@@ -33,17 +33,17 @@ export class PartitionGhost {
     this.name = name;
   }
 
-  /** The true high watermark: the highest that any leader ever had. Below it all is committed. */
+  /** The true high watermark, which is the highest that any leader ever had. */
   get highWatermark(): Offset {
     return this.#highWatermark;
   }
 
-  /** Which epoch wrote each committed offset, as the leader that committed it says. */
+  /** The epoch of each committed offset, according to the leader that committed it. */
   get epochs(): EpochHistory {
     return this.#epochs;
   }
 
-  /** The controllers have committed another state: what names an older epoch is void. */
+  /** Adopts a newly committed state, and drops the proposals of older partition epochs. */
   change(state: PartitionState): void {
     this.state = state;
     this.proposals = this.proposals.filter(
@@ -51,7 +51,7 @@ export class PartitionGhost {
     );
   }
 
-  /** A follower in that epoch has a log that is durable up to there. */
+  /** Records the durable end of a follower in a leader epoch. */
   hold(
     member: NodeId,
     { leaderEpoch, durableEnd }: { readonly leaderEpoch: Epoch; readonly durableEnd: Offset },
@@ -61,12 +61,12 @@ export class PartitionGhost {
     if (durableEnd > (held.get(member) ?? 0)) held.set(member, durableEnd);
   }
 
-  /** 0: it never followed in that epoch. */
+  /** Returns the follower's highest durable end in the epoch, or 0 if it never followed in it. */
   heldIn(leaderEpoch: Epoch, member: NodeId): Offset {
     return this.#held.get(leaderEpoch)?.get(member) ?? 0;
   }
 
-  /** A leader with these epochs has committed everything below `offset`. */
+  /** Records that a leader with this epoch history has committed everything below `offset`. */
   commit(offset: Offset, epochs: EpochHistory): void {
     const from = this.#highWatermark;
     let history = this.#epochs.assign({ epoch: epochs.epochOf(from), start: from });
@@ -79,8 +79,8 @@ export class PartitionGhost {
 }
 
 /**
- * The first offset in the range that two logs got from different epochs; null when there is none.
- * An epoch has one leader, so that equal epochs mean equal records.
+ * Returns the first offset in the range whose epoch differs between two logs, or null. An epoch has
+ * one leader, so equal epochs imply equal records.
  */
 export function firstDifference(
   a: EpochHistory,

@@ -11,7 +11,7 @@ import { type DiskHarm, InvariantViolation } from "../cluster-view.ts";
 import { firstDifference } from "./partition-model.ts";
 import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
 
-/** What a process may rely on to be there when it starts again. */
+/** The part of a log that must survive a restart. */
 interface DurableLog {
   readonly name: string;
   readonly id: LogId;
@@ -20,26 +20,27 @@ interface DurableLog {
   readonly epochs: EpochHistory;
 }
 
-/** The logs of one node as the last process that had them open left them. */
-interface LeftBehind {
+/** The logs of one node, as its last process left them. */
+interface DurableDirectory {
   readonly directoryId: DirectoryId;
   readonly logs: Map<PartitionKey, DurableLog>;
 }
 
 /**
- * I13: a log that is opened again holds everything that was durable in it, from the same epochs,
- * and a disk that nobody harmed has no damage. On a harmed one a log is whole or says that it is
- * damaged, never shorter in silence. Replication would mostly hide what this catches: a sync that
- * was retried (I26, B37), a journal that forgot what no checkpoint covers, a recovery that cuts
- * too much. Logs of `page-cache` durability may lose what they had, and one that was being
- * truncated may be found as it was before or as it was to be.
+ * Checks that a reopened log holds everything that was durable in it, with the same epochs (I13).
+ * On a disk without injected corruption, no log may be corrupt. On any other disk, a log must be
+ * complete or be reported as corrupt; it must never be silently shorter.
+ *
+ * Replication would hide most of the bugs that this catches: a retried sync (I26, B37), a journal
+ * that drops data before a checkpoint covers it, and a recovery that truncates too much. Logs with
+ * `page-cache` durability and logs that were being truncated are exempt.
  */
 export class RecoveredLogs implements ReplicaRule {
   readonly #open = new Map<NodeId, LogDirectory>();
-  readonly #left = new Map<NodeId, LeftBehind>();
-  readonly #harmed = new Set<NodeId>();
-  /** Nodes of which damage may show at any start. */
-  readonly #rotten = new Set<NodeId>();
+  readonly #left = new Map<NodeId, DurableDirectory>();
+  readonly #corrupted = new Set<NodeId>();
+  /** The nodes whose corruption may surface at any later start. */
+  readonly #latentlyCorrupted = new Set<NodeId>();
 
   look({ ghost, nodeId, log, now }: ReplicaLook): void {
     const logs = this.#left.get(nodeId)?.logs;
@@ -51,27 +52,27 @@ export class RecoveredLogs implements ReplicaRule {
     }
   }
 
-  /** The node's process does not have this log any more. */
+  /** Stops tracking a log that the node has closed. */
   forget(nodeId: NodeId, log: PartitionLog): void {
     this.#left.get(nodeId)?.logs.delete(keyOf(log.id));
   }
 
-  /** A fault changed files of the node's logs behind its back, or gave it another disk. */
+  /** Records that a fault has modified the node's log files or replaced its disk. */
   onDiskHarmed(nodeId: NodeId, { isLasting }: DiskHarm): void {
-    this.#harmed.add(nodeId);
-    if (isLasting) this.#rotten.add(nodeId);
+    this.#corrupted.add(nodeId);
+    if (isLasting) this.#latentlyCorrupted.add(nodeId);
   }
 
-  /** The node's process has this directory open, perhaps since just now. */
+  /** Checks the recovered logs if the node has just opened this directory. */
   lookAtDirectory(nodeId: NodeId, directory: LogDirectory): void {
     if (this.#open.get(nodeId) === directory) return;
     this.#open.set(nodeId, directory);
     const left = this.#left.get(nodeId);
-    const isHarmed = this.#harmed.delete(nodeId) || this.#rotten.has(nodeId);
+    const isCorrupted = this.#corrupted.delete(nodeId) || this.#latentlyCorrupted.has(nodeId);
     const { directoryId } = directory;
     this.#left.set(nodeId, { directoryId, logs: new Map() });
-    if (left === undefined || (isHarmed && left.directoryId !== directoryId)) return;
-    for (const log of left.logs.values()) checkRecovered(log, { nodeId, directory, isHarmed });
+    if (left === undefined || (isCorrupted && left.directoryId !== directoryId)) return;
+    for (const log of left.logs.values()) checkRecovered(log, { nodeId, directory, isCorrupted });
   }
 }
 
@@ -80,20 +81,20 @@ function checkRecovered(
   at: {
     readonly nodeId: NodeId;
     readonly directory: LogDirectory;
-    readonly isHarmed: boolean;
+    readonly isCorrupted: boolean;
   },
 ): void {
-  const { nodeId, directory, isHarmed } = at;
+  const { nodeId, directory, isCorrupted } = at;
   const found = directory.get(id);
   const text = `${name} on ${nodeId} was durable up to ${end}, but after the next start`;
   if (found === undefined) {
     const damaged = directory.damaged().find((each) => keyOf(each.id) === keyOf(id));
-    // What made an empty log may be all that named it, and may be what rotted. A directory that
-    // lost track leaves it to the metadata to say what was there.
-    const isSaid = damaged !== undefined || directory.lostTrack !== null;
-    if (isHarmed && (isSaid || end === 0)) return;
-    const why = damaged === undefined ? "it is gone" : `damaged on a sound disk: ${damaged.reason}`;
-    throw new InvariantViolation("I13", `${text} ${why}`);
+    // The corrupt bytes may have been the only record of an empty log. A directory that does not
+    // know which logs it had leaves that to the metadata.
+    const isReported = damaged !== undefined || directory.lostTrack !== null;
+    if (isCorrupted && (isReported || end === 0)) return;
+    const problem = damaged === undefined ? "it is missing" : `it is corrupt: ${damaged.reason}`;
+    throw new InvariantViolation("I13", `${text} ${problem}`);
   }
   if (found.logEnd < end) {
     throw new InvariantViolation("I13", `${text} it ends at ${found.logEnd}`);
@@ -104,7 +105,7 @@ function checkRecovered(
   }
   const offset = firstDifference(epochs, found.epochs, { from: found.logStart, to: end });
   if (offset === null) return;
-  throw new InvariantViolation("I13", `${text} offset ${offset} is of another epoch`);
+  throw new InvariantViolation("I13", `${text} offset ${offset} has a different epoch`);
 }
 
 function keyOf({ topicId, partition }: LogId): PartitionKey {

@@ -4,7 +4,7 @@ import type { IsrProposal, Replica } from "@sordini/replication";
 import type { PartitionLog } from "@sordini/storage";
 import type { PartitionGhost } from "./partition-model.ts";
 
-/** The numbers of one replica at one moment. */
+/** The state of one replica at one moment. */
 export interface ReplicaFacts {
   readonly role: Replica["role"];
   readonly leaderEpoch: Epoch;
@@ -15,15 +15,15 @@ export interface ReplicaFacts {
   readonly cleanedEnd: Offset;
   readonly epochs: EpochHistory;
   readonly online: boolean;
-  /** Work is changing the log itself: its numbers may not fit together. */
+  /** True while the log is being changed, in which case its offsets may be inconsistent. */
   readonly isBusy: boolean;
-  /** Of a leader; of others empty and null. */
+  /** This field and the following ones are only set for a leader. */
   readonly isr: readonly NodeId[];
   readonly minInSyncReplicas: number;
   readonly proposal: IsrProposal | null;
 }
 
-/** One replica after an event that changed it: what it is now, and was at the last look. */
+/** A replica after an event that changed it, and at the previous observation. */
 export interface ReplicaLook {
   readonly ghost: PartitionGhost;
   readonly nodeId: NodeId;
@@ -31,25 +31,25 @@ export interface ReplicaLook {
   readonly replica: Replica;
   readonly log: PartitionLog;
   readonly now: ReplicaFacts;
-  /** Null at the first look at this log in this process. */
+  /** Null at the first observation of this log in this process. */
   readonly before: ReplicaFacts | null;
 }
 
-/** Some invariants of replication, seen from outside all nodes. Throws `InvariantViolation`. */
+/** Checks some replication invariants across all nodes. Throws `InvariantViolation`. */
 export interface ReplicaRule {
   look(look: ReplicaLook): void;
 }
 
-/** The process that has the replica. */
+/** The process that hosts the replica. */
 export interface ReplicaOwner {
   readonly nodeId: NodeId;
   readonly incarnation: number;
   readonly broker: Broker;
 }
 
-const nobody: readonly NodeId[] = [];
+const noReplicas: readonly NodeId[] = [];
 
-/** Follows one log of one process. */
+/** Observes one log in one process. */
 export class ReplicaSight {
   readonly ghost: PartitionGhost;
   readonly log: PartitionLog;
@@ -71,12 +71,12 @@ export class ReplicaSight {
     return this.#view.replica;
   }
 
-  /** Of its process; -1 before that is registered. */
+  /** The broker epoch of the process, or -1 before it has registered. */
   get brokerEpoch(): BrokerEpoch {
     return this.#owner.broker.brokerEpoch;
   }
 
-  /** Null when nothing changed since the last look. */
+  /** Returns null if nothing has changed since the previous observation. */
   look(): ReplicaLook | null {
     const { log, ghost } = this;
     const { replica } = this.#view;
@@ -125,7 +125,7 @@ function factsOf({ replica, isBusy }: ReplicaView, log: PartitionLog): ReplicaFa
     epochs: log.epochs,
     online: log.online,
     isBusy,
-    isr: leader?.isr ?? nobody,
+    isr: leader?.isr ?? noReplicas,
     minInSyncReplicas: leader?.config.minInSyncReplicas ?? 0,
     proposal: leader?.proposal ?? null,
   };

@@ -31,25 +31,25 @@ import { type ReplicaOwner, ReplicaSight, type ReplicaRule } from "./replica-obs
 import { ReplicationQuorum } from "./replication-quorum.ts";
 import { Truncations } from "./truncations.ts";
 
-interface Brought {
+interface ObservedBroker {
   readonly incarnation: number;
   readonly sights: Map<ReplicaView, ReplicaSight>;
 }
 
 /**
- * I13, I15 to I22, I25, I26 over all replicas of a cluster. Each rule is a file of its own; they
- * share a ghost for each partition: its true high watermark, and which epoch wrote what lies below
- * it. Of an event only the node's own replicas are looked at, and only those whose numbers changed.
+ * Checks I13, I15 to I22, I25 and I26 across all replicas. Each rule has its own file, and they
+ * share a model of each partition with its true high watermark and committed epochs. After an
+ * event, only the replicas that changed on that node are checked.
  *
- * For clusters without unclean elections: one of those makes I16 fail, as it should.
+ * It assumes that unclean elections are disabled, because one would violate I16.
  */
 export class ReplicationChecker implements StateChecker {
   readonly name = "Replication";
   readonly #ghosts = new Map<PartitionKey, PartitionGhost>();
-  readonly #nodes = new Map<NodeId, Brought>();
+  readonly #nodes = new Map<NodeId, ObservedBroker>();
   #newest: { readonly applied: number; readonly image: Image } = { applied: 0, image: emptyImage };
   readonly #recovered = new RecoveredLogs();
-  /** In order: what the quorum committed, the later ones compare with. */
+  /** The order matters, because `ReplicationQuorum` updates the model that later rules read. */
   readonly #rules: readonly ReplicaRule[] = [
     new EpochHistories(),
     new FailedLogs(),
@@ -66,38 +66,38 @@ export class ReplicationChecker implements StateChecker {
     this.#recovered,
   ];
 
-  /** The highest offset at which any replica's log ever started. */
+  /** Returns the highest log start offset that any replica ever had. */
   logStartOf({ topicId, partition }: Pick<Shown, "topicId" | "partition">): Offset {
     return this.#ghosts.get(partitionKey(topicId, partition))?.logStart ?? 0;
   }
 
-  /** Before a broker hears of it. */
+  /** Records a DeleteRecords request. Call it before the request reaches a broker. */
   deletionAsked(ref: PartitionRef, beforeOffset: Offset): void {
     const ghost = this.#ghosts.get(partitionKey(ref.topicId, ref.partition));
     if (ghost !== undefined) ghost.deletionAsked = Math.max(ghost.deletionAsked, beforeOffset);
   }
 
-  /** A broker has said that no replica which may lead starts below it. */
+  /** Records the low watermark of a successful DeleteRecords response. */
   wereDeleted(ref: PartitionRef, lowWatermark: Offset): void {
     const ghost = this.#ghosts.get(partitionKey(ref.topicId, ref.partition));
     if (ghost !== undefined) ghost.deletedTo = Math.max(ghost.deletedTo, lowWatermark);
   }
 
   afterEvent(node: NodeView): void {
-    this.#learn(node);
+    this.#updateMetadata(node);
     if (node.logDirectory !== null) {
       this.#recovered.lookAtDirectory(node.nodeId, node.logDirectory);
     }
-    if (node.broker !== null) this.#look(node, node.broker);
+    if (node.broker !== null) this.#checkReplicas(node, node.broker);
   }
 
-  /** I24: clients hear of nothing that is not committed, wherever it was committed. */
+  /** Checks that clients only see committed offsets (I24). */
   onShown({ topicId, partition, end }: Shown): void {
     const ghost = this.#ghosts.get(partitionKey(topicId, partition));
     const committed = ghost?.highWatermark ?? 0;
     if (end <= committed) return;
     const text = `clients see ${ghost?.name ?? topicId} up to ${end}`;
-    throw new InvariantViolation("I24", `${text}, committed is ${committed}`);
+    throw new InvariantViolation("I24", `${text}, but only ${committed} is committed`);
   }
 
   onNodeEnded(nodeId: NodeId): void {
@@ -110,8 +110,8 @@ export class ReplicationChecker implements StateChecker {
     this.#recovered.onDiskHarmed(nodeId, how);
   }
 
-  /** The newest committed metadata is that of the controller that has applied most. */
-  #learn({ controller }: NodeView): void {
+  /** Adopts the metadata of the controller that has applied the most entries. */
+  #updateMetadata({ controller }: NodeView): void {
     if (controller === null || controller.raft.applied <= this.#newest.applied) return;
     const { image } = controller;
     const before = this.#newest.image;
@@ -134,7 +134,7 @@ export class ReplicationChecker implements StateChecker {
     }
   }
 
-  #look(node: NodeView, broker: Broker): void {
+  #checkReplicas(node: NodeView, broker: Broker): void {
     const { nodeId, incarnation } = node;
     let known = this.#nodes.get(nodeId);
     if (known?.incarnation !== incarnation) {
@@ -159,7 +159,7 @@ export class ReplicationChecker implements StateChecker {
   }
 
   #add(
-    known: Brought,
+    known: ObservedBroker,
     of: ReplicaOwner & { readonly view: ReplicaView; readonly log: PartitionLog },
   ): ReplicaSight {
     const { view, nodeId } = of;
@@ -169,9 +169,9 @@ export class ReplicationChecker implements StateChecker {
     return sight;
   }
 
-  /** Replicas that left the node, or whose log was closed to be replaced. */
+  /** Drops the replicas that left the node, or whose log was closed to be replaced. */
   #forgetClosed(
-    { sights }: Brought,
+    { sights }: ObservedBroker,
     { nodeId, broker }: { readonly nodeId: NodeId; readonly broker: Broker },
   ): void {
     const open = new Set(broker.replicas);
@@ -196,12 +196,12 @@ export class ReplicationChecker implements StateChecker {
   }
 }
 
-/** I25: whoever was fenced, clean or not, is in sync only where nobody else is. */
+/** Checks that a fenced broker stays in the ISR only as its last member, without leading (I25). */
 function checkFenced(ghost: PartitionGhost, { isr, leader }: PartitionState, image: Image): void {
   for (const member of isr) {
     const isFenced = image.brokers.get(member)?.fenced ?? true;
     if (!isFenced || (isr.length === 1 && leader !== member)) continue;
-    const text = `${ghost.name}: the fenced broker ${member} is in sync`;
-    throw new InvariantViolation("I25", `${text} with ${isr.join(", ")}, ${leader} leads`);
+    const text = `${ghost.name}: the fenced broker ${member} is in the ISR`;
+    throw new InvariantViolation("I25", `${text} ${isr.join(", ")} of leader ${leader}`);
   }
 }

@@ -10,14 +10,15 @@ import type {
 } from "./replica-observation.ts";
 
 /**
- * I17, I19: a high watermark only passes what is durable on every member of the maximal ISR,
- * committed and pending, and only while the ISR is large enough. A member that runs in the same
- * epoch must hold it now. One that does not, or of whose restart the leader cannot know yet, must
- * have held it in that epoch: an acknowledgement may arrive after its disk was lost.
+ * Checks that the high watermark only passes records that are durable on every member of the
+ * maximal ISR (committed and proposed), and only while the ISR is large enough (I17, I19). A member
+ * that follows in the same epoch must hold them now. Any other member, including one whose restart
+ * the leader cannot know of yet, must have held them in that epoch, because an acknowledgement may
+ * arrive after its disk was lost.
  *
- * Catches a follower that reports unsynced bytes, a shrunken ISR that is acted on before it is
- * committed (B34), positions of an earlier epoch or incarnation (B28), min.insync.replicas ignored
- * (B36). Then the ghost takes over what the leader committed, for all other rules.
+ * This catches a follower that reports unsynced bytes, an ISR shrink that takes effect before it is
+ * committed (B34), positions from an earlier epoch or process (B28), and an ignored
+ * `min.insync.replicas` (B36). Finally, it records the commit in the model for the other rules.
  */
 export class ReplicationQuorum implements ReplicaRule {
   look(look: ReplicaLook): void {
@@ -27,7 +28,7 @@ export class ReplicationQuorum implements ReplicaRule {
     const isSameLeadership = before?.role === "leader" && before.leaderEpoch === now.leaderEpoch;
     const earlier = isSameLeadership ? before : now;
     if (now.highWatermark > Math.min(earlier.highWatermark, ghost.highWatermark)) {
-      this.#advances(look, { leader: replica, earlier });
+      this.#checkAdvance(look, { leader: replica, earlier });
     }
     if (now.highWatermark <= ghost.highWatermark) return;
     const epoch = log.epochs.epochOf(ghost.highWatermark);
@@ -38,8 +39,8 @@ export class ReplicationQuorum implements ReplicaRule {
     ghost.commit(now.highWatermark, log.epochs);
   }
 
-  /** `earlier`: the same leadership at the last look. */
-  #advances(
+  /** `earlier` is the previous observation of the same leadership. */
+  #checkAdvance(
     { ghost, nodeId, log, now }: ReplicaLook,
     { leader, earlier }: { readonly leader: Leader; readonly earlier: ReplicaFacts },
   ): void {
@@ -52,17 +53,17 @@ export class ReplicationQuorum implements ReplicaRule {
     const without = holders.find(({ end }) => end < highWatermark);
     if (without !== undefined) {
       const text = `${ghost.name}: ${nodeId} commits up to ${highWatermark}, but ${without.member}`;
-      throw new InvariantViolation("I17", `${text} is in sync and durable up to ${without.end}`);
+      throw new InvariantViolation("I17", `${text} is in sync and only durable to ${without.end}`);
     }
     const size = Math.max(now.isr.length, earlier.isr.length);
     const min = Math.min(now.minInSyncReplicas, earlier.minInSyncReplicas);
     if (size >= Math.min(min, leader.replicas.length)) return;
     const text = `${ghost.name}: ${nodeId} commits up to ${highWatermark} with ${size} in sync`;
-    throw new InvariantViolation("I17", `${text}, ${min} are asked for`);
+    throw new InvariantViolation("I17", `${text}, but min.insync.replicas is ${min}`);
   }
 }
 
-/** Up to where a member's log is durable, or was when the leader may have heard of it. */
+/** Returns a member's durable end, or the highest one that it could have reported. */
 function heldBy(
   member: NodeId,
   { leader, ghost }: { readonly leader: Leader; readonly ghost: PartitionGhost },
@@ -74,7 +75,7 @@ function heldBy(
   return ghost.heldIn(leader.leaderEpoch, member);
 }
 
-/** Whether the leader was told of the member's present process, by itself or by the metadata. */
+/** Returns true if the leader knows the member's current process, directly or from metadata. */
 function isKnown(
   { brokerEpoch }: ReplicaSight,
   { member, leader }: { readonly member: NodeId; readonly leader: Leader },
@@ -84,7 +85,7 @@ function isKnown(
   return brokerEpoch <= known;
 }
 
-/** As the leader's state and the newest committed metadata say, and not its own flags. */
+/** Computes the maximal ISR from the leader's sets and the metadata, ignoring its own flags. */
 function maximalIsrOf(leader: Leader, { state }: PartitionGhost): ReadonlySet<NodeId> {
   const proposed = leader.proposal?.isr.map(({ nodeId }) => nodeId) ?? [];
   const committed = state?.leaderEpoch === leader.leaderEpoch ? state.isr : [];

@@ -2,20 +2,20 @@ import { InvariantViolation } from "../cluster-view.ts";
 import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
 
 /**
- * I16: no truncation takes what is committed, also not from a replica outside of the ISR, which
- * would fetch it again and hide that it cuts too much (B26). Only a leader that was replaced may
- * lack it, and so ask for that.
+ * Checks that no truncation removes committed records (I16). This includes replicas outside the
+ * ISR, which would hide the bug by fetching them again (B26). Followers of a deposed leader are
+ * exempt, because that leader may lack the records.
  */
 export class Truncations implements ReplicaRule {
   look({ ghost, nodeId, log, now, before }: ReplicaLook): void {
-    const cut = now.logEnd;
-    if (before === null || cut >= before.logEnd) return;
+    const newEnd = now.logEnd;
+    if (before === null || newEnd >= before.logEnd) return;
     if (now.leaderEpoch !== ghost.state?.leaderEpoch) return;
-    // Of deleted and of cleaned offsets no leader can tell the epoch.
-    if (cut < ghost.logStart || log.config.compaction !== null) return;
-    if (cut >= ghost.highWatermark) return;
-    if (before.epochs.epochOf(cut) !== ghost.epochs.epochOf(cut)) return;
-    const text = `${ghost.name} on ${nodeId} was cut at ${cut}, where it held what is committed`;
+    // A leader does not know the epochs of deleted or compacted offsets.
+    if (newEnd < ghost.logStart || log.config.compaction !== null) return;
+    if (newEnd >= ghost.highWatermark) return;
+    if (before.epochs.epochOf(newEnd) !== ghost.epochs.epochOf(newEnd)) return;
+    const text = `${ghost.name} on ${nodeId} truncated committed records from offset ${newEnd}`;
     throw new InvariantViolation("I16", text);
   }
 }

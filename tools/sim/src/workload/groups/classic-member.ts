@@ -9,10 +9,10 @@ import { topicByName } from "@sordini/metadata";
 import { sessionMs } from "../../cluster/shape.ts";
 import { GroupMember } from "./member.ts";
 
-/** A consumer of the protocol in which one member shares out. */
+/** A member that uses the classic protocol, in which the group leader assigns the partitions. */
 export class ClassicMember extends GroupMember {
-  /** Of the partitions that it has shared out; null: somebody else did. */
-  #sharedCount: number | null = null;
+  /** The number of partitions that this member assigned, or null if it is not the group leader. */
+  #assignedCount: number | null = null;
 
   protected override async join(): Promise<void> {
     const reply = await this.speak({
@@ -33,18 +33,18 @@ export class ClassicMember extends GroupMember {
     await this.#sync(reply.generation, reply.members);
   }
 
-  /** Whoever leads the generation has members to share out to. */
+  /** Sends SyncGroup. `members` is only non-empty for the group leader. */
   async #sync(generation: number, members: readonly JoinedMember[]): Promise<void> {
     const reply = await this.speak({
       kind: "syncGroup",
       ...{ groupId: this.group.groupId, memberId: this.memberId, instanceId: null, generation },
-      ...{ protocolType: null, protocol: null, assignments: this.#shareOut(members) },
+      ...{ protocolType: null, protocol: null, assignments: this.#assign(members) },
     });
     if (reply === null) return;
     if (isFailure<typeof reply>(reply)) return this.lost(reply);
     this.generation = generation;
-    const parts = readAssignment(reply.assignment) ?? [];
-    this.have(parts.flatMap(({ partitions }) => partitions));
+    const assignment = readAssignment(reply.assignment) ?? [];
+    this.have(assignment.flatMap(({ partitions }) => partitions));
   }
 
   get #subscription(): Uint8Array {
@@ -52,9 +52,9 @@ export class ClassicMember extends GroupMember {
     return consumerSubscription.encode({ topics: [this.group.topic], ...nothing }, 0);
   }
 
-  #shareOut(members: readonly JoinedMember[]) {
+  #assign(members: readonly JoinedMember[]) {
     const { topic } = this.group;
-    this.#sharedCount = members.length > 0 ? this.#partitionCount : null;
+    this.#assignedCount = members.length > 0 ? this.#partitionCount : null;
     const all = Array.from({ length: this.#partitionCount }, (_, partition) => partition);
     return members.map(({ memberId }, i) => {
       const partitions = all.filter((partition) => partition % members.length === i);
@@ -69,14 +69,14 @@ export class ClassicMember extends GroupMember {
   }
 
   protected override async beat(): Promise<void> {
-    // Who leads the generation has to see that there are more, and joins again (seeds 507, 621).
-    const isOutOfDate = this.#sharedCount !== null && this.#sharedCount !== this.#partitionCount;
+    // The group leader must notice new partitions and rejoin (seeds 507, 621).
+    const isOutOfDate = this.#assignedCount !== null && this.#assignedCount !== this.#partitionCount;
     if (isOutOfDate) return this.lost({ error: "REBALANCE_IN_PROGRESS", message: "" });
     const { memberId, generation } = this;
     const { groupId } = this.group;
     const identity = { memberId, instanceId: null, generation };
     const reply = await this.speak({ kind: "heartbeat", groupId, ...identity });
-    // It lets go of everything before it joins again.
+    // The member releases all partitions before it rejoins.
     if (reply !== null && isFailure<typeof reply>(reply) && !this.isPassing(reply)) {
       this.lost(reply);
     }

@@ -4,22 +4,22 @@ import { topicByName } from "@sordini/metadata";
 import { sessionMs } from "../../cluster/shape.ts";
 import { GroupMember } from "./member.ts";
 
-/** A consumer of the protocol in which the coordinator shares out (KIP-848). */
+/** A member that uses KIP-848, in which the coordinator assigns the partitions. */
 export class ConsumerMember extends GroupMember {
   #incarnation = 0;
-  /** An answer may be lost: it says all that there is to say, and hears all. */
-  #isUnsure = true;
-  /** When it sent the first heartbeat since the last one that was answered. */
-  #askedMs: Millis = 0;
+  /** True if a response may have been lost, so that the next heartbeat must be a full one. */
+  #needsFullHeartbeat = true;
+  /** When the member sent its first heartbeat after the last successful one. */
+  #firstSentMs: Millis = 0;
 
   protected override async join(): Promise<void> {
     this.memberId ||= `${this.name}/${++this.#incarnation}`;
-    this.#isUnsure = true;
-    await this.#say(0);
+    this.#needsFullHeartbeat = true;
+    await this.#sendHeartbeat(0);
   }
 
   protected override beat(): Promise<void> {
-    return this.#say(this.generation);
+    return this.#sendHeartbeat(this.generation);
   }
 
   protected override async leave(): Promise<void> {
@@ -28,16 +28,16 @@ export class ConsumerMember extends GroupMember {
     await this.speak({ ...this.#heartbeat, memberId, memberEpoch: -1 });
   }
 
-  async #say(memberEpoch: number): Promise<void> {
-    const isWhole = this.#isUnsure;
-    if (!isWhole) this.#askedMs = this.client.nowMs;
-    this.#isUnsure = true;
+  async #sendHeartbeat(memberEpoch: number): Promise<void> {
+    const isFull = this.#needsFullHeartbeat;
+    if (!isFull) this.#firstSentMs = this.client.nowMs;
+    this.#needsFullHeartbeat = true;
     const reply = await this.speak({
       ...this.#heartbeat,
       memberEpoch,
-      rebalanceTimeoutMs: isWhole ? sessionMs : null,
-      subscribedTopicNames: isWhole ? [this.group.topic] : null,
-      subscribedTopicRegex: isWhole ? "" : null,
+      rebalanceTimeoutMs: isFull ? sessionMs : null,
+      subscribedTopicNames: isFull ? [this.group.topic] : null,
+      subscribedTopicRegex: isFull ? "" : null,
       owned: this.#partitions,
     });
     if (reply === null) return;
@@ -45,13 +45,13 @@ export class ConsumerMember extends GroupMember {
       if (!this.isPassing(reply)) this.lost(reply);
       return;
     }
-    this.#isUnsure = false;
+    this.#needsFullHeartbeat = false;
     this.generation = reply.memberEpoch;
     if (memberEpoch === 0) this.joinEpoch = reply.memberEpoch;
     if (reply.assignment === null) return;
     const assigned = reply.assignment.flatMap(({ partitions }) => partitions);
-    // The rebalance timeout runs from the first answer that revoked, also if it was lost (KIP-848).
-    if (this.owned.some((each) => !assigned.includes(each))) this.awaitedSince(this.#askedMs);
+    // The rebalance timeout starts at the first revoking response, even a lost one (KIP-848).
+    if (this.owned.some((each) => !assigned.includes(each))) this.awaitedSince(this.#firstSentMs);
     this.have(assigned);
   }
 

@@ -12,18 +12,18 @@ import { type PartitionState, topicByName } from "@sordini/metadata";
 import type { Commits } from "../../checkers/groups/commits.ts";
 import { callerNamed, callMs, type ClusterClient, type PartitionName } from "../cluster-client.ts";
 
-/** Short, so that whoever is with a coordinator that cannot commit any more looks for another. */
-const askMs = 300;
+/** This is short, so that clients soon leave a coordinator that can no longer commit. */
+const requestMs = 300;
 /**
- * A member that asks to be one has the patience that real clients have: for others, whom a group
- * waits for as long as a session takes, and for a disk that is slow (seed 888).
+ * Joining needs a longer timeout, as in real clients. The group may wait a whole session for other
+ * members, and its disk may be slow (seed 888).
  */
 const joinMs = 3_000;
 
-/** What became of a request: null when nobody knows, or nobody was there. */
-export type Answered<T> = T | Failure | null;
+/** The outcome of a request. It is null if there was no response. */
+export type Outcome<T> = T | Failure | null;
 
-/** Errors by which a coordinator says that it did nothing, and never will. */
+/** The errors that guarantee that the command did not take effect and never will. */
 const refusals = new Set([
   "NOT_COORDINATOR",
   "COORDINATOR_LOAD_IN_PROGRESS",
@@ -42,7 +42,7 @@ export const nonMember = { memberId: "", generation: -1 };
 
 type Committer = PartitionName & { readonly memberId: string; readonly generation: number };
 
-/** Looks for a group's coordinator, and asks it. It repeats nothing. */
+/** Finds a group's coordinator and sends requests to it. It never retries. */
 export class GroupClient {
   readonly groupId: string;
   readonly client: ClusterClient;
@@ -59,24 +59,24 @@ export class GroupClient {
     return this.client.cluster.nowMs;
   }
 
-  /** Where the group is kept, by what the controllers have committed. */
+  /** The partition that stores the group, according to the committed metadata. */
   get partition(): PartitionState | undefined {
     const topic = topicByName(this.client.cluster.image, offsetsTopic);
     return topic?.partitions.get(partitionOfGroup(this.groupId, topic.partitions.size));
   }
 
-  /** False: it speaks to one that was replaced, and may not know it. */
+  /** False if the client's coordinator is unknown or has been replaced. */
   get isAtCoordinator(): boolean {
     return this.#coordinator !== null && this.partition?.leader === this.#coordinator;
   }
 
-  /** Its next question goes to this broker, whoever coordinates the group. */
+  /** Sends the next request to this broker, whether or not it is the coordinator. */
   turnTo(broker: NodeId): void {
     this.#coordinator = broker;
   }
 
-  async submit<C extends AskedCommand>(command: C): Promise<Answered<ReplyOf<C>>> {
-    const timeoutMs = isJoining(command) ? joinMs : askMs;
+  async submit<C extends AskedCommand>(command: C): Promise<Outcome<ReplyOf<C>>> {
+    const timeoutMs = isJoining(command) ? joinMs : requestMs;
     const call = { caller: this.#caller, timeoutMs };
     const submit = (groups: GroupsApi) => groups.submit(command, call).reply;
     const reply = await this.#ask<ReplyOf<C>>(command.kind, submit, timeoutMs);
@@ -84,12 +84,12 @@ export class GroupClient {
     return reply;
   }
 
-  /** Commits another offset than ever before, for the checker to note. True: it is acknowledged. */
-  async commit({ topic, partition, ...who }: Committer, commits: Commits): Promise<boolean> {
+  /** Commits a unique offset and records that in `commits`. Returns true if it was acknowledged. */
+  async commit({ topic, partition, ...member }: Committer, commits: Commits): Promise<boolean> {
     const offset = commits.begin(this.nowMs);
     const reply = await this.submit({
       kind: "commitOffsets",
-      ...{ groupId: this.groupId, ...who, instanceId: null, retentionMs: -1 },
+      ...{ groupId: this.groupId, ...member, instanceId: null, retentionMs: -1 },
       offsets: [{ topic, partition, offset, leaderEpoch: -1, metadata: "" }],
     });
     const outcome = firstResultOf(reply);
@@ -122,14 +122,14 @@ export class GroupClient {
     return outcome === "done";
   }
 
-  #record(outcome: Answered<"done">, commits: Commits, id: number): void {
+  #record(outcome: Outcome<"done">, commits: Commits, id: number): void {
     if (outcome === "done") commits.acknowledged(id, this.nowMs);
     else if (outcome !== null && refusals.has(outcome.error)) commits.refused(id, this.nowMs);
   }
 
-  /** The ids of the group's members, of either protocol. Null: there was no usable response. */
+  /** Returns the ids of the group's members, or null if there was no usable response. */
   async describe(): Promise<readonly string[] | "Dead" | null> {
-    const call = { caller: this.#caller, timeoutMs: askMs };
+    const call = { caller: this.#caller, timeoutMs: requestMs };
     const group = await this.#ask("describe group", async (groups) => {
       const [[classic], [consumer]] = await Promise.all([
         groups.describe([this.groupId], call),
@@ -142,37 +142,37 @@ export class GroupClient {
     return group.state === "Dead" ? "Dead" : group.members.map(({ memberId }) => memberId);
   }
 
-  /** Whether the coordinator lists the group. Null: there was no usable response. */
+  /** Returns whether the coordinator lists the group, or null if there was no usable response. */
   async isListed(): Promise<boolean | null> {
-    const call = { caller: this.#caller, timeoutMs: askMs };
+    const call = { caller: this.#caller, timeoutMs: requestMs };
     const partitions = [this.partition?.partition ?? 0];
     const listed = await this.#ask("list groups", (groups) => groups.list(call, partitions));
     if (listed === null || "error" in listed) return null;
     return listed.some(({ groupId }) => groupId === this.groupId);
   }
 
-  /** Asks how far the group has come, for the checker to judge. */
+  /** Fetches the committed offset and records the response in `commits`. */
   async look({ topic, partition }: PartitionName, commits: Commits): Promise<void> {
-    const askedMs = this.nowMs;
+    const requestedMs = this.nowMs;
     const offset = await this.committed({ topic, partition });
-    if (offset !== undefined) commits.fetched(offset, { askedMs, answeredMs: this.nowMs });
+    if (offset !== undefined) commits.fetched(offset, { requestedMs, respondedMs: this.nowMs });
   }
 
-  /** The committed offset; null: none. Undefined: nobody said. */
+  /** Returns the committed offset, null if there is none, or undefined if the request failed. */
   async committed(partition: PartitionName): Promise<number | null | undefined> {
     const asked: OffsetsAsked = {
       ...{ groupId: this.groupId, partitions: [partition] },
       ...{ reader: null, requireStable: false },
     };
-    const answer = await this.#ask("fetch offsets", async (groups) => {
+    const response = await this.#ask("fetch offsets", async (groups) => {
       const [first] = await groups.fetchOffsets([asked], {
         caller: this.#caller,
-        timeoutMs: askMs,
+        timeoutMs: requestMs,
       });
       return first as NonNullable<typeof first>;
     });
-    if (answer === null || isFailure<typeof answer>(answer)) return undefined;
-    return answer[0]?.committed?.offset ?? null;
+    if (response === null || isFailure<typeof response>(response)) return undefined;
+    return response[0]?.committed?.offset ?? null;
   }
 
   get #caller() {
@@ -182,8 +182,8 @@ export class GroupClient {
   async #ask<T extends object>(
     what: string,
     ask: (groups: GroupsApi) => Promise<T | Failure>,
-    timeoutMs = askMs,
-  ): Promise<Answered<T>> {
+    timeoutMs = requestMs,
+  ): Promise<Outcome<T>> {
     const coordinator = this.#coordinator ?? (await this.#find());
     if (coordinator === null) return null;
     const asked = { broker: coordinator, what, timeoutMs: timeoutMs + callMs };
@@ -195,7 +195,7 @@ export class GroupClient {
 
   async #find(): Promise<NodeId | null> {
     const { chance, cluster } = this.client;
-    const call = { caller: this.#caller, timeoutMs: askMs };
+    const call = { caller: this.#caller, timeoutMs: requestMs };
     const result = await this.client.ask(chance.pick(cluster.brokerIds), "coordinator", (asked) =>
       asked.groups.coordinatorOf(this.groupId, call),
     );
@@ -207,7 +207,7 @@ export class GroupClient {
 
 const notFound = "GROUP_ID_NOT_FOUND";
 
-function firstResultOf(reply: Answered<CommitOffsetsReply | DeleteOffsetsReply>): Answered<"done"> {
+function firstResultOf(reply: Outcome<CommitOffsetsReply | DeleteOffsetsReply>): Outcome<"done"> {
   if (reply === null || isFailure(reply)) return reply;
   return reply.offsets[0]?.failure ?? "done";
 }

@@ -14,7 +14,7 @@ import { type PartitionTruth, SdkGroup } from "./sdk-group.ts";
 import { SilentMember } from "./silent-member.ts";
 import { StaticWorker } from "./static-worker.ts";
 
-/** Members of a group speak one protocol, or some of them each. */
+/** The members of a group use one protocol or a mix of both. */
 const mixtures = [
   [ClassicMember, ClassicMember],
   [ClassicMember, ClassicMember, ClassicMember],
@@ -23,7 +23,7 @@ const mixtures = [
   [ClassicMember, ConsumerMember, ClassicMember],
 ] as const;
 
-/** A consumer group on the topic that lasts, and what it must never see. */
+/** A consumer group on the permanent topic, with its checkers. */
 class GroupLoad {
   readonly #cluster: SimCluster;
   readonly #group: GroupRecord;
@@ -56,30 +56,32 @@ class GroupLoad {
     for (const member of this.#members) member.stop();
   }
 
-  /** Nobody leaves any more. */
+  /** Stops members from leaving. */
   calm(): void {
     this.#group.isCalm = true;
   }
 
-  /** L5: all are members of one generation, and each partition has an owner. Null: so it is. */
+  /**
+   * Null once all members are in one generation and own all partitions (L5), or else the reason.
+   */
   get left(): string | null {
     const { groupId, topic } = this.#group;
-    const places = this.#members.map(({ place }) => place);
-    if (places.includes(null)) return `${groupId} waits for members`;
-    const generations = new Set(places.map((place) => place?.generation));
+    const memberships = this.#members.map(({ membership }) => membership);
+    if (memberships.includes(null)) return `${groupId} waits for members`;
+    const generations = new Set(memberships.map((membership) => membership?.generation));
     if (generations.size > 1) return `${groupId} is in generations ${[...generations].join()}`;
-    const owned = new Set(places.flatMap((place) => place?.owned ?? []));
+    const owned = new Set(memberships.flatMap((membership) => membership?.owned ?? []));
     const found = topicByName(this.#cluster.image, topic);
     const count = found === undefined ? 0 : partitionsOf(found).length;
     return owned.size < count ? `${groupId} reads ${owned.size} of ${count} partitions` : null;
   }
 
-  /** Where the group is kept; undefined: nobody asked for it yet. */
+  /** The partition that stores the group, or undefined until the offsets topic exists. */
   get partition() {
     return this.#members[0]?.partition;
   }
 
-  /** Throws at the first answer about its offsets that cannot be. */
+  /** Throws at the first OffsetFetch response that the commits cannot explain. */
   judge(): void {
     for (const [partition, commits] of this.#commits) {
       commits.judge(`${this.#group.groupId} in ${this.#group.topic}-${partition}`);
@@ -96,7 +98,7 @@ class GroupLoad {
 /** All groups of a run. */
 export class GroupLoads {
   readonly #groups: readonly (GroupLoad | SdkGroup)[];
-  /** Each has a group to itself. */
+  /** The workloads that have a group to themselves. */
   readonly #singles: readonly (StaticWorker | LoneConsumer | GroupAdmin | SilentMember)[];
   readonly #isLost: (state: PartitionState) => boolean;
 
@@ -108,7 +110,7 @@ export class GroupLoads {
       return new GroupLoad(cluster, groupId, new Chance(cluster.world.stream(groupId)));
     });
     const newClient = () => new ClusterClient(cluster);
-    // Beside two groups there is enough to do.
+    // Runs with two groups have enough load without these.
     const others = cluster.shape.groups === 1 ? [StaticWorker, GroupAdmin] : [];
     // These ids hash to different partitions, so whichever coordinator is deposed has one of them.
     const loneIds = cluster.shape.groups > 0 ? ["lone-0", "lone-1"] : [];
@@ -131,24 +133,24 @@ export class GroupLoads {
     for (const group of this.#groups) group.calm();
   }
 
-  /** Where those are kept that have members. */
+  /** The partitions that store the groups with several members. */
   get partitions(): readonly PartitionState[] {
     return this.#groups.flatMap(({ partition }) => partition ?? []);
   }
 
-  /** What is missing to a group that could be whole; undefined: nothing. */
+  /** Why an available group is not stable yet, or undefined if all are. */
   get left(): string | undefined {
-    return this.#kept.map(({ left }) => left).find((text) => text !== null) ?? undefined;
+    return this.#available.map(({ left }) => left).find((text) => text !== null) ?? undefined;
   }
 
   judge(): void {
     for (const single of this.#singles) {
       if (single.partition !== undefined && !this.#isLost(single.partition)) single.judge();
     }
-    for (const group of this.#kept) group.judge();
+    for (const group of this.#available) group.judge();
   }
 
-  get #kept(): readonly (GroupLoad | SdkGroup)[] {
+  get #available(): readonly (GroupLoad | SdkGroup)[] {
     return this.#groups.filter(
       ({ partition }) => partition === undefined || !this.#isLost(partition),
     );

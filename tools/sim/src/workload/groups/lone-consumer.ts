@@ -5,17 +5,18 @@ import { LoadLoop } from "../load-loop.ts";
 import { lastingTopic } from "../topics.ts";
 import { GroupClient, nonMember } from "./group-client.ts";
 
-const place = { topic: lastingTopic, partition: 0 };
+const source = { topic: lastingTopic, partition: 0 };
 
 /**
- * Assigns itself a partition, and only keeps its offset in a group. Under faults members spend
- * their time joining; this one commits as soon as there is a coordinator. Then it asks what it has
- * committed, often the coordinator before, which may not know that it was replaced (B59).
+ * A consumer that assigns its own partition and only stores its offset in a group. Under faults,
+ * members spend most of their time rejoining, while this consumer commits whenever there is a
+ * coordinator. It then fetches the offset, often from the previous coordinator, which may not know
+ * that it was deposed (B59).
  */
 export class LoneConsumer extends LoadLoop {
   readonly #group: GroupClient;
   readonly #commits = new Commits();
-  /** Who was seen to coordinate the group, the latest last. */
+  /** The brokers that have coordinated the group, oldest first. */
   readonly #coordinators: NodeId[] = [];
 
   constructor(groupId: string, client: ClusterClient) {
@@ -23,14 +24,14 @@ export class LoneConsumer extends LoadLoop {
     this.#group = new GroupClient(groupId, client);
   }
 
-  /** Where its group is kept. */
+  /** The partition that stores the group. */
   get partition() {
     return this.#group.partition;
   }
 
-  /** Throws at the first answer about its offset that cannot be. */
+  /** Throws at the first OffsetFetch response that the commits cannot explain. */
   judge(): void {
-    this.#commits.judge(`${this.#group.groupId} in ${place.topic}-${place.partition}`);
+    this.#commits.judge(`${this.#group.groupId} in ${source.topic}-${source.partition}`);
   }
 
   protected override async next(): Promise<void> {
@@ -40,8 +41,8 @@ export class LoneConsumer extends LoadLoop {
     if (leader === -1) return;
     if (leader !== this.#coordinators.at(-1)) this.#coordinators.push(leader);
     this.#group.turnTo(leader);
-    if (chance.isHit(0.7)) await this.#group.commit({ ...place, ...nonMember }, this.#commits);
+    if (chance.isHit(0.7)) await this.#group.commit({ ...source, ...nonMember }, this.#commits);
     this.#group.turnTo(chance.pick(this.#coordinators.slice(-2)));
-    await this.#group.look(place, this.#commits);
+    await this.#group.look(source, this.#commits);
   }
 }

@@ -7,7 +7,7 @@ import type { ClusterClient } from "../cluster-client.ts";
 import { LoadLoop } from "../load-loop.ts";
 import { type Answered, GroupClient, nonMember } from "./group-client.ts";
 
-/** What members of one group share, so that somebody can judge them. */
+/** The state and the checkers that the members of one group share. */
 export interface GroupRecord {
   readonly groupId: string;
   readonly topic: string;
@@ -17,7 +17,7 @@ export interface GroupRecord {
   readonly isClassic: boolean;
   /** The group has a committed offset, so it does not expire and its generations never restart. */
   hasOffset: boolean;
-  /** Everybody who wants to can stay. */
+  /** True once members must no longer leave or crash. */
   isCalm: boolean;
 }
 
@@ -27,22 +27,22 @@ export interface MemberOptions {
   readonly client: ClusterClient;
 }
 
-/** A coordinator waits for `sessionMs` by its own clock, which may be fast. */
+/** A lower bound of the session timeout in true time, since a coordinator's clock may be fast. */
 const patienceMs: Millis = 900;
 
-const passing = new Set([
+const transientErrors = new Set([
   "NOT_COORDINATOR",
   "COORDINATOR_NOT_AVAILABLE",
   "COORDINATOR_LOAD_IN_PROGRESS",
 ]);
 
-/** A consumer in a group: joins, reads nothing, and commits how far it has come. */
+/** A group member that joins, heartbeats and commits offsets, but fetches no records. */
 export abstract class GroupMember extends LoadLoop {
   readonly name: string;
   readonly group: GroupRecord;
   protected readonly client: GroupClient;
   protected memberId = "";
-  /** Of the classic protocol the generation, else the member epoch. Below 1: it is no member. */
+  /** The generation or member epoch. It is below 1 while the consumer is not a member. */
   protected generation = 0;
   protected owned: readonly number[] = [];
   /** The epoch of its last KIP-848 join. Nothing that it owns was assigned before that. */
@@ -56,12 +56,12 @@ export abstract class GroupMember extends LoadLoop {
     this.client = new GroupClient(group.groupId, client);
   }
 
-  /** It is a member, and has what it is to have, as far as it knows. */
-  get place(): { readonly generation: number; readonly owned: readonly number[] } | null {
+  /** The member's own view of its generation and assignment, or null if it has not joined. */
+  get membership(): { readonly generation: number; readonly owned: readonly number[] } | null {
     return this.generation > 0 ? { generation: this.generation, owned: this.owned } : null;
   }
 
-  /** Where its group is kept. */
+  /** The partition that stores the group. */
   get partition() {
     return this.client.partition;
   }
@@ -72,11 +72,11 @@ export abstract class GroupMember extends LoadLoop {
     if (!this.group.hasOffset) return this.#commitFirstOffset();
     if (this.generation <= 0) return this.join();
     if (!this.group.isCalm && chance.isHit(0.02)) return this.leave();
-    // As a process that was killed, and is another one by now.
+    // Simulates a crash and restart, without leaving the group.
     if (!this.group.isCalm && chance.isHit(0.01)) return this.vanish();
-    const dice = chance.within(0, 1);
-    if (dice < 0.3) await this.#commit();
-    else if (dice < 0.5) await this.#look();
+    const draw = chance.within(0, 1);
+    if (draw < 0.3) await this.#commit();
+    else if (draw < 0.5) await this.#look();
     else await this.beat();
   }
 
@@ -84,24 +84,24 @@ export abstract class GroupMember extends LoadLoop {
   protected abstract beat(): Promise<void>;
   protected abstract leave(): Promise<void>;
 
-  /** Asks in its own name: an answer other than an error says that it was heard. */
+  /** Sends a command as this member. A successful response renews its ownership. */
   protected async speak<C extends AskedCommand>(command: C): Promise<Answered<ReplyOf<C>>> {
     const sentMs = this.client.nowMs;
     const reply = await this.client.submit(command);
-    const isTaken = reply !== null && !isFailure<object>(reply);
-    if (isTaken && this.client.isAtCoordinator) this.#heardMs = sentMs;
+    const isAccepted = reply !== null && !isFailure<object>(reply);
+    if (isAccepted && this.client.isAtCoordinator) this.#heardMs = sentMs;
     for (const partition of this.owned) {
       this.group.ownership.renewed(this.#nameOf(partition), this.#owner);
     }
     return reply;
   }
 
-  /** Its coordinator may have been waiting for it since then, though it was heard from later. */
+  /** Records that a timeout of the coordinator may have started then, despite later heartbeats. */
   protected awaitedSince(sinceMs: Millis): void {
     this.#heardMs = Math.min(this.#heardMs, sinceMs);
   }
 
-  /** It reads from these from now on, and from no others. */
+  /** Replaces the member's assignment. */
   protected have(partitions: readonly number[]): void {
     const { ownership } = this.group;
     for (const partition of this.owned) {
@@ -117,16 +117,16 @@ export abstract class GroupMember extends LoadLoop {
     }
   }
 
-  /** It is no member any more, and knows it. */
+  /** Drops the membership and the assignment after an error. */
   protected lost({ error }: Failure): void {
     this.have([]);
     this.generation = 0;
     if (error === "UNKNOWN_MEMBER_ID" || error === "FENCED_MEMBER_EPOCH") this.memberId = "";
   }
 
-  /** The coordinator has not judged: it stays what it is. */
+  /** Returns true for errors that say nothing about the membership. */
   protected isPassing({ error }: Failure): boolean {
-    return passing.has(error);
+    return transientErrors.has(error);
   }
 
   protected vanish(): void {
@@ -157,7 +157,7 @@ export abstract class GroupMember extends LoadLoop {
     if (!(await this.client.commit(committer, commits)) || !isEarlier) return;
     cluster.counts.add("offsets committed with an earlier member epoch");
     if (generation > fenced) return;
-    const text = `${this.name} has committed in generation ${generation}, and was in a later one`;
+    const text = `${this.name} committed with the fenced generation ${generation}`;
     cluster.world.fail(new InvariantViolation("I40", text));
   }
 
@@ -166,7 +166,7 @@ export abstract class GroupMember extends LoadLoop {
     if (await this.client.commit(committer, this.group.commitsOf(0))) this.group.hasOffset = true;
   }
 
-  /** Whoever takes a partition over begins where this leads. */
+  /** Fetches the committed offset, at which the next owner of the partition would start. */
   async #look(): Promise<void> {
     const { chance } = this.client.client;
     if (this.owned.length === 0) return this.beat();

@@ -11,16 +11,16 @@ import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import { lastingTopic } from "../topics.ts";
 import { SdkMember } from "./sdk-member.ts";
 
-/** What only the simulator knows of a partition. */
+/** Facts about a partition that only the simulator knows. */
 export interface PartitionTruth {
-  /** What it held went with a disk. */
+  /** Returns true if the partition's data was lost with a disk. */
   readonly isLost: (state: PartitionState) => boolean;
   readonly logStartOf: (ref: PartitionRef) => number;
 }
 
 const groupId = "services";
 
-/** Two services with the SDK that share the lasting topic, and are stopped, killed and frozen. */
+/** Two SDK consumers that share the permanent topic, and are stopped, killed and paused. */
 export class SdkGroup {
   readonly #cluster: SimCluster;
   readonly #truth: PartitionTruth;
@@ -49,13 +49,13 @@ export class SdkGroup {
     this.#isCalm = true;
   }
 
-  /** Where the group is kept; undefined: nobody asked for it yet. */
+  /** The partition that stores the group, or undefined until the offsets topic exists. */
   get partition(): PartitionState | undefined {
     const partitions = topicByName(this.#cluster.image, offsetsTopic)?.partitions;
     return partitions?.get(partitionOfGroup(groupId, partitions.size));
   }
 
-  /** L5: all are members in one epoch, and each partition is read. Null: so it is. */
+  /** Null once all members are in one epoch and own all partitions (L5), or else the reason. */
   get left(): string | null {
     const consumers = this.#members.map(({ consumer }) => consumer);
     const epochs = new Set(consumers.map(({ member }) => member?.epoch));
@@ -64,15 +64,15 @@ export class SdkGroup {
     const read = consumers.flatMap(({ assignment }) =>
       assignment.map(({ partition }) => partition),
     );
-    const unread = this.#kept.find(({ partition }) => !read.includes(partition));
+    const unread = this.#available.find(({ partition }) => !read.includes(partition));
     return unread === undefined ? null : `${groupId} does not read partition ${unread.partition}`;
   }
 
   judge(): void {
-    for (const { partition } of this.#kept) this.#processingOf(partition).judge();
+    for (const { partition } of this.#available) this.#processingOf(partition).judge();
   }
 
-  get #kept(): readonly PartitionState[] {
+  get #available(): readonly PartitionState[] {
     const topic = topicByName(this.#cluster.image, lastingTopic);
     return topic ? partitionsOf(topic).filter((state) => !this.#truth.isLost(state)) : [];
   }
@@ -83,11 +83,11 @@ export class SdkGroup {
       await process.sleep(this.#chance.within(50, 900));
       if (this.#members.length === 0) return;
       this.#members = this.#members.map((each) => (each.hasEnded ? this.#newMember() : each));
-      if (!this.#isCalm) this.#trouble(this.#chance.pick(this.#members));
+      if (!this.#isCalm) this.#injectFault(this.#chance.pick(this.#members));
     }
   }
 
-  #trouble(member: SdkMember): void {
+  #injectFault(member: SdkMember): void {
     const { world, network } = this.#cluster;
     const { process } = member;
     const fault = this.#chance.pick(["stop", "kill", "reset", "freeze", "none"] as const);
@@ -97,7 +97,7 @@ export class SdkGroup {
     if (fault === "reset") network.reset(process.nodeId, this.partition?.leader ?? -1);
     if (fault !== "freeze" || process.isPaused) return;
     process.pause();
-    world.after(this.#chance.within(0, 2_000), "a member thaws", () => process.resume());
+    world.after(this.#chance.within(0, 2_000), "a member resumes", () => process.resume());
   }
 
   #newMember(): SdkMember {

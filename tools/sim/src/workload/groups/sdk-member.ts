@@ -19,7 +19,7 @@ export interface SdkMemberOptions {
   readonly logStartOf: (partition: number) => number;
 }
 
-/** One process of a service in a group: a loop, or handlers side by side. */
+/** One process of a service in a group. It uses either a loop or concurrent handlers. */
 export class SdkMember {
   readonly process: SimProcess;
   readonly consumer: Consumer;
@@ -27,7 +27,7 @@ export class SdkMember {
   readonly #options: SdkMemberOptions;
   readonly #tenures = new Map<number, Tenure & { busy: number }>();
   readonly #stop = new AbortController();
-  /** Of records that take long. */
+  /** The share of records whose processing is slow. */
   readonly #slowShare: number;
 
   constructor(options: SdkMemberOptions) {
@@ -47,7 +47,7 @@ export class SdkMember {
     void this.#serve();
   }
 
-  /** As after SIGTERM. */
+  /** Shuts down gracefully, as after SIGTERM. */
   stop(): void {
     this.process.run(() => this.#stop.abort(new SordiniError("CLIENT_CLOSED", "stopped")));
   }
@@ -65,12 +65,12 @@ export class SdkMember {
     try {
       if (chance.isHit(0.5)) await this.#loop();
       else {
-        const how = { concurrency: 3, orderBy: chance.pick(["key", "partition"] as const), signal };
-        await this.consumer.run(lastingTopic, (record) => this.#work(record), how);
+        const options = { concurrency: 3, orderBy: chance.pick(["key", "partition"] as const), signal };
+        await this.consumer.run(lastingTopic, (record) => this.#work(record), options);
       }
     } catch (error) {
-      const mayBe = error === signal.reason || (error instanceof SordiniError && error.retriable);
-      if (!mayBe) cluster.world.fail(error);
+      const isExpected = error === signal.reason || (error instanceof SordiniError && error.retriable);
+      if (!isExpected) cluster.world.fail(error);
     }
     this.kill();
   }
@@ -96,7 +96,7 @@ export class SdkMember {
     const tenure = this.#tenureOf(partition);
     tenure.busy += 1;
     try {
-      if (chance.isHit(this.#slowShare)) await this.#dawdle(partition);
+      if (chance.isHit(this.#slowShare)) await this.#processSlowly(partition);
     } finally {
       tenure.busy -= 1;
     }
@@ -104,8 +104,8 @@ export class SdkMember {
     cluster.counts.add("records processed by SDK members");
   }
 
-  /** Whatever is committed meanwhile must not pass the record in hand. */
-  async #dawdle(partition: number): Promise<void> {
+  /** Processes a record slowly, and checks that no commit passes it in the meantime. */
+  async #processSlowly(partition: number): Promise<void> {
     const { chance, processingOf, logStartOf } = this.#options;
     await this.process.sleep(chance.within(0, 300));
     if (!chance.isHit(0.3)) return;
@@ -117,10 +117,10 @@ export class SdkMember {
   #onAssigned(partitions: readonly TopicPartition[]): void {
     const { processingOf, logStartOf } = this.#options;
     const epoch = this.consumer.member?.epoch ?? 0;
-    for (const place of partitions) {
-      const { partition } = place;
+    for (const topicPartition of partitions) {
+      const { partition } = topicPartition;
       const tenure = { name: `member ${this.process.nodeId}`, epoch, busy: 0 };
-      const offset = this.consumer.position(place) ?? 0;
+      const offset = this.consumer.position(topicPartition) ?? 0;
       this.#tenures.set(partition, tenure);
       processingOf(partition).assigned(tenure, { offset, logStart: logStartOf(partition) });
     }

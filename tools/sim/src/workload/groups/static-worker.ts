@@ -10,7 +10,7 @@ const groupId = "workers";
 const instanceId = "worker";
 const source = { topic: lastingTopic, partition: 0 };
 
-/** One process under the instance id, in one generation. */
+/** One process with the instance id, in one generation. */
 interface Incarnation {
   readonly memberId: string;
   readonly generation: number;
@@ -18,14 +18,14 @@ interface Incarnation {
 }
 
 /**
- * The only member of its group, and a static one (KIP-345), that is restarted now and then. It asks
- * where the group stands, and commits the next offset. The process that it replaced may commit
- * nothing (I42), and its offset, with a retention of 1 ms, stays as long as it is a member (I41).
+ * A static member (KIP-345) that is alone in its group and restarts occasionally. It fetches the
+ * committed offset and commits the next one. It checks that a replaced process cannot commit (I42),
+ * and that its offset does not expire while it is a member, despite a retention of 1 ms (I41).
  */
 export class StaticWorker extends LoadLoop {
   readonly #group: GroupClient;
   #running: Incarnation | null = null;
-  /** The member id of the process before. */
+  /** The member id of the previous process. */
   #replacedId: string | null = null;
   #violation: InvariantViolation | null = null;
 
@@ -34,12 +34,12 @@ export class StaticWorker extends LoadLoop {
     this.#group = new GroupClient(groupId, client);
   }
 
-  /** Where its group is kept. */
+  /** The partition that stores the group. */
   get partition() {
     return this.#group.partition;
   }
 
-  /** Throws the first thing that it saw and that cannot be. */
+  /** Throws the first violation, if any. */
   judge(): void {
     if (this.#violation !== null) throw this.#violation;
   }
@@ -80,7 +80,7 @@ export class StaticWorker extends LoadLoop {
   async #commitAsReplaced(running: Incarnation): Promise<void> {
     const memberId = this.#replacedId;
     if (memberId === null || !(await this.#commit({ ...running, memberId }, 0))) return;
-    const text = `${memberId} has committed after ${running.memberId} took its place`;
+    const text = `${memberId} committed after ${running.memberId} had replaced it`;
     this.#violation ??= new InvariantViolation("I42", text);
   }
 
@@ -89,7 +89,7 @@ export class StaticWorker extends LoadLoop {
     if (committed === undefined) return;
     if (!(await this.#commit(running, (committed ?? 0) + 1))) return this.#end(running);
     this.#group.client.cluster.counts.add("offsets committed by a static member");
-    // Two commits in one generation: the group was never empty in between.
+    // Two commits in one generation prove that the group was never empty in between.
     if (running.hasCommitted && committed === null) {
       const text = `the offset of ${groupId} was gone while ${running.memberId} was a member`;
       this.#violation ??= new InvariantViolation("I41", text);
@@ -97,7 +97,7 @@ export class StaticWorker extends LoadLoop {
     running.hasCommitted = true;
   }
 
-  /** True: it was acknowledged. */
+  /** Returns true if the commit was acknowledged. */
   async #commit({ memberId, generation }: Incarnation, offset: Offset): Promise<boolean> {
     const reply = await this.#group.submit({
       kind: "commitOffsets",

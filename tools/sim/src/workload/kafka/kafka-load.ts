@@ -86,7 +86,7 @@ export class KafkaLoad extends LoadLoop {
     await replaced;
   }
 
-  /** Adds a partition and writes to it at once. The topic name may be reused, so it uses the id. */
+  /** Adds a partition and immediately writes to it by topic id, since the name may be reused. */
   async #growAndRace(): Promise<void> {
     const [topic, topicId] = [this.#topic, this.#growableId];
     if (topicId === null) return this.#recreateAndUse();

@@ -158,7 +158,7 @@ export class PartitionRequests {
     for (const [i, name] of names.entries()) recorder.isAcknowledged(name, number, baseOffset + i);
   }
 
-  /** Each Fetch counts as a reader of its own, since all of them start at the same offset. */
+  /** Each Fetch counts as a separate reader, since all of them start at the same offset. */
   #recordRead({ highWatermark, records }: Read, topicId: TopicId, index: number): void {
     const { client, recorder, partition, fetchOffset } = this.#options;
     client.cluster.wasShown({ topicId, partition, end: highWatermark });
