@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Client } from "@sordini/client";
-import { type HistoryEvent, judge, unknownRecord } from "@sordini/sim";
+import { type HistoryEvent, checkHistory, unknownRecord } from "@sordini/sim";
 import { type Cluster, createCluster } from "@sordini/testing";
 import { ClusterView } from "./cluster-view.ts";
 import { type DemoGroupReport, runGroupAct } from "./demo-group.ts";
@@ -80,7 +80,7 @@ export async function runDemo(view: LiveView): Promise<DemoReport> {
   }
   view.tell(`all ${flights.length} flights sent, reading them back`);
   const { reads, different } = await readBack(client, flights);
-  const verdict = judge([...producers.flatMap(({ history }) => history), ...reads]);
+  const verdict = checkHistory([...producers.flatMap(({ history }) => history), ...reads]);
   const { acknowledged, lost, reordered, duplicated, read } = verdict;
   const group = await runGroupAct({ cluster, client, view, partitions, total: flights.length });
   const times = failovers.map(({ ms }) => ms);

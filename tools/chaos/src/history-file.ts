@@ -1,6 +1,6 @@
 import { closeSync, createReadStream, openSync, writeSync } from "node:fs";
 import { createInterface } from "node:readline";
-import { type HistoryEvent, Judge, type Verdict, UsageError } from "@sordini/sim";
+import { type HistoryEvent, HistoryVerifier, type Verdict, UsageError } from "@sordini/sim";
 
 const bufferedCharactersMax = 64 * 1024;
 
@@ -47,9 +47,9 @@ export function openHistory(path: string): HistoryFile {
 
 /** Runs every checker over a kept history. */
 export async function judgeFile(path: string): Promise<Verdict> {
-  const judging = new Judge();
+  const judging = new HistoryVerifier();
   for await (const line of createInterface({ input: createReadStream(path) })) {
-    judging.see(JSON.parse(line) as HistoryEvent);
+    judging.add(JSON.parse(line) as HistoryEvent);
   }
   return judging.verdict();
 }

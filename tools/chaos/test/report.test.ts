@@ -1,4 +1,4 @@
-import { judge } from "@sordini/sim";
+import { checkHistory } from "@sordini/sim";
 import { expect, test } from "vitest";
 import { percentile } from "../src/figures.ts";
 import type { Kill } from "../src/nemesis.ts";
@@ -24,7 +24,7 @@ const goodRun: ChaosOutcome = {
   ...{ tailRestarts: 0, historyPath: "h.jsonl", stoppedBy: null, unreadBecause: null },
 };
 
-const goodHistory = judge([
+const goodHistory = checkHistory([
   { kind: "sent", atMs: 0, name: 0, producer: 0 },
   { kind: "acknowledged", atMs: 1, name: 0, partition: 0, offset: 0 },
   { kind: "read", atMs: 2, reader: "r", partition: 0, offset: 0, name: 0 },
@@ -66,7 +66,9 @@ test.each<[string, Partial<ChaosOutcome>, string]>([
 });
 
 test("a history without acknowledgements is a violation", () => {
-  expect(reportOf(goodRun, judge([])).violations).toEqual(["nothing was acknowledged at all"]);
+  expect(reportOf(goodRun, checkHistory([])).violations).toEqual([
+    "nothing was acknowledged at all",
+  ]);
 });
 
 test("percentiles by nearest rank", () => {

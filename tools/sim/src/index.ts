@@ -1,6 +1,6 @@
 export * from "./chance.ts";
 export * from "./checkers/cluster-view.ts";
-export { checkLogsAgree, whyNotAtRest } from "./checkers/convergence.ts";
+export { checkLogsAgree, findDivergence } from "./checkers/convergence.ts";
 export * from "./checkers/history.ts";
 export * from "./checkers/log-checkers.ts";
 export * from "./checkers/log-history.ts";

@@ -1,11 +1,11 @@
-import { judge } from "@sordini/sim";
+import { checkHistory } from "@sordini/sim";
 import { expect, test } from "vitest";
 import { reportPage } from "../../src/page/report-page.ts";
 import { niceStep } from "../../src/page/svg.ts";
 import { timedReportOf } from "../../src/timed/timed-report.ts";
 import { timedOutcome } from "../timed/timed-outcome.ts";
 
-const history = judge([
+const history = checkHistory([
   { kind: "sent", atMs: 0, name: 0, producer: 0 },
   { kind: "acknowledged", atMs: 1, name: 0, partition: 0, offset: 0 },
   { kind: "read", atMs: 2, reader: "r", partition: 0, offset: 0, name: 0 },

@@ -1,4 +1,4 @@
-import { judge } from "@sordini/sim";
+import { checkHistory } from "@sordini/sim";
 import { expect, test } from "vitest";
 import type { CalmChange } from "../../src/timed/leader-watch.ts";
 import {
@@ -8,7 +8,7 @@ import {
 } from "../../src/timed/timed-report.ts";
 import { timedOutcome } from "./timed-outcome.ts";
 
-const goodHistory = judge([
+const goodHistory = checkHistory([
   { kind: "sent", atMs: 0, name: 0, producer: 0 },
   { kind: "acknowledged", atMs: 1, name: 0, partition: 0, offset: 0 },
   { kind: "read", atMs: 2, reader: "r", partition: 0, offset: 0, name: 0 },

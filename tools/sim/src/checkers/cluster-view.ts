@@ -75,12 +75,12 @@ export interface StateChecker {
   /** Called when a process has crashed or stopped. Its memory is gone, but its disk remains. */
   onNodeEnded?(nodeId: NodeId): void;
   /** Called when a fault has modified the node's log files or replaced its disk. */
-  onDiskHarmed?(nodeId: NodeId, how: DiskHarm): void;
+  onDiskCorrupted?(nodeId: NodeId, how: DiskCorruption): void;
 }
 
-export interface DiskHarm {
+export interface DiskCorruption {
   /** True if the corruption may go unnoticed at the next start and surface at a later one. */
-  readonly isLasting: boolean;
+  readonly isLatent: boolean;
 }
 
 /** Reports a violated invariant. `invariant` is its number, I1 to I50 or L1 to L10. */

@@ -23,7 +23,7 @@ import { firstDifference } from "./replication/partition-model.ts";
 export interface ConvergenceExemptions {
   readonly isUnavailable: (state: PartitionState) => boolean;
   /** Returns true for a broker that the controllers correctly refuse to register. */
-  readonly isKeptOut: (nodeId: NodeId) => boolean;
+  readonly isLockedOut: (nodeId: NodeId) => boolean;
 }
 
 /** Why the cluster has not converged. It is computed per event, so it avoids an Error's cost. */
@@ -33,18 +33,21 @@ export interface Divergence {
   readonly text: string;
 }
 
-const none: ConvergenceExemptions = { isUnavailable: () => false, isKeptOut: () => false };
+const none: ConvergenceExemptions = { isUnavailable: () => false, isLockedOut: () => false };
 
 /**
- * Returns divergence the cluster has not converged yet, or null if it has. It checks L1, L8 and L9 for the
- * controllers, and L2 and L3 for the partitions. It reads no disk, so it can recordSet after every event.
+ * Returns why the cluster has not converged yet, or null if it has. It checks L1, L8 and L9 for the
+ * controllers, and L2 and L3 for the partitions. It reads no disk, so it can run after every event.
  */
-export function whyNotAtRest(cluster: ClusterView, exemptions: ConvergenceExemptions = none): Divergence | null {
+export function findDivergence(
+  cluster: ClusterView,
+  exemptions: ConvergenceExemptions = none,
+): Divergence | null {
   const controllers: Controller[] = [];
   const brokers = new Map<NodeId, Broker>();
   for (const { nodeId, controller, broker } of cluster.nodes()) {
     if (controller !== null) controllers.push(controller);
-    if (broker !== null && !exemptions.isKeptOut(nodeId)) brokers.set(nodeId, broker);
+    if (broker !== null && !exemptions.isLockedOut(nodeId)) brokers.set(nodeId, broker);
   }
   const active = controllers.filter(({ isActive }) => isActive);
   const [leader] = active;
@@ -52,7 +55,8 @@ export function whyNotAtRest(cluster: ClusterView, exemptions: ConvergenceExempt
     return { invariant: "L1", text: `${active.length} controllers are active` };
   }
   return (
-    whyControllersDiffer(leader, controllers) ?? whyBrokersLag(leader.image, brokers, exemptions)
+    findControllerDivergence(leader, controllers) ??
+    findBrokerDivergence(leader.image, brokers, exemptions)
   );
 }
 
@@ -74,7 +78,7 @@ export async function checkLogsAgree(cluster: ClusterView): Promise<void> {
   for (const partitions of replicas.values()) await compareReplicas(partitions);
 }
 
-function whyControllersDiffer(
+function findControllerDivergence(
   leader: Controller,
   controllers: readonly Controller[],
 ): Divergence | null {
@@ -100,7 +104,7 @@ function whyControllersDiffer(
   return null;
 }
 
-function whyBrokersLag(
+function findBrokerDivergence(
   image: Image,
   brokers: ReadonlyMap<NodeId, Broker>,
   { isUnavailable }: ConvergenceExemptions,
@@ -121,7 +125,7 @@ function whyBrokersLag(
       if (isUnavailable(state)) continue;
       const replicas = partitions.get(nameOf(state)) ?? new Map<NodeId, ReplicaView>();
       const alive = state.replicas.filter((nodeId) => brokers.has(nodeId));
-      const divergence = whyPartitionLags(state, { alive, replicas });
+      const divergence = findPartitionDivergence(state, { alive, replicas });
       const name = `${topic.name}-${state.partition}`;
       if (divergence !== null) return { ...divergence, text: `${name}: ${divergence.text}` };
     }
@@ -129,7 +133,7 @@ function whyBrokersLag(
   return null;
 }
 
-function whyPartitionLags(
+function findPartitionDivergence(
   { isr, leader, leaderEpoch }: PartitionState,
   parts: {
     readonly alive: readonly NodeId[];
@@ -139,7 +143,8 @@ function whyPartitionLags(
   const { alive, replicas } = parts;
   if (!isr.some((nodeId) => alive.includes(nodeId))) return null;
   const leaderReplica = replicas.get(leader)?.replica;
-  if (leaderReplica?.role !== "leader") return { invariant: "L3", text: "no replica is the leader" };
+  if (leaderReplica?.role !== "leader")
+    return { invariant: "L3", text: "no replica is the leader" };
   for (const nodeId of alive) {
     const { log, replica } = replicas.get(nodeId) ?? { log: null, replica: null };
     if (log?.online !== true) {
@@ -151,7 +156,10 @@ function whyPartitionLags(
     const { highWatermark } = replica;
     if (log.durableEnd === leaderReplica.logEnd && highWatermark === leaderReplica.logEnd) continue;
     const text = `replica ${nodeId} is durable to ${log.durableEnd}, committed to ${highWatermark}`;
-    return { invariant: "L2", text: `${text}, but the leader's log ends at ${leaderReplica.logEnd}` };
+    return {
+      invariant: "L2",
+      text: `${text}, but the leader's log ends at ${leaderReplica.logEnd}`,
+    };
   }
   if (isr.length === alive.length && alive.every((nodeId) => isr.includes(nodeId))) return null;
   return { invariant: "L3", text: `the ISR is ${isr.join()}, but ${alive.join()} are running` };
@@ -221,7 +229,10 @@ async function lastValuesOf(log: PartitionLog, range: OffsetRange): Promise<stri
   const isComplete = await readEach(log, range, (recordSet) => {
     for (const batch of iterateBatches(recordSet)) {
       const { leaderEpoch } = batch.header;
-      for (const record of iterateRecords(recordBytesOf(recordSet, batch, decompression), batch.header)) {
+      for (const record of iterateRecords(
+        recordBytesOf(recordSet, batch, decompression),
+        batch.header,
+      )) {
         const key = record.key?.join() ?? "";
         last.delete(key);
         if (record.value === null) continue; // Another replica may have removed the tombstone.

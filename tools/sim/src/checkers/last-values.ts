@@ -11,7 +11,7 @@ export interface KeyedRecord {
  * Checks that an acknowledged record is missing only if a later record has its key (I44). Returns a
  * description of the first violation, or null.
  */
-export function whyKeyIsLost(
+export function findLostKey(
   records: Iterable<KeyedRecord>,
   acknowledged: Iterable<KeyedRecord>,
 ): string | null {
@@ -37,7 +37,7 @@ export interface Deletions {
  * no key has a value older than its last acknowledged record. Returns a description of the first
  * violation, or null.
  */
-export function whyKeyIsWrong(
+export function findWrongKey(
   records: Iterable<KeyedRecord>,
   acknowledged: Iterable<KeyedRecord>,
   { inDoubt }: Deletions,

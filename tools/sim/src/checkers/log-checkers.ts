@@ -1,5 +1,5 @@
 import type { Listed, Read } from "./history.ts";
-import type { Place, RunIndex } from "./run-index.ts";
+import type { RecordPosition, RunIndex } from "./run-index.ts";
 
 /** Detects one kind of violation in a history. Each hook describes the violations it finds. */
 export interface HistoryChecker {
@@ -24,7 +24,7 @@ export const noAcknowledgedLoss: HistoryChecker = {
       const stored = run.nameAt(acknowledgedAt);
       const hasExpired = acknowledgedAt.offset < run.expiredEnd(acknowledgedAt.partition);
       if (stored === name || (stored === undefined && hasExpired)) continue;
-      const found = run.firstPlaceOf(name);
+      const found = run.firstPositionOf(name);
       const where = found === undefined ? "was never read" : `was read at ${format(found)}`;
       yield `record ${name} was acknowledged at ${format(acknowledgedAt)} and ${where}`;
     }
@@ -39,7 +39,7 @@ export const oneRecordPerOffset: HistoryChecker = {
   onRead(read, run) {
     const before = run.nameAt(read);
     if (before === undefined || before === read.name) return undefined;
-    return `${read.reader} read record ${read.name} at ${format(read)}, which held record ${before}`;
+    return `${read.reader} read record ${read.name} at ${format(read)} instead of ${before}`;
   },
 };
 
@@ -73,13 +73,14 @@ export const orderKept: HistoryChecker = {
     const last = new Map<string, { readonly name: number; readonly offset: number }>();
     const unknown = new Set([...run.partitions()].filter((each) => run.mayMiss(each)));
     for (let name = 0; name < run.nameEnd; name++) {
-      const position = run.firstPlaceOf(name);
+      const position = run.firstPositionOf(name);
       if (position === undefined || unknown.has(position.partition)) continue;
       const key = `${run.producerOf(name)} ${position.partition}`;
       const before = last.get(key);
       last.set(key, { name, offset: position.offset });
       if (before === undefined || before.offset < position.offset) continue;
-      yield `record ${name} at ${format(position)} was sent after ${before.name} at ${before.offset}`;
+      const record = `record ${name} at ${format(position)}`;
+      yield `${record} was sent after ${before.name} at ${before.offset}`;
     }
   },
 };
@@ -118,8 +119,11 @@ export const realTimeOrder: HistoryChecker = {
 export const neverTwice: HistoryChecker = {
   name: "NeverTwice",
   *atEnd(run) {
-    for (const { name, places } of run.repeated) {
-      const [first, second] = places.toSorted((a, b) => a.offset - b.offset) as [Place, Place];
+    for (const { name, positions: places } of run.repeated) {
+      const [first, second] = places.toSorted((a, b) => a.offset - b.offset) as [
+        RecordPosition,
+        RecordPosition,
+      ];
       const isSamePartition = first.partition === second.partition;
       if (isSamePartition && first.offset < run.expiredEnd(first.partition)) continue;
       yield `record ${name} is stored at ${format(first)} and again at ${format(second)}`;
@@ -142,8 +146,9 @@ export const noReadOfFailed: HistoryChecker = {
   name: "NoReadOfFailed",
   *atEnd(run) {
     for (const name of run.definiteFailures) {
-      const position = run.firstPlaceOf(name);
-      if (position !== undefined) yield `record ${name} definitely failed but is at ${format(position)}`;
+      const position = run.firstPositionOf(name);
+      if (position !== undefined)
+        yield `record ${name} definitely failed but is at ${format(position)}`;
     }
   },
 };
@@ -211,6 +216,6 @@ export const historyCheckers: readonly HistoryChecker[] = [
   latestAscends,
 ];
 
-function format({ partition, offset }: Place): string {
+function format({ partition, offset }: RecordPosition): string {
   return `${partition}/${offset}`;
 }

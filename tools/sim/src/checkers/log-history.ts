@@ -35,19 +35,19 @@ export const violationsMax = 20;
 const readCheckers = historyCheckers.filter(({ onRead }) => onRead !== undefined);
 
 /** Runs every checker over a complete history. */
-export function judge(events: Iterable<HistoryEvent>): Verdict {
-  const verifier = new Judge();
-  for (const event of events) verifier.see(event);
+export function checkHistory(events: Iterable<HistoryEvent>): Verdict {
+  const verifier = new HistoryVerifier();
+  for (const event of events) verifier.add(event);
   return verifier.verdict();
 }
 
 /** Checks a history that does not fit in memory. Add each event, then call `verdict` once. */
-export class Judge {
+export class HistoryVerifier {
   readonly #run = new RunIndex();
   readonly #violations: Violation[] = [];
   readonly #counts = new Map<HistoryChecker, number>();
 
-  see(event: HistoryEvent): void {
+  add(event: HistoryEvent): void {
     const run = this.#run;
     switch (event.kind) {
       case "sent":
@@ -81,7 +81,9 @@ export class Judge {
     }
     const { acknowledged, read, duplicated } = this.#run;
     return {
-      ...{ acknowledged, read, duplicated },
+      acknowledged,
+      read,
+      duplicated,
       lost: this.#countOf(noAcknowledgedLoss),
       reordered: this.#countOf(orderKept) + this.#countOf(readsAscend),
       violationCount: [...this.#counts.values()].reduce((sum, count) => sum + count, 0),

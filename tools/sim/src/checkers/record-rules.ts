@@ -11,7 +11,7 @@ export type RecordRules = Pick<Shape, "compression" | "timestampType"> & {
 const appendTimeErrorMsMax = 24 * 3_600_000;
 
 /** Returns how the batch violates the settings, as the end of a sentence, or null. */
-export function whyNotAsSet(
+export function checkRecordRules(
   header: BatchHeader,
   { compression, timestampType, batchBytesMax }: RecordRules,
   now: Millis,

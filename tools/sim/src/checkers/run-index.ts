@@ -10,7 +10,7 @@ import type {
   Sent,
 } from "./history.ts";
 
-export interface Place {
+export interface RecordPosition {
   readonly partition: number;
   readonly offset: number;
 }
@@ -30,7 +30,7 @@ export interface Gap extends OffsetRange {
 /** A record that is stored twice although it must be stored at most once. */
 export interface Repeated {
   readonly name: RecordName;
-  readonly places: readonly [Place, Place];
+  readonly positions: readonly [RecordPosition, RecordPosition];
 }
 
 /** The first and last offset that a reader received from a partition. */
@@ -135,17 +135,17 @@ export class RunIndex {
   }
 
   /** Returns the position with which the record was acknowledged. */
-  acknowledgedAt(name: RecordName): Place | undefined {
+  acknowledgedAt(name: RecordName): RecordPosition | undefined {
     return this.#acknowledgedAt.get(name);
   }
 
   /** Returns the lowest offset of the record, in the partition where it was first read. */
-  firstPlaceOf(name: RecordName): Place | undefined {
+  firstPositionOf(name: RecordName): RecordPosition | undefined {
     return this.#firstPositions.get(name);
   }
 
   /** Returns the record that was first read at this position. */
-  nameAt({ partition, offset }: Place): RecordName | undefined {
+  nameAt({ partition, offset }: RecordPosition): RecordName | undefined {
     return this.#namesByPartition.get(partition)?.get(offset);
   }
 
@@ -224,9 +224,10 @@ export class RunIndex {
     return undefined;
   }
 
-  #noteRepeated(name: RecordName, places: readonly [Place, Place]): void {
+  #noteRepeated(name: RecordName, positions: readonly [RecordPosition, RecordPosition]): void {
     this.#duplicated++;
-    if (this.#onceProducers.has(this.producerOf(name) ?? -1)) this.#repeated.push({ name, places });
+    if (this.#onceProducers.has(this.producerOf(name) ?? -1))
+      this.#repeated.push({ name, positions });
   }
 
   #extendSpan({ reader, partition, offset }: Omit<Read, "kind" | "atMs" | "name">): void {
@@ -254,13 +255,13 @@ class PositionColumn {
   readonly #partitions = new Column();
   readonly #offsets = new Column();
 
-  get(index: number): Place | undefined {
+  get(index: number): RecordPosition | undefined {
     const partition = this.#partitions.get(index);
     const offset = this.#offsets.get(index);
     return partition === undefined || offset === undefined ? undefined : { partition, offset };
   }
 
-  set(index: number, { partition, offset }: Place): void {
+  set(index: number, { partition, offset }: RecordPosition): void {
     this.#partitions.set(index, partition);
     this.#offsets.set(index, offset);
   }

@@ -5,8 +5,8 @@ import { InvariantViolation, type NodeView, type StateChecker } from "./cluster-
  * Checks that a broker works on a bounded number of partitions per event-loop tick (L10). A loop
  * over all partitions would delay heartbeats and requests in proportion to their number (B40).
  */
-export class TurnChecker implements StateChecker {
-  readonly name = "TurnChecker";
+export class TickChecker implements StateChecker {
+  readonly name = "TickChecker";
   readonly #touchedBy: (node: NodeId) => number;
   readonly #touchedMax: number;
   /** `touchedBy` returns how many partitions the node has accessed since the previous call. */

@@ -2,7 +2,7 @@ import type { Millis, Offset } from "@sordini/base";
 import type { KeyedRecord } from "./last-values.ts";
 
 /** A record that a consumer fetched from a compacted topic. Times are on the wall clock. */
-export interface Sighting extends KeyedRecord {
+export interface FetchedRecord extends KeyedRecord {
   /** When the fetch was sent. A replica had the record at that time or later. */
   readonly fetchedAtMs: Millis;
   /** The delete horizon of its batch; null if it has none. */
@@ -17,16 +17,16 @@ export interface Sighting extends KeyedRecord {
 export class TombstoneRetentionChecker {
   readonly #retentionMs: Millis;
   /** By key and offset: the latest fetch of a value, or the earliest horizon of a tombstone. */
-  readonly #fetches = new Map<string, Map<Offset, Sighting>>();
+  readonly #fetches = new Map<string, Map<Offset, FetchedRecord>>();
 
   constructor(retentionMs: Millis) {
     this.#retentionMs = retentionMs;
   }
 
   /** Checks that no delete horizon is too close to the last fetch of a value that it covers. */
-  checkSighting(fetched: Sighting): string | null {
+  checkFetched(fetched: FetchedRecord): string | null {
     const { key, offset, value, deleteHorizonMs } = fetched;
-    const known = this.#fetches.get(key) ?? new Map<Offset, Sighting>();
+    const known = this.#fetches.get(key) ?? new Map<Offset, FetchedRecord>();
     this.#fetches.set(key, known);
     const earlierHorizonMs = known.get(offset)?.deleteHorizonMs ?? Number.POSITIVE_INFINITY;
     if (value === null && (deleteHorizonMs === null || deleteHorizonMs >= earlierHorizonMs)) {
@@ -63,7 +63,7 @@ export class TombstoneRetentionChecker {
     return null;
   }
 
-  #checkPair(value: Sighting, tombstone: Sighting): string | null {
+  #checkPair(value: FetchedRecord, tombstone: FetchedRecord): string | null {
     if (value.value === null || tombstone.value !== null || tombstone.offset < value.offset) {
       return null;
     }

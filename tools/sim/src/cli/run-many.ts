@@ -40,12 +40,15 @@ interface RepeatOptions extends SeedThreadOptions {
 }
 
 /** Repeats the seeds on new threads in reverse order, to detect state that leaks between runs. */
-async function runAgain(hashes: ReadonlyMap<number, string>, options: RepeatOptions): Promise<void> {
+async function runAgain(
+  hashes: ReadonlyMap<number, string>,
+  options: RepeatOptions,
+): Promise<void> {
   await runSeeds([...hashes.keys()].toReversed(), {
     ...options,
     onResult: (result) => {
       options.progress.add(result);
-      options.tally.addAgain(result, hashes.get(result.seed) ?? "");
+      options.tally.addRepeated(result, hashes.get(result.seed) ?? "");
     },
   });
 }

@@ -14,7 +14,7 @@ export function parseScenario(text: string): Scenario {
   check(value, { ...template, actions: [] }, "scenario");
   for (const [i, action] of (value as Scenario).actions.entries()) {
     const path = `scenario.actions[${i}]`;
-    check(action, { atMs: 0, fault: "", dice: 0 } satisfies Action, path);
+    check(action, { atMs: 0, fault: "", seed: 0 } satisfies Action, path);
     if (faults.some(({ name }) => name === action.fault)) continue;
     const names = faults.map(({ name }) => name).join(", ");
     throw new ScenarioError(`${path}.fault: unknown fault "${action.fault}", expected ${names}`);

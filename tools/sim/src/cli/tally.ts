@@ -43,7 +43,7 @@ const activities: Readonly<Record<string, string>> = {
   "topics created": "topic created",
   "topics deleted": "topic deleted",
   "processes ended by their disk": "disk failure",
-  "full disks waited for": "room again",
+  "full disks waited for": "disk space freed",
   "logs cleaned": "cleaned a log",
   "records with keys acknowledged": "keyed records acknowledged",
   "of them left at the end": "keyed records left",

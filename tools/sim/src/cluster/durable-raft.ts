@@ -13,7 +13,7 @@ const known = new WeakMap<readonly KeyValue[], DurableRaft | null>();
 
 /** Returns the synced state of the node's Raft store, or null if there is none. */
 export function durableRaftOf({ nodeId, disk }: SimNode): DurableRaft | null {
-  const pairs = disk.place.durable;
+  const pairs = disk.store.durable;
   if (pairs === null) return null;
   let raft = known.get(pairs);
   if (raft === undefined) {

@@ -186,7 +186,7 @@ function withoutRetryingProducers(shape: Shape): Shape {
 const manyPartitions = 1_000;
 
 /** Returns true if there are too many partitions to check each one after every event. */
-export function isCrowded({ partitions }: Shape): boolean {
+export function hasManyPartitions({ partitions }: Shape): boolean {
   return partitions >= manyPartitions;
 }
 
@@ -216,7 +216,13 @@ export function withManyPartitions(shape: Shape): Shape {
     messageBytesMax: 1 << 20,
   };
   return {
-    ...{ ...shape, ...size, ...load, ...cleaning, ...logs, ...bytes, partitions: manyPartitions },
+    ...shape,
+    ...size,
+    ...load,
+    ...cleaning,
+    ...logs,
+    ...bytes,
+    partitions: manyPartitions,
     minInsync: Math.min(2, shape.minInsync),
     thinkMs: 80,
     controller: defaultControllerConfig,
@@ -226,7 +232,9 @@ export function withManyPartitions(shape: Shape): Shape {
     ioMs: instantIo,
     network: {
       latencyMs: { min: 0.05, max: 0.3 },
-      ...{ spikeMs: 5, spikeProbability: 0.002, abortMs: { min: 200, max: 500 } },
+      spikeMs: 5,
+      spikeProbability: 0.002,
+      abortMs: { min: 200, max: 500 },
     },
     replicaLagMs: 10_000,
     pushesInFlightMax: 16,
@@ -237,7 +245,12 @@ export function withManyPartitions(shape: Shape): Shape {
  * Lengthens the election timeout to cover a vote, which takes two messages and two syncs. With a
  * shorter one no leader is ever elected (Raft paper, section 5.6; seed 10450).
  */
-function electionTimeoutOf({ raft, network, syncMs, ioMs }: Shape): RaftOptions["electionTimeoutMs"] {
+function electionTimeoutOf({
+  raft,
+  network,
+  syncMs,
+  ioMs,
+}: Shape): RaftOptions["electionTimeoutMs"] {
   const voteMs = 2 * (network.latencyMs.max + syncMs.max + ioMs.max);
   const min = Math.max(raft.electionTimeoutMs.min, voteMs);
   return { min, max: 2 * min };

@@ -23,13 +23,13 @@ import { FileError, KeyValueStoreError } from "@sordini/storage";
 import { Chance } from "../chance.ts";
 import type {
   ClusterView,
-  DiskHarm,
+  DiskCorruption,
   DurableRaft,
   Shown,
   StateChecker,
 } from "../checkers/cluster-view.ts";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
-import type { Door, Doors } from "../network/listeners.ts";
+import type { ListenerRole, Listeners } from "../network/listeners.ts";
 import { Network } from "../network/network.ts";
 import { SimProcess } from "../world/sim-process.ts";
 import type { World } from "../world/world.ts";
@@ -37,7 +37,7 @@ import { Counts } from "./counts.ts";
 import { durableRaftOf } from "./durable-raft.ts";
 import { countChanges } from "./metadata-changes.ts";
 import type { Shape } from "./shape.ts";
-import { ReplacedError, RoomAgainError, SimNode } from "./sim-node.ts";
+import { ReplacedError, DiskSpaceFreedError, SimNode } from "./sim-node.ts";
 
 export interface SimClusterOptions {
   readonly world: World;
@@ -48,7 +48,7 @@ export interface SimClusterOptions {
 }
 
 /** Called when a new Raft leader is elected, and again when it first commits an entry. */
-export type ReignListener = (leader: SimNode, event: "elected" | "commits") => void;
+export type LeadershipListener = (leader: SimNode, event: "elected" | "commits") => void;
 
 /** The first id of controllers that are not brokers. */
 const firstControllerId = 101;
@@ -56,7 +56,7 @@ const firstControllerId = 101;
 const firstClientId = 1_001;
 
 /** Runs the production code on simulated machines, and calls the checkers after each event. */
-export class SimCluster implements ClusterView, Doors {
+export class SimCluster implements ClusterView, Listeners {
   readonly world: World;
   readonly shape: Shape;
   readonly network: Network;
@@ -81,7 +81,7 @@ export class SimCluster implements ClusterView, Doors {
   #clients = 0;
   /** The newest leader's term, and its commit index at election (null once that has advanced). */
   #leadership: { readonly term: Term; readonly commit: Index | null } = { term: 0, commit: null };
-  readonly #leadershipListeners: ReignListener[] = [];
+  readonly #leadershipListeners: LeadershipListener[] = [];
   readonly #imageListeners: (() => void)[] = [];
   /** Called when a node's process exits by itself, so that the nemesis can restart it. */
   onNodeDied: (node: SimNode) => void = () => undefined;
@@ -174,7 +174,7 @@ export class SimCluster implements ClusterView, Doors {
   }
 
   /** Registers a listener for the election and the first commit of each Raft leader. */
-  onReign(listener: ReignListener): void {
+  onLeadership(listener: LeadershipListener): void {
     this.#leadershipListeners.push(listener);
   }
 
@@ -237,13 +237,13 @@ export class SimCluster implements ClusterView, Doors {
   }
 
   /** Notifies the checkers of an offset that a broker returned to a client. */
-  wasShown(shown: Shown): void {
+  onOffsetExposed(shown: Shown): void {
     this.#notifyCheckers((checker) => checker.onShown?.(shown));
   }
 
   /** Notifies the checkers that a fault has modified the node's log files or replaced its disk. */
-  harmed({ nodeId }: SimNode, how: DiskHarm): void {
-    this.#notifyCheckers((checker) => checker.onDiskHarmed?.(nodeId, how));
+  onDiskCorrupted({ nodeId }: SimNode, how: DiskCorruption): void {
+    this.#notifyCheckers((checker) => checker.onDiskCorrupted?.(nodeId, how));
   }
 
   /** Runs the checkers on the nodes that ran in the last event. */
@@ -260,7 +260,7 @@ export class SimCluster implements ClusterView, Doors {
     const host = {
       world: this.world,
       network: this.network,
-      doors: this,
+      listeners: this,
       shape: this.shape,
       clusterId: this.clusterId,
       log: (node: SimNode) => this.#log(node),
@@ -281,10 +281,10 @@ export class SimCluster implements ClusterView, Doors {
     );
   }
 
-  #listener(id: NodeId, door: Door, host?: string): SimProcess | undefined {
+  #listener(id: NodeId, listenerRole: ListenerRole, host?: string): SimProcess | undefined {
     const node = this.machines.get(id);
     if (host !== undefined && host !== node?.controllerAddress.host) return undefined;
-    const isOpen = door === "controller" ? node?.controller : node?.broker;
+    const isOpen = listenerRole === "controller" ? node?.controller : node?.broker;
     return isOpen === null || isOpen === undefined ? undefined : (node?.process ?? undefined);
   }
 
@@ -334,9 +334,9 @@ export class SimCluster implements ClusterView, Doors {
     const isDiskError = error instanceof FileError || error instanceof KeyValueStoreError;
     const isExpected =
       error instanceof ReplacedError ||
-      error instanceof RoomAgainError ||
-      (isDiskError && node.disk.errorsMet > 0) ||
-      (node.disk.errorsMet > 0 && /simulator|no space left/.test(String(error)));
+      error instanceof DiskSpaceFreedError ||
+      (isDiskError && node.disk.injectedErrors > 0) ||
+      (node.disk.injectedErrors > 0 && /simulator|no space left/.test(String(error)));
     if (!isExpected || error instanceof InvariantViolation) {
       this.world.fail(error);
       return;
@@ -363,7 +363,7 @@ export class SimCluster implements ClusterView, Doors {
 /** Returns the name under which the summary counts this exit. */
 function endOf(error: unknown): string {
   if (error instanceof ReplacedError) return "replaced";
-  return error instanceof RoomAgainError ? "room again" : "disk failure";
+  return error instanceof DiskSpaceFreedError ? "disk space freed" : "disk failure";
 }
 
 function isSameSet(a: readonly Voter[], b: readonly Voter[]): boolean {

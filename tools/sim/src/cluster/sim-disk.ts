@@ -76,7 +76,7 @@ const slow: ReadonlySet<FileOperation["kind"]> = new Set([
  */
 export class SimDisk {
   files = new MemoryFiles();
-  place: MemoryKeyValueStorePlace;
+  store: MemoryKeyValueStorePlace;
   readonly #chance: Chance;
   #syncMs: SyncMs;
   #ioMs: IoMs;
@@ -90,20 +90,20 @@ export class SimDisk {
   #openRefusal: FileErrorCode | null = null;
   #stalledUntilMs: Millis = 0;
   /** The number of errors injected into the current process. After one, the process may exit. */
-  errorsMet = 0;
+  injectedErrors = 0;
 
   constructor(chance: Chance, syncMs: SyncMs, ioMs: IoMs = instantIo) {
     this.#chance = chance;
     this.#syncMs = syncMs;
     this.#ioMs = ioMs;
-    this.place = this.#newPlace();
+    this.store = this.#newPlace();
   }
 
   /** Attaches a newly started process. */
   attach(process: SimProcess): void {
     this.#process = process;
     this.#users = new LogDirectoryUsers();
-    this.errorsMet = 0;
+    this.injectedErrors = 0;
     this.#stalledUntilMs = 0;
     this.isFull = this.#isFull;
     this.files.onOperation = (operation) => this.#gate(operation);
@@ -113,7 +113,7 @@ export class SimDisk {
   kill(): void {
     this.#process = null;
     this.files = this.files.kill();
-    this.place.crash();
+    this.store.crash();
     this.#errors = [];
   }
 
@@ -121,7 +121,7 @@ export class SimDisk {
   losePower(): void {
     this.#process = null;
     this.files = this.files.losePower(this.#chance.rng);
-    this.place.crash();
+    this.store.crash();
     this.#errors = [];
   }
 
@@ -129,7 +129,7 @@ export class SimDisk {
   replace(): void {
     this.#process = null;
     this.files = new MemoryFiles();
-    this.place = this.#newPlace();
+    this.store = this.#newPlace();
   }
 
   failNext(error: DiskError): void {
@@ -210,11 +210,11 @@ export class SimDisk {
 
   #checkErrors(kind: FileOperation["kind"], path: string): void {
     if (this.#isFull && kind === "write" && this.#chance.isHit(0.5)) {
-      this.errorsMet += 1;
+      this.injectedErrors += 1;
       throw new FileError("ENOSPC", `${path}: no space left on device`);
     }
     if (this.#openRefusal !== null && kind === "open" && this.#chance.isHit(0.5)) {
-      this.errorsMet += 1;
+      this.injectedErrors += 1;
       throw new FileError(this.#openRefusal, `${path}: ${this.#openRefusal} by the simulator`);
     }
     const found = this.#errors.findIndex(
@@ -222,7 +222,7 @@ export class SimDisk {
     );
     if (found < 0) return;
     const [error] = this.#errors.splice(found, 1);
-    this.errorsMet += 1;
+    this.injectedErrors += 1;
     if (kind === "write" && path.includes("/raft-state-")) this.#garble(path);
     throw new FileError((error as DiskError).code, `${path}: ${error?.code} by the simulator`);
   }
@@ -259,8 +259,8 @@ export class SimDisk {
     const code = this.#refusal;
     if (code === null) return;
     // The lock is one of the store's files, so a store that does not exist cannot be locked.
-    if (code === "LOCKED" && this.place.durable === null) return;
-    this.errorsMet += 1;
+    if (code === "LOCKED" && this.store.durable === null) return;
+    this.injectedErrors += 1;
     throw new KeyValueStoreError(code, `the store does not open: ${code} by the simulator`);
   }
 

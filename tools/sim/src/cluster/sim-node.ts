@@ -26,14 +26,14 @@ import {
 } from "@sordini/storage";
 import { Chance } from "../chance.ts";
 import type { NodeView } from "../checkers/cluster-view.ts";
-import type { Doors } from "../network/listeners.ts";
+import type { Listeners } from "../network/listeners.ts";
 import type { KafkaEndpoint } from "../network/kafka-socket.ts";
-import type { Farewell, Network } from "../network/network.ts";
+import type { CloseMode, Network } from "../network/network.ts";
 import { NodePeers } from "../network/node-peers.ts";
 import { RaftLinks } from "../network/raft-links.ts";
 import { SimProcess } from "../world/sim-process.ts";
 import type { World } from "../world/world.ts";
-import { isCrowded, rackOf, type Shape, staticConfigsOf } from "./shape.ts";
+import { hasManyPartitions, rackOf, type Shape, staticConfigsOf } from "./shape.ts";
 import { SimInspector } from "./sim-inspector.ts";
 import { openKafkaListener } from "./sim-kafka-listener.ts";
 import { SimDisk } from "./sim-disk.ts";
@@ -43,7 +43,7 @@ import { TouchedLogs } from "./touched-logs.ts";
 export interface NodeHost {
   readonly world: World;
   readonly network: Network;
-  readonly doors: Doors;
+  readonly listeners: Listeners;
   readonly shape: Shape;
   readonly clusterId: Uuid;
   readonly log: (node: SimNode) => LogSink;
@@ -92,8 +92,8 @@ export class SimNode implements NodeView {
     this.nodeId = nodeId;
     this.roles = roles;
     this.disk = new SimDisk(roles.chance, host.shape.syncMs, host.shape.ioMs);
-    const isInTurn = () => host.world.isInTurn;
-    this.touchedLogs = isCrowded(host.shape) ? new TouchedLogs(isInTurn) : null;
+    const isInTick = () => host.world.isInTick;
+    this.touchedLogs = hasManyPartitions(host.shape) ? new TouchedLogs(isInTick) : null;
   }
 
   /** True if the log directory has failed. It stays unused until a restart (I26). */
@@ -149,8 +149,8 @@ export class SimNode implements NodeView {
   }
 
   /** Simulates a power loss. */
-  losePower(farewell: Farewell): void {
-    this.#end(farewell);
+  losePower(closeMode: CloseMode): void {
+    this.#end(closeMode);
     this.disk.losePower();
   }
 
@@ -175,7 +175,7 @@ export class SimNode implements NodeView {
     });
   }
 
-  #end(farewell: Farewell): void {
+  #end(closeMode: CloseMode): void {
     const { process } = this;
     if (process === null) return;
     this.process = null;
@@ -184,7 +184,7 @@ export class SimNode implements NodeView {
     this.sessionSinceMs = Number.POSITIVE_INFINITY;
     this.logDirectory = null;
     process.kill();
-    this.#host.network.ended(process, farewell);
+    this.#host.network.ended(process, closeMode);
   }
 
   #died(process: SimProcess, error: unknown): void {
@@ -194,7 +194,7 @@ export class SimNode implements NodeView {
   async #open(process: SimProcess): Promise<void> {
     if (this.roles.controller) {
       const opened = await openRaftStore({
-        place: this.disk.place,
+        place: this.disk.store,
         files: new DirectoryRaftFiles(this.disk.files, metadataDirectory),
         crc32c,
         rng: this.#rng("raft store"),
@@ -213,7 +213,7 @@ export class SimNode implements NodeView {
   }
 
   #createController(process: SimProcess, opened: OpenedRaftStore): Controller {
-    const { network, doors, shape, log, onRaftSend } = this.#host;
+    const { network, listeners, shape, log, onRaftSend } = this.#host;
     const { host, port } = this.controllerAddress;
     const endpoint = { host, port };
     const controller: Controller = new Controller({
@@ -224,7 +224,7 @@ export class SimNode implements NodeView {
       transport: new RaftLinks({
         process,
         network,
-        doors,
+        listeners,
         self: () => controller.self,
         onSend: (message) => onRaftSend(this, message),
         endpoint,
@@ -246,7 +246,7 @@ export class SimNode implements NodeView {
   }
 
   #createBroker(process: SimProcess): Broker {
-    const { shape, clusterId, network, doors, log, onMetadata } = this.#host;
+    const { shape, clusterId, network, listeners, log, onMetadata } = this.#host;
     const inspector = new SimInspector(process, new Chance(this.#rng("inspector")));
     const ports = { clock: process, timers: process, crc32c, log: log(this), inspector };
     const staticConfigs = staticConfigsOf(shape);
@@ -275,7 +275,7 @@ export class SimNode implements NodeView {
       peers: new NodePeers({
         process,
         network,
-        doors,
+        listeners,
         onMetadata: (entries) => onMetadata(this, entries),
         onSession: (isOpen) => {
           this.sessionSinceMs = isOpen ? this.#host.world.nowMs : Number.POSITIVE_INFINITY;
@@ -284,7 +284,7 @@ export class SimNode implements NodeView {
       }),
       rng: this.#rng("broker"),
       matchTopics,
-      onRoom: (reason) => this.#died(process, new RoomAgainError(reason)),
+      onRoom: (reason) => this.#died(process, new DiskSpaceFreedError(reason)),
       onReplaced: (reason) => this.#died(process, new ReplacedError(reason)),
       ...ports,
     });
@@ -322,7 +322,7 @@ export class SimNode implements NodeView {
           const connection = network.connect({
             from: process,
             to: port,
-            door: "broker",
+            listenerRole: "broker",
             what: "probe",
             onBroken: (side, reason) => {
               if (side === "client") resolve(reason === "connection refused");
@@ -348,8 +348,8 @@ export class ReplacedError extends Error {
 }
 
 /** The process exits to restart, as a server does when a full log directory has space again. */
-export class RoomAgainError extends Error {
-  override readonly name = "RoomAgainError";
+export class DiskSpaceFreedError extends Error {
+  override readonly name = "DiskSpaceFreedError";
 }
 
 /** Matches topics as the server does, but with JavaScript's regular expression engine. */

@@ -6,13 +6,13 @@ import type { LogDirectory, LogDirectoryEvents, PartitionLog } from "@sordini/st
  * that it works on. The broker receives proxies of the real log directory and its logs.
  */
 export class TouchedLogs {
-  readonly #isInTurn: () => boolean;
+  readonly #isInTick: () => boolean;
   readonly #touched = new Set<PartitionLog>();
   /** The broker compares logs by identity, so each log has exactly one proxy. */
   readonly #watched = new WeakMap<PartitionLog, PartitionLog>();
 
-  constructor(isInTurn: () => boolean) {
-    this.#isInTurn = isInTurn;
+  constructor(isInTick: () => boolean) {
+    this.#isInTick = isInTick;
   }
 
   /** Returns the number of logs accessed since the previous call. */
@@ -45,7 +45,7 @@ export class TouchedLogs {
     const known = this.#watched.get(log);
     if (known !== undefined) return known;
     const watched = withMembers(log, {}, (member) => {
-      if (member !== "id" && this.#isInTurn()) this.#touched.add(log);
+      if (member !== "id" && this.#isInTick()) this.#touched.add(log);
     });
     this.#watched.set(log, watched);
     return watched;

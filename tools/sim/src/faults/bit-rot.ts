@@ -16,8 +16,8 @@ import { type BitFlip, drawBitFlip, logPathOf } from "./segment-bits.ts";
  * Cuts the power of up to three machines and flips a bit in a durable journal group, whose records
  * the segments may not have yet (F15). The corruption budget limits the machines.
  */
-export const rot: Fault = {
-  name: "rot",
+export const journalRot: Fault = {
+  name: "journal rot",
   weight: 3,
   inject(nemesis, chance) {
     const { cluster, budget } = nemesis;

@@ -5,7 +5,7 @@ import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { SimNode } from "../cluster/sim-node.ts";
 
 /** A corrupted byte of a segment. */
-export interface RottenByte {
+export interface FlippedByte {
   readonly path: string;
   readonly at: number;
   readonly wrong: number;
@@ -15,13 +15,13 @@ export interface RottenByte {
  * Limits corruption to what the guarantees cover: a minority of the voters, and only replicas whose
  * partition has another intact member of the ISR.
  */
-export class DamageBudget {
+export class CorruptionBudget {
   readonly #cluster: SimCluster;
   /** The brokers with a corrupted disk, each with its incarnation at the time of the fault. */
   readonly #brokers = new Map<NodeId, number>();
   readonly #controllers = new Set<NodeId>();
   /** The flipped bytes of each broker. It may still be in sync because it has not read them. */
-  readonly #flips = new Map<NodeId, RottenByte[]>();
+  readonly #flips = new Map<NodeId, FlippedByte[]>();
 
   constructor(cluster: SimCluster) {
     this.#cluster = cluster;
@@ -36,7 +36,7 @@ export class DamageBudget {
   }
 
   /** True if no voter is corrupted, so that the voter set may change or lose a member. */
-  get areVotersSound(): boolean {
+  get areVotersIntact(): boolean {
     return this.#corruptVoters(this.#cluster.voters.voters).size === 0;
   }
 
@@ -57,13 +57,13 @@ export class DamageBudget {
   }
 
   spendLogs(node: SimNode): void {
-    this.#cluster.harmed(node, { isLasting: false });
+    this.#cluster.onDiskCorrupted(node, { isLatent: false });
     this.#brokers.set(node.nodeId, node.incarnation);
   }
 
   /** Records a flipped byte, which the node will not notice when it starts. */
-  spendByte(node: SimNode, flips: RottenByte): void {
-    this.#cluster.harmed(node, { isLasting: true });
+  spendByte(node: SimNode, flips: FlippedByte): void {
+    this.#cluster.onDiskCorrupted(node, { isLatent: true });
     this.#flips.set(node.nodeId, [...(this.#flips.get(node.nodeId) ?? []), flips]);
   }
 
@@ -88,13 +88,14 @@ export class DamageBudget {
     );
   }
 
-  /** Returns true if the controller was never corrupted, or has recovered and canVoteAgain again. */
-  isRaftSound(id: NodeId): boolean {
+  /** Returns true if the controller was never corrupted, or has recovered and votes again. */
+  isRaftIntact(id: NodeId): boolean {
     return !this.#controllers.has(id) || this.#canVoteAgain(id);
   }
 
   #corruptVoters(voters: readonly Voter[]): Set<NodeId> {
-    for (const id of [...this.#controllers]) if (this.#canVoteAgain(id)) this.#controllers.delete(id);
+    for (const id of [...this.#controllers])
+      if (this.#canVoteAgain(id)) this.#controllers.delete(id);
     return new Set(
       [...this.#controllers].filter((id) => voters.some(({ nodeId }) => nodeId === id)),
     );
@@ -127,7 +128,7 @@ export class DamageBudget {
 
   /** Returns true if the node has detected the flipped byte and taken the log offline. */
   #hasDetectedCorruption(nodeId: NodeId, { topicId, partition }: PartitionState): boolean {
-    const corrupt = this.#cluster.node(nodeId).logDirectory?.corrupt() ?? [];
+    const corrupt = this.#cluster.node(nodeId).logDirectory?.damaged() ?? [];
     const isKnown = corrupt.some(({ id }) => id.topicId === topicId && id.partition === partition);
     return isKnown && this.#hasFlippedByte(nodeId);
   }
@@ -141,7 +142,7 @@ export class DamageBudget {
     if (flipped === undefined) return false;
     const { disk, logDirectory } = this.#cluster.node(nodeId);
     const paths = disk.files.paths();
-    const corruptLogs = logDirectory?.corrupt() ?? [];
+    const corruptLogs = logDirectory?.damaged() ?? [];
     return flipped.some(({ path, at, wrong }) => {
       if (paths.includes(path) && disk.files.bytesOf(path)[at] === wrong) return true;
       return corruptLogs.some(({ id }) => path.includes(`/${id.topicId}-${id.partition}/`));

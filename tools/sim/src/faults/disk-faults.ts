@@ -5,7 +5,7 @@ import type { SimNode } from "../cluster/sim-node.ts";
 import type { Fault } from "./fault.ts";
 import type { Nemesis } from "./nemesis.ts";
 import { losePower } from "./process-faults.ts";
-import { liveRot, rot, silentRot, slowJobAndRot } from "./bit-rot.ts";
+import { liveRot, journalRot, silentRot, slowJobAndRot } from "./bit-rot.ts";
 
 /** Fails the next operation of one kind, and sometimes cuts the power soon afterwards (F12). */
 const deviceError: Fault = {
@@ -109,13 +109,14 @@ const lost: Fault = {
 
 /** Corrupts, truncates or deletes log files while the process is down (F13, F15). */
 const damage: Fault = {
-  name: "damaged files",
+  name: "corrupt files",
   weight: 3,
   inject(nemesis, chance) {
     const target = pickRunning(nemesis, chance);
     if (target === null || !nemesis.budget.allowsLogs(target)) return null;
     const { shape } = nemesis.cluster;
-    const mayCorrupt = (path: string) => isLogFile(path) && (keepsRecords(shape) || !isSnapshot(path));
+    const mayCorrupt = (path: string) =>
+      isLogFile(path) && (keepsRecords(shape) || !isSnapshot(path));
     const paths = target.disk.files.paths().filter(mayCorrupt);
     if (paths.length === 0) return null;
     nemesis.cluster.kill(target);
@@ -166,7 +167,7 @@ const refusal: Fault = {
   },
 };
 
-function loseStoreData({ disk: { place } }: SimNode, chance: Chance): string {
+function loseStoreData({ disk: { store: place } }: SimNode, chance: Chance): string {
   const from = chance.between(1, 30);
   switch (chance.between(1, 6)) {
     case 1:
@@ -247,11 +248,11 @@ export const diskFaults: readonly Fault[] = [
   errorAtSwap,
   full,
   refusedOpens("no descriptors", "EMFILE"),
-  refusedOpens("disk closed", "EACCES"),
+  refusedOpens("no permission", "EACCES"),
   stall,
   lost,
   damage,
-  rot,
+  journalRot,
   silentRot,
   liveRot,
   slowJobAndRot,

@@ -18,5 +18,5 @@ export interface Fault {
 export interface Action {
   readonly atMs: Millis;
   readonly fault: string;
-  readonly dice: number;
+  readonly seed: number;
 }

@@ -36,7 +36,10 @@ const forgedFollower: Fault = {
       (one) => one.leader === leaderId && one.replicas.includes(followerId),
     );
     const stream = acknowledgeAll(nemesis, shared, {
-      ...{ clusterId: cluster.clusterId, followerId, brokerEpoch, leaderId },
+      clusterId: cluster.clusterId,
+      followerId,
+      brokerEpoch,
+      leaderId,
       directoryIds: [randomUuid(chance.rng)],
     });
     nemesis.later(attackMs, "the attacker disconnects", () => stream.close());
@@ -50,7 +53,9 @@ function acknowledgeAll(
   hello: Parameters<NodePeers["openReplication"]>[1],
 ): ReceiverStream {
   const peers = new NodePeers({
-    ...{ process: cluster.newClient(), network: cluster.network, doors: cluster },
+    process: cluster.newClient(),
+    network: cluster.network,
+    listeners: cluster,
     onMetadata: () => undefined,
     pushesInFlightMax: 16,
   });
@@ -63,8 +68,8 @@ function acknowledgeAll(
     onClosed: () => undefined,
   });
   const positions = partitions.map(({ topicId, partition, leaderEpoch }): ReplicaPosition => {
-    const partitionEpoch = { topicId, partition, leaderEpoch, cleaning: noCleaningProgress };
-    return { ...partitionEpoch, attachId: 1, logStart: 0, logEnd: 0, durableEnd: 0, lastEpoch: -1 };
+    const identity = { topicId, partition, leaderEpoch, cleaning: noCleaningProgress };
+    return { ...identity, attachId: 1, logStart: 0, logEnd: 0, durableEnd: 0, lastEpoch: -1 };
   });
   stream.send({ positions, detach: [], creditBytes: 1 << 20 });
   return stream;
@@ -73,11 +78,12 @@ function acknowledgeAll(
 /** Returns a position that claims that the pushed records are already durable. */
 function claimOf({ runs, baseOffset, ...push }: ReplicaPush): ReplicaPosition {
   let end = baseOffset;
-  for (const recordSet of runs) for (const { header } of iterateBatches(recordSet)) end = header.nextOffset;
+  for (const recordSet of runs)
+    for (const { header } of iterateBatches(recordSet)) end = header.nextOffset;
   const { topicId, partition, leaderEpoch } = push;
-  const partitionEpoch = { topicId, partition, leaderEpoch };
+  const identity = { topicId, partition, leaderEpoch };
   const ends = { logStart: 0, logEnd: end, durableEnd: end, cleaning: noCleaningProgress };
-  return { ...partitionEpoch, attachId: 0, ...ends, lastEpoch: leaderEpoch };
+  return { ...identity, attachId: 0, ...ends, lastEpoch: leaderEpoch };
 }
 
 /**
@@ -94,12 +100,19 @@ const forgedController: Fault = {
     const from = { nodeId, directoryId: randomUuid(chance.rng) };
     for (const to of controllerIds) {
       const stream = network.connect({
-        ...{ from: process, to, door: "controller", what: "attacker" },
+        from: process,
+        to,
+        listenerRole: "controller",
+        what: "attacker",
         onBroken: (side) => {
           if (side === "server") cluster.controllerAt(to)?.peerLost(nodeId, from.directoryId);
         },
       });
-      for (const bytes of forgedMessages(cluster.active?.controller?.raft.applied ?? 0, to, chance)) {
+      for (const bytes of forgedMessages(
+        cluster.active?.controller?.raft.applied ?? 0,
+        to,
+        chance,
+      )) {
         stream.deliver("server", () => {
           if (!isAccepted(() => cluster.controllerAt(to)?.receive(from, bytes)))
             stream.break("malformed message");
@@ -169,11 +182,13 @@ const forgedLeader: Fault = {
     const isr = live.map((id) => ({ brokerId: id, brokerEpoch: epochOf(id) }));
     const sender = { brokerId: leader, brokerEpoch: epochOf(leader) };
     void controller.submit({
-      ...{ kind: "alterPartition", ...sender, incarnationId: randomUuid(chance.rng) },
+      kind: "alterPartition",
+      ...sender,
+      incarnationId: randomUuid(chance.rng),
       changes: [{ topicId, partition, leaderEpoch, partitionEpoch, isr }],
     });
     return `as n${leader}, of partition ${partition}`;
   },
 };
 
-export const strangerFaults: readonly Fault[] = [forgedFollower, forgedController, forgedLeader];
+export const forgeryFaults: readonly Fault[] = [forgedFollower, forgedController, forgedLeader];

@@ -7,7 +7,7 @@ import { networkFaults } from "./network-faults.ts";
 import { otherFaults } from "./other-faults.ts";
 import { processFaults } from "./process-faults.ts";
 import { quorumFaults } from "./quorum-faults.ts";
-import { strangerFaults } from "./forgery-faults.ts";
+import { forgeryFaults } from "./forgery-faults.ts";
 
 export const faults: readonly Fault[] = [
   ...processFaults,
@@ -16,7 +16,7 @@ export const faults: readonly Fault[] = [
   ...diskFaults,
   ...otherFaults,
   ...quorumFaults,
-  ...strangerFaults,
+  ...forgeryFaults,
 ];
 
 /** The share of all fault kinds that a run uses: either many kinds, or a few more often. */
@@ -35,7 +35,7 @@ const coordinatorFaults = new Set(["coordinator deposed", "kill", "pause", "clea
  * Draws faults that move coordinators, far enough apart for groups to commit in between. Under
  * frequent faults almost nothing is committed, so stale offsets could not be detected.
  */
-export function drawLulls(chance: Chance, horizonMs: Millis): Action[] {
+export function drawSparseFailovers(chance: Chance, horizonMs: Millis): Action[] {
   const kinds = faults.filter(({ name }) => coordinatorFaults.has(name));
   return scatter(chance, kinds, { meanMs: 700, horizonMs });
 }
@@ -51,6 +51,6 @@ function scatter(
   for (let atMs = 0; ; ) {
     atMs += chance.within(0, 2 * meanMs);
     if (atMs >= horizonMs) return actions;
-    actions.push({ atMs, fault: chance.pick(tickets), dice: chance.rng.uint32() });
+    actions.push({ atMs, fault: chance.pick(tickets), seed: chance.rng.uint32() });
   }
 }

@@ -11,7 +11,7 @@ import type { Chance } from "../chance.ts";
 import type { SimNode } from "../cluster/sim-node.ts";
 import type { Fault } from "./fault.ts";
 import type { Nemesis } from "./nemesis.ts";
-import { both, cutFor, delayMessages, pairs } from "./network-faults.ts";
+import { both, blockFor, delayMessages, pairs } from "./network-faults.ts";
 
 // These faults follow the leadership of one partition and keep its epochs short. Messages, pending
 // requests and unreplicated records of one epoch are then still around in the next.
@@ -70,7 +70,7 @@ const leaderFlapping: Fault = {
     const maxMs = chance.pick([300, 1_000]);
     const [, ...others] = chased.replicas;
     const links = pairs(others, chased.replicas).filter(([from, to]) => from !== to);
-    delayMessages(nemesis, links, { maxMs, isAnswersOnly: true, forMs: chaseMs });
+    delayMessages(nemesis, links, { maxMs, isResponsesOnly: true, forMs: chaseMs });
     return `${nameOf(chased)}, its other replicas up to ${maxMs} ms late`;
   },
 };
@@ -90,7 +90,7 @@ const deposition: Fault = {
     if (leader === -1) return null;
     const others = nemesis.nodeIds.filter((id) => id !== leader);
     const blockMs = shape.controller.disconnectGraceMs + chance.pick([1_000, 2_000]);
-    cutFor(nemesis, both(pairs([leader], others)), blockMs);
+    blockFor(nemesis, both(pairs([leader], others)), blockMs);
     for (const id of others) network.reset(leader, id);
     return `n${leader} for ${blockMs} ms`;
   },
@@ -99,7 +99,7 @@ const deposition: Fault = {
 function loseControllers(nemesis: Nemesis, { nodeId }: SimNode, blockMs: Millis): void {
   const { network, controllerIds } = nemesis.cluster;
   const controllers = controllerIds.filter((id) => id !== nodeId);
-  cutFor(nemesis, both(pairs([nodeId], controllers)), blockMs);
+  blockFor(nemesis, both(pairs([nodeId], controllers)), blockMs);
   for (const id of controllers) network.reset(nodeId, id);
 }
 
@@ -160,7 +160,7 @@ function delaySomeReplicas(nemesis: Nemesis, chance: Chance, { replicas }: Parti
   for (const link of pairs(nemesis.nodeIds, replicas)) {
     if (link[0] === link[1] || chance.isHit(0.5)) continue;
     const maxMs = chance.within(0, lateMs);
-    delayMessages(nemesis, [link], { maxMs, isAnswersOnly: false, forMs: chaseMs });
+    delayMessages(nemesis, [link], { maxMs, isResponsesOnly: false, forMs: chaseMs });
   }
   return `messages up to ${lateMs} ms late`;
 }
@@ -169,4 +169,9 @@ function nameOf({ partition, leader }: PartitionState): string {
   return `over partition ${partition}, led by n${leader}`;
 }
 
-export const leaderFaults: readonly Fault[] = [leaderKills, leaderIsolation, leaderFlapping, deposition];
+export const leaderFaults: readonly Fault[] = [
+  leaderKills,
+  leaderIsolation,
+  leaderFlapping,
+  deposition,
+];

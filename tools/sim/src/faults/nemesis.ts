@@ -2,10 +2,10 @@ import type { Millis, NodeId } from "@sordini/base";
 import type { ReplicaView } from "@sordini/broker";
 import { type PartitionState, replicasOn } from "@sordini/metadata";
 import type { Chance } from "../chance.ts";
-import type { ReignListener, SimCluster } from "../cluster/sim-cluster.ts";
+import type { LeadershipListener, SimCluster } from "../cluster/sim-cluster.ts";
 import type { SimNode } from "../cluster/sim-node.ts";
 import type { Topics } from "../workload/topics.ts";
-import { DamageBudget } from "./corruption-budget.ts";
+import { CorruptionBudget } from "./corruption-budget.ts";
 
 /** The typical times for which a machine stays down. */
 const downMs = [0, 5, 50, 300, 1_500];
@@ -14,14 +14,14 @@ const downMs = [0, 5, 50, 300, 1_500];
 export class Nemesis {
   readonly cluster: SimCluster;
   readonly topics: Topics;
-  readonly budget: DamageBudget;
+  readonly budget: CorruptionBudget;
   readonly #retired = new Set<SimNode>();
   #isOver = false;
 
   constructor(cluster: SimCluster, topics: Topics) {
     this.cluster = cluster;
     this.topics = topics;
-    this.budget = new DamageBudget(cluster);
+    this.budget = new CorruptionBudget(cluster);
     cluster.onNodeDied = (node) => this.startLater(node, 50);
   }
 
@@ -46,10 +46,10 @@ export class Nemesis {
   }
 
   /** Reports new Raft leaders to the listener for `forMs`, or until all faults have been ended. */
-  watchReigns(forMs: Millis, listener: ReignListener): void {
+  watchLeaderships(forMs: Millis, listener: LeadershipListener): void {
     const { world } = this.cluster;
     const endMs = world.nowMs + forMs;
-    this.cluster.onReign((leader, event) => {
+    this.cluster.onLeadership((leader, event) => {
       if (!this.#isOver && world.nowMs < endMs) listener(leader, event);
     });
   }
@@ -72,7 +72,7 @@ export class Nemesis {
     const isDispensable = (node: SimNode) =>
       !cluster.isNeededAnchor(node.nodeId) &&
       (!node.roles.controller || isCertain) &&
-      (!isVoter(node) || (voters.length >= 3 && budget.areVotersSound)) &&
+      (!isVoter(node) || (voters.length >= 3 && budget.areVotersIntact)) &&
       (!node.roles.broker || (budget.allowsLogs(node) && this.#isNotNeeded(node)));
     const candidates = cluster.nodes().filter(isDispensable);
     const retired = candidates.length === 0 ? [] : [chance.pick(candidates)];
@@ -94,7 +94,8 @@ export class Nemesis {
   /** Returns true if the leader has a pending ISR proposal, which may shrink it (seed 3028). */
   #isChanging({ topicId, partition, leader }: PartitionState): boolean {
     const replicas = [...(this.cluster.brokerAt(leader)?.replicas ?? [])];
-    const isPartition = ({ ref }: ReplicaView) => ref.topicId === topicId && ref.partition === partition;
+    const isPartition = ({ ref }: ReplicaView) =>
+      ref.topicId === topicId && ref.partition === partition;
     const hosted = replicas.find(isPartition);
     return hosted?.replica.role === "leader" && hosted.replica.proposal !== null;
   }
@@ -111,7 +112,7 @@ export class Nemesis {
     this.#isOver = true;
     const { network, shape } = this.cluster;
     network.unblockAll();
-    network.hastenAll();
+    network.clearAllDelays();
     network.config = { ...shape.network, spikeProbability: 0 };
     for (const node of this.cluster.machines.values()) {
       node.disk.heal();

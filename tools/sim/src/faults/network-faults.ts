@@ -1,6 +1,6 @@
 import { type Millis, type NodeId, shuffled } from "@sordini/base";
 import type { Chance } from "../chance.ts";
-import type { Late } from "../network/network.ts";
+import type { LinkDelay } from "../network/network.ts";
 import type { Fault } from "./fault.ts";
 import type { Nemesis } from "./nemesis.ts";
 
@@ -53,7 +53,7 @@ const ring: Fault = {
 
 /** Blocks one direction between a node and either one or all of the others (F6). */
 const oneWay: Fault = {
-  name: "one-direction cut",
+  name: "one-way cut",
   weight: 3,
   inject(nemesis, chance) {
     const from = chance.pick(nemesis.nodeIds);
@@ -125,9 +125,9 @@ const lateMessages: Fault = {
     const isSender = chance.isHit(0.5);
     const links = isSender ? pairs([node], others) : pairs(others, [node]);
     const maxMs = chance.pick([50, 300, 1_000]);
-    const isAnswersOnly = chance.isHit(0.3);
-    delayMessages(nemesis, links, { maxMs, isAnswersOnly, forMs: chance.pick(forMs) });
-    const what = isAnswersOnly ? "responses" : "messages";
+    const isResponsesOnly = chance.isHit(0.3);
+    delayMessages(nemesis, links, { maxMs, isResponsesOnly, forMs: chance.pick(forMs) });
+    const what = isResponsesOnly ? "responses" : "messages";
     return `${what} ${isSender ? "from" : "to"} n${node}, up to ${maxMs} ms`;
   },
 };
@@ -136,17 +136,17 @@ const lateMessages: Fault = {
 export function delayMessages(
   nemesis: Nemesis,
   links: readonly Pair[],
-  late: Late & { readonly forMs: Millis },
+  late: LinkDelay & { readonly forMs: Millis },
 ): void {
   const { network } = nemesis.cluster;
   for (const [from, to] of links) network.delay(from, to, late);
   nemesis.later(late.forMs, "message delays end", () => {
-    for (const [from, to] of links) network.hasten(from, to);
+    for (const [from, to] of links) network.clearDelay(from, to);
   });
 }
 
 /** Temporarily blocks the node's messages to one other node, and returns that node (F6). */
-export function muteTowardsOne(nemesis: Nemesis, chance: Chance, nodeId: NodeId): NodeId | null {
+export function blockTowardsOne(nemesis: Nemesis, chance: Chance, nodeId: NodeId): NodeId | null {
   const others = nemesis.nodeIds.filter((id) => id !== nodeId);
   if (others.length === 0) return null;
   const receiver = chance.pick(others);
@@ -155,11 +155,11 @@ export function muteTowardsOne(nemesis: Nemesis, chance: Chance, nodeId: NodeId)
 }
 
 function cut(nemesis: Nemesis, chance: Chance, links: readonly Pair[]): void {
-  cutFor(nemesis, links, chance.pick(forMs));
+  blockFor(nemesis, links, chance.pick(forMs));
 }
 
 /** Blocks these links for `lastsMs`. */
-export function cutFor(nemesis: Nemesis, links: readonly Pair[], lastsMs: Millis): void {
+export function blockFor(nemesis: Nemesis, links: readonly Pair[], lastsMs: Millis): void {
   const { network } = nemesis.cluster;
   for (const [from, to] of links) network.block(from, to);
   nemesis.later(lastsMs, "links are restored", () => {

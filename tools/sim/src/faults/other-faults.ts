@@ -20,7 +20,7 @@ const clock: Fault = {
 const administration: Fault = {
   name: "administration",
   weight: 6,
-  inject: ({ topics }, chance) => topics.act(chance),
+  inject: ({ topics }, chance) => topics.runRandomOperation(chance),
 };
 
 /** Adds or removes a voter (F18, I10). */
@@ -28,12 +28,12 @@ const membership: Fault = {
   name: "voters",
   weight: 3,
   inject({ cluster, budget }, chance) {
-    if (cluster.active === undefined || !budget.areVotersSound) return null;
+    if (cluster.active === undefined || !budget.areVotersIntact) return null;
     const { voters } = cluster.voters;
     const isVoter = (peer: Peer) => voters.some((voter) => isSame(voter, peer));
     const known = cluster
       .nodes()
-      .filter(({ nodeId }) => budget.isRaftSound(nodeId))
+      .filter(({ nodeId }) => budget.isRaftIntact(nodeId))
       .flatMap((node) => node.controller?.self ?? []);
     const adds = chance.isHit(0.5) || voters.length === 1;
     const candidates: readonly Voter[] = adds ? known.filter((peer) => !isVoter(peer)) : voters;
@@ -59,7 +59,7 @@ const moved: Fault = {
     const { anchor } = cluster;
     const { voters, isCertain } = cluster.voters;
     const isAnchored = voters.some(({ nodeId }) => nodeId === anchor.nodeId);
-    if (!isCertain || !isAnchored || !budget.isRaftSound(anchor.nodeId)) return null;
+    if (!isCertain || !isAnchored || !budget.isRaftIntact(anchor.nodeId)) return null;
     const movable = cluster.nodes().filter((node) => node.roles.controller && node !== anchor);
     if (movable.length === 0) return null;
     const node = chance.pick(movable);

@@ -3,7 +3,7 @@ import type { Chance } from "../chance.ts";
 import type { SimNode } from "../cluster/sim-node.ts";
 import type { Fault } from "./fault.ts";
 import type { Nemesis } from "./nemesis.ts";
-import { muteTowardsOne } from "./network-faults.ts";
+import { blockTowardsOne } from "./network-faults.ts";
 
 /**
  * Kills a process (F1). Its connections are reset, so the other nodes notice immediately. Sometimes
@@ -16,10 +16,11 @@ const kill: Fault = {
     const target = pickTarget(nemesis, chance);
     if (target === null) return null;
     const downMs = nemesis.pickDownMs(chance);
-    const unaware = chance.isHit(0.3) ? muteTowardsOne(nemesis, chance, target.nodeId) : null;
+    const unaware = chance.isHit(0.3) ? blockTowardsOne(nemesis, chance, target.nodeId) : null;
     nemesis.cluster.kill(target);
     nemesis.startLater(target, downMs);
-    return `n${target.nodeId} for ${downMs} ms${unaware === null ? "" : `, unnoticed by n${unaware}`}`;
+    const note = unaware === null ? "" : `, unnoticed by n${unaware}`;
+    return `n${target.nodeId} for ${downMs} ms${note}`;
   },
 };
 

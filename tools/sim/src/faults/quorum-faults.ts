@@ -18,16 +18,16 @@ const cutOff: Fault = {
     if (active === undefined || cluster.controllerIds.length < 3) return null;
     const blocksOutbound = chance.isHit(0.3);
     const forMs = shape.raft.electionTimeoutMs.max * chance.pick([1, 2, 4]);
-    void topics.comeAndGo();
+    void topics.createAndDelete();
     // The command may be in flight or waiting for the quorum.
     nemesis.later(chance.within(0, 8 * shape.network.latencyMs.max), "a cut", () => {
       const restore = blockLinks(nemesis, active, { blocksInbound: true, blocksOutbound });
       nemesis.later(forMs, "controller links are restored", restore);
     });
     for (let commands = chance.between(0, 2); commands > 0; commands--) {
-      nemesis.later(chance.within(0, forMs), "administration", () => void topics.comeAndGo());
+      nemesis.later(chance.within(0, forMs), "administration", () => void topics.createAndDelete());
     }
-    return `n${active.nodeId} ${blocksOutbound ? "is isolated" : "receives nothing"} for ${forMs} ms`;
+    return `n${active.nodeId} ${blocksOutbound ? "both ways" : "inbound"} for ${forMs} ms`;
   },
 };
 
@@ -46,7 +46,7 @@ const leaderCrashes: Fault = {
     const { active, controllerIds } = nemesis.cluster;
     if (active === undefined || controllerIds.length < 3) return null;
     let crashesOnCommit = false;
-    nemesis.watchReigns(stormMs, (leader, event) => {
+    nemesis.watchLeaderships(stormMs, (leader, event) => {
       if (event === "elected") {
         crashesOnCommit = chance.isHit(0.5);
         if (!crashesOnCommit) crashSoon(nemesis, leader, chance);
@@ -72,7 +72,10 @@ function crash(
   how: { readonly afterMs: Millis; readonly blocksOutbound: boolean; readonly downMs: Millis },
 ): void {
   const { incarnation } = leader;
-  const restore = blockLinks(nemesis, leader, { blocksInbound: false, blocksOutbound: how.blocksOutbound });
+  const restore = blockLinks(nemesis, leader, {
+    blocksInbound: false,
+    blocksOutbound: how.blocksOutbound,
+  });
   nemesis.later(how.afterMs, `n${leader.nodeId} crashes`, () => {
     if (leader.isRunning && leader.incarnation === incarnation) {
       // The reset drops the leader's last messages.
@@ -91,7 +94,10 @@ function crash(
 function blockLinks(
   { cluster }: Nemesis,
   { nodeId }: SimNode,
-  { blocksInbound, blocksOutbound }: { readonly blocksInbound: boolean; readonly blocksOutbound: boolean },
+  {
+    blocksInbound,
+    blocksOutbound,
+  }: { readonly blocksInbound: boolean; readonly blocksOutbound: boolean },
 ): () => void {
   const { network, controllerIds } = cluster;
   const others = controllerIds.filter((id) => id !== nodeId);

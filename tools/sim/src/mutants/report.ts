@@ -35,7 +35,9 @@ export function describeHunt({ quarries, ofSoundCode }: Hunted): string {
 export function huntAsJson({ quarries, ofSoundCode }: Hunted): object {
   return {
     mutants: quarries.map(({ mutant, finding, obstacle, seedCount, elapsedMs }) => ({
-      ...{ name: mutant.name, what: mutant.what, breaks: mutant.breaks },
+      name: mutant.name,
+      what: mutant.what,
+      breaks: mutant.breaks,
       caughtBy: finding?.caughtBy ?? null,
       seed: finding?.seed ?? null,
       text: finding?.text ?? null,

@@ -1,7 +1,7 @@
 import type { Millis, NodeId } from "@sordini/base";
 import type { SimProcess } from "../world/sim-process.ts";
 import type { Connection } from "./connection.ts";
-import type { Door } from "./listeners.ts";
+import type { ListenerRole } from "./listeners.ts";
 import type { Network } from "./network.ts";
 
 /**
@@ -9,39 +9,39 @@ import type { Network } from "./network.ts";
  * `timedOut` and `unknown`, it may have been executed or may still be.
  */
 export type CallResult<T> =
-  | { readonly outcome: "answered"; readonly reply: T }
-  | { readonly outcome: "notSent"; readonly why: string }
+  | { readonly outcome: "responded"; readonly reply: T }
+  | { readonly outcome: "notSent"; readonly reason: string }
   | { readonly outcome: "timedOut" }
-  | { readonly outcome: "unknown"; readonly why: string };
+  | { readonly outcome: "unknown"; readonly reason: string };
 
 export interface Call<S, T> {
   readonly network: Network;
   readonly from: SimProcess;
   readonly to: NodeId;
   readonly host?: string;
-  readonly door: Door;
+  readonly listenerRole: ListenerRole;
   /** A short description for the timeline. */
   readonly what: string;
   readonly timeoutMs: Millis;
   /** Looks up the server at the moment when the request arrives. */
   readonly server: () => S | undefined;
-  readonly ask: (server: S) => Promise<T>;
+  readonly handle: (server: S) => Promise<T>;
 }
 
 /** Sends one request over a new connection and resolves to its outcome. Never rejects. */
 export function call<S, T>(options: Call<S, T>): Promise<CallResult<T>> {
-  const { network, from, to, host, door, what, timeoutMs, server, ask } = options;
+  const { network, from, to, host, listenerRole, what, timeoutMs, server, handle: ask } = options;
   return new Promise((resolve) => {
     const connection: Connection = network.connect({
       from,
       to,
       host,
-      door,
+      listenerRole,
       what,
-      onBroken: (side, why, wasOpen) => {
+      onBroken: (side, reason, wasOpen) => {
         if (side === "server") return;
         timer.cancel();
-        resolve({ outcome: wasOpen ? "unknown" : "notSent", why });
+        resolve({ outcome: wasOpen ? "unknown" : "notSent", reason });
       },
     });
     const timer = from.after(timeoutMs, () => {
@@ -51,7 +51,7 @@ export function call<S, T>(options: Call<S, T>): Promise<CallResult<T>> {
     const respond = (reply: T): void => {
       connection.deliver("client", () => {
         timer.cancel();
-        resolve({ outcome: "answered", reply });
+        resolve({ outcome: "responded", reply });
         connection.done();
       });
     };

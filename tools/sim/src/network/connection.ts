@@ -1,7 +1,7 @@
 import type { Millis, NodeId } from "@sordini/base";
 import type { SimProcess } from "../world/sim-process.ts";
-import type { Door } from "./listeners.ts";
-import type { Farewell, Network } from "./network.ts";
+import type { ListenerRole } from "./listeners.ts";
+import type { CloseMode, Network } from "./network.ts";
 
 export type Side = "client" | "server";
 
@@ -11,7 +11,7 @@ export interface ConnectOptions {
   /** The host name that was dialed, if it matters: a controller may have moved to another. */
   readonly host?: string | undefined;
   /** The listener of that node to connect to. */
-  readonly door: Door;
+  readonly listenerRole: ListenerRole;
   /** A short description for the timeline. */
   readonly what: string;
   /**
@@ -55,9 +55,9 @@ export class Connection {
 
   /** Sends the first packet. The connection is refused if no process is listening. */
   open(): void {
-    const { to, door, host } = this.#options;
+    const { to, listenerRole, host } = this.#options;
     this.#send("server", () => {
-      const server = this.#network.listener(to, door, host);
+      const server = this.#network.listener(to, listenerRole, host);
       if (server === undefined) {
         this.break("connection refused");
         return;
@@ -110,7 +110,7 @@ export class Connection {
   }
 
   /** Handles the end of one of the two processes. */
-  endedBy(process: SimProcess, farewell: Farewell): void {
+  endedBy(process: SimProcess, closeMode: CloseMode): void {
     const side: Side = process === this.#options.from ? "client" : "server";
     const other: Side = side === "client" ? "server" : "client";
     this.#notified.add(side);
@@ -118,7 +118,7 @@ export class Connection {
     const chance = this.#network.chance(from, to);
     // The process may or may not have passed its last messages to the kernel.
     if (chance.isHit(0.5)) this.#directions[other].queue.length = 0;
-    const delay = farewell === "silent" ? this.#network.abortMs(from, to) : 0;
+    const delay = closeMode === "silent" ? this.#network.abortMs(from, to) : 0;
     this.#network.world.after(delay, `${this.#options.what} closes`, () => {
       this.#send(other, () => this.break("reset by peer"));
     });

@@ -15,7 +15,7 @@ import {
 } from "@sordini/rpc";
 import type { InMemoryServer, ServerEnd } from "./in-memory-server.ts";
 
-// The SDK's transport detach a simulated network. Messages are serialized, so that the two sides
+// The SDK's transport over a simulated network. Messages are serialized, so that the two sides
 // never share memory. The link alone decides whether and when each message arrives.
 
 export type Side = "client" | "server";
@@ -251,7 +251,7 @@ class ClientCall<M extends Method> implements OpenStream<M>, ClientEnd {
     this.#serverEnd = wire.server.accept(this.#method.path, {
       peer: wire.peer,
       message: (bytes) => wire.deliver("client", () => this.#receive(bytes)),
-      answer: (bytes) => {
+      respond: (bytes) => {
         this.#detach();
         wire.deliver("client", () => this.#receive(bytes));
       },

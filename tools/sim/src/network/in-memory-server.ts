@@ -17,7 +17,7 @@ export interface Responder {
   readonly peer: string;
   message(bytes: Buffer): void;
   /** Sends the response to a unary call, which ends the call. */
-  answer(bytes: Buffer): void;
+  respond(bytes: Buffer): void;
   /** Returns false if the connection is full, and then calls `onDrain` once it has drained. */
   hasRoom(onDrain: () => void): boolean;
   /** Ends the call without another message. A null error means success. */
@@ -79,7 +79,7 @@ function unaryEnd({
       Promise.resolve()
         .then(() => handler(request, originOf(responder)))
         .then(
-          (response) => responder.answer(bytesOf(method.responseSerialize(response))),
+          (response) => responder.respond(bytesOf(method.responseSerialize(response))),
           (error: unknown) => responder.end(toCallError(sendable(error))),
         );
     },

@@ -64,7 +64,7 @@ export class KafkaSocket {
     this.#connection = network.connect({
       from: process,
       to: brokerId,
-      door: "broker",
+      listenerRole: "broker",
       what: "kafka",
       onBroken: (side) => (side === "client" ? this.#fail() : this.#accepted?.onClosed()),
     });

@@ -3,10 +3,10 @@ import type { Broker } from "@sordini/broker";
 import type { Controller } from "@sordini/controller";
 
 /** Identifies one of a node's listeners by the role that it serves. */
-export type Door = "controller" | "broker";
+export type ListenerRole = "controller" | "broker";
 
 /** Looks up the component behind a listener. The result is undefined if it is not running. */
-export interface Doors {
+export interface Listeners {
   controllerAt(node: NodeId): Controller | undefined;
   brokerAt(node: NodeId): Broker | undefined;
 }

@@ -2,12 +2,12 @@ import type { Millis, NodeId } from "@sordini/base";
 import { Chance } from "../chance.ts";
 import type { SimProcess } from "../world/sim-process.ts";
 import type { World } from "../world/world.ts";
-import type { Door } from "./listeners.ts";
+import type { ListenerRole } from "./listeners.ts";
 import { Connection, type ConnectOptions, type Side } from "./connection.ts";
 
 /** The behavior of all links in a run. */
 export interface NetworkConfig {
-  /** The normal one-key latency between two nodes. */
+  /** The normal one-way latency between two nodes. */
   readonly latencyMs: { readonly min: Millis; readonly max: Millis };
   /** The maximum latency of an occasional slow message. */
   readonly spikeMs: Millis;
@@ -17,17 +17,17 @@ export interface NetworkConfig {
 }
 
 /** An extra delay for the messages from one node to another. */
-export interface Late {
+export interface LinkDelay {
   readonly maxMs: Millis;
   /**
    * Restricts the delay to connections that the receiver opened. A leader's pushes are then
    * delayed, but not what the same broker sends as a follower.
    */
-  readonly isAnswersOnly: boolean;
+  readonly isResponsesOnly: boolean;
 }
 
 /** What happens to the connections of a process that ends. */
-export type Farewell =
+export type CloseMode =
   /** The kernel resets the connections, so the peers notice immediately. */
   | "reset"
   /** The machine is gone, so the peers only notice after a timeout. */
@@ -51,7 +51,7 @@ export class Network {
   readonly #isListening: Network["listener"];
   readonly #connections = new Set<Connection>();
   readonly #blocked = new Set<LinkKey>();
-  readonly #late = new Map<LinkKey, Late>();
+  readonly #late = new Map<LinkKey, LinkDelay>();
   readonly #chances = new Map<LinkKey, Chance>();
 
   constructor(
@@ -70,8 +70,8 @@ export class Network {
     return connection;
   }
 
-  listener(node: NodeId, door: Door, host?: string): SimProcess | undefined {
-    return this.#isListening(node, door, host);
+  listener(node: NodeId, listenerRole: ListenerRole, host?: string): SimProcess | undefined {
+    return this.#isListening(node, listenerRole, host);
   }
 
   /** Blocks all messages from one node to the other until `unblock` is called. */
@@ -81,12 +81,12 @@ export class Network {
 
   unblock(from: NodeId, to: NodeId): void {
     if (!this.#blocked.delete(linkKeyOf(from, to))) return;
-    for (const connection of this.#connections) connection.flow();
+    for (const connection of this.#connections) connection.resume();
   }
 
   unblockAll(): void {
     this.#blocked.clear();
-    for (const connection of this.#connections) connection.flow();
+    for (const connection of this.#connections) connection.resume();
   }
 
   isBlocked(from: NodeId, to: NodeId): boolean {
@@ -97,15 +97,15 @@ export class Network {
    * Delays all messages from one node to the other until `clearDelay` is called. They stay ordered
    * within a connection, but other connections may overtake them.
    */
-  delay(from: NodeId, to: NodeId, late: Late): void {
+  delay(from: NodeId, to: NodeId, late: LinkDelay): void {
     this.#late.set(linkKeyOf(from, to), late);
   }
 
-  hasten(from: NodeId, to: NodeId): void {
+  clearDelay(from: NodeId, to: NodeId): void {
     this.#late.delete(linkKeyOf(from, to));
   }
 
-  hastenAll(): void {
+  clearAllDelays(): void {
     this.#late.clear();
   }
 
@@ -121,9 +121,9 @@ export class Network {
   }
 
   /** Closes the connections of a process that has ended. */
-  ended(process: SimProcess, farewell: Farewell): void {
+  ended(process: SimProcess, closeMode: CloseMode): void {
     for (const connection of [...this.#connections]) {
-      if (connection.belongsTo(process)) connection.endedBy(process, farewell);
+      if (connection.belongsTo(process)) connection.endedBy(process, closeMode);
     }
   }
 
@@ -136,7 +136,7 @@ export class Network {
     const { latencyMs, spikeMs, spikeProbability } = this.config;
     const chance = this.chance(from, to);
     const late = this.#late.get(linkKeyOf(from, to));
-    if (late !== undefined && (side === "client" || !late.isAnswersOnly)) {
+    if (late !== undefined && (side === "client" || !late.isResponsesOnly)) {
       return chance.within(latencyMs.min, latencyMs.max + late.maxMs);
     }
     if (spikeProbability > 0 && chance.isHit(spikeProbability)) return chance.within(0, spikeMs);

@@ -31,13 +31,13 @@ import type {
 import type { SimProcess } from "../world/sim-process.ts";
 import { call, type CallResult } from "./call.ts";
 import type { Connection } from "./connection.ts";
-import type { Door, Doors } from "./listeners.ts";
+import type { ListenerRole, Listeners } from "./listeners.ts";
 import type { Network } from "./network.ts";
 
 export interface NodePeersOptions {
   readonly process: SimProcess;
   readonly network: Network;
-  readonly doors: Doors;
+  readonly listeners: Listeners;
   /** Called when entries of the metadata log arrive from a controller. */
   readonly onMetadata: (entries: readonly CommittedEntry[]) => void;
   /** Called when a controller accepts the broker's session, or the broker closes it. */
@@ -76,7 +76,7 @@ export class NodePeers implements Peers {
       close: (why) => connection.break(why.message),
     };
     connection.deliver("server", () => {
-      const accepted = this.#options.doors.brokerAt(leader)?.acceptReplication(hello, stream);
+      const accepted = this.#options.listeners.brokerAt(leader)?.acceptReplication(hello, stream);
       if (accepted === undefined) connection.break("no server is listening");
       else if (isFailure<SenderEvents>(accepted)) connection.break(accepted.message);
       else sender = accepted;
@@ -142,16 +142,16 @@ export class NodePeers implements Peers {
     command: Parameters<Controller["submit"]>[0],
     timeoutMs: number,
   ): Promise<CommandReply | Redirect> {
-    const ask = (target: Controller) => target.submit(command);
-    return this.#call(controller, { what: command.kind, timeoutMs, ask });
+    const handle = (target: Controller) => target.submit(command);
+    return this.#call(controller, { what: command.kind, timeoutMs, handle });
   }
 
   describeQuorum(
     controller: ControllerAddress,
     timeoutMs: Millis,
   ): Promise<QuorumDescription | Redirect> {
-    const ask = (target: Controller) => target.describeQuorum();
-    const call = { what: "describeQuorum", timeoutMs, ask };
+    const handle = (target: Controller) => target.describeQuorum();
+    const call = { what: "describeQuorum", timeoutMs, handle };
     return this.#call(controller, call);
   }
 
@@ -160,8 +160,8 @@ export class NodePeers implements Peers {
     change: QuorumChange,
     timeoutMs: number,
   ): Promise<QuorumVoters | Redirect> {
-    const ask = (target: Controller) => target.changeVoters(change, timeoutMs);
-    return this.#call(controller, { what: change.kind, timeoutMs, ask });
+    const handle = (target: Controller) => target.changeVoters(change, timeoutMs);
+    return this.#call(controller, { what: change.kind, timeoutMs, handle });
   }
 
   async #call<T>(
@@ -169,37 +169,37 @@ export class NodePeers implements Peers {
     request: {
       readonly what: string;
       readonly timeoutMs: number;
-      readonly ask: (controller: Controller) => Promise<T>;
+      readonly handle: (controller: Controller) => Promise<T>;
     },
   ): Promise<T | Redirect> {
-    const { network, process: from, doors } = this.#options;
-    const server = () => doors.controllerAt(controller.nodeId);
+    const { network, process: from, listeners } = this.#options;
+    const server = () => listeners.controllerAt(controller.nodeId);
     const result = await call({
       ...request,
       network,
       from,
       to: controller.nodeId,
       host: controller.host,
-      door: "controller",
+      listenerRole: "controller",
       server,
     });
-    if (result.outcome === "answered") return result.reply;
+    if (result.outcome === "responded") return result.reply;
     return { ...failureOf(result), controllerId: -1 };
   }
 
   #controllerAt(node: NodeId): Controller {
-    const controller = this.#options.doors.controllerAt(node);
+    const controller = this.#options.listeners.controllerAt(node);
     assert(controller !== undefined, `nothing listens at controller ${node}`);
     return controller;
   }
 
   #connect(
     to: NodeId,
-    door: Door,
+    listenerRole: ListenerRole,
     rest: Pick<Parameters<Network["connect"]>[0], "host" | "what" | "onBroken">,
   ): Connection {
     const { network, process } = this.#options;
-    return network.connect({ from: process, to, door, ...rest });
+    return network.connect({ from: process, to, listenerRole, ...rest });
   }
 
   /** Returns false if the stream is full, and then calls `onDrain` once it has drained. */
@@ -211,10 +211,10 @@ export class NodePeers implements Peers {
   }
 }
 
-function failureOf(result: Exclude<CallResult<unknown>, { outcome: "answered" }>): Failure {
+function failureOf(result: Exclude<CallResult<unknown>, { outcome: "responded" }>): Failure {
   if (result.outcome === "timedOut") return failure("REQUEST_TIMED_OUT", "the request timed out");
   const error = result.outcome === "unknown" ? "NETWORK_EXCEPTION" : "BROKER_NOT_AVAILABLE";
-  return failure(error, result.why);
+  return failure(error, result.reason);
 }
 
 /** Copies the records into one buffer, as sending them over a real network would. */

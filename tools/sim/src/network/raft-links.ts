@@ -3,13 +3,13 @@ import type { RaftTransport } from "@sordini/controller";
 import type { Peer } from "@sordini/raft";
 import type { SimProcess } from "../world/sim-process.ts";
 import type { Connection } from "./connection.ts";
-import type { Doors } from "./listeners.ts";
+import type { Listeners } from "./listeners.ts";
 import type { Network } from "./network.ts";
 
 export interface RaftLinksOptions {
   readonly process: SimProcess;
   readonly network: Network;
-  readonly doors: Doors;
+  readonly listeners: Listeners;
   /** Returns this controller's identity, which is known once its store is open. */
   readonly self: () => Peer;
   readonly onSend: (message: Uint8Array) => void;
@@ -32,27 +32,27 @@ export class RaftLinks implements RaftTransport {
   }
 
   send(address: ControllerAddress, message: Uint8Array): void {
-    const { network, process, doors, self, endpoint, onSend, lossProbability } = this.#options;
+    const { network, process, listeners, self, endpoint, onSend, lossProbability } = this.#options;
     const to = address.nodeId;
     onSend(message);
     if (lossProbability > 0 && network.chance(process.nodeId, to).isHit(lossProbability)) return;
     const stream = this.#streams.get(address.host) ?? this.#open(address);
     if (stream.inFlight("server") >= this.#options.queuedMessagesMax) return;
     const from = self();
-    stream.deliver("server", () => doors.controllerAt(to)?.receive(from, message, endpoint));
+    stream.deliver("server", () => listeners.controllerAt(to)?.receive(from, message, endpoint));
   }
 
   #open(address: ControllerAddress): Connection {
-    const { network, process, doors, onConnectionFailed } = this.#options;
+    const { network, process, listeners, onConnectionFailed } = this.#options;
     const { nodeId: to, host } = address;
     const stream: Connection = network.connect({
       from: process,
       to,
       host,
-      door: "controller",
+      listenerRole: "controller",
       what: "raft",
       onBroken: (side) => {
-        if (side === "server") doors.controllerAt(to)?.peerLost(process.nodeId);
+        if (side === "server") listeners.controllerAt(to)?.peerLost(process.nodeId);
         else if (this.#streams.get(host) === stream) {
           this.#streams.delete(host);
           onConnectionFailed(address);

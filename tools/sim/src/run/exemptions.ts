@@ -1,6 +1,6 @@
 import type { NodeId } from "@sordini/base";
 import { isLive, type PartitionState, replicasOn } from "@sordini/metadata";
-import type { Exceptions } from "../checkers/convergence.ts";
+import type { ConvergenceExemptions } from "../checkers/convergence.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { Nemesis } from "../faults/nemesis.ts";
 
@@ -8,7 +8,7 @@ import type { Nemesis } from "../faults/nemesis.ts";
  * Decides which brokers and partitions may legitimately stay unavailable at the end of a run. Keep
  * the exemptions narrow, because no seed can find a bug that they cover.
  */
-export class Excuses implements Exceptions {
+export class Exemptions implements ConvergenceExemptions {
   readonly #cluster: SimCluster;
   readonly #nemesis: Nemesis;
 
@@ -26,7 +26,7 @@ export class Excuses implements Exceptions {
   }
 
   /** Returns true if the broker cannot register because it lost a last in-sync replica. */
-  readonly isKeptOut = (id: NodeId): boolean => {
+  readonly isLockedOut = (id: NodeId): boolean => {
     if (this.isUnfenced(id)) return false;
     return replicasOn(this.#cluster.image, id).some(
       (state) => state.isr.includes(id) && this.isLost(state),
@@ -57,7 +57,7 @@ export class Excuses implements Exceptions {
 
   /** Returns true if too few replicas remain for the high watermark to advance (KIP-966, B36). */
   #isTooFew({ replicas }: PartitionState): boolean {
-    const isAdmitted = (id: NodeId) => !this.isKeptOut(id) && !this.#nemesis.isRetired(id);
+    const isAdmitted = (id: NodeId) => !this.isLockedOut(id) && !this.#nemesis.isRetired(id);
     const { minInsync } = this.#cluster.shape;
     return replicas.filter(isAdmitted).length < Math.min(minInsync, replicas.length);
   }

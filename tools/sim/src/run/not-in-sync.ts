@@ -2,7 +2,7 @@ import type { NodeId } from "@sordini/base";
 import { partitionsOf, topicsOf } from "@sordini/metadata";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { Nemesis } from "../faults/nemesis.ts";
-import type { Excuses } from "./exemptions.ts";
+import type { Exemptions } from "./exemptions.ts";
 
 /** Why the cluster is not fully in sync. */
 interface NotInSync {
@@ -14,11 +14,11 @@ interface NotInSync {
 interface RunParts {
   readonly cluster: SimCluster;
   readonly nemesis: Nemesis;
-  readonly excuses: Excuses;
+  readonly exemptions: Exemptions;
 }
 
 /** Returns null if every broker is unfenced and in all of its ISRs, or else the reason. */
-export function notInSync({ cluster, nemesis, excuses }: RunParts): NotInSync | null {
+export function notInSync({ cluster, nemesis, exemptions }: RunParts): NotInSync | null {
   const because = (text: string): NotInSync => ({ text, waitsForDisk: false });
   // A controlled shutdown shrinks ISRs, which may make it unsafe to retire a node (seed 882).
   const stopping = cluster.nodes().find(({ isStopping }) => isStopping);
@@ -29,19 +29,19 @@ export function notInSync({ cluster, nemesis, excuses }: RunParts): NotInSync | 
   if (core !== undefined && core.log.last.index > core.commit) {
     return because(`controller ${active?.nodeId} has uncommitted entries`);
   }
-  const live = new Set(brokerIds.filter((id) => excuses.isUnfenced(id)));
-  const isExempt = (id: NodeId) => excuses.isKeptOut(id) || nemesis.isRetired(id);
+  const live = new Set(brokerIds.filter((id) => exemptions.isUnfenced(id)));
+  const isExempt = (id: NodeId) => exemptions.isLockedOut(id) || nemesis.isRetired(id);
   const fenced = brokerIds.find((id) => !live.has(id) && !isExempt(id));
   if (fenced !== undefined) return because(`broker ${fenced} is fenced`);
   for (const topic of topicsOf(image)) {
     for (const state of partitionsOf(topic)) {
       const { partition, replicas, isr, leader } = state;
-      if (excuses.isLost(state)) continue;
+      if (exemptions.isLost(state)) continue;
       const name = `${topic.name}-${partition}`;
       if (leader < 0) return because(`${name} has no leader, its ISR is ${isr.join(" ")}`);
       const missing = replicas.filter((id) => !isr.includes(id) && live.has(id));
       if (missing.length === 0) continue;
-      const waitsForDisk = missing.every((id) => excuses.waitsForDisk(state, id));
+      const waitsForDisk = missing.every((id) => exemptions.waitsForDisk(state, id));
       return { text: `${missing.join(" ")} not in the ISR of ${name}`, waitsForDisk };
     }
   }

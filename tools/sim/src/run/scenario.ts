@@ -2,7 +2,7 @@ import type { Millis } from "@sordini/base";
 import { Chance } from "../chance.ts";
 import { withManyPartitions, drawShape, type Shape } from "../cluster/shape.ts";
 import type { Action } from "../faults/fault.ts";
-import { drawActions, drawLulls } from "../faults/index.ts";
+import { drawActions, drawSparseFailovers } from "../faults/index.ts";
 import { World } from "../world/world.ts";
 
 /** All decisions that are made before a run. Shrinking simplifies them. */
@@ -20,11 +20,12 @@ const manyPartitionsEvery = 250;
 /** Returns the scenario of a seed. */
 export function drawScenario(seed: number): Scenario {
   const streams = new World({ seed });
-  if (seed % manyPartitionsEvery === manyPartitionsEvery - 1) return drawManyPartitions(seed, streams);
+  if (seed % manyPartitionsEvery === manyPartitionsEvery - 1)
+    return drawManyPartitions(seed, streams);
   const chance = new Chance(streams.stream("scenario"));
   const shape = drawShape(new Chance(streams.stream("shape")));
   const faultsMs = chance.pick([1_500, 3_000, 3_000, 8_000]);
-  const draw = shape.groups > 0 && chance.isHit(0.2) ? drawLulls : drawActions;
+  const draw = shape.groups > 0 && chance.isHit(0.2) ? drawSparseFailovers : drawActions;
   const scenario = { seed, shape, faultsMs, actions: draw(chance, faultsMs) };
   return withOpeningDeposition(scenario, new Chance(streams.stream("opening")));
 }
@@ -38,7 +39,7 @@ function withOpeningDeposition(scenario: Scenario, chance: Chance): Scenario {
   const canCommit = shape.replicationFactor > shape.minInsync && shape.controllers >= 3;
   if (shape.groups === 0 || !canCommit || !chance.isHit(0.5)) return scenario;
   const delayMs = shape.controller.disconnectGraceMs + 2_000;
-  const opening = { atMs: 500, fault: "coordinator deposed", dice: chance.rng.uint32() };
+  const opening = { atMs: 500, fault: "coordinator deposed", seed: chance.rng.uint32() };
   const delayed = actions.map((action) => ({ ...action, atMs: action.atMs + delayMs }));
   return { ...scenario, faultsMs: faultsMs + delayMs, actions: [opening, ...delayed] };
 }
@@ -48,6 +49,6 @@ function drawManyPartitions(seed: number, streams: World): Scenario {
   const chance = new Chance(streams.stream("crowd"));
   const shape = withManyPartitions(drawShape(new Chance(streams.stream("shape"))));
   const fault = chance.pick(["kill", "clean restart", "reset", "controller cut off"]);
-  const actions = [{ atMs: 100, fault, dice: chance.rng.uint32() }];
+  const actions = [{ atMs: 100, fault, seed: chance.rng.uint32() }];
   return { seed, shape, faultsMs: 1_000, actions };
 }

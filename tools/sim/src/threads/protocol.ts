@@ -14,10 +14,10 @@ export interface ThreadOptions {
   readonly mutant: Mutant | null;
 }
 
-export interface RunOrder {
+export interface RunRequest {
   readonly scenario: Scenario;
 }
 
-export type ThreadNews =
+export type ThreadMessage =
   | { readonly kind: "ready" }
   | { readonly kind: "ran"; readonly result: SeedResult };

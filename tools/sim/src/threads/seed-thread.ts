@@ -4,7 +4,7 @@ import type { Mutant } from "../mutants/mutant.ts";
 import type { SeedResult } from "../run/run-seed.ts";
 import type { FoundViolation } from "../run/violation.ts";
 import type { Scenario } from "../run/scenario.ts";
-import type { RunOrder, ThreadNews, ThreadOptions } from "./protocol.ts";
+import type { RunRequest, ThreadMessage, ThreadOptions } from "./protocol.ts";
 
 export interface SeedThreadOptions {
   /** A module that exports `runScenario`. Tests use it to replace the simulator. */
@@ -72,7 +72,7 @@ export class SeedThread {
 }
 
 /** Sends the request, if there is one, and waits for the thread's next message. */
-async function next(worker: Worker, msMax: number, request?: RunOrder): Promise<ThreadNews> {
+async function next(worker: Worker, msMax: number, request?: RunRequest): Promise<ThreadMessage> {
   const settled = new AbortController();
   try {
     return await new Promise((resolve, reject) => {

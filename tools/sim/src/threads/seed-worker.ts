@@ -5,7 +5,7 @@ import { enableCompileCache, flushCompileCache } from "node:module";
 import { setImmediate } from "node:timers/promises";
 import { parentPort, workerData } from "node:worker_threads";
 import { plant } from "../mutants/plant.ts";
-import type { RunOrder, RunScenario, ThreadNews, ThreadOptions } from "./protocol.ts";
+import type { RunRequest, RunScenario, ThreadMessage, ThreadOptions } from "./protocol.ts";
 
 // Every planted bug needs a new thread, whose start is mostly type stripping and compilation.
 enableCompileCache();
@@ -17,17 +17,17 @@ if (planted !== null && planted.unloaded.size > 0) {
   throw new Error(`the simulator does not import ${files}: nothing was planted`);
 }
 flushCompileCache(); // The thread is terminated, so it never gets to flush at exit.
-parentPort?.on("message", (request: RunOrder) => void run(request));
+parentPort?.on("message", (request: RunRequest) => void run(request));
 post({ kind: "ready" });
 
-async function run({ scenario }: RunOrder): Promise<void> {
+async function run({ scenario }: RunRequest): Promise<void> {
   const result = await runScenario(scenario);
   // Lets leftover callbacks run, so that their failures are attributed to this seed.
   await setImmediate();
   post({ kind: "ran", result });
 }
 
-function post(message: ThreadNews): void {
+function post(message: ThreadMessage): void {
   // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread, not a window
   parentPort?.postMessage(message);
 }

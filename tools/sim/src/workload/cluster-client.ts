@@ -57,16 +57,16 @@ export class ClusterClient {
   }
 
   /** Sends a request to one broker. */
-  ask<T>(
+  request<T>(
     broker: NodeId,
     what: string,
     ask: (broker: Broker) => Promise<T>,
   ): Promise<CallResult<T>> {
-    return this.wait({ broker, what, timeoutMs: callMs }, ask);
+    return this.requestWithTimeout({ broker, what, timeoutMs: callMs }, ask);
   }
 
   /** Sends a request with a custom timeout. */
-  wait<T>(
+  requestWithTimeout<T>(
     { broker, what, timeoutMs }: RequestOptions,
     ask: (broker: Broker) => Promise<T>,
   ): Promise<CallResult<T>> {
@@ -77,11 +77,11 @@ export class ClusterClient {
       network,
       from,
       to: broker,
-      door: "broker",
+      listenerRole: "broker",
       what,
       timeoutMs,
       server,
-      ask,
+      handle: ask,
     });
   }
 
@@ -91,7 +91,7 @@ export class ClusterClient {
     timeoutMs: Millis,
   ): Promise<CallResult<ReplyTo<C> | Failure>> {
     const broker = this.chance.pick(this.cluster.brokerIds);
-    return this.ask(broker, command.kind, (target) =>
+    return this.request(broker, command.kind, (target) =>
       target.submit(command, { caller: callerNamed(`client ${this.process.nodeId}`), timeoutMs }),
     );
   }
@@ -110,12 +110,12 @@ export class ClusterClient {
    * A deposed leader may lack records and batches that were acknowledged since (seeds 230 and
    * 3705).
    */
-  locateOnward(name: PartitionName): Location | null {
+  locateMonotonic(name: PartitionName): Location | null {
     const location = this.locate(name);
     if (location === null) return null;
     const key = `${location.topicId}-${location.partition}`;
     if (location.leaderEpoch < (this.#epochs.get(key) ?? 0)) {
-      this.forget(name.topic);
+      this.invalidateMetadata(name.topic);
       return null;
     }
     this.#epochs.set(key, location.leaderEpoch);
@@ -133,17 +133,17 @@ export class ClusterClient {
   }
 
   /** Fetches the topic's metadata from a random broker. Returns false if that fails. */
-  async learn(topic: string): Promise<boolean> {
+  async refreshMetadata(topic: string): Promise<boolean> {
     const broker = this.chance.pick(this.cluster.brokerIds);
-    const result = await this.ask(broker, "metadata", async ({ metadata }) =>
+    const result = await this.request(broker, "metadata", async ({ metadata }) =>
       metadata.topic(topic),
     );
-    if (result.outcome !== "answered" || isFailure<TopicDescription>(result.reply)) return false;
+    if (result.outcome !== "responded" || isFailure<TopicDescription>(result.reply)) return false;
     this.#topics.set(topic, result.reply);
     return true;
   }
 
-  forget(topic: string): void {
+  invalidateMetadata(topic: string): void {
     this.#topics.delete(topic);
   }
 }

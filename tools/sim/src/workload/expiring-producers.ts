@@ -100,7 +100,7 @@ export class ExpiringProducers extends LoadLoop {
     for (let attempt = 0; attempt < attemptsMax && !this.isStopped; attempt++) {
       const result = await this.#produce(bytes);
       if (result !== null && !isFailure<ProduceSuccess>(result)) return result.baseOffset;
-      this.#client.forget(expiringTopic);
+      this.#client.invalidateMetadata(expiringTopic);
       await this.#client.process.sleep(50);
     }
     return null;
@@ -108,18 +108,18 @@ export class ExpiringProducers extends LoadLoop {
 
   async #produce(bytes: Uint8Array): Promise<ProduceSuccess | PartitionFailure | null> {
     const client = this.#client;
-    if (client.locate(partition) === null) await client.learn(expiringTopic);
-    const location = client.locateOnward(partition);
+    if (client.locate(partition) === null) await client.refreshMetadata(expiringTopic);
+    const location = client.locateMonotonic(partition);
     if (location === null) return null;
     const { topicId, leader, leaderEpoch } = location;
     const request = { caller: callerNamed("expiring producers"), acks: -1, timeoutMs: 300 };
-    const result = await client.ask(leader, "produce expiring", (broker) => {
+    const result = await client.request(leader, "produce expiring", (broker) => {
       // The broker writes into the buffer, so each attempt needs a copy.
       const partitions = [{ topicId, partition: 0, leaderEpoch, batches: bytes.slice() }];
       return new Promise<ProduceSuccess | PartitionFailure>((resolve) => {
         broker.produce({ ...request, partitions }, (_, response) => resolve(response));
       });
     });
-    return result.outcome === "answered" ? result.reply : null;
+    return result.outcome === "responded" ? result.reply : null;
   }
 }

@@ -5,7 +5,7 @@ import type { Chance } from "../chance.ts";
  * Returns a well-formed command with invalid values. The controller must reject it, so no model
  * tracks it. If it does produce a record, that record must be readable (B23).
  */
-export function wildCommand(chance: Chance): AdminCommand {
+export function fuzzedCommand(chance: Chance): AdminCommand {
   const name = chance.pick(["", "1", "-5", "no such", "..", "x".repeat(300)]);
   const number = chance.pick([-5, -1, 0, 1.5, 2 ** 31, 2 ** 53]);
   switch (chance.pick(["configs", "configs", "create", "grow", "delete", "forget"] as const)) {

@@ -154,9 +154,9 @@ export class IdempotentProducer extends LoadLoop {
     const result = topicExists ? await this.#send(bytes, location) : null;
     const number = recorder.partition(topicId, partition.partition);
     for (const [i, name] of names.entries()) {
-      if (result === null) recorder.hasFailed(name, "no response");
-      else if (isFailure<ProduceSuccess>(result)) recorder.hasFailed(name, result.error);
-      else recorder.isAcknowledged(name, number, result.baseOffset + i);
+      if (result === null) recorder.recordFailed(name, "no response");
+      else if (isFailure<ProduceSuccess>(result)) recorder.recordFailed(name, result.error);
+      else recorder.recordAcknowledged(name, number, result.baseOffset + i);
     }
   }
 
@@ -166,7 +166,8 @@ export class IdempotentProducer extends LoadLoop {
     let reason = "the run is over";
     while (!this.isStopped) {
       const location = await this.#locate(partition);
-      const isGone = location === null ? !this.#topicExists(partition) : location.topicId !== topicId;
+      const isGone =
+        location === null ? !this.#topicExists(partition) : location.topicId !== topicId;
       if (isGone) {
         reason = "its topic was deleted";
         break;
@@ -175,7 +176,7 @@ export class IdempotentProducer extends LoadLoop {
       if (result !== null && !isFailure<ProduceSuccess>(result)) {
         const number = recorder.partition(topicId, partition.partition);
         for (const [i, name] of batch.names.entries()) {
-          recorder.isAcknowledged(name, number, result.baseOffset + i);
+          recorder.recordAcknowledged(name, number, result.baseOffset + i);
         }
         return result.baseOffset;
       }
@@ -185,7 +186,7 @@ export class IdempotentProducer extends LoadLoop {
       }
       if (result !== null && refusals.has(result.error)) {
         const [first = 0] = batch.names;
-        recorder.wasRefused(
+        recorder.recordRefused(
           first,
           recorder.partition(topicId, partition.partition),
           result.message,
@@ -193,10 +194,10 @@ export class IdempotentProducer extends LoadLoop {
         reason = result.error;
         break;
       }
-      client.forget(partition.topic);
+      client.invalidateMetadata(partition.topic);
       await client.process.sleep(client.chance.pick(retryMs));
     }
-    for (const name of batch.names) recorder.hasFailed(name, reason);
+    for (const name of batch.names) recorder.recordFailed(name, reason);
     return null;
   }
 
@@ -218,9 +219,9 @@ export class IdempotentProducer extends LoadLoop {
     const [first = 0] = names;
     if (!isFailure<ProduceSuccess>(result)) {
       if (result.baseOffset !== baseOffset) {
-        recorder.isAcknowledged(first, number, result.baseOffset);
+        recorder.recordAcknowledged(first, number, result.baseOffset);
       }
-    } else if (refusals.has(result.error)) recorder.wasRefused(first, number, result.message);
+    } else if (refusals.has(result.error)) recorder.recordRefused(first, number, result.message);
   }
 
   /** Resends a batch of an old producer epoch. It must not be stored again. */
@@ -235,8 +236,8 @@ export class IdempotentProducer extends LoadLoop {
 
   async #locate(partition: PartitionName): Promise<Location | null> {
     const { client } = this.#options;
-    if (client.locate(partition) === null) await client.learn(partition.topic);
-    return client.locateOnward(partition);
+    if (client.locate(partition) === null) await client.refreshMetadata(partition.topic);
+    return client.locateMonotonic(partition);
   }
 
   /**
@@ -247,7 +248,7 @@ export class IdempotentProducer extends LoadLoop {
     const { client } = this.#options;
     const { topicId, partition, leader, leaderEpoch } = to;
     const timeoutMs = client.chance.pick(waitMs);
-    const result = await client.ask(leader, "produce again", (broker) => {
+    const result = await client.request(leader, "produce again", (broker) => {
       const batches = bytes.slice(); // The broker modifies the buffer.
       const partitions = [{ topicId, partition, leaderEpoch, batches }];
       const request = {
@@ -259,7 +260,7 @@ export class IdempotentProducer extends LoadLoop {
         broker.produce({ ...request, partitions }, (_, response) => resolve(response));
       });
     });
-    if (result.outcome !== "answered") return null;
+    if (result.outcome !== "responded") return null;
     const { reply } = result;
     const isRefused = isFailure<ProduceSuccess>(reply) && refusals.has(reply.error);
     return isRefused && client.isReplaced(to) ? null : reply;

@@ -11,8 +11,8 @@ import {
   decompressedBytesMax,
 } from "@sordini/records";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
-import { type KeyedRecord, whyKeyIsLost, whyKeyIsWrong } from "../checkers/last-values.ts";
-import { type Sighting, TombstoneRetentionChecker } from "../checkers/tombstone-retention.ts";
+import { type KeyedRecord, findLostKey, findWrongKey } from "../checkers/last-values.ts";
+import { type FetchedRecord, TombstoneRetentionChecker } from "../checkers/tombstone-retention.ts";
 import { dropsTombstones } from "../cluster/shape.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { callerNamed, ClusterClient, type Location } from "./cluster-client.ts";
@@ -62,13 +62,13 @@ export class KeyedLoad {
   }
 
   /** Reads everything once more, and throws if a key does not have its last acknowledged value. */
-  async judge(): Promise<void> {
+  async check(): Promise<void> {
     const acknowledged = this.#acknowledged.values();
     const drops = dropsTombstones(this.#cluster.shape);
     const records = await (drops ? this.#readUntilSteady() : this.#readWithRetries());
     const violation = drops
-      ? whyKeyIsWrong(records, acknowledged, { inDoubt: this.#inDoubt })
-      : whyKeyIsLost(records, acknowledged);
+      ? findWrongKey(records, acknowledged, { inDoubt: this.#inDoubt })
+      : findLostKey(records, acknowledged);
     if (violation !== null) throw new InvariantViolation("I44", `${keyedTopic}: ${violation}`);
     this.#cluster.counts.add("keyed records acknowledged", this.#acknowledged.size);
     this.#cluster.counts.add("keyed records left", records.length);
@@ -116,9 +116,9 @@ export class KeyedLoad {
 
   async #send(): Promise<void> {
     const { chance, process } = this.#writer;
-    const location = this.#writer.locateOnward(partition);
+    const location = this.#writer.locateMonotonic(partition);
     if (location === null) {
-      await this.#writer.learn(keyedTopic);
+      await this.#writer.refreshMetadata(keyedTopic);
       return;
     }
     // If tombstones expire, keys go out of use. A later value would hide a resurrected key.
@@ -134,7 +134,7 @@ export class KeyedLoad {
     const result = await this.#produce(location, builder.build({ crc32c, compressWith }));
     if (result === null || isFailure<ProduceSuccess>(result)) {
       for (const { key, value } of records) if (value === null) this.#inDoubt.add(key);
-      this.#writer.forget(keyedTopic);
+      this.#writer.invalidateMetadata(keyedTopic);
       return;
     }
     for (const [i, record] of records.entries()) {
@@ -150,7 +150,7 @@ export class KeyedLoad {
     const request = { caller: callerNamed("keyed load"), acks: -1, timeoutMs: 900 };
     const partitions = [{ topicId, partition: number, leaderEpoch, batches }];
     this.pending += 1;
-    const result = await this.#writer.ask(
+    const result = await this.#writer.request(
       leader,
       "produce keyed",
       (broker) =>
@@ -159,7 +159,7 @@ export class KeyedLoad {
         }),
     );
     this.pending -= 1;
-    return result.outcome === "answered" ? result.reply : null;
+    return result.outcome === "responded" ? result.reply : null;
   }
 
   async #read(): Promise<void> {
@@ -181,7 +181,7 @@ export class KeyedLoad {
       for (const recordSet of fetched.runs) {
         for (const record of recordsOf(recordSet, fetchedAtMs)) {
           if (record.offset >= offset) records.push(this.#checked(record));
-          this.#failRetention(this.#retention.checkSighting(record));
+          this.#failRetention(this.#retention.checkFetched(record));
         }
       }
       offset = fetched.nextOffset;
@@ -212,42 +212,46 @@ export class KeyedLoad {
 
   async #fetch(offset: Offset): Promise<FetchedPartition | null> {
     const { chance } = this.#reader;
-    const location = this.#reader.locateOnward(partition);
+    const location = this.#reader.locateMonotonic(partition);
     if (location === null) {
-      await this.#reader.learn(keyedTopic);
+      await this.#reader.refreshMetadata(keyedTopic);
       return null;
     }
     const { topicId, partition: number, leader, leaderEpoch } = location;
     this.pending += 1;
-    const result = await this.#reader.ask(leader, "fetch keyed", async (broker) => {
+    const result = await this.#reader.request(leader, "fetch keyed", async (broker) => {
       const bytesMax = chance.pick([1, 200, 100_000]);
       const { response } = broker.fetch({
         caller: callerNamed("keyed reader"),
         rack: "",
         partitions: [{ topicId, partition: number, leaderEpoch, offset, bytesMax }],
         isolation: "readCommitted",
-        ...{ minBytes: 1, maxWaitMs: 0, bytesMax },
+        minBytes: 1,
+        maxWaitMs: 0,
+        bytesMax,
       });
       return (await response)[0] as FetchedPartition | PartitionFailure;
     });
     this.pending -= 1;
-    if (result.outcome === "answered" && !isFailure<FetchedPartition>(result.reply)) {
+    if (result.outcome === "responded" && !isFailure<FetchedPartition>(result.reply)) {
       return result.reply;
     }
-    this.#reader.forget(keyedTopic);
+    this.#reader.invalidateMetadata(keyedTopic);
     return null;
   }
 }
 
-function recordsOf(recordSet: Uint8Array, fetchedAtMs: Millis): Sighting[] {
+function recordsOf(recordSet: Uint8Array, fetchedAtMs: Millis): FetchedRecord[] {
   return [...iterateBatches(recordSet)].flatMap((batch) =>
-    [...iterateRecords(recordBytesOf(recordSet, batch, decompression), batch.header)].map((record) => ({
-      offset: record.offset,
-      key: textOf(record.key) ?? "",
-      value: textOf(record.value),
-      fetchedAtMs,
-      deleteHorizonMs: deleteHorizonOf(batch.header),
-    })),
+    [...iterateRecords(recordBytesOf(recordSet, batch, decompression), batch.header)].map(
+      (record) => ({
+        offset: record.offset,
+        key: textOf(record.key) ?? "",
+        value: textOf(record.value),
+        fetchedAtMs,
+        deleteHorizonMs: deleteHorizonOf(batch.header),
+      }),
+    ),
   );
 }
 

@@ -69,7 +69,7 @@ const offsetDeltaAtByte = batchOverheadBytes + 3;
  * Builds a batch with a valid CRC that every broker must reject. Pass null for `now` if the topic
  * accepts any timestamp.
  */
-export function wildBatch(
+export function invalidBatch(
   names: readonly RecordName[],
   chance: Chance,
   now: Millis | null,

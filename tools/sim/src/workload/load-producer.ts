@@ -9,7 +9,7 @@ import {
   type Location,
   type PartitionName,
 } from "./cluster-client.ts";
-import { batchOf, loadCodecs, wildBatch } from "./load-batches.ts";
+import { batchOf, loadCodecs, invalidBatch } from "./load-batches.ts";
 import type { Recorder } from "./recorder.ts";
 import { LoadLoop } from "./load-loop.ts";
 
@@ -76,7 +76,7 @@ export class LoadProducer extends LoadLoop {
   /** Pipelines a few batches to one partition over one connection. */
   async #burst(name: PartitionName): Promise<void> {
     const { client, recorder, recordsPerBatchMax } = this.#options;
-    if (client.locate(name) === null) await client.learn(name.topic);
+    if (client.locate(name) === null) await client.refreshMetadata(name.topic);
     const location = client.locate(name);
     if (location === null || this.isStopped) return;
     const producer = recorder.newProducer();
@@ -92,7 +92,7 @@ export class LoadProducer extends LoadLoop {
       return this.#record(result, { names, location });
     });
     if (client.chance.isHit(invalidProbability)) results.push(this.#sendInvalid(stream));
-    if ((await Promise.all(results)).includes(false)) client.forget(name.topic);
+    if ((await Promise.all(results)).includes(false)) client.invalidateMetadata(name.topic);
     stream.close();
   }
 
@@ -103,15 +103,15 @@ export class LoadProducer extends LoadLoop {
     const names = [recorder.sent(producer), recorder.sent(producer)];
     recorder.pending += 1;
     const isTimed = client.cluster.shape.timestampType === "CreateTime";
-    const batch = wildBatch(names, client.chance, isTimed ? client.process.wallMs() : null);
+    const batch = invalidBatch(names, client.chance, isTimed ? client.process.wallMs() : null);
     const result = await stream.send(batch);
     recorder.pending -= 1;
     if (!isFailure<ProduceSuccess>(result)) {
-      const what = `the invalid batch of records ${names.join()} was appended at ${result.baseOffset}`;
+      const what = `invalid records ${names.join()} were appended at ${result.baseOffset}`;
       client.cluster.world.fail(new InvariantViolation("I24", what));
       return true;
     }
-    for (const name of names) recorder.hasFailed(name, result.error, true);
+    for (const name of names) recorder.recordFailed(name, result.error, true);
     return true;
   }
 
@@ -124,12 +124,12 @@ export class LoadProducer extends LoadLoop {
     const { topicId, partition } = sent.location;
     if (isFailure<ProduceSuccess>(result)) {
       const isDefinite = definiteErrors.has(result.error);
-      for (const name of sent.names) recorder.hasFailed(name, result.error, isDefinite);
+      for (const name of sent.names) recorder.recordFailed(name, result.error, isDefinite);
       return recordErrors.has(result.error);
     }
     const number = recorder.partition(topicId, partition);
     for (const [i, name] of sent.names.entries()) {
-      recorder.isAcknowledged(name, number, result.baseOffset + i);
+      recorder.recordAcknowledged(name, number, result.baseOffset + i);
     }
     return true;
   }
@@ -154,7 +154,7 @@ class ProduceStream {
     this.#connection = cluster.network.connect({
       from: process,
       to: location.leader,
-      door: "broker",
+      listenerRole: "broker",
       what: "produce",
       onBroken: (side, reason, wasOpen) => {
         if (side === "client")

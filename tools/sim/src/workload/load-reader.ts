@@ -9,7 +9,7 @@ import {
   decompressedBytesMax,
 } from "@sordini/records";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
-import { type RecordRules, whyNotAsSet } from "../checkers/record-rules.ts";
+import { type RecordRules, checkRecordRules } from "../checkers/record-rules.ts";
 import { keepsRecords } from "../cluster/shape.ts";
 import {
   callerNamed,
@@ -19,7 +19,7 @@ import {
 } from "./cluster-client.ts";
 import { nameIn, type Recorder } from "./recorder.ts";
 import { LoadLoop } from "./load-loop.ts";
-import { lastingTopic } from "./topics.ts";
+import { permanentTopic } from "./topics.ts";
 
 export interface LoadReaderOptions {
   readonly client: ClusterClient;
@@ -61,7 +61,7 @@ export class LoadReader extends LoadLoop {
     const { client, rack } = this.#options;
     const { chance, cluster } = client;
     const usesRandomBroker = cluster.shape.erratic && rack !== null && chance.isHit(0.3);
-    const location = usesRandomBroker ? client.locateOnward(name) : null;
+    const location = usesRandomBroker ? client.locateMonotonic(name) : null;
     if (location !== null) this.#readReplicas.set(keyOf(location), chance.pick(cluster.brokerIds));
     await this.poll(name);
   }
@@ -72,9 +72,9 @@ export class LoadReader extends LoadLoop {
    */
   async poll(name: PartitionName): Promise<boolean | null> {
     const { client } = this.#options;
-    const location = client.locateOnward(name);
+    const location = client.locateMonotonic(name);
     if (location === null) {
-      await client.learn(name.topic);
+      await client.refreshMetadata(name.topic);
       return null;
     }
     const key = keyOf(location);
@@ -83,7 +83,7 @@ export class LoadReader extends LoadLoop {
     if (fetched === null || isFailure<FetchedPartition>(fetched)) {
       if (fetched?.error === "OFFSET_OUT_OF_RANGE") await this.#resetOffset(location, offset);
       this.#readReplicas.delete(key);
-      client.forget(name.topic);
+      client.invalidateMetadata(name.topic);
       return null;
     }
     if (fetched.preferredReplica !== undefined) {
@@ -92,10 +92,15 @@ export class LoadReader extends LoadLoop {
     }
     const { runs, nextOffset, highWatermark } = fetched;
     const { topicId, partition } = location;
-    client.cluster.wasShown({ topicId, partition, end: Math.max(nextOffset, highWatermark) });
+    client.cluster.onOffsetExposed({
+      topicId,
+      partition,
+      end: Math.max(nextOffset, highWatermark),
+    });
     for (const recordSet of runs) this.#record(location, recordSet, offset);
     const isFromFollower = this.#readReplicas.has(key);
-    if (isFromFollower) client.cluster.counts.add("records read from followers", nextOffset - offset);
+    if (isFromFollower)
+      client.cluster.counts.add("records read from followers", nextOffset - offset);
     this.#next.set(key, nextOffset);
     return nextOffset >= highWatermark;
   }
@@ -103,16 +108,16 @@ export class LoadReader extends LoadLoop {
   /** Requests the latest offset from the leader. It must never decrease (I15, KIP-207). */
   async #list(name: PartitionName): Promise<void> {
     const { client, recorder, name: reader } = this.#options;
-    const location = client.locateOnward(name);
+    const location = client.locateMonotonic(name);
     if (location === null) return;
     const { topicId, partition } = location;
     const offset = await this.#offsetOf(location, latest);
     if (offset === null) {
-      client.forget(name.topic);
+      client.invalidateMetadata(name.topic);
       return;
     }
-    client.cluster.wasShown({ topicId, partition, end: offset });
-    recorder.wasListed({ reader, partition: recorder.partition(topicId, partition), offset });
+    client.cluster.onOffsetExposed({ topicId, partition, end: offset });
+    recorder.recordListed({ reader, partition: recorder.partition(topicId, partition), offset });
   }
 
   /** Handles OFFSET_OUT_OF_RANGE, which is only legal if the log start has passed the offset. */
@@ -134,14 +139,14 @@ export class LoadReader extends LoadLoop {
     const { client, recorder, name: reader } = this.#options;
     const { topicId, partition, leader, leaderEpoch } = location;
     recorder.pending += 1;
-    const result = await client.ask(leader, "list offsets", async (broker) => {
+    const result = await client.request(leader, "list offsets", async (broker) => {
       const partitions = [{ topicId, partition, leaderEpoch, timestampMs }];
       return (
         await broker.listOffsets(partitions, { caller: callerNamed(reader), timeoutMs: 60_000 })
       )[0] as ListedOffset | PartitionFailure;
     });
     recorder.pending -= 1;
-    if (result.outcome !== "answered" || isFailure<ListedOffset>(result.reply)) return null;
+    if (result.outcome !== "responded" || isFailure<ListedOffset>(result.reply)) return null;
     return result.reply.offset;
   }
 
@@ -155,7 +160,7 @@ export class LoadReader extends LoadLoop {
     const bytesMax = client.chance.pick(bytesMaxes);
     const maxWaitMs = client.chance.pick([0, 0, 50, 500]);
     recorder.pending += 1;
-    const result = await client.ask(from, "fetch", async (broker) => {
+    const result = await client.request(from, "fetch", async (broker) => {
       const { response } = broker.fetch({
         caller: callerNamed(this.#options.name),
         rack: rack ?? "",
@@ -169,7 +174,7 @@ export class LoadReader extends LoadLoop {
       return fetchedPartition as FetchedPartition | PartitionFailure;
     });
     recorder.pending -= 1;
-    return result.outcome === "answered" ? result.reply : null;
+    return result.outcome === "responded" ? result.reply : null;
   }
 
   #record(location: Location, recordSet: Uint8Array, from: number): void {
@@ -177,17 +182,22 @@ export class LoadReader extends LoadLoop {
     const partition = recorder.partition(location.topicId, location.partition);
     for (const batch of iterateBatches(recordSet)) {
       const problem = isBatchIntact(recordSet, batch.position, crc32c)
-        ? whyNotAsSet(batch.header, this.#rulesOf(location), client.process.wallMs())
+        ? checkRecordRules(batch.header, this.#rulesOf(location), client.process.wallMs())
         : "is corrupt";
       if (problem !== null) {
         const where = `${keyOf(location)}/${batch.header.baseOffset}`;
-        client.cluster.world.fail(new InvariantViolation("I24", `the batch at ${where} ${problem}`));
+        client.cluster.world.fail(
+          new InvariantViolation("I24", `the batch at ${where} ${problem}`),
+        );
         return;
       }
-      for (const record of iterateRecords(recordBytesOf(recordSet, batch, decompression), batch.header)) {
+      for (const record of iterateRecords(
+        recordBytesOf(recordSet, batch, decompression),
+        batch.header,
+      )) {
         if (record.offset < from) continue;
         const name = nameIn(record.value);
-        recorder.wasRead({ reader, partition, offset: record.offset, name });
+        recorder.recordRead({ reader, partition, offset: record.offset, name });
       }
     }
   }
@@ -195,8 +205,8 @@ export class LoadReader extends LoadLoop {
   /** The size limit only applies to the permanent topic, since administrators change the others. */
   #rulesOf({ topicId }: Location): RecordRules {
     const { shape, image } = this.#options.client.cluster;
-    const isLasting = image.topics.get(topicId)?.name === lastingTopic;
-    const batchBytesMax = isLasting ? shape.messageBytesMax : Number.POSITIVE_INFINITY;
+    const isPermanent = image.topics.get(topicId)?.name === permanentTopic;
+    const batchBytesMax = isPermanent ? shape.messageBytesMax : Number.POSITIVE_INFINITY;
     return { ...shape, batchBytesMax };
   }
 }

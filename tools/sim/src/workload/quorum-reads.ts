@@ -14,7 +14,7 @@ const readsPerLeader = 4;
 export function readFromReplacedLeaders(cluster: SimCluster): void {
   const { world, shape } = cluster;
   const chance = new Chance(world.stream("quorum reads"));
-  cluster.onReign((leader, event) => {
+  cluster.onLeadership((leader, event) => {
     if (event !== "elected") return;
     for (const replaced of cluster.nodes()) {
       if (replaced === leader || !isLeader(replaced)) continue;

@@ -37,25 +37,28 @@ export class RecordDeletions extends LoadLoop {
     const { chance } = client;
     const location = client.locate(name);
     if (location === null) {
-      await client.learn(name.topic);
+      await client.refreshMetadata(name.topic);
       return;
     }
     const { topicId, partition, leader, leaderEpoch } = location;
     const start = replication.logStartOf(location);
     const beforeOffset = chance.isHit(0.3) ? highWatermark : start + chance.between(0, 20);
-    replication.deletionAsked(location, beforeOffset === highWatermark ? Infinity : beforeOffset);
+    replication.onDeletionRequested(
+      location,
+      beforeOffset === highWatermark ? Infinity : beforeOffset,
+    );
     recorder.pending += 1;
-    const result = await client.ask(leader, "delete records", async (broker) => {
+    const result = await client.request(leader, "delete records", async (broker) => {
       const partitions = [{ topicId, partition, leaderEpoch, beforeOffset }];
       const call = { caller: callerNamed("administrator"), timeoutMs: chance.pick(waitMs) };
       return (await broker.deleteRecords(partitions, call))[0] as DeletedRecords;
     });
     recorder.pending -= 1;
-    if (result.outcome !== "answered") return client.forget(name.topic);
+    if (result.outcome !== "responded") return client.invalidateMetadata(name.topic);
     const { reply } = result;
     if (!isFailure<{ readonly lowWatermark: number }>(reply)) {
       client.cluster.counts.add("records deleted");
-      replication.wereDeleted(location, reply.lowWatermark);
-    } else if (reply.error !== "OFFSET_OUT_OF_RANGE") client.forget(name.topic);
+      replication.onDeletionAcknowledged(location, reply.lowWatermark);
+    } else if (reply.error !== "OFFSET_OUT_OF_RANGE") client.invalidateMetadata(name.topic);
   }
 }

@@ -56,22 +56,22 @@ export class Recorder {
     return name;
   }
 
-  isAcknowledged(name: RecordName, partition: number, offset: number): void {
+  recordAcknowledged(name: RecordName, partition: number, offset: number): void {
     this.acknowledged += 1;
     this.#add({ kind: "acknowledged", atMs: this.#atMs, name, partition, offset });
   }
 
   /** Records a failure. `definite` means that the record was not appended and never will be. */
-  hasFailed(name: RecordName, error: string, definite = false): void {
+  recordFailed(name: RecordName, error: string, definite = false): void {
     this.#add({ kind: "failed", atMs: this.#atMs, name, error, definite });
   }
 
   /** Records that an idempotent producer received a sequence or epoch error. */
-  wasRefused(name: RecordName, partition: number, error: string): void {
+  recordRefused(name: RecordName, partition: number, error: string): void {
     this.#add({ kind: "refused", atMs: this.#atMs, name, partition, error });
   }
 
-  wasRead(read: {
+  recordRead(read: {
     readonly reader: string;
     readonly partition: number;
     readonly offset: number;
@@ -82,7 +82,7 @@ export class Recorder {
   }
 
   /** Records the latest offset that a client received. */
-  wasListed(listed: {
+  recordListed(listed: {
     readonly reader: string;
     readonly partition: number;
     readonly offset: number;
@@ -91,7 +91,7 @@ export class Recorder {
   }
 
   /** Records that retention may have deleted the records below `offset`. */
-  hasExpired(partition: number, offset: number): void {
+  recordExpired(partition: number, offset: number): void {
     this.#add({ kind: "expired", atMs: this.#atMs, partition, offset });
   }
 

@@ -45,7 +45,7 @@ export class RecurringLoad {
   /** The records sent to the final topic, each with its partition once it is acknowledged. */
   readonly #finals = new Map<RecordName, number | null>();
   readonly #unread = new Set<RecordName>();
-  #isCalm = false;
+  #isChurnStopped = false;
   /** True once the topic is no longer deleted. */
   #isLast = false;
   /** True once the final records have been acknowledged and read. */
@@ -68,19 +68,19 @@ export class RecurringLoad {
   }
 
   /** Signals the end of the faults. The next topic is the final one. */
-  calm(): void {
-    this.#isCalm = true;
+  stopRecreating(): void {
+    this.#isChurnStopped = true;
   }
 
   /** Describes the work that is still outstanding. */
-  get left(): string {
+  get outstanding(): string {
     const pending = [...this.#finals.values()].filter((partition) => partition === null).length;
     return `${pending} of ${finalCount} records are unacknowledged, ${this.#unread.size} unread`;
   }
 
   async #administrate(): Promise<void> {
     const { process, chance } = this.#administrator;
-    while (!this.#isCalm) {
+    while (!this.#isChurnStopped) {
       const topicId = await this.#create();
       await process.sleep(chance.within(100, 1_500));
       await this.#delete(topicId);
@@ -173,7 +173,7 @@ export class RecurringLoad {
       const { partition, offset } = await this.#send(key, name);
       this.#finals.set(name, partition);
       const topicId = topicByName(cluster.image, recurringTopic)?.topicId ?? "unknown";
-      recorder.isAcknowledged(name, recorder.partition(topicId, partition), offset);
+      recorder.recordAcknowledged(name, recorder.partition(topicId, partition), offset);
     } catch (error) {
       const what = `record ${name} failed after the faults had ended: ${String(error)}`;
       cluster.world.fail(new InvariantViolation("L4", what));
@@ -224,7 +224,7 @@ export class RecurringLoad {
       if (partition === null) continue;
       const number = recorder.partition(topicId, partition);
       for (const { offset, name } of this.#seen.get(partition) ?? []) {
-        recorder.wasRead({ reader: recurringTopic, partition: number, offset, name });
+        recorder.recordRead({ reader: recurringTopic, partition: number, offset, name });
       }
     }
   }

@@ -24,7 +24,7 @@ export function createSdk(
       cluster.network.connect({
         from: process,
         to: to.port,
-        door: "broker",
+        listenerRole: "broker",
         what: "rpc",
         onBroken,
       }),

@@ -6,7 +6,7 @@ import type { SimProcess } from "../world/sim-process.ts";
 import { loadCodecs } from "./load-batches.ts";
 import { nameIn, type Recorder } from "./recorder.ts";
 import { createSdk } from "./sdk-client.ts";
-import { lastingTopic } from "./topics.ts";
+import { permanentTopic } from "./topics.ts";
 
 export interface SdkLoadOptions {
   readonly cluster: SimCluster;
@@ -89,12 +89,12 @@ export class SdkLoad {
     const name = recorder.sent(number);
     recorder.pending += 1;
     try {
-      const { partition, offset } = await sdk.send(lastingTopic, { key, value: `${name}` });
-      recorder.isAcknowledged(name, this.#partition(partition), offset);
+      const { partition, offset } = await sdk.send(permanentTopic, { key, value: `${name}` });
+      recorder.recordAcknowledged(name, this.#partition(partition), offset);
     } catch (error) {
       const isFault = !(error instanceof SordiniError) || error.code === "CLIENT_FAULT";
       if (isFault) this.#options.cluster.world.fail(error);
-      recorder.hasFailed(name, String(error));
+      recorder.recordFailed(name, String(error));
     }
     recorder.pending -= 1;
   }
@@ -114,17 +114,17 @@ export class SdkLoad {
   async #readFromStart(reader: string): Promise<void> {
     const { recorder } = this.#options;
     const consumer = this.#sdk.consumer({ from: "earliest", outOfRange: "earliest" });
-    for await (const { partition, offset, value } of consumer.subscribe([lastingTopic])) {
+    for await (const { partition, offset, value } of consumer.subscribe([permanentTopic])) {
       if (this.#isStopped) return;
       const number = this.#partition(partition);
-      recorder.wasRead({ reader, partition: number, offset, name: nameIn(value) });
+      recorder.recordRead({ reader, partition: number, offset, name: nameIn(value) });
       // The pause leaves fetched batches buffered while leaders change.
       if (this.#chance.isHit(0.02)) await this.#process.sleep(this.#chance.within(0, 300));
     }
   }
 
   #partition(partition: number): number {
-    const topic = topicByName(this.#options.cluster.image, lastingTopic);
+    const topic = topicByName(this.#options.cluster.image, permanentTopic);
     return this.#options.recorder.partition(topic?.topicId ?? "unknown", partition);
   }
 }

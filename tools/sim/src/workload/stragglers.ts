@@ -16,16 +16,16 @@ export class Stragglers extends LoadLoop {
   readonly #cluster: SimCluster;
   readonly #process: SimProcess;
   readonly #chance: Chance;
-  readonly #mayRot: boolean;
+  readonly #mayFlipBits: boolean;
   /** The offsets at which readers have stopped. */
   readonly #stops = new WeakMap<PartitionLog, Set<Offset>>();
 
-  constructor(cluster: SimCluster, { mayRot }: { readonly mayRot: boolean }) {
+  constructor(cluster: SimCluster, { mayFlipBits }: { readonly mayFlipBits: boolean }) {
     super();
     this.#cluster = cluster;
     this.#process = cluster.newClient();
     this.#chance = new Chance(cluster.world.stream("stragglers"));
-    this.#mayRot = mayRot;
+    this.#mayFlipBits = mayFlipBits;
   }
 
   protected override async next(): Promise<void> {
@@ -69,8 +69,11 @@ export class Stragglers extends LoadLoop {
       throw new InvariantViolation("I45", `a read at offset ${offset} began at ${first}`);
     } catch (error) {
       const storageError = storageErrorOr(error);
-      if (this.#mayRot || !(storageError instanceof LogDamagedError)) return offset;
-      throw new InvariantViolation("I45", `corruption without a disk fault: ${storageError.message}`);
+      if (this.#mayFlipBits || !(storageError instanceof LogDamagedError)) return offset;
+      throw new InvariantViolation(
+        "I45",
+        `corruption without a disk fault: ${storageError.message}`,
+      );
     }
   }
 }

@@ -3,7 +3,7 @@ import type { AdminCommand, CommandReply } from "@sordini/metadata";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { linearizableByKey } from "../checkers/metadata/linearizable.ts";
 import {
-  type TopicAnswer,
+  type TopicResponse,
   type TopicCall,
   topicModel,
   type TopicOperation,
@@ -23,22 +23,23 @@ export class TopicHistory {
   }
 
   /** Records the start of a call. Pass its outcome to the returned function, at most once. */
-  begin(call: TopicCall): (answer: TopicAnswer | null | typeof withoutEffect) => void {
+  begin(call: TopicCall): (response: TopicResponse | null | typeof withoutEffect) => void {
     const calledAt = this.#now();
     const index = this.#operations.push({ call, calledAt, returned: null }) - 1;
-    return (answer) => {
-      if (answer === null) return;
-      if (answer === withoutEffect) this.#operations[index] = null;
-      else this.#operations[index] = { call, calledAt, returned: { at: this.#now(), answer } };
+    return (response) => {
+      if (response === null) return;
+      if (response === withoutEffect) this.#operations[index] = null;
+      else this.#operations[index] = { call, calledAt, returned: { at: this.#now(), response } };
     };
   }
 
   /** Throws InvariantViolation if no order of the operations explains the responses. */
-  judge(): void {
+  check(): void {
     const known = this.#operations.filter((operation) => operation !== null);
     for (const part of linearizableByKey(topicModel, known, ({ name }) => name)) {
       if (part.verdict === "yes") continue;
-      const reason = part.verdict === "no" ? JSON.stringify(part.stuckAt) : "the search hit its cap";
+      const reason =
+        part.verdict === "no" ? JSON.stringify(part.stuckAt) : "the search hit its cap";
       throw new InvariantViolation("I12", `topic ${part.key} is not linearizable: ${reason}`);
     }
   }
@@ -53,18 +54,18 @@ const refusals: ReadonlySet<string> = new Set([
   "THROTTLING_QUOTA_EXCEEDED",
 ]);
 
-const responses: Readonly<Record<string, TopicAnswer>> = {
+const responses: Readonly<Record<string, TopicResponse>> = {
   TOPIC_ALREADY_EXISTS: { kind: "exists" },
   UNKNOWN_TOPIC_OR_PARTITION: { kind: "absent" },
 };
 
 /** Translates the result of a command about one topic. Returns null if the outcome is unknown. */
-export function answerOf(
+export function responseOf(
   command: AdminCommand,
   result: CallResult<CommandReply | Failure>,
-): TopicAnswer | null | typeof withoutEffect {
+): TopicResponse | null | typeof withoutEffect {
   if (result.outcome === "notSent") return withoutEffect;
-  if (result.outcome !== "answered") return null;
+  if (result.outcome !== "responded") return null;
   const found = isFailure<CommandReply>(result.reply) ? result.reply : resultIn(result.reply);
   if (found === undefined) return null;
   if (!isFailure<{ readonly topicId?: string | null }>(found)) {

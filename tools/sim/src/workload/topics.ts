@@ -1,21 +1,21 @@
 import type { AdminCommand, ConfigResource } from "@sordini/metadata";
 import { configsOf, topicByName } from "@sordini/metadata";
 import type { Chance } from "../chance.ts";
-import type { TopicAnswer, TopicCall } from "../checkers/metadata/topic-model.ts";
+import type { TopicResponse, TopicCall } from "../checkers/metadata/topic-model.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { ClusterClient, type PartitionName } from "./cluster-client.ts";
 import { groupConfigCommand } from "./group-configs.ts";
-import { wildCommand } from "./fuzzed-commands.ts";
-import { answerOf, TopicHistory, withoutEffect } from "./topic-history.ts";
+import { fuzzedCommand } from "./fuzzed-commands.ts";
+import { responseOf, TopicHistory, withoutEffect } from "./topic-history.ts";
 
 /** The permanent topic, which exists for the whole of every run. */
-export const lastingTopic = "lasting";
+export const permanentTopic = "lasting";
 const sizedByDefault = "churn-b";
 const churningTopics = ["churn-a", sizedByDefault];
 const submitMs = 2_000;
 const partitionsMax = 8;
 
-type Outcome = TopicAnswer | null | typeof withoutEffect;
+type Outcome = TopicResponse | null | typeof withoutEffect;
 
 /** Manages the topics of a run, as administrators would. */
 export class Topics {
@@ -39,17 +39,17 @@ export class Topics {
     );
 
   /** Retries until the permanent topic exists. */
-  async createLasting(): Promise<void> {
-    while (!this.#sizes.has(lastingTopic)) {
-      await this.#create(lastingTopic);
+  async createPermanent(): Promise<void> {
+    while (!this.#sizes.has(permanentTopic)) {
+      await this.#create(permanentTopic);
       await this.#client.process.sleep(20);
     }
   }
 
   /** Starts a random admin operation and returns its description. */
-  act(chance: Chance): string {
+  runRandomOperation(chance: Chance): string {
     const name = chance.pick(churningTopics);
-    const act = chance.pick([
+    const runRandomOperation = chance.pick([
       "create",
       "create",
       "delete",
@@ -61,7 +61,7 @@ export class Topics {
       "configure-group",
       "fuzz",
     ] as const);
-    switch (act) {
+    switch (runRandomOperation) {
       case "create":
         void this.#create(name);
         break;
@@ -69,10 +69,10 @@ export class Topics {
         void this.#delete(name);
         break;
       case "grow":
-        void this.#grow(chance.pick([name, lastingTopic]));
+        void this.#grow(chance.pick([name, permanentTopic]));
         break;
       case "describe":
-        void this.#describe(chance.pick([...churningTopics, lastingTopic]));
+        void this.#describe(chance.pick([...churningTopics, permanentTopic]));
         break;
       case "configure":
         void this.#configure(name, chance.between(1, 9) * 100_000);
@@ -81,12 +81,12 @@ export class Topics {
         void this.#submit(groupConfigCommand(chance));
         break;
       case "fuzz":
-        void this.#submit(wildCommand(chance));
+        void this.#submit(fuzzedCommand(chance));
         break;
       default:
         this.electPreferred();
     }
-    return `${act} ${name}`;
+    return `${runRandomOperation} ${name}`;
   }
 
   /** Triggers a preferred leader election for all partitions. */
@@ -98,7 +98,7 @@ export class Topics {
    * Creates and deletes a topic with a unique name. No other command with an unknown outcome can
    * then explain a wrong response.
    */
-  async comeAndGo(): Promise<void> {
+  async createAndDelete(): Promise<void> {
     const name = `once-${this.#temporaryCount++}`;
     await this.#create(name);
     await this.#delete(name);
@@ -112,28 +112,28 @@ export class Topics {
         ? { partitions: -1, replicationFactor: -1 }
         : { partitions, replicationFactor };
     const topics = [{ name, ...sizes, assignments: [], configs: [] }];
-    const answer = await this.#record(
+    const response = await this.#record(
       { kind: "create", name, partitions },
       { kind: "createTopics", validateOnly: false, topics },
     );
-    const exists = isAnswer(answer, "done") || isAnswer(answer, "exists");
+    const exists = isResponse(response, "done") || isResponse(response, "exists");
     if (exists && !this.#sizes.has(name)) this.#sizes.set(name, partitions);
   }
 
   async #delete(name: string): Promise<void> {
     const command = { kind: "deleteTopics", names: [name], topicIds: [] } as const;
-    const answer = await this.#record({ kind: "delete", name }, command);
-    if (isAnswer(answer, "done") || isAnswer(answer, "absent")) this.#sizes.delete(name);
+    const response = await this.#record({ kind: "delete", name }, command);
+    if (isResponse(response, "done") || isResponse(response, "absent")) this.#sizes.delete(name);
   }
 
   async #grow(name: string): Promise<void> {
     const count = (this.#sizes.get(name) ?? 0) + 1;
     if (count === 1 || count > partitionsMax) return;
-    const answer = await this.#record(
+    const response = await this.#record(
       { kind: "grow", name, count },
       { kind: "createPartitions", topics: [{ name, count, assignments: [] }], validateOnly: false },
     );
-    if (isAnswer(answer, "done") && this.#sizes.has(name)) this.#sizes.set(name, count);
+    if (isResponse(response, "done") && this.#sizes.has(name)) this.#sizes.set(name, count);
   }
 
   async #configure(name: string, bytes: number): Promise<void> {
@@ -160,7 +160,7 @@ export class Topics {
     });
   }
 
-  #describedAt(image: SimCluster["image"], name: string): TopicAnswer {
+  #describedAt(image: SimCluster["image"], name: string): TopicResponse {
     const topic = topicByName(image, name);
     if (topic === undefined) return { kind: "absent" };
     const { topicId, partitions } = topic;
@@ -170,9 +170,9 @@ export class Topics {
 
   async #record(call: TopicCall, command: AdminCommand): Promise<Outcome> {
     const ended = this.history.begin(call);
-    const answer = answerOf(command, await this.#submit(command));
-    ended(answer);
-    return answer;
+    const response = responseOf(command, await this.#submit(command));
+    ended(response);
+    return response;
   }
 
   #submit(command: AdminCommand) {
@@ -180,6 +180,6 @@ export class Topics {
   }
 }
 
-function isAnswer(outcome: Outcome, kind: TopicAnswer["kind"]): boolean {
+function isResponse(outcome: Outcome, kind: TopicResponse["kind"]): boolean {
   return outcome !== null && outcome !== withoutEffect && outcome.kind === kind;
 }

@@ -44,7 +44,7 @@ export class World {
   #nowMs: Millis = startMs;
   #sequence = 0;
   #events = 0;
-  #isInTurn = false;
+  #isInTick = false;
   #failure: { readonly error: unknown } | null = null;
 
   constructor(options: WorldOptions) {
@@ -63,8 +63,8 @@ export class World {
   }
 
   /** True while an event or its microtasks run, which corresponds to one event-loop tick. */
-  get isInTurn(): boolean {
-    return this.#isInTurn;
+  get isInTick(): boolean {
+    return this.#isInTick;
   }
 
   /** Returns a random stream that is independent of those for other purposes. */
@@ -126,10 +126,10 @@ export class World {
     this.#events += 1;
     this.hash.addNumber(this.#nowMs);
     this.note(event.what);
-    this.#isInTurn = true;
+    this.#isInTick = true;
     event.run();
     await this.#microtasks.drain();
-    this.#isInTurn = false;
+    this.#isInTick = false;
     this.#options.afterEvent?.();
     if (this.#failure !== null) throw this.#failure.error;
   }

@@ -2,7 +2,7 @@ import { EpochHistory, type NodeId } from "@sordini/base";
 import { emptyImage, type Image, type MetadataRecord, replay } from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
 import type { ClusterView, NodeView } from "../../src/checkers/cluster-view.ts";
-import { checkLogsAgree, whyNotAtRest } from "../../src/checkers/convergence.ts";
+import { checkLogsAgree, findDivergence } from "../../src/checkers/convergence.ts";
 
 const topicId = "topic-of-22-characters";
 
@@ -87,8 +87,14 @@ function imageWith(state: { readonly isr: readonly NodeId[]; readonly leader: No
   const records: MetadataRecord[] = [
     { kind: "topic", v: 1, topicId, name: "orders", internal: false },
     {
-      ...{ kind: "partition", v: 1, topicId, partition: 0, replicas: [1, 2, 3] },
-      ...{ leaderEpoch: 2, partitionEpoch: 5, ...state },
+      kind: "partition",
+      v: 1,
+      topicId,
+      partition: 0,
+      replicas: [1, 2, 3],
+      leaderEpoch: 2,
+      partitionEpoch: 5,
+      ...state,
     },
   ];
   return records.reduce(replay, emptyImage);
@@ -96,19 +102,19 @@ function imageWith(state: { readonly isr: readonly NodeId[]; readonly leader: No
 
 describe("at rest", () => {
   test("a cluster that agrees is", () => {
-    expect(whyNotAtRest(new TestCluster())).toBeNull();
+    expect(findDivergence(new TestCluster())).toBeNull();
   });
 
   test("who does not run does not count", () => {
     const cluster = new TestCluster([1, 2]);
     cluster.running.pop();
-    expect(whyNotAtRest(cluster)).toBeNull();
+    expect(findDivergence(cluster)).toBeNull();
   });
 
   test("a partition whose in-sync replicas are all down is left out", () => {
     const cluster = new TestCluster([3], -1);
     cluster.running.pop();
-    expect(whyNotAtRest(cluster)).toBeNull();
+    expect(findDivergence(cluster)).toBeNull();
   });
 
   const unsettled: Record<string, readonly [string, (cluster: TestCluster) => void]> = {
@@ -127,11 +133,11 @@ describe("at rest", () => {
   test.each(Object.entries(unsettled))("not when %s", (_, [invariant, change]) => {
     const cluster = new TestCluster();
     change(cluster);
-    expect(whyNotAtRest(cluster)).toMatchObject({ invariant });
+    expect(findDivergence(cluster)).toMatchObject({ invariant });
   });
 
   test("not when a live replica is out of the ISR", () => {
-    expect(whyNotAtRest(new TestCluster([1, 2]))).toMatchObject({ invariant: "L3" });
+    expect(findDivergence(new TestCluster([1, 2]))).toMatchObject({ invariant: "L3" });
   });
 });
 

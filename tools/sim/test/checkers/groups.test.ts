@@ -3,39 +3,39 @@ import { Commits } from "../../src/checkers/groups/commits.ts";
 import { Ownership } from "../../src/checkers/groups/ownership.ts";
 
 describe("GroupOwnsPartitionOnce", () => {
-  const owner = (name: string, generation: number, heardMs = 0) => {
-    return { name, generation, heardMs, patienceMs: 100 };
+  const owner = (name: string, generation: number, lastContactMs = 0) => {
+    return { name, generation, lastContactMs, timeoutMsMin: 100 };
   };
 
   test("a partition that its owner has let go of is free", () => {
     const ownership = new Ownership("readers");
-    ownership.given("flights-0", owner("a", 1), 0);
-    ownership.letGo("flights-0", "a");
-    ownership.given("flights-0", owner("b", 2), 10);
+    ownership.assigned("flights-0", owner("a", 1), 0);
+    ownership.released("flights-0", "a");
+    ownership.assigned("flights-0", owner("b", 2), 10);
     expect([...ownership.owned]).toEqual([["flights-0", "b"]]);
   });
 
   test("so is that of an owner who was silent for too long", () => {
     const ownership = new Ownership("readers");
-    ownership.given("flights-0", owner("a", 1, 50), 50);
-    expect(() => ownership.given("flights-0", owner("b", 2), 149)).toThrow("I39");
-    ownership.given("flights-1", owner("a", 1, 50), 50);
-    ownership.given("flights-1", owner("b", 2), 150);
+    ownership.assigned("flights-0", owner("a", 1, 50), 50);
+    expect(() => ownership.assigned("flights-0", owner("b", 2), 149)).toThrow("I39");
+    ownership.assigned("flights-1", owner("a", 1, 50), 50);
+    ownership.assigned("flights-1", owner("b", 2), 150);
   });
 
   test("an answer of an earlier generation is excused only when it took a whole session", () => {
     const ownership = new Ownership("readers");
-    ownership.given("flights-0", owner("b", 2, 140), 150);
-    ownership.given("flights-0", owner("a", 1, 50), 150);
+    ownership.assigned("flights-0", owner("b", 2, 140), 150);
+    ownership.assigned("flights-0", owner("a", 1, 50), 150);
     expect([...ownership.owned]).toEqual([["flights-0", "b"]]);
-    expect(() => ownership.given("flights-0", owner("a", 1, 51), 150)).toThrow("I39");
+    expect(() => ownership.assigned("flights-0", owner("a", 1, 51), 150)).toThrow("I39");
   });
 
   test("nobody has it after somebody else in one generation", () => {
     const ownership = new Ownership("readers");
-    ownership.given("flights-0", owner("a", 1), 0);
-    ownership.letGo("flights-0", "a");
-    expect(() => ownership.given("flights-0", owner("b", 1), 10)).toThrow("in generation 1");
+    ownership.assigned("flights-0", owner("a", 1), 0);
+    ownership.released("flights-0", "a");
+    expect(() => ownership.assigned("flights-0", owner("b", 1), 10)).toThrow("in generation 1");
   });
 });
 
@@ -52,10 +52,10 @@ describe("OffsetsNeverRegress", () => {
   };
 
   /** Somebody is told an offset after all of them have ended. */
-  const judge = (ends: string, offset: number | null) => {
+  const check = (ends: string, offset: number | null) => {
     const commits = history(ends);
-    commits.fetched(offset, { askedMs: 100, answeredMs: 105 });
-    commits.judge("flights-0");
+    commits.fetched(offset, { requestedMs: 100, respondedMs: 105 });
+    commits.check("flights-0");
   };
 
   test.each([
@@ -64,19 +64,19 @@ describe("OffsetsNeverRegress", () => {
     { what: "nothing, when nobody knows", ends: "?", offset: null },
     { what: "what nobody knows the end of", ends: "?", offset: 1 },
     { what: "what may have come late", ends: "?+", offset: 1 },
-  ])("may be told: $what", ({ ends, offset }) => judge(ends, offset));
+  ])("may be told: $what", ({ ends, offset }) => check(ends, offset));
 
   test.each([
     { what: "an earlier one", ends: "++", offset: 1 },
     { what: "nothing, though something was acknowledged", ends: "+", offset: null },
     { what: "what was refused", ends: "+-", offset: 2 },
     { what: "what nobody has committed", ends: "+", offset: 7 },
-  ])("may not: $what", ({ ends, offset }) => expect(() => judge(ends, offset)).toThrow("I41"));
+  ])("may not: $what", ({ ends, offset }) => expect(() => check(ends, offset)).toThrow("I41"));
 
   test("a commit that was under way may be seen, or not", () => {
     const commits = history("++");
-    commits.fetched(1, { askedMs: 12, answeredMs: 14 });
-    commits.fetched(2, { askedMs: 12, answeredMs: 14 });
-    commits.judge("flights-0");
+    commits.fetched(1, { requestedMs: 12, respondedMs: 14 });
+    commits.fetched(2, { requestedMs: 12, respondedMs: 14 });
+    commits.check("flights-0");
   });
 });

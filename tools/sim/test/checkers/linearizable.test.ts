@@ -8,13 +8,13 @@ import {
   type Operation,
 } from "../../src/checkers/metadata/linearizable.ts";
 import {
-  type RegisterAnswer,
+  type RegisterResponse,
   type RegisterCall,
   registerModel,
   type RegisterOperation,
 } from "../../src/checkers/metadata/register-model.ts";
 import {
-  type TopicAnswer,
+  type TopicResponse,
   type TopicCall,
   topicModel,
   type TopicOperation,
@@ -29,7 +29,7 @@ function registers(text: string): RegisterOperation[] {
     const value = what.slice(1) === "-" ? null : what.slice(1);
     const call: RegisterCall =
       what[0] === "w" ? { kind: "write", key: "k", value } : { kind: "read", key: "k" };
-    const returned = to === "?" ? null : { at: Number(to), answer: value };
+    const returned = to === "?" ? null : { at: Number(to), response: value };
     return { call, calledAt: Number(from), returned };
   });
 }
@@ -80,26 +80,24 @@ test("keys are judged one by one", () => {
 });
 
 describe("a topic", () => {
-  type Step = readonly [Omit<TopicCall, "name">, TopicAnswer | null];
-
-  function run(...steps: readonly (readonly [object, TopicAnswer | null])[]): string {
-    const history = steps.map(([call, answer], i): TopicOperation => {
-      const returned = answer === null ? null : { at: 2 * i + 1, answer };
+  function run(...steps: readonly (readonly [object, TopicResponse | null])[]): string {
+    const history = steps.map(([call, response], i): TopicOperation => {
+      const returned = response === null ? null : { at: 2 * i + 1, response };
       return { call: { name: "t", ...call } as TopicCall, calledAt: 2 * i, returned };
     });
     return linearizable(topicModel, history).verdict;
   }
 
-  const done = (topicId: string | null = null): TopicAnswer => ({ kind: "done", topicId });
+  const done = (topicId: string | null = null): TopicResponse => ({ kind: "done", topicId });
   const seen = (
     topicId: string,
     partitions: number,
     configs: readonly (readonly [string, string])[] = [],
-  ): TopicAnswer => ({
+  ): TopicResponse => ({
     kind: "described",
     topic: { topicId, partitions, configs: new Map(configs) },
   });
-  const create: Step[0] = { kind: "create", ...{ partitions: 1 } };
+  const create = { kind: "create", partitions: 1 };
   const remove = { kind: "delete" };
   const describeIt = { kind: "describe" };
 
@@ -122,7 +120,7 @@ describe("a topic", () => {
     ).toBe("yes");
   });
 
-  const broken: Record<string, readonly (readonly [object, TopicAnswer | null])[]> = {
+  const broken: Record<string, readonly (readonly [object, TopicResponse | null])[]> = {
     "created twice": [
       [create, done("a")],
       [create, done("b")],
@@ -185,7 +183,7 @@ describe("laws", () => {
         const read: RegisterOperation = {
           call: { kind: "read", key: "k" },
           calledAt: 10 * at,
-          returned: { at: 10 * at + 5, answer: "from nowhere" },
+          returned: { at: 10 * at + 5, response: "from nowhere" },
         };
         expect(linearizable(registerModel, history.toSpliced(at, 0, read)).verdict).toBe("no");
       }),
@@ -220,7 +218,7 @@ function stretched(rng: Prng, count: number): RegisterOperation[] {
     const calledAt = 10 * i - randomBelow(rng, 40);
     const isLost = isWrite && randomBelow(rng, 6) === 0;
     const at = 10 * i + randomBelow(rng, 40);
-    return { call, calledAt, returned: isLost ? null : { at, answer: value } };
+    return { call, calledAt, returned: isLost ? null : { at, response: value } };
   });
 }
 
@@ -234,13 +232,13 @@ function anything(rng: Prng, count: number): RegisterOperation[] {
     const calledAt = randomBelow(rng, 12);
     const at = calledAt + randomBelow(rng, 6);
     const isLost = randomBelow(rng, 5) === 0;
-    return { call, calledAt, returned: isLost ? null : { at, answer: value } };
+    return { call, calledAt, returned: isLost ? null : { at, response: value } };
   });
 }
 
 /** All orders of all subsets that hold every operation with an answer. */
 function tryEveryOrder(
-  model: Model<string | null, RegisterCall, RegisterAnswer>,
+  model: Model<string | null, RegisterCall, RegisterResponse>,
   history: readonly RegisterOperation[],
 ): boolean {
   const extend = (state: string | null, rest: readonly RegisterOperation[]): boolean => {
@@ -248,7 +246,7 @@ function tryEveryOrder(
     return rest.some((operation, i) => {
       const mayBeNext = rest.every((other) => !isBefore(other, operation));
       if (!mayBeNext) return false;
-      const next = model.step(state, operation.call, operation.returned?.answer);
+      const next = model.step(state, operation.call, operation.returned?.response);
       return next !== undefined && extend(next, rest.toSpliced(i, 1));
     });
   };

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type HistoryEvent, judge, unknownRecord, violationsMax } from "../../src/index.ts";
+import { type HistoryEvent, checkHistory, unknownRecord, violationsMax } from "../../src/index.ts";
 
 // A tiny language: "0>" sent, "0=1/5" acknowledged at partition 1, offset 5, "0!" failed for
 // certain, "0~" failed, "r:0@1/5" read there by r; "r:?@1/5" is something that nobody sent; "r#1/5"
@@ -36,7 +36,7 @@ function eventOf(word: string, atMs: number): HistoryEvent {
 
 function check(what: string, events: string, violated: readonly string[]): void {
   test(what, () => {
-    const found = judge(history(events)).violations.map((violation) => violation.checker);
+    const found = checkHistory(history(events)).violations.map((violation) => violation.checker);
     expect([...new Set(found)].sort()).toEqual(violated);
   });
 }
@@ -88,8 +88,12 @@ check("a latest offset goes back", "r#0/7 r#1/2 r#0/6", ["LatestAscends"]);
 check("latest offsets of two clients", "r#0/7 s#0/6 s#0/6 r#0/8", []);
 
 test("duplicates are counted, not condemned", () => {
-  expect(judge(history("0> 0=0/1 r:0@0/0 r:0@0/1 s:0@0/0 s:0@0/1"))).toMatchObject({
-    ...{ acknowledged: 1, read: 1, lost: 0, reordered: 0, duplicated: 1 },
+  expect(checkHistory(history("0> 0=0/1 r:0@0/0 r:0@0/1 s:0@0/0 s:0@0/1"))).toMatchObject({
+    acknowledged: 1,
+    read: 1,
+    lost: 0,
+    reordered: 0,
+    duplicated: 1,
     violations: [],
   });
 });
@@ -97,8 +101,8 @@ test("duplicates are counted, not condemned", () => {
 test("all violations are counted, and the first told", () => {
   const names = Array.from({ length: 1000 }, (_, name) => name);
   const events = names.map((name) => `${name}> ${name}=0/${name}`).join(" ");
-  const { lost, violationCount, violations } = judge(history(events));
+  const { lost, violationCount, violations } = checkHistory(history(events));
   expect({ lost, violationCount }).toEqual({ lost: 1000, violationCount: 1000 });
   expect(violations).toHaveLength(violationsMax);
-  expect(violations[0]?.text).toBe("record 0 was acknowledged at 0/0 and is nowhere to be read");
+  expect(violations[0]?.text).toBe("record 0 was acknowledged at 0/0 and was never read");
 });

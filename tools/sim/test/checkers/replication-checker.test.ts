@@ -326,7 +326,7 @@ describe("a log that is opened again", () => {
   finds("I13", "is shorter on a harmed disk, and does not say so", (world) => {
     const two = world.broker(2);
     world.crash(two);
-    world.checker.onDiskHarmed(2, { isLasting: false });
+    world.checker.onDiskCorrupted(2, { isLatent: false });
     two.log.cut(9);
     world.look(two);
   });
@@ -343,7 +343,7 @@ describe("a log that is opened again", () => {
     const world = new ReplicationWorld();
     const two = world.broker(2);
     world.crash(two);
-    world.checker.onDiskHarmed(2, { isLasting: false });
+    world.checker.onDiskCorrupted(2, { isLatent: false });
     two.directory.damage = "the journal lacks group 3";
     two.log.online = false;
     world.look(two);

@@ -99,8 +99,13 @@ export class ReplicationWorld {
   #image: Image = emptyImage;
   #applied = 0;
   #state: PartitionState = {
-    ...{ topicId, partition: 0, replicas: [1, 2, 3], isr: [1, 2, 3] },
-    ...{ leader: 1, leaderEpoch: 0, partitionEpoch: 0 },
+    topicId,
+    partition: 0,
+    replicas: [1, 2, 3],
+    isr: [1, 2, 3],
+    leader: 1,
+    leaderEpoch: 0,
+    partitionEpoch: 0,
   };
   readonly #partitions = new Map<TestBroker, object>();
 
@@ -164,8 +169,13 @@ export class ReplicationWorld {
     const { isr, leader: elected, leaderEpoch: epoch, partitionEpoch: version } = this.#state;
     const epochs = { leaderEpoch: epoch, partitionEpoch: version };
     this.commit(...records, {
-      ...{ kind: "partitionChanged", v: 1, topicId, partition: 0 },
-      ...{ isr, leader: elected, ...epochs },
+      kind: "partitionChanged",
+      v: 1,
+      topicId,
+      partition: 0,
+      isr,
+      leader: elected,
+      ...epochs,
     });
   }
 
@@ -287,7 +297,7 @@ export class ReplicationWorld {
 
   /** The next process finds an empty disk. */
   replaceDisk(broker: TestBroker): void {
-    this.checker.onDiskHarmed(broker.nodeId, { isLasting: false });
+    this.checker.onDiskCorrupted(broker.nodeId, { isLatent: false });
     broker.directory.directoryId = `disk ${broker.incarnation}`;
     broker.log = new TestLog();
   }
@@ -310,7 +320,8 @@ export class ReplicationWorld {
     if (partition === undefined) {
       const ref = { topicId, partition: 0 };
       partition = {
-        ...{ ref, name: "orders-0" },
+        ref,
+        name: "orders-0",
         get isBusy() {
           return broker.isBusy;
         },
@@ -335,8 +346,15 @@ const brokerTable: BrokerTable = new Map(
 
 export function registered(brokerId: NodeId, brokerEpoch = brokerId): MetadataRecord {
   return {
-    ...{ kind: "brokerRegistered", v: 1, brokerId, brokerEpoch },
-    ...{ incarnationId: `i${brokerEpoch}`, directoryIds: [], endpoints: [], rack: null },
-    ...{ fenced: false, inControlledShutdown: false },
+    kind: "brokerRegistered",
+    v: 1,
+    brokerId,
+    brokerEpoch,
+    incarnationId: `i${brokerEpoch}`,
+    directoryIds: [],
+    endpoints: [],
+    rack: null,
+    fenced: false,
+    inControlledShutdown: false,
   };
 }

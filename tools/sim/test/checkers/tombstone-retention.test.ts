@@ -6,11 +6,11 @@ const tombstone = { offset: 8, key: "a", value: null, fetchedAtMs: 900, deleteHo
 
 test("a delete horizon must leave the retention time after the value was last read", () => {
   const checker = new TombstoneRetentionChecker(300);
-  expect(checker.checkSighting(value)).toBeNull();
-  expect(checker.checkSighting(tombstone)).toBeNull();
-  expect(checker.checkSighting({ ...value, offset: 9, fetchedAtMs: 2000 })).toBeNull();
-  expect(checker.checkSighting({ ...tombstone, deleteHorizonMs: 1299 })).toContain("299 ms after");
-  expect(checker.checkSighting({ ...value, fetchedAtMs: 1100 })).toContain("199 ms after");
+  expect(checker.checkFetched(value)).toBeNull();
+  expect(checker.checkFetched(tombstone)).toBeNull();
+  expect(checker.checkFetched({ ...value, offset: 9, fetchedAtMs: 2000 })).toBeNull();
+  expect(checker.checkFetched({ ...tombstone, deleteHorizonMs: 1299 })).toContain("299 ms after");
+  expect(checker.checkFetched({ ...value, fetchedAtMs: 1100 })).toContain("199 ms after");
 });
 
 test("only a read that takes the whole retention time may miss a tombstone", () => {

@@ -24,7 +24,7 @@ describe("parseScenario", () => {
 
   test("says where a file is wrong and what would be right", () => {
     const { shape } = scenario;
-    const kill = { atMs: 1, fault: "kill", dice: 1 };
+    const kill = { atMs: 1, fault: "kill", seed: 1 };
     expect(refusal({ shape: { ...shape, brokers: "3" } })).toBe(
       'scenario.shape.brokers: expected a number, not "3"',
     );
@@ -36,7 +36,7 @@ describe("parseScenario", () => {
     );
     expect(refusal({ actions: {} })).toBe("scenario.actions: expected a list, not {}");
     expect(refusal({ actions: [kill, { ...kill, fault: "fire" }] })).toMatch(
-      /^scenario.actions\[1\].fault: there is no "fire", only kill, /,
+      /^scenario.actions\[1\].fault: unknown fault "fire", expected kill, /,
     );
     expect(refusal({ actions: [kill, 7] })).toBe("scenario.actions[1]: expected an object, not 7");
     expect(() => parseScenario("{")).toThrow(/^expected one JSON object: /);

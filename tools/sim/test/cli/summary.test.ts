@@ -4,7 +4,11 @@ import { missingFrom, Tally } from "../../src/cli/tally.ts";
 import type { SeedResult } from "../../src/run/run-seed.ts";
 
 const clean: SeedResult = {
-  ...{ seed: 5, hash: "00", violation: null, simulatedMs: 1_800_000, events: 10 },
+  seed: 5,
+  hash: "00",
+  violation: null,
+  simulatedMs: 1_800_000,
+  events: 10,
   counts: {
     "fault: kill": 3,
     "records acknowledged": 40,
@@ -25,7 +29,11 @@ describe("Tally", () => {
   test("sums up what happened, by kind", () => {
     const report = tallyOf([clean, broken]).report(30_000);
     expect(report).toMatchObject({
-      ...{ seeds: 2, firstSeed: 4, simulatedHours: 1, cpuMinutes: 0.5, events: 20 },
+      seeds: 2,
+      firstSeed: 4,
+      simulatedHours: 1,
+      cpuMinutes: 0.5,
+      events: 20,
       violations: [{ seed: 4, invariant: "I8" }],
       faults: { kill: 6, reset: 0 },
       activity: { "records acknowledged": 80, "Raft elections": 4, "Raft logs damaged": 2 },
@@ -44,7 +52,7 @@ describe("Tally", () => {
 describe("describeReport", () => {
   test("says what was found, and how to see it again", () => {
     const text = describeReport(tallyOf([clean, broken]).report(30_000));
-    expect(text).toContain("1.00 simulated hours in 0.50 minutes of CPU: 2.00 hours a minute");
+    expect(text).toContain("1.00 simulated hours in 0.50 minutes of CPU: 2.00 hours per minute");
     expect(text).toContain("VIOLATIONS: 1\n  --seed 4  I8: told too much");
     expect(text).not.toContain("NEVER HAPPENED");
   });

@@ -8,7 +8,7 @@ test("the last lines and all landmarks are shown, in order", () => {
   }
   expect(timeline.lines()).toEqual([
     "   1.000  FAULT kill: n1 ",
-    "... 6 other lines before these (--trace shows them) ...",
+    "... 6 earlier lines omitted (--trace shows them) ...",
     "   7.000  n1 says FAULT 7 ",
     "   8.000  n1 says FAULT 8 ",
   ]);

@@ -29,6 +29,6 @@ test("what a controller has on its disk is what it knows, also when it is dead",
   const left = durableRaftOf(dead);
   expect(left?.term).toBe(first?.term);
   expect(left?.last).toBeGreaterThanOrEqual(first?.last ?? 0);
-  dead.disk.place.loseStore();
+  dead.disk.store.loseStore();
   expect(durableRaftOf(dead)).toBeNull();
 });

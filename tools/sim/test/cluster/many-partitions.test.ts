@@ -7,15 +7,22 @@ import { keepsAll, type Shape } from "../../src/cluster/shape.ts";
 import { ClusterClient } from "../../src/workload/cluster-client.ts";
 import { LoadProducer } from "../../src/workload/load-producer.ts";
 import { Recorder } from "../../src/workload/recorder.ts";
-import { lastingTopic } from "../../src/workload/topics.ts";
+import { permanentTopic } from "../../src/workload/topics.ts";
 import { withoutRealWorld } from "../../src/world/forbidden.ts";
 import { SmallCluster } from "./small-cluster.ts";
 
 /** As people run it: a seed's tiny journals and segments are written anew all the time. */
 const usual: Partial<Shape> = {
-  ...{ storage: {}, segmentBytes: 1 << 30, segmentMs: 1e9, indexIntervalBytes: 4_096 },
-  ...{ retention: keepsAll, replicaLagMs: 10_000, produceInFlightBytes: 1 << 20 },
-  ...{ controller: defaultControllerConfig, raft: defaultRaftOptions, pushesInFlightMax: 16 },
+  storage: {},
+  segmentBytes: 1 << 30,
+  segmentMs: 1e9,
+  indexIntervalBytes: 4_096,
+  retention: keepsAll,
+  replicaLagMs: 10_000,
+  produceInFlightBytes: 1 << 20,
+  controller: defaultControllerConfig,
+  raft: defaultRaftOptions,
+  pushesInFlightMax: 16,
 };
 const countedMs = 3_000;
 
@@ -24,15 +31,16 @@ async function callsWith(partitions: number): Promise<ReadonlyMap<string, number
   const small = await SmallCluster.started({ ...usual, partitions });
   const { cluster, world } = small;
   await small.until(() => {
-    const topic = topicByName(cluster.image, lastingTopic);
+    const topic = topicByName(cluster.image, permanentTopic);
     return topic !== undefined && partitionsOf(topic).every(({ isr }) => isr.length === 3);
   });
   await small.pass(3_000);
   const load = new LoadProducer({
     client: new ClusterClient(cluster),
     recorder: new Recorder(world),
-    partitions: () => [{ topic: lastingTopic, partition: 0 }],
-    ...{ thinkMs: 20, recordsPerBatchMax: 3 },
+    partitions: () => [{ topic: permanentTopic, partition: 0 }],
+    thinkMs: 20,
+    recordsPerBatchMax: 3,
   });
   load.start();
   await small.pass(500);

@@ -77,7 +77,7 @@ class Machine {
   }
 
   async keys(): Promise<number[]> {
-    const store = await this.mustDo(this.disk.place.open({ createIfMissing: true }));
+    const store = await this.mustDo(this.disk.store.open({ createIfMissing: true }));
     const keys: number[] = [];
     const range = { from: Uint8Array.of(), end: Uint8Array.of(255) };
     for await (const { key } of store?.iterate(range) ?? []) keys.push(key[0] as number);
@@ -112,24 +112,24 @@ describe("a disk error", () => {
     await machine.write(1);
     disk.failNext({ code: "EIO", operation: "sync" });
     expect(await machine.content()).toBe("1");
-    expect(disk.errorsMet).toBe(0);
+    expect(disk.injectedErrors).toBe(0);
     const synced = () => withFile(disk.files, { path, mode: "write" }, (file) => file.sync());
     const { error } = await machine.outcome(synced());
     expect(error).toMatchObject({ name: "FileError", code: "EIO" });
-    expect(disk.errorsMet).toBe(1);
+    expect(disk.injectedErrors).toBe(1);
     await machine.mustDo(synced());
     machine.start();
-    expect(disk.errorsMet).toBe(0);
+    expect(disk.injectedErrors).toBe(0);
   });
 
   test("meets the key-value store's sync as its own kind of error", async () => {
     const machine = new Machine(1);
-    const store = await machine.mustDo(machine.disk.place.open({ createIfMissing: true }));
+    const store = await machine.mustDo(machine.disk.store.open({ createIfMissing: true }));
     machine.disk.failNext({ code: "EIO", operation: "sync" });
     const batch = store?.batch([{ kind: "put", key: Uint8Array.of(1), value: Uint8Array.of() }]);
     const { error } = await machine.outcome(Promise.resolve(batch));
     expect(error).toBeInstanceOf(KeyValueStoreError);
-    expect(machine.disk.errorsMet).toBe(1);
+    expect(machine.disk.injectedErrors).toBe(1);
   });
 
   test("that was not met is gone with the process, or when the disk is healed", async () => {
@@ -158,7 +158,7 @@ describe("a disk error", () => {
     }
     expect(failures).toBeGreaterThan(0);
     expect(failures).toBeLessThan(20);
-    expect(machine.disk.errorsMet).toBe(failures);
+    expect(machine.disk.injectedErrors).toBe(failures);
     await machine.syncAll();
     machine.disk.isFull = false;
     for (let i = 0; i < 10; i++) await machine.write(1);
@@ -175,7 +175,7 @@ test("files that cannot be opened: some opens fail, open files go on, and it pas
     failures += error instanceof FileError && error.code === "EMFILE" ? 1 : 0;
   }
   expect(failures).toBeGreaterThan(0);
-  expect(machine.disk.errorsMet).toBe(failures);
+  expect(machine.disk.injectedErrors).toBe(failures);
   machine.disk.heal();
   for (let i = 0; i < 10; i++) await machine.write(1);
 });
@@ -207,7 +207,7 @@ describe("what is left on the disk", () => {
     for (let seed = 0; seed < 20; seed++) {
       const machine = new Machine(seed);
       await machine.write(7);
-      const store = await machine.mustDo(machine.disk.place.open({ createIfMissing: true }));
+      const store = await machine.mustDo(machine.disk.store.open({ createIfMissing: true }));
       const put = (n: number) =>
         store?.batch([{ kind: "put", key: Uint8Array.of(n), value: Uint8Array.of(n) }]);
       await machine.mustDo(Promise.resolve(put(1)));
@@ -247,7 +247,7 @@ describe("what is left on the disk", () => {
     machine.disk.replace();
     machine.start();
     expect(await machine.content()).toBe("no file");
-    expect(await machine.mustDo(machine.disk.place.open({ createIfMissing: false }))).toBeNull();
+    expect(await machine.mustDo(machine.disk.store.open({ createIfMissing: false }))).toBeNull();
   });
 
   test("a sync that was under way when the process died never ends", async () => {

@@ -3,13 +3,20 @@ import { Chance } from "../../src/chance.ts";
 import { drawShape, type Shape } from "../../src/cluster/shape.ts";
 import { SimCluster } from "../../src/cluster/sim-cluster.ts";
 import { instantIo } from "../../src/cluster/sim-disk.ts";
-import { lastingTopic, Topics } from "../../src/workload/topics.ts";
+import { permanentTopic, Topics } from "../../src/workload/topics.ts";
 import { World } from "../../src/world/world.ts";
 
 /** Three of each, apart, with one partition that all brokers hold. */
 const calm: Partial<Shape> = {
-  ...{ controllers: 3, spareControllers: 0, brokers: 3, combined: false },
-  ...{ replicationFactor: 3, minInsync: 1, partitions: 1, durability: "fsync", raftLoss: 0 },
+  controllers: 3,
+  spareControllers: 0,
+  brokers: 3,
+  combined: false,
+  replicationFactor: 3,
+  minInsync: 1,
+  partitions: 1,
+  durability: "fsync",
+  raftLoss: 0,
   syncMs: { min: 0.1, max: 0.5, spike: 0, spikeProbability: 0 },
   ioMs: instantIo,
 };
@@ -33,7 +40,7 @@ export class SmallCluster {
   static async started(shape: Partial<Shape> = {}): Promise<SmallCluster> {
     const small = new SmallCluster(shape);
     small.cluster.startFirst();
-    void new Topics(small.cluster).createLasting();
+    void new Topics(small.cluster).createPermanent();
     const { brokers, replicationFactor } = small.cluster.shape;
     await small.until(() => small.isr().length === Math.min(brokers, replicationFactor));
     return small;
@@ -41,7 +48,7 @@ export class SmallCluster {
 
   /** Of the topic's only partition. */
   isr(): readonly number[] {
-    const topic = topicByName(this.cluster.image, lastingTopic);
+    const topic = topicByName(this.cluster.image, permanentTopic);
     return topic?.partitions.get(0)?.isr ?? [];
   }
 

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { Chance } from "../../src/chance.ts";
 import { Nemesis } from "../../src/faults/nemesis.ts";
-import { liveRot, rot, silentRot } from "../../src/faults/bit-rot.ts";
+import { liveRot, journalRot, silentRot } from "../../src/faults/bit-rot.ts";
 import { ClusterClient } from "../../src/workload/cluster-client.ts";
 import { LoadProducer } from "../../src/workload/load-producer.ts";
 import { Recorder } from "../../src/workload/recorder.ts";
-import { lastingTopic, Topics } from "../../src/workload/topics.ts";
+import { permanentTopic, Topics } from "../../src/workload/topics.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
 
 const smallJournal = { journalFileBytes: 64 << 10, reserveBytes: 0 };
@@ -15,8 +15,8 @@ test("what rotted in a journal is noticed, and fetched from the leader again", a
   const { cluster } = small;
   const nemesis = new Nemesis(cluster, new Topics(cluster));
   const replaced = () => cluster.counts.of("replaces a damaged replica from its leader");
-  for (let dice = 1; dice <= 30 && replaced() === 0; dice++) {
-    expect(rot.inject(nemesis, new Chance(dice))).toMatch(/^n\d( n\d)?$/); // never all three
+  for (let seed = 1; seed <= 30 && replaced() === 0; seed++) {
+    expect(journalRot.inject(nemesis, new Chance(seed))).toMatch(/^n\d( n\d)?$/); // never all three
     await small.until(() => small.isr().length < 3);
     await small.until(() => small.isr().length === 3);
   }
@@ -28,8 +28,10 @@ test("what rotted in a segment is noticed when somebody reads there, and mended"
   const { cluster, world } = small;
   const nemesis = new Nemesis(cluster, new Topics(cluster));
   const load = new LoadProducer({
-    ...{ client: new ClusterClient(cluster), recorder: new Recorder(world) },
-    ...{ partitions: () => [{ topic: lastingTopic, partition: 0 }], thinkMs: 5 },
+    client: new ClusterClient(cluster),
+    recorder: new Recorder(world),
+    partitions: () => [{ topic: permanentTopic, partition: 0 }],
+    thinkMs: 5,
     recordsPerBatchMax: 3,
   });
   load.start();
@@ -37,8 +39,8 @@ test("what rotted in a segment is noticed when somebody reads there, and mended"
   load.stop();
   const replaced = () => cluster.counts.of("replaces a damaged replica from its leader");
   // What the journal still has is mended by the start already.
-  for (let dice = 1; dice <= 30 && replaced() === 0; dice++) {
-    expect(silentRot.inject(nemesis, new Chance(dice))).toMatch(/^n\d, .*\.log, byte \d+$/);
+  for (let seed = 1; seed <= 30 && replaced() === 0; seed++) {
+    expect(silentRot.inject(nemesis, new Chance(seed))).toMatch(/^n\d, .*\.log, byte \d+$/);
     await small.pass(5_000);
   }
   await small.until(() => small.isr().length === 3);
@@ -52,7 +54,7 @@ test("a log that is corrupted while its broker runs is replaced without a restar
   const load = new LoadProducer({
     client: new ClusterClient(cluster),
     recorder: new Recorder(world),
-    partitions: () => [{ topic: lastingTopic, partition: 0 }],
+    partitions: () => [{ topic: permanentTopic, partition: 0 }],
     thinkMs: 20,
     recordsPerBatchMax: 3,
   });
@@ -68,6 +70,6 @@ test("a log that is corrupted while its broker runs is replaced without a restar
 test("nothing rots on the only replica", async () => {
   const { cluster } = await SmallCluster.started({ brokers: 1, replicationFactor: 1 });
   const nemesis = new Nemesis(cluster, new Topics(cluster));
-  expect(rot.inject(nemesis, new Chance(1))).toBeNull();
+  expect(journalRot.inject(nemesis, new Chance(1))).toBeNull();
   expect(cluster.nodes()).toHaveLength(4);
 });

@@ -1,7 +1,7 @@
 import { topicByName } from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
-import { DamageBudget } from "../../src/faults/corruption-budget.ts";
-import { lastingTopic } from "../../src/workload/topics.ts";
+import { CorruptionBudget } from "../../src/faults/corruption-budget.ts";
+import { permanentTopic } from "../../src/workload/topics.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
 
 async function begin(...shape: Parameters<typeof SmallCluster.started>) {
@@ -9,7 +9,9 @@ async function begin(...shape: Parameters<typeof SmallCluster.started>) {
   const { cluster } = small;
   const nodes = (ids: readonly number[]) => ids.map((id) => cluster.node(id));
   return {
-    ...{ small, cluster, budget: new DamageBudget(cluster) },
+    small,
+    cluster,
+    budget: new CorruptionBudget(cluster),
     controllers: nodes(cluster.controllerIds),
     brokers: nodes(cluster.brokerIds),
   };
@@ -28,19 +30,19 @@ describe("damage to Raft stores", () => {
   test("is allowed to less than half of the voters, until they vote again", async () => {
     const { small, cluster, budget, controllers } = await begin();
     const [one, two] = controllers as [Node, Node, Node];
-    expect(budget.areVotersSound).toBe(true);
+    expect(budget.areVotersIntact).toBe(true);
     expect(controllers.every((node) => budget.allowsRaft(node))).toBe(true);
 
     budget.spendRaft(one);
     cluster.kill(one);
-    expect(budget.isRaftSound(one.nodeId)).toBe(false);
-    expect(budget.areVotersSound).toBe(false);
+    expect(budget.isRaftIntact(one.nodeId)).toBe(false);
+    expect(budget.areVotersIntact).toBe(false);
     expect(budget.allowsRaft(one)).toBe(true);
     expect(budget.allowsRaft(two)).toBe(false);
 
     one.start();
-    await small.until(() => budget.isRaftSound(one.nodeId));
-    expect(budget.areVotersSound).toBe(true);
+    await small.until(() => budget.isRaftIntact(one.nodeId));
+    expect(budget.areVotersIntact).toBe(true);
     expect(budget.allowsRaft(two)).toBe(true);
   });
 
@@ -51,7 +53,7 @@ describe("damage to Raft stores", () => {
     loseDisk(small, one);
     await small.until(() => one.controller !== null);
     await small.world.run(small.world.nowMs + 5_000);
-    expect(budget.isRaftSound(one.nodeId)).toBe(false);
+    expect(budget.isRaftIntact(one.nodeId)).toBe(false);
     expect(budget.allowsRaft(two)).toBe(false);
   });
 
@@ -99,7 +101,7 @@ describe("damage to logs", () => {
   test("a partition whose last in-sync replica was lost is rightly unavailable", async () => {
     const { small, cluster, budget, brokers } = await begin();
     const partition = () => {
-      const state = topicByName(cluster.image, lastingTopic)?.partitions.get(0);
+      const state = topicByName(cluster.image, permanentTopic)?.partitions.get(0);
       if (state === undefined) throw new Error("the partition is gone");
       return state;
     };

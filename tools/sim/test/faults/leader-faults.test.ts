@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Chance } from "../../src/chance.ts";
 import { faults } from "../../src/faults/index.ts";
 import { Nemesis } from "../../src/faults/nemesis.ts";
-import { lastingTopic, Topics } from "../../src/workload/topics.ts";
+import { permanentTopic, Topics } from "../../src/workload/topics.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
 
 /** A cluster while that fault is on, and how often each node had been started before. */
@@ -14,7 +14,7 @@ async function under(fault: string): Promise<{
 }> {
   const small = await SmallCluster.started();
   const { cluster } = small;
-  const before = topicByName(cluster.image, lastingTopic)?.partitions.get(0) as PartitionState;
+  const before = topicByName(cluster.image, permanentTopic)?.partitions.get(0) as PartitionState;
   const starts = cluster.nodes().map(({ incarnation }) => incarnation);
   const nemesis = new Nemesis(cluster, new Topics(cluster));
   faults.find(({ name }) => name === fault)?.inject(nemesis, new Chance(1));
@@ -26,20 +26,20 @@ function leaderEpoch({ cluster }: SmallCluster, before: PartitionState): number 
 }
 
 test("a contest moves a leadership while all its replicas live", async () => {
-  const { small, before, starts } = await under("leader contest");
+  const { small, before, starts } = await under("leader isolation");
   await small.until(() => leaderEpoch(small, before) > before.leaderEpoch + 1);
   expect(small.cluster.nodes().map(({ incarnation }) => incarnation)).toEqual(starts);
 });
 
 test("a hunt ends the process of one leader after the other", async () => {
-  const { small, before, starts } = await under("leader hunt");
+  const { small, before, starts } = await under("leader kills");
   await small.until(() => leaderEpoch(small, before) > before.leaderEpoch + 1);
   const startsNow = [...small.cluster.machines.values()].map(({ incarnation }) => incarnation);
   expect(startsNow).not.toEqual(starts);
 });
 
 test("a seesaw gives leadership back to a deputy that led before, and lives", async () => {
-  const { small, before, starts } = await under("leader seesaw");
+  const { small, before, starts } = await under("leader flapping");
   const deputies = new Map<number, number>();
   await small.until(() => {
     const { leader = -1, leaderEpoch = -1 } = partitionOf(small.cluster.image, before) ?? {};

@@ -14,7 +14,7 @@ async function injected(name: string): Promise<{ small: SmallCluster; nemesis: N
 }
 
 test("leaders fall one after the other, until the end of all faults", async () => {
-  const { small, nemesis } = await injected("falling leaders");
+  const { small, nemesis } = await injected("Raft leader crashes");
   const { cluster } = small;
   const starts = () =>
     cluster.controllerIds.reduce((sum, id) => sum + cluster.node(id).incarnation, 0);

@@ -5,8 +5,13 @@ import { offByOne } from "./mutants.ts";
 
 test("without options: all, 5000 seeds, two jobs", () => {
   expect(parseMutantsOptions([])).toEqual({
-    ...{ only: [], seedsMax: 5000, jobs: 2 },
-    ...{ remember: false, json: false, list: false, help: false },
+    only: [],
+    seedsMax: 5000,
+    jobs: 2,
+    remember: false,
+    json: false,
+    list: false,
+    help: false,
   });
 });
 

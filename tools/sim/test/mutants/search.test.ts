@@ -29,7 +29,10 @@ async function huntIn(
   };
   const names = Object.keys(failing).filter((name) => name !== "");
   const hunted = await hunt({
-    ...{ mutants: names.map(mutantNamed), seedsMax, jobs, runSlice },
+    mutants: names.map(mutantNamed),
+    seedsMax,
+    jobs,
+    runSlice,
     lastSeeds: new Map(Object.entries(last)),
     nowMs: () => 0,
     onProgress: () => undefined,

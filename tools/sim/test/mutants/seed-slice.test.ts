@@ -37,7 +37,7 @@ describe("runSlice", () => {
     expect(found).toEqual({
       seed: 2,
       caughtBy: "hang",
-      text: "the thread did not answer within 2 s",
+      text: "the thread did not respond within 2 s",
     });
   });
 
@@ -47,7 +47,7 @@ describe("runSlice", () => {
     );
     const [edit] = offByOne.edits;
     const elsewhere = { ...offByOne, edits: [{ ...edit, file: "tools/sim/absent.ts" }] };
-    await expect(run(elsewhere as Mutant, [1, 1])).rejects.toThrow(/packages\/sim\/absent.ts/);
+    await expect(run(elsewhere as Mutant, [1, 1])).rejects.toThrow(/tools\/sim\/absent.ts/);
     const stale = mutantWith("return nameThatWasChanged;");
     await expect(run(stale, [1, 1])).rejects.toThrow(/nameThatWasChanged/);
   });

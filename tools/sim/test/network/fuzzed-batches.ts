@@ -32,14 +32,17 @@ export function flipped(bytes: Uint8Array, wrong: Flips): Uint8Array {
 
 const value = fc.option(fc.uint8Array({ maxLength: 40 }));
 const record = fc.record({
-  ...{ key: value, value, timestamp: fc.nat(9) },
+  key: value,
+  value,
+  timestamp: fc.nat(9),
   headers: fc.array(fc.record({ key: fc.string({ maxLength: 3 }), value }), { maxLength: 2 }),
 });
 
 /** What a header may say of its records, whatever they are. */
 const count = fc.constantFrom(0, 1, 4, 2 ** 31 - 1);
 const claims = fc.record({
-  ...{ recordCount: count, lastOffsetDelta: count },
+  recordCount: count,
+  lastOffsetDelta: count,
   maxTimestamp: fc.constantFrom(-1, 0, wildMs + 4, Number.MAX_SAFE_INTEGER),
 });
 
@@ -52,7 +55,8 @@ export const wildRecords = fc
   .record({
     records: fc.array(record, { minLength: 1, maxLength: 5 }),
     codec: fc.nat(compressionCodecs.length - 1),
-    ...{ beforePacking: flips, afterPacking: flips },
+    beforePacking: flips,
+    afterPacking: flips,
     claimed: fc.oneof(fc.constant(null), claims),
   })
   .map(({ records, codec, beforePacking, afterPacking, claimed }) => {
@@ -73,7 +77,7 @@ export const wildRecords = fc
   });
 
 /** The same; its header may be wrong as well, from the attributes on. */
-export const wildBatch = fc.tuple(wildRecords, flips).map(([batch, wrong]) => {
+export const invalidBatch = fc.tuple(wildRecords, flips).map(([batch, wrong]) => {
   const fields = batch.subarray(attributesAtByte, batchOverheadBytes);
   fields.set(flipped(fields, wrong));
   return sealed(batch);

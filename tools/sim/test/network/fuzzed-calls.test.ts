@@ -26,7 +26,7 @@ import {
 import * as fc from "fast-check";
 import { afterEach, beforeAll, describe, expect, test } from "vitest";
 import { listenerName } from "../../src/cluster/sim-node.ts";
-import { lastingTopic } from "../../src/workload/topics.ts";
+import { permanentTopic } from "../../src/workload/topics.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
 import { wildMs, wildRecords } from "./fuzzed-batches.ts";
 
@@ -135,9 +135,9 @@ const text = fc.oneof(
 );
 const truly = <T>(real: () => T, forged: fc.Arbitrary<T>): fc.Arbitrary<T> =>
   fc.oneof(forged, fc.constant(null).map(real), fc.constant(null).map(real));
-const name = fc.oneof(text, fc.constantFrom(lastingTopic, lastingTopic, "passing", "passing"));
+const name = fc.oneof(text, fc.constantFrom(permanentTopic, permanentTopic, "passing", "passing"));
 const idOf = (topic: string) => topicByName(small.cluster.image, topic)?.topicId ?? "";
-const topicId = truly(() => idOf(lastingTopic), text);
+const topicId = truly(() => idOf(permanentTopic), text);
 const few = <T>(item: fc.Arbitrary<T>) => fc.array(item, { maxLength: 3 });
 const count = fc.oneof(int32, fc.constantFrom(-1, 1, 2));
 const assignment = fc.record({ partition: int32, replicas: few(int32) });
@@ -162,7 +162,10 @@ const adminCalls = {
     ...common,
     topics: few(
       fc.record({
-        ...{ name, partitions: count, replicationFactor: count, assignments: few(assignment) },
+        name,
+        partitions: count,
+        replicationFactor: count,
+        assignments: few(assignment),
         configs: fc.dictionary(key, value, { maxKeys: 2 }),
       }),
     ),
@@ -175,14 +178,20 @@ const adminCalls = {
     ...common,
     changes: few(
       fc.record({
-        ...{ resource: fc.option(resource), key, value, reset: fc.boolean() },
-        ...{ append: fc.option(value), subtract: fc.option(value) },
+        resource: fc.option(resource),
+        key,
+        value,
+        reset: fc.boolean(),
+        append: fc.option(value),
+        subtract: fc.option(value),
       }),
     ),
     replaced: few(resource),
   }),
   electLeaders: fc.record({
-    ...{ allPartitions: fc.boolean(), unclean: fc.boolean(), timeoutMs },
+    allPartitions: fc.boolean(),
+    unclean: fc.boolean(),
+    timeoutMs,
     partitions: few(fc.record({ topic: name, partition: int32 })),
   }),
   unregisterBroker: fc.record({ brokerId: int32, timeoutMs }),
@@ -191,7 +200,7 @@ const adminCalls = {
   addQuorumVoter: voterChange,
   removeQuorumVoter: voterChange,
   deleteTopics: fc.record({
-    names: few(name.filter((each) => each !== lastingTopic)),
+    names: few(name.filter((each) => each !== permanentTopic)),
     topicIds: few(truly(() => idOf("passing"), text)),
     timeoutMs,
   }),
@@ -208,7 +217,7 @@ const sender = fc.oneof(
 const leaderEpoch = fc.oneof(fc.constant(-1), int32);
 const place = { topicId, partition: fc.oneof(fc.constant(0), int32), leaderEpoch };
 const groupOffset = fc.record({ topic: name, partition: place.partition, offset: int64 });
-const state = () => topicByName(small.cluster.image, lastingTopic)?.partitions.get(0);
+const state = () => topicByName(small.cluster.image, permanentTopic)?.partitions.get(0);
 const isrChange = fc.record({
   ...place,
   leaderEpoch: truly(() => state()?.leaderEpoch ?? 0, int32),
@@ -262,7 +271,8 @@ describe("whatever is asked of a node, it answers", () => {
 
   test("consumers, where logs hold what earlier versions took", async () => {
     const asked = fc.record({
-      ...{ partition: fc.constant(0), leaderEpoch: fc.constant(-1) },
+      partition: fc.constant(0),
+      leaderEpoch: fc.constant(-1),
       timestampMs: fc.oneof(
         fc.integer({ min: -4, max: 0 }),
         fc.nat(12).map((ms) => wildMs + ms),
@@ -273,7 +283,7 @@ describe("whatever is asked of a node, it answers", () => {
       const node = state()?.leader ?? -1;
       small.cluster.node(node).process?.run(() => append(replicaOn(node), batch));
       await small.pass(5);
-      const topicId = idOf(lastingTopic);
+      const topicId = idOf(permanentTopic);
       const request = { partitions: partitions.map((each) => ({ ...each, topicId })) };
       const { requestSerialize } = clientService.listOffsets;
       await ask(clientsOf(node), "listOffsets", requestSerialize(request));
@@ -342,7 +352,7 @@ function clientsOf(node: number): Place<typeof clientService> {
 
 /** Of the lasting topic's first partition. */
 function replicaOn(node = -1): Partition | undefined {
-  const isIt = ({ ref }: Partition) => ref.topicId === idOf(lastingTopic) && ref.partition === 0;
+  const isIt = ({ ref }: Partition) => ref.topicId === idOf(permanentTopic) && ref.partition === 0;
   return [...(small.cluster.brokerAt(node)?.replicas ?? [])].find(isIt);
 }
 

@@ -22,9 +22,9 @@ import {
 import * as fc from "fast-check";
 import { afterEach, beforeAll, describe, expect, test } from "vitest";
 import { listenerName } from "../../src/cluster/sim-node.ts";
-import { lastingTopic } from "../../src/workload/topics.ts";
+import { permanentTopic } from "../../src/workload/topics.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
-import { wildBatch, wildRecords } from "./fuzzed-batches.ts";
+import { invalidBatch, wildRecords } from "./fuzzed-batches.ts";
 
 // Each stream that a node serves, with the production code behind it, and whatever a peer may send:
 // bytes that are no message, and messages whose values are none. The stream may end; the node must
@@ -116,7 +116,7 @@ const number = fc.oneof(
 const small32 = fc.oneof(fc.integer({ min: -2, max: 6 }), fc.constantFrom(2 ** 31 - 1));
 const bytes = fc.uint8Array({ maxLength: 90 });
 const uuid = fc.constantFrom("AAAAAAAAAAAAAAAAAAAAAA", "", "no uuid", "x".repeat(300));
-const topic = () => topicByName(small.cluster.image, lastingTopic)?.topicId ?? "";
+const topic = () => topicByName(small.cluster.image, permanentTopic)?.topicId ?? "";
 const truly = <T>(real: () => T, forged: fc.Arbitrary<T>): fc.Arbitrary<T> =>
   fc.oneof(forged, fc.constant(null).map(real), fc.constant(null).map(real));
 const topicId = truly(topic, uuid);
@@ -139,13 +139,16 @@ function streams(method: Method, message: fc.Arbitrary<unknown>): fc.Arbitrary<U
 describe("whatever arrives on a stream ends no node", () => {
   test("between controllers", async () => {
     const hello = fc.record({
-      ...{ clusterId, fromNodeId: fc.constantFrom(102, 103, 7, -5), fromDirectoryId: uuid },
+      clusterId,
+      fromNodeId: fc.constantFrom(102, 103, 7, -5),
+      fromDirectoryId: uuid,
       toNodeId: fc.constantFrom(101, 101, 9),
     });
     const message = fc.record({ hello: fc.option(hello), message: bytes });
     const sent = streams(raftService.deliver, message);
     const handlers = raftHandlers({
-      ...{ clusterId: small.cluster.clusterId, nodeId: 101 },
+      clusterId: small.cluster.clusterId,
+      nodeId: 101,
       receive: (from, said) => small.cluster.controllerAt(101)?.receive(from, said),
       onPeerFound: () => undefined,
       onPeerLost: ({ nodeId, directoryId }) =>
@@ -168,13 +171,21 @@ describe("whatever arrives on a stream ends no node", () => {
   test("from brokers to a controller", async () => {
     const endpoint = fc.record({ listener: uuid, host: uuid, port: fc.nat(2 ** 31) });
     const registration = fc.record({
-      ...{ clusterId, brokerId: fc.constantFrom(-5, 0, 1, 7, 2 ** 31 - 1), incarnationId: uuid },
-      ...{ directoryIds: fc.array(uuid, { maxLength: 3 }), rack: uuid },
-      ...{ endpoints: fc.array(endpoint, { maxLength: 2 }), wasCleanShutdown: fc.boolean() },
-      ...{ metadataOffset: number, previousBrokerEpoch: number, recordedBrokerEpoch: number },
+      clusterId,
+      brokerId: fc.constantFrom(-5, 0, 1, 7, 2 ** 31 - 1),
+      incarnationId: uuid,
+      directoryIds: fc.array(uuid, { maxLength: 3 }),
+      rack: uuid,
+      endpoints: fc.array(endpoint, { maxLength: 2 }),
+      wasCleanShutdown: fc.boolean(),
+      metadataOffset: number,
+      previousBrokerEpoch: number,
+      recordedBrokerEpoch: number,
     });
     const heartbeat = fc.record({
-      ...{ metadataOffset: number, wantsUnfenced: fc.boolean(), wantsShutdown: fc.boolean() },
+      metadataOffset: number,
+      wantsUnfenced: fc.boolean(),
+      wantsShutdown: fc.boolean(),
       offlineDirectoryIds: fc.array(uuid, { maxLength: 2 }),
     });
     const message = fc.oneof(fc.record({ registration }), fc.record({ heartbeat }));
@@ -194,17 +205,17 @@ describe("whatever arrives on a stream ends no node", () => {
     ];
     const epoch = (): number => small.cluster.image.brokers.get(2)?.brokerEpoch ?? 0;
     const hello = fc.record({
-      ...{
-        clusterId,
-        followerId: fc.constantFrom(2, 2, 3, -5),
-        leaderId: fc.constantFrom(1, 1, 9),
-      },
+      clusterId,
+      followerId: fc.constantFrom(2, 2, 3, -5),
+      leaderId: fc.constantFrom(1, 1, 9),
       brokerEpoch: truly(epoch, number),
       directoryIds: truly(registered, fc.array(uuid, { maxLength: 2 })),
     });
     const position = fc.record({
       ...place,
-      ...{ attachId: fc.nat(2), logEndOffset: number, durableEndOffset: number },
+      attachId: fc.nat(2),
+      logEndOffset: number,
+      durableEndOffset: number,
       lastEpoch: small32,
     });
     const message = fc.record({
@@ -226,16 +237,14 @@ describe("whatever arrives on a stream ends no node", () => {
     const anywhere = fc.record({ ...place, runs: fc.array(bytes, { maxLength: 1 }) });
     // What is right so far is looked into.
     const there = { topicId: fc.constant(null).map(topic), partition: fc.constant(0) };
-    const batches = fc.array(fc.oneof(wildRecords, wildBatch), { minLength: 1, maxLength: 3 });
+    const batches = fc.array(fc.oneof(wildRecords, invalidBatch), { minLength: 1, maxLength: 3 });
     const runs = batches.map((each) => [Uint8Array.from(Buffer.concat(each))]);
     const here = fc.record({ ...there, leaderEpoch: fc.constant(-1), runs });
     const partition = fc.oneof(anywhere, here, here);
     const message = fc.record({
-      ...{
-        requestId: fc.nat(9),
-        acks: fc.oneof(fc.constantFrom(-1, 0, 1), small32),
-        timeoutMs: fc.nat(2 ** 31),
-      },
+      requestId: fc.nat(9),
+      acks: fc.oneof(fc.constantFrom(-1, 0, 1), small32),
+      timeoutMs: fc.nat(2 ** 31),
       partitions: fc.array(partition, { maxLength: 3 }),
     });
     const sent = streams(clientService.produce, message);
@@ -250,8 +259,10 @@ describe("whatever arrives on a stream ends no node", () => {
     const message = fc.record({
       assign: fc.array(assign, { maxLength: 3 }),
       unassign: fc.array(fc.record({ topicId, partition: small32 }), { maxLength: 2 }),
-      ...{ creditBytes: fc.constantFrom(0, 1, 1 << 20), minBytes: fc.nat(9) },
-      ...{ maxWaitMs: fc.nat(2 ** 31), maxBytes: fc.nat(2 ** 31) },
+      creditBytes: fc.constantFrom(0, 1, 1 << 20),
+      minBytes: fc.nat(9),
+      maxWaitMs: fc.nat(2 ** 31),
+      maxBytes: fc.nat(2 ** 31),
     });
     const sent = streams(clientService.consume, message);
     await fc.assert(
@@ -272,10 +283,12 @@ test("whatever members of groups say, one thing after the other, ends no node", 
   await small.pass(2_000);
   const node = small.cluster.node((await asked) as number);
   const { session } = groupHandlers(node.broker as never, listenerName);
-  const text = fc.constantFrom("", "", "", "a", "(", lastingTopic, "\ud800", "x".repeat(40_000));
+  const text = fc.constantFrom("", "", "", "a", "(", permanentTopic, "\ud800", "x".repeat(40_000));
   const memberEpoch = fc.oneof(fc.constantFrom(-1, 0), small32);
   const heartbeat = fc.record({
-    ...{ memberEpoch, rebalanceTimeoutMs: small32, topicPattern: text },
+    memberEpoch,
+    rebalanceTimeoutMs: small32,
+    topicPattern: text,
     topics: fc.array(text, { maxLength: 2 }),
     owned: fc.array(fc.record({ topicId, partitions: fc.array(small32) }), { maxLength: 1 }),
   });

@@ -18,8 +18,8 @@ class Pair {
 
   constructor(seed: number) {
     this.world = new World({ seed });
-    this.network = new Network(this.world, (node, door) =>
-      node === 2 && door === "broker" ? this.listener : undefined,
+    this.network = new Network(this.world, (node, listenerRole) =>
+      node === 2 && listenerRole === "broker" ? this.listener : undefined,
     );
     this.client = this.process(1);
     this.server = this.process(2);
@@ -30,7 +30,7 @@ class Pair {
     return this.network.connect({
       from: this.client,
       to: 2,
-      door: "broker",
+      listenerRole: "broker",
       what: "test",
       onBroken: (side, reason, wasOpen) => {
         this.broken.push(`${side}: ${reason}${wasOpen ? "" : ", never open"}`);
@@ -84,7 +84,7 @@ describe("a connection", () => {
       const pair = new Pair(seed);
       const connections = [pair.connect(), pair.connect()] as const;
       await pair.forMs(10);
-      pair.network.delay(1, 2, { maxMs: 100, isAnswersOnly: false });
+      pair.network.delay(1, 2, { maxMs: 100, isResponsesOnly: false });
       pair.send(connections[0], "server", "a b");
       pair.send(connections[1], "server", "c");
       pair.send(connections[0], "client", "x");
@@ -92,7 +92,7 @@ describe("a connection", () => {
       expect(pair.heard.client).toEqual(["x"]);
       await pair.forMs(200);
       orders.add(pair.heard.server.join(""));
-      pair.network.hasten(1, 2);
+      pair.network.clearDelay(1, 2);
       pair.send(connections[0], "server", "d");
       await pair.forMs(1);
       expect(pair.heard.server.at(-1)).toBe("d");
@@ -104,8 +104,8 @@ describe("a connection", () => {
     const pair = new Pair(1);
     const connection = pair.connect();
     await pair.forMs(10);
-    pair.network.delay(1, 2, { maxMs: 100, isAnswersOnly: true });
-    pair.network.delay(2, 1, { maxMs: 100, isAnswersOnly: true });
+    pair.network.delay(1, 2, { maxMs: 100, isResponsesOnly: true });
+    pair.network.delay(2, 1, { maxMs: 100, isResponsesOnly: true });
     pair.send(connection, "server", "question");
     pair.send(connection, "client", "answer");
     await pair.forMs(1);

@@ -32,8 +32,8 @@ describe("a scenario", () => {
   });
 
   test("gives each action dice of its own: one less leaves the others as they were", () => {
-    const draws = ({ dice }: Action) => {
-      const chance = new Chance(dice);
+    const draws = ({ seed }: Action) => {
+      const chance = new Chance(seed);
       return [chance.between(0, 1_000), chance.isHit(0.5), chance.within(0, 1)];
     };
     for (const { actions } of seeds.slice(0, 5).map(drawScenario)) {

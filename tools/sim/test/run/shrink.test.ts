@@ -9,7 +9,7 @@ const plenty = { runsMax: 10_000, eventsMax: Infinity };
 /** A scenario whose actions are told apart by their dice, 0 to count - 1. */
 function scenarioWith(count: number): Scenario {
   const actions = Array.from({ length: count }, (_, i): Action => {
-    return { atMs: 10 * i, fault: "kill", dice: i };
+    return { atMs: 10 * i, fault: "kill", seed: i };
   });
   return { ...drawScenario(1), faultsMs: 10_000, actions };
 }
@@ -17,23 +17,23 @@ function scenarioWith(count: number): Scenario {
 /** Fails exactly when all these are there. */
 function failsWith(needed: readonly number[]): ShrinkOptions["attempt"] {
   return async ({ actions }) => {
-    const dice = new Set(actions.map((action) => action.dice));
-    return { isSame: needed.every((each) => dice.has(each)), events: 100 };
+    const seed = new Set(actions.map((action) => action.seed));
+    return { isSame: needed.every((each) => seed.has(each)), events: 100 };
   };
 }
 
 function diceOf({ actions }: Scenario): number[] {
-  return actions.map(({ dice }) => dice);
+  return actions.map(({ seed }) => seed);
 }
 
 describe("shrink", () => {
   test("finds exactly the actions that it takes", async () => {
     const needed = uniqueArray(nat(79), { maxLength: 5 });
     await assert(
-      asyncProperty(needed, integer({ min: 80, max: 120 }), async (dice, count) => {
-        const attempt = failsWith(dice);
+      asyncProperty(needed, integer({ min: 80, max: 120 }), async (seed, count) => {
+        const attempt = failsWith(seed);
         const shrunk = await shrink(scenarioWith(count), { attempt, ...plenty });
-        expect(diceOf(shrunk.scenario)).toEqual(dice.toSorted((a, b) => a - b));
+        expect(diceOf(shrunk.scenario)).toEqual(seed.toSorted((a, b) => a - b));
         expect(shrunk.isMinimal).toBe(true);
       }),
     );
@@ -51,8 +51,8 @@ describe("shrink", () => {
     await assert(
       asyncProperty(rule, async (isFailing) => {
         const attempt = async (candidate: Scenario) => {
-          const dice = diceOf(candidate);
-          return { isSame: dice.length > 3 || isFailing(dice), events: 1 };
+          const seed = diceOf(candidate);
+          return { isSame: seed.length > 3 || isFailing(seed), events: 1 };
         };
         const { scenario } = await shrink(scenarioWith(12), { attempt, ...plenty });
         for (const [i] of scenario.actions.entries()) {
@@ -70,8 +70,15 @@ describe("shrink", () => {
     });
     const { scenario } = await shrink(scenarioWith(30), { attempt, ...plenty });
     expect(scenario.shape).toMatchObject({
-      ...{ controllers: 1, brokers: 2, partitions: 1, replicationFactor: 1, minInsync: 1 },
-      ...{ producers: 0, readers: 1, recordsPerBatchMax: 1, raftLoss: 0 },
+      controllers: 1,
+      brokers: 2,
+      partitions: 1,
+      replicationFactor: 1,
+      minInsync: 1,
+      producers: 0,
+      readers: 1,
+      recordsPerBatchMax: 1,
+      raftLoss: 0,
     });
     expect(scenario.faultsMs).toBe(1);
   });

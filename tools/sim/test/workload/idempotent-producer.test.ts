@@ -8,7 +8,7 @@ import {
 } from "../../src/workload/cluster-client.ts";
 import { IdempotentProducer } from "../../src/workload/idempotent-producer.ts";
 import { Recorder } from "../../src/workload/recorder.ts";
-import { lastingTopic } from "../../src/workload/topics.ts";
+import { permanentTopic } from "../../src/workload/topics.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
 
 /** Its first batch goes to a leader that lacks what came before it. */
@@ -17,19 +17,19 @@ class RefusedClient extends ClusterClient {
   epochsAgo = 0;
   #isRefused = false;
 
-  override locateOnward(name: PartitionName): Location | null {
-    const location = super.locateOnward(name);
+  override locateMonotonic(name: PartitionName): Location | null {
+    const location = super.locateMonotonic(name);
     if (location === null || this.#isRefused) return location;
     return { ...location, leaderEpoch: location.leaderEpoch - this.epochsAgo };
   }
 
-  override ask<T>(...asked: Parameters<ClusterClient["ask"]>): Promise<CallResult<T>> {
+  override request<T>(...asked: Parameters<ClusterClient["request"]>): Promise<CallResult<T>> {
     if (asked[1] !== "produce again" || this.#isRefused) {
-      return super.ask(...asked) as Promise<CallResult<T>>;
+      return super.request(...asked) as Promise<CallResult<T>>;
     }
     this.#isRefused = true;
     const reply = failure("OUT_OF_ORDER_SEQUENCE_NUMBER", "sent sequence 14, expected 11") as T;
-    return Promise.resolve({ outcome: "answered", reply });
+    return Promise.resolve({ outcome: "responded", reply });
   }
 }
 
@@ -41,7 +41,7 @@ test.each([
   const client = new RefusedClient(small.cluster);
   client.epochsAgo = epochsAgo;
   const recorder = new Recorder(small.world);
-  const partitions = () => [{ topic: lastingTopic, partition: 0 }];
+  const partitions = () => [{ topic: permanentTopic, partition: 0 }];
   const load = { thinkMs: 1, recordsPerBatchMax: 1 };
   const producer = new IdempotentProducer({ client, recorder, partitions, ...load });
   producer.start();

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { ClusterClient, type Location } from "../../src/workload/cluster-client.ts";
 import { LoadReader } from "../../src/workload/load-reader.ts";
 import { Recorder } from "../../src/workload/recorder.ts";
-import { lastingTopic } from "../../src/workload/topics.ts";
+import { permanentTopic } from "../../src/workload/topics.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
 
 /** Knows what it is told instead of what it asked for. */
@@ -16,9 +16,9 @@ class ToldClient extends ClusterClient {
     return location === null ? null : { ...location, ...this.told };
   }
 
-  override forget(topic: string): void {
+  override invalidateMetadata(topic: string): void {
     this.forgotten.push(topic);
-    super.forget(topic);
+    super.invalidateMetadata(topic);
   }
 }
 
@@ -26,13 +26,13 @@ test("a reader does not go back to the leader of an earlier epoch (KIP-320)", as
   const small = await SmallCluster.started();
   // The client requests metadata from a random broker, so every broker must know the topic.
   const knowsTopic = (brokerId: number): boolean => {
-    const topic = small.cluster.brokerAt(brokerId)?.metadata.topic(lastingTopic);
+    const topic = small.cluster.brokerAt(brokerId)?.metadata.topic(permanentTopic);
     return topic !== undefined && !isFailure(topic);
   };
   await small.until(() => small.cluster.brokerIds.every(knowsTopic));
   const client = new ToldClient(small.cluster);
   const recorder = new Recorder(small.world);
-  const name = { topic: lastingTopic, partition: 0 };
+  const name = { topic: permanentTopic, partition: 0 };
   const reader = new LoadReader({
     client,
     recorder,
@@ -51,7 +51,7 @@ test("a reader does not go back to the leader of an earlier epoch (KIP-320)", as
 
   client.told = { leaderEpoch: -1 };
   expect(await poll()).toBeNull();
-  expect(client.forgotten).toEqual([lastingTopic]);
+  expect(client.forgotten).toEqual([permanentTopic]);
 
   // Meanwhile it has asked again.
   client.told = {};

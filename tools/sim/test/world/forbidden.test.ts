@@ -30,7 +30,7 @@ async function messageOf(use: () => unknown): Promise<string> {
 
 describe("in a world without the real one", () => {
   test.each(uses)("%s throws and says what to take (%s)", async (name, use) => {
-    expect(await messageOf(use)).toContain(`${name} is of the real world: take the port`);
+    expect(await messageOf(use)).toContain(`${name} is not deterministic: use the`);
   });
 
   test("everything is back afterwards, however it ended", async () => {

@@ -61,7 +61,7 @@ export class Commits {
   }
 
   /** Throws at the first response that no order of the writes explains. */
-  judge(name: string): void {
+  check(name: string): void {
     const acknowledged = this.#writes.filter((write) => write.isAcknowledged);
     for (const { offset, requestedMs, respondedMs } of this.#fetches) {
       const fail = (reason: string): never => {
@@ -76,7 +76,9 @@ export class Commits {
       if (sources.length === 0) fail("whose commit was refused");
       // A write with an unknown outcome may have taken effect after any other.
       const endedMs = Math.max(...sources.map((source) => source.endedMs));
-      const later = acknowledged.find((each) => each.sentMs > endedMs && each.endedMs < requestedMs);
+      const later = acknowledged.find(
+        (each) => each.sentMs > endedMs && each.endedMs < requestedMs,
+      );
       if (later === undefined) continue;
       fail(`but ${later.offset ?? "a deletion"} was acknowledged at ${later.endedMs}`);
     }

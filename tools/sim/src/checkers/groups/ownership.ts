@@ -7,9 +7,9 @@ export interface Owner {
   /** The generation or member epoch. */
   readonly generation: number;
   /** When the member sent the last request that the coordinator accepted. */
-  readonly heardMs: Millis;
+  readonly lastContactMs: Millis;
   /** The shortest time for which the coordinator waits before it removes the member. */
-  readonly patienceMs: Millis;
+  readonly timeoutMsMin: Millis;
 }
 
 /**
@@ -28,14 +28,14 @@ export class Ownership {
   }
 
   /** Records that `owner` received the partition in an assignment. Throws if it is still owned. */
-  given(partition: string, owner: Owner, nowMs: Millis): void {
+  assigned(partition: string, owner: Owner, nowMs: Millis): void {
     const before = this.#owners.get(partition);
     // A response that was delayed for a whole session may arrive after that of the next owner. In
     // that case its receiver is the member that timed out, and the current owner stays.
     const isOvertaken =
       before !== undefined &&
       owner.generation < before.generation &&
-      nowMs - owner.heardMs >= owner.patienceMs;
+      nowMs - owner.lastContactMs >= owner.timeoutMsMin;
     if (!isOvertaken) this.#owners.set(partition, owner);
     const key = `${partition} in ${owner.generation}`;
     const first = this.#generations.get(key) ?? owner.name;
@@ -46,8 +46,8 @@ export class Ownership {
       throw new InvariantViolation("I39", text);
     }
     if (before === undefined || before.name === owner.name || isOvertaken) return;
-    const silentMs = nowMs - before.heardMs;
-    if (silentMs >= before.patienceMs) return;
+    const silentMs = nowMs - before.lastContactMs;
+    if (silentMs >= before.timeoutMsMin) return;
     const text = `${what}, but its owner ${before.name} was active ${silentMs} ms ago`;
     throw new InvariantViolation("I39", text);
   }
@@ -68,7 +68,7 @@ export class Ownership {
     if (this.#owners.get(partition)?.name === owner.name) this.#owners.set(partition, owner);
   }
 
-  letGo(partition: string, name: string): void {
+  released(partition: string, name: string): void {
     if (this.#owners.get(partition)?.name === name) this.#owners.delete(partition);
   }
 

@@ -41,7 +41,10 @@ export class Processing {
     this.#processedEnd = Math.max(this.#processedEnd, logStart);
     while (this.#finished.delete(this.#processedEnd)) this.#processedEnd += 1;
     if (offset <= this.#processedEnd) return;
-    this.#recordViolation("NoRecordSkipped", `the group is at ${offset}, but ${this.#processedEnd} is unfinished`);
+    this.#recordViolation(
+      "NoRecordSkipped",
+      `the group is at ${offset}, but ${this.#processedEnd} is unfinished`,
+    );
   }
 
   assigned(tenure: Tenure, at: Position): void {
@@ -72,7 +75,7 @@ export class Processing {
   }
 
   /** Throws the first violation, if any. */
-  judge(): void {
+  check(): void {
     if (this.#violation !== null) throw this.#violation;
   }
 

@@ -19,7 +19,7 @@ export interface Operation<Call, Response> {
    * Null if the outcome is unknown: the operation may take effect at any time after the call, or
    * never. Operations that definitely had no effect must be left out of the history.
    */
-  readonly returned: { readonly at: number; readonly answer: Response } | null;
+  readonly returned: { readonly at: number; readonly response: Response } | null;
 }
 
 /** The sequential specification of an object. */
@@ -29,7 +29,7 @@ export interface Model<State, Call, Response> {
    * Returns the state after the call, or undefined if the response is impossible. If the response
    * is unknown (undefined), it returns the state that the call would produce.
    */
-  step(state: State, call: Call, answer: Response | undefined): State | undefined;
+  step(state: State, call: Call, response: Response | undefined): State | undefined;
   /** Returns a key that is equal for two states exactly if they are equal. */
   keyOf(state: State): string;
 }
@@ -60,7 +60,7 @@ export function linearizable<State, Call, Response>(
   while (timeline.openReturns > 0) {
     if (entry?.kind === "call") {
       const { call, returned } = entry.operation;
-      const next = model.step(state, call, returned?.answer);
+      const next = model.step(state, call, returned?.response);
       const name = next === undefined ? "" : timeline.keyWith(entry, model.keyOf(next));
       if (next === undefined || visited.has(name)) {
         entry = entry.next;

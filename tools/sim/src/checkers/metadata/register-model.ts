@@ -7,15 +7,15 @@ export type RegisterCall =
   | { readonly kind: "read"; readonly key: string };
 
 /** The value that was read or written. Null means that the setting is not set. */
-export type RegisterAnswer = string | null;
+export type RegisterResponse = string | null;
 
-export type RegisterOperation = Operation<RegisterCall, RegisterAnswer>;
+export type RegisterOperation = Operation<RegisterCall, RegisterResponse>;
 
-export const registerModel: Model<string | null, RegisterCall, RegisterAnswer> = {
+export const registerModel: Model<string | null, RegisterCall, RegisterResponse> = {
   initial: null,
-  step(state, call, answer) {
+  step(state, call, response) {
     if (call.kind === "write") return call.value;
-    return answer === undefined || answer === state ? state : undefined;
+    return response === undefined || response === state ? state : undefined;
   },
   keyOf: (state) => JSON.stringify(state),
 };

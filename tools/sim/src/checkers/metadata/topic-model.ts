@@ -19,7 +19,7 @@ export type TopicCall =
   /** A quorum read from the active controller. */
   | { readonly kind: "describe"; readonly name: string };
 
-export type TopicAnswer =
+export type TopicResponse =
   /** A create, delete, grow or configure succeeded. `topicId` is null if it was not returned. */
   | { readonly kind: "done"; readonly topicId: string | null }
   /** UNKNOWN_TOPIC_OR_PARTITION, or a describe found no topic. */
@@ -36,7 +36,7 @@ export interface DescribedTopic {
   readonly configs: ReadonlyMap<string, string>;
 }
 
-export type TopicOperation = Operation<TopicCall, TopicAnswer>;
+export type TopicOperation = Operation<TopicCall, TopicResponse>;
 
 /** Null if the topic does not exist. */
 export type TopicState = {
@@ -46,20 +46,22 @@ export type TopicState = {
   readonly configs: ReadonlyMap<string, string>;
 } | null;
 
-export const topicModel: Model<TopicState, TopicCall, TopicAnswer> = {
+export const topicModel: Model<TopicState, TopicCall, TopicResponse> = {
   initial: null,
-  step(state, call, answer) {
-    if (call.kind === "create") return create(state, call.partitions, answer);
-    if (state === null) return isAnswer(answer, "absent") ? null : undefined;
+  step(state, call, response) {
+    if (call.kind === "create") return create(state, call.partitions, response);
+    if (state === null) return isResponse(response, "absent") ? null : undefined;
     switch (call.kind) {
       case "delete":
-        return isDone(state, answer) ? null : undefined;
+        return isDone(state, response) ? null : undefined;
       case "grow":
-        return grow(state, call.count, answer);
+        return grow(state, call.count, response);
       case "configure":
-        return isDone(state, answer) ? withLearnedId(configure(state, call), answer) : undefined;
+        return isDone(state, response)
+          ? withLearnedId(configure(state, call), response)
+          : undefined;
       case "describe":
-        return describe(state, answer);
+        return describe(state, response);
       default:
         return unreachable(call);
     }
@@ -73,18 +75,24 @@ export const topicModel: Model<TopicState, TopicCall, TopicAnswer> = {
 
 type Topic = Exclude<TopicState, null>;
 /** Undefined if the response is unknown, in which case any response matches. */
-type MaybeResponse = TopicAnswer | undefined;
+type MaybeResponse = TopicResponse | undefined;
 
-function create(state: TopicState, partitions: number, answer: MaybeResponse): TopicState | undefined {
-  if (state !== null) return isAnswer(answer, "exists") ? state : undefined;
-  if (!isAnswer(answer, "done")) return undefined;
-  const topicId = answer?.kind === "done" ? answer.topicId : null;
+function create(
+  state: TopicState,
+  partitions: number,
+  response: MaybeResponse,
+): TopicState | undefined {
+  if (state !== null) return isResponse(response, "exists") ? state : undefined;
+  if (!isResponse(response, "done")) return undefined;
+  const topicId = response?.kind === "done" ? response.topicId : null;
   return { topicId, partitions, configs: new Map() };
 }
 
-function grow(topic: Topic, count: number, answer: MaybeResponse): Topic | undefined {
-  if (count <= topic.partitions) return isAnswer(answer, "notMore") ? topic : undefined;
-  return isDone(topic, answer) ? withLearnedId({ ...topic, partitions: count }, answer) : undefined;
+function grow(topic: Topic, count: number, response: MaybeResponse): Topic | undefined {
+  if (count <= topic.partitions) return isResponse(response, "notMore") ? topic : undefined;
+  return isDone(topic, response)
+    ? withLearnedId({ ...topic, partitions: count }, response)
+    : undefined;
 }
 
 function configure(
@@ -97,22 +105,22 @@ function configure(
   return { ...topic, configs };
 }
 
-function describe(topic: Topic, answer: MaybeResponse): Topic | undefined {
-  if (answer === undefined) return topic;
-  if (answer.kind !== "described") return undefined;
-  const { topicId, partitions, configs } = answer.topic;
+function describe(topic: Topic, response: MaybeResponse): Topic | undefined {
+  if (response === undefined) return topic;
+  if (response.kind !== "described") return undefined;
+  const { topicId, partitions, configs } = response.topic;
   if (partitions !== topic.partitions || !isIdOf(topic, topicId)) return undefined;
   const isSame = JSON.stringify(sorted(configs)) === JSON.stringify(sorted(topic.configs));
   return isSame ? { ...topic, topicId } : undefined;
 }
 
-function isAnswer(answer: MaybeResponse, kind: TopicAnswer["kind"]): boolean {
-  return answer === undefined || answer.kind === kind;
+function isResponse(response: MaybeResponse, kind: TopicResponse["kind"]): boolean {
+  return response === undefined || response.kind === kind;
 }
 
-function isDone(topic: Topic, answer: MaybeResponse): boolean {
-  if (answer === undefined) return true;
-  return answer.kind === "done" && (answer.topicId === null || isIdOf(topic, answer.topicId));
+function isDone(topic: Topic, response: MaybeResponse): boolean {
+  if (response === undefined) return true;
+  return response.kind === "done" && (response.topicId === null || isIdOf(topic, response.topicId));
 }
 
 function isIdOf(topic: Topic, topicId: string): boolean {
@@ -120,9 +128,9 @@ function isIdOf(topic: Topic, topicId: string): boolean {
 }
 
 /** Learns the topic id from a response, in case the response to the creation was lost. */
-function withLearnedId(topic: Topic, answer: MaybeResponse): Topic {
-  if (answer?.kind !== "done" || answer.topicId === null) return topic;
-  return { ...topic, topicId: answer.topicId };
+function withLearnedId(topic: Topic, response: MaybeResponse): Topic {
+  if (response?.kind !== "done" || response.topicId === null) return topic;
+  return { ...topic, topicId: response.topicId };
 }
 
 function sorted(configs: ReadonlyMap<string, string>): readonly (readonly [string, string])[] {

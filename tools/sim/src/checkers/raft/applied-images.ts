@@ -2,7 +2,7 @@ import type { Image } from "@sordini/metadata";
 import type { Index } from "@sordini/raft";
 import { InvariantViolation } from "../cluster-view.ts";
 import { isSameImage } from "../image-text.ts";
-import type { ControllerLook, RaftRule } from "./controller-observation.ts";
+import type { ControllerObservation, RaftRule } from "./controller-observation.ts";
 
 /** Comparing images is expensive, so they are only compared at every eighth index. */
 const comparedEvery = 8;
@@ -17,7 +17,7 @@ export class AppliedImages implements RaftRule {
   /** The image after each index, from the first controller that applied it. */
   readonly #images = new Map<Index, Image>();
 
-  look({ name, applied, image, log, before }: ControllerLook): void {
+  check({ name, applied, image, log, before }: ControllerObservation): void {
     if (applied === before?.applied) return;
     const known = this.#images.get(applied);
     if (known === undefined) {

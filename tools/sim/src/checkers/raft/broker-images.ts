@@ -35,7 +35,7 @@ export class BrokerImages {
     }
   }
 
-  look({ nodeId, incarnation, broker }: NodeView): void {
+  check({ nodeId, incarnation, broker }: NodeView): void {
     if (broker === null) return;
     const image = imageOf(broker);
     const seen = this.#seen.get(nodeId);
@@ -66,7 +66,7 @@ function comparePartitions(nodeId: NodeId, before: TopicImage, after: TopicImage
     const is = after.partitions.get(was.partition);
     if (is === was || (is !== undefined && is.partitionEpoch >= was.partitionEpoch)) continue;
     const name = `${before.name}-${was.partition}`;
-    const text = `the partition epoch of ${name} on broker ${nodeId} went from ${was.partitionEpoch}`;
+    const text = `${name} on broker ${nodeId} went from partition epoch ${was.partitionEpoch}`;
     throw new InvariantViolation("I12", `${text} to ${is?.partitionEpoch ?? "none"}`);
   }
 }

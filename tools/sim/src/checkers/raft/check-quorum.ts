@@ -1,7 +1,7 @@
 import { isSame, quorumSize } from "@sordini/raft";
 import type { Leader, RaftState, Voter } from "@sordini/raft";
 import { type ClusterView, InvariantViolation } from "../cluster-view.ts";
-import type { ControllerLook, RaftRule } from "./controller-observation.ts";
+import type { ControllerObservation, RaftRule } from "./controller-observation.ts";
 import { peerName } from "./peer-name.ts";
 
 interface Contact {
@@ -34,7 +34,7 @@ export class CheckQuorum implements RaftRule {
     this.#cluster = cluster;
   }
 
-  look({ name, peer, core, term, before }: ControllerLook): void {
+  check({ name, peer, core, term, before }: ControllerObservation): void {
     const { role } = core;
     if (role.kind !== "leader") {
       this.#contacts.delete(name);

@@ -2,7 +2,7 @@ import { type Index, isPinned, isSame, quorumSize, type Term, type Voter } from 
 import { type ClusterView, InvariantViolation } from "../cluster-view.ts";
 import type { Acknowledgements } from "./acknowledgements.ts";
 import type { CommittedLog } from "./committed-log.ts";
-import type { ControllerLook, RaftRule } from "./controller-observation.ts";
+import type { ControllerObservation, RaftRule } from "./controller-observation.ts";
 import { diskOf } from "./peer-name.ts";
 
 /**
@@ -32,28 +32,29 @@ export class Commits implements RaftRule {
     this.#acknowledgements = parts.acknowledgements;
   }
 
-  look(look: ControllerLook): void {
-    const { name, core, term, before } = look;
+  check(observation: ControllerObservation): void {
+    const { name, core, term, before } = observation;
     const floor = before?.commit ?? core.log.snapshot.index;
     if (core.commit < floor) {
       throw new InvariantViolation("I6", `the commit of ${name} went back to ${core.commit}`);
     }
-    if (before === null) this.#checkKeptAfterRestart(look);
-    for (let index = floor + 1; index <= core.commit; index++) this.#checkCommit(look, index);
+    if (before === null) this.#checkKeptAfterRestart(observation);
+    for (let index = floor + 1; index <= core.commit; index++)
+      this.#checkCommit(observation, index);
     const isElected =
       core.role.kind === "leader" && (before?.isLeader !== true || before.term !== term);
-    if (isElected) this.#checkLeaderCompleteness(look);
-    else if (core.role.kind === "leader" && core.commit > floor) checkOwnTerm(look);
+    if (isElected) this.#checkLeaderCompleteness(observation);
+    else if (core.role.kind === "leader" && core.commit > floor) checkOwnTerm(observation);
   }
 
-  #checkCommit(look: ControllerLook, index: Index): void {
-    const { name, core, term: seenIn } = look;
+  #checkCommit(observation: ControllerObservation, index: Index): void {
+    const { name, core, term: seenIn } = observation;
     const term = core.log.termOf(index);
     const known = this.#committed.termOf(index);
     // Entries that arrived in a snapshot are checked through the snapshot's term (I9).
     if (term === null || (known === undefined && index <= core.log.snapshot.index)) return;
     if (known === undefined) {
-      this.#checkQuorum(look, { index, term });
+      this.#checkQuorum(observation, { index, term });
       this.#committed.add({ term, seenIn });
     } else if (known !== term) {
       const text = `${index} is committed with term ${known}, but ${name} committed term ${term}`;
@@ -61,7 +62,7 @@ export class Commits implements RaftRule {
     }
   }
 
-  #checkKeptAfterRestart({ name, core }: ControllerLook): void {
+  #checkKeptAfterRestart({ name, core }: ControllerObservation): void {
     const last = this.#acknowledgements.lastOf(name);
     if (last === undefined || !core.canVote || last.index <= core.log.snapshot.index) return;
     // An acknowledged entry that was not committed may have been replaced since.
@@ -72,7 +73,7 @@ export class Commits implements RaftRule {
   }
 
   /** By log matching (I3), a log that holds the last committed entry holds all of them. */
-  #checkLeaderCompleteness({ name, core, term }: ControllerLook): void {
+  #checkLeaderCompleteness({ name, core, term }: ControllerObservation): void {
     const index = this.#committed.endBefore(term);
     if (index <= core.log.snapshot.index) return;
     const committed = this.#committed.termOf(index);
@@ -85,30 +86,35 @@ export class Commits implements RaftRule {
    * The effective voter set is either the one before the event or one that the event appended. A
    * voter that acknowledged the entry and then lost its disk still counts.
    */
-  #checkQuorum(look: ControllerLook, entry: { readonly index: Index; readonly term: Term }): void {
-    const { name, core, before } = look;
+  #checkQuorum(
+    observation: ControllerObservation,
+    entry: { readonly index: Index; readonly term: Term },
+  ): void {
+    const { name, core, before } = observation;
     const sets = new Set([before?.voters ?? core.log.voters.current, core.log.voters.current]);
-    const enough = [...sets].some((voters) => this.#isHeldBy(look, voters, entry));
+    const enough = [...sets].some((voters) => this.#isHeldBy(observation, voters, entry));
     if (enough) return;
     const { index, term } = entry;
-    const holders = core.log.voters.current.filter((voter) => this.#holds(look, voter, entry));
+    const holders = core.log.voters.current.filter((voter) =>
+      this.#holds(observation, voter, entry),
+    );
     const holderIds = holders.map(({ nodeId }) => nodeId).join(", ") || "no voter";
-    const text = `${name} checkCommit ${index}@${term}, which is synced only on ${holderIds}`;
+    const text = `${name} commits ${index}@${term}, which is synced only on ${holderIds}`;
     throw new InvariantViolation("I6", text);
   }
 
   #isHeldBy(
-    look: ControllerLook,
+    observation: ControllerObservation,
     voters: readonly Voter[],
     entry: { readonly index: Index; readonly term: Term },
   ): boolean {
     if (!isPinned(voters)) return false; // The voters' directory ids are not known yet (I14).
-    const holders = voters.filter((voter) => this.#holds(look, voter, entry));
+    const holders = voters.filter((voter) => this.#holds(observation, voter, entry));
     return holders.length >= quorumSize(voters);
   }
 
   #holds(
-    { peer, term: leaderTerm }: ControllerLook,
+    { peer, term: leaderTerm }: ControllerObservation,
     voter: Voter,
     { index, term }: { readonly index: Index; readonly term: Term },
   ): boolean {
@@ -122,9 +128,9 @@ export class Commits implements RaftRule {
 /**
  * Checks section 5.4.2 of the Raft paper directly. The loss of figure 8 is too rare to wait for.
  */
-function checkOwnTerm({ name, core, term }: ControllerLook): void {
+function checkOwnTerm({ name, core, term }: ControllerObservation): void {
   const counted = core.log.termOf(core.commit);
   if (counted === term) return;
-  const text = `leader ${name} of term ${term} checkCommit ${core.commit}@${counted} by counting`;
+  const text = `leader ${name} of term ${term} commits ${core.commit}@${counted} by counting`;
   throw new InvariantViolation("I4", text);
 }

@@ -5,7 +5,7 @@ import type { NodeView, RaftSend } from "../cluster-view.ts";
 import { peerName } from "./peer-name.ts";
 
 /** The state of a running controller after an event, and at the previous observation. */
-export interface ControllerLook {
+export interface ControllerObservation {
   readonly peer: Peer;
   /** The result of `peerName`. Rules use it as the key of state that outlives the process. */
   readonly name: string;
@@ -21,7 +21,7 @@ export interface ControllerLook {
 
 /** Checks some Raft invariants across all nodes. Throws `InvariantViolation`. */
 export interface RaftRule {
-  look?(look: ControllerLook): void;
+  check?(observation: ControllerObservation): void;
   onSend?(send: RaftSend): void;
 }
 
@@ -37,13 +37,13 @@ export interface ControllerFacts {
 /** How a log has changed since the previous observation. */
 export interface LogChange {
   /** The first index that was dropped or replaced, or null if there is none. */
-  readonly cutFrom: Index | null;
+  readonly truncatedFrom: Index | null;
   /** New entries up to the end of the log, in order. */
   readonly added: readonly Entry[];
 }
 
 /** Observes one controller process from its first event to its end. */
-export class ControllerWatch {
+export class ControllerObserver {
   readonly incarnation: number;
   readonly #mirror = new LogMirror();
   #before: ControllerFacts | null = null;
@@ -52,7 +52,7 @@ export class ControllerWatch {
     this.incarnation = incarnation;
   }
 
-  look({ controller }: NodeView): ControllerLook | null {
+  observe({ controller }: NodeView): ControllerObservation | null {
     if (controller === null) return null;
     const { raft, image } = controller;
     const { core, entries: log, applied, self: peer } = raft;
@@ -71,7 +71,7 @@ export class ControllerWatch {
   }
 }
 
-const noChange: LogChange = { cutFrom: null, added: [] };
+const noChange: LogChange = { truncatedFrom: null, added: [] };
 
 /**
  * A shallow copy of a log. Entries keep their identity while they are in a log, so an unchanged
@@ -89,10 +89,10 @@ export class LogMirror {
     let kept = Math.min(last, this.#last);
     while (kept > base && entries[kept - base - 1] !== this.#at(kept)) kept--;
     kept = Math.max(kept, base);
-    const cutFrom = kept < this.#last ? kept + 1 : null;
+    const truncatedFrom = kept < this.#last ? kept + 1 : null;
     this.#base = base;
     this.#entries = entries;
-    return { cutFrom, added: entries.slice(kept - base) };
+    return { truncatedFrom, added: entries.slice(kept - base) };
   }
 
   get #last(): Index {

@@ -1,6 +1,6 @@
 import type { Millis } from "@sordini/base";
 import { type ClusterView, InvariantViolation } from "../cluster-view.ts";
-import type { ControllerLook, RaftRule } from "./controller-observation.ts";
+import type { ControllerObservation, RaftRule } from "./controller-observation.ts";
 
 interface Contact {
   /** The time of the last contact on the follower's own clock. */
@@ -17,7 +17,7 @@ const silenceMin = 0.6;
  * election timer that some of the leader's messages fail to reset (B18). A follower whose
  * connection to the leader broke may campaign immediately, because it first drops its leader.
  */
-export class Patience implements RaftRule {
+export class ElectionTimeouts implements RaftRule {
   readonly #cluster: ClusterView;
   readonly #heard = new Map<string, Contact>();
 
@@ -25,7 +25,7 @@ export class Patience implements RaftRule {
     this.#cluster = cluster;
   }
 
-  look({ name, core, before }: ControllerLook): void {
+  check({ name, core, before }: ControllerObservation): void {
     const { role, options } = core;
     const { nowMs } = this.#cluster;
     const heard = before === null ? undefined : this.#heard.get(name);

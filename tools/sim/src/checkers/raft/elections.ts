@@ -1,6 +1,6 @@
 import { isMember, type Term } from "@sordini/raft";
 import { type ClusterView, InvariantViolation, type RaftSend } from "../cluster-view.ts";
-import type { ControllerLook, RaftRule } from "./controller-observation.ts";
+import type { ControllerObservation, RaftRule } from "./controller-observation.ts";
 import { diskOf, peerName } from "./peer-name.ts";
 
 /**
@@ -20,7 +20,7 @@ export class Elections implements RaftRule {
     this.#cluster = cluster;
   }
 
-  look({ name, peer, core, term, before }: ControllerLook): void {
+  check({ name, peer, core, term, before }: ControllerObservation): void {
     // A controller that has lost its term also knows that it must not vote (I13).
     if (before === null && !core.canVote) this.#sentTerm.set(name, term);
     const floor = before?.term ?? this.#sentTerm.get(name) ?? 0;
@@ -82,7 +82,8 @@ export class Elections implements RaftRule {
 
   #checkSentTerm(name: string, term: Term): void {
     const sentTerm = this.#sentTerm.get(name) ?? 0;
-    if (term < sentTerm) throw new InvariantViolation("I2", `${name} went from ${sentTerm} to ${term}`);
+    if (term < sentTerm)
+      throw new InvariantViolation("I2", `${name} went from ${sentTerm} to ${term}`);
     this.#sentTerm.set(name, term);
   }
 

@@ -1,6 +1,6 @@
 import type { Entry, Term, Voter } from "@sordini/raft";
 import { InvariantViolation } from "../cluster-view.ts";
-import type { ControllerLook, RaftRule } from "./controller-observation.ts";
+import type { ControllerObservation, RaftRule } from "./controller-observation.ts";
 import { peerName } from "./peer-name.ts";
 
 interface Known {
@@ -17,8 +17,8 @@ interface Known {
 export class LogMatching implements RaftRule {
   readonly #known = new Map<string, Known>();
 
-  look({ name, core, log, before, change }: ControllerLook): void {
-    const { cutFrom, added } = change;
+  check({ name, core, log, before, change }: ControllerObservation): void {
+    const { truncatedFrom: cutFrom, added } = change;
     if (before !== null && cutFrom !== null && cutFrom <= before.commit) {
       const text = `${name} truncated its log at ${cutFrom}, but had committed ${before.commit}`;
       throw new InvariantViolation("I5", text);

@@ -12,10 +12,10 @@ import { BrokerImages } from "./broker-images.ts";
 import { CheckQuorum } from "./check-quorum.ts";
 import { Commits } from "./commits.ts";
 import { CommittedLog } from "./committed-log.ts";
-import { ControllerWatch, type RaftRule } from "./controller-observation.ts";
+import { ControllerObserver, type RaftRule } from "./controller-observation.ts";
 import { Elections } from "./elections.ts";
 import { LogMatching } from "./log-matching.ts";
-import { Patience } from "./election-timeouts.ts";
+import { ElectionTimeouts } from "./election-timeouts.ts";
 import { ReadableRecords } from "./readable-records.ts";
 import { Snapshots } from "./snapshots.ts";
 import { VoterSets } from "./voter-sets.ts";
@@ -27,7 +27,7 @@ import { VoterSets } from "./voter-sets.ts";
  */
 export class RaftChecker implements StateChecker {
   readonly name = "Raft";
-  readonly #observers = new Map<NodeId, ControllerWatch>();
+  readonly #observers = new Map<NodeId, ControllerObserver>();
   readonly #rules: readonly RaftRule[];
   readonly #brokerImages: BrokerImages;
 
@@ -44,23 +44,23 @@ export class RaftChecker implements StateChecker {
       new Snapshots(cluster, committed),
       new VoterSets(committed),
       new CheckQuorum(cluster),
-      new Patience(cluster),
+      new ElectionTimeouts(cluster),
       new AppliedImages(),
       new ReadableRecords(),
     ];
   }
 
   afterEvent(node: NodeView): void {
-    this.#brokerImages.look(node);
+    this.#brokerImages.check(node);
     if (node.controller === null) return;
     let observer = this.#observers.get(node.nodeId);
     if (observer?.incarnation !== node.incarnation) {
-      observer = new ControllerWatch(node.incarnation);
+      observer = new ControllerObserver(node.incarnation);
       this.#observers.set(node.nodeId, observer);
     }
-    const look = observer.look(node);
-    if (look === null) return;
-    for (const rule of this.#rules) rule.look?.(look);
+    const observation = observer.observe(node);
+    if (observation === null) return;
+    for (const rule of this.#rules) rule.check?.(observation);
   }
 
   onRaftSend(send: RaftSend): void {

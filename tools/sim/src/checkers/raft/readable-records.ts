@@ -1,13 +1,13 @@
 import { decodeBatch } from "@sordini/metadata";
 import { InvariantViolation } from "../cluster-view.ts";
-import type { ControllerLook, RaftRule } from "./controller-observation.ts";
+import type { ControllerObservation, RaftRule } from "./controller-observation.ts";
 
 /**
  * Checks that every record a leader proposes can be decoded (B23). Nodes skip unreadable records,
  * so no other check would notice one.
  */
 export class ReadableRecords implements RaftRule {
-  look({ name, core, change }: ControllerLook): void {
+  check({ name, core, change }: ControllerObservation): void {
     if (core.role.kind !== "leader") return;
     for (const { index, body } of change.added) {
       if (body.kind !== "records") continue;

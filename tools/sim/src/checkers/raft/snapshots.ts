@@ -1,7 +1,7 @@
 import type { LogId } from "@sordini/raft";
 import { type ClusterView, InvariantViolation, type RaftSend } from "../cluster-view.ts";
 import type { CommittedLog } from "./committed-log.ts";
-import type { ControllerLook, RaftRule } from "./controller-observation.ts";
+import type { ControllerObservation, RaftRule } from "./controller-observation.ts";
 import { diskOf, peerName } from "./peer-name.ts";
 
 /**
@@ -18,7 +18,7 @@ export class Snapshots implements RaftRule {
     this.#committed = committed;
   }
 
-  look({ name, peer, core, log, term, before }: ControllerLook): void {
+  check({ name, peer, core, log, term, before }: ControllerObservation): void {
     const { snapshot } = core.log;
     if (log.base !== snapshot.index) {
       const text = `the log of ${name} starts after ${log.base}, but its snapshot ends at`;

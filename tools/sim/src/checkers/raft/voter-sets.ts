@@ -1,7 +1,7 @@
 import type { Index, Voter, VotersAt } from "@sordini/raft";
 import { InvariantViolation } from "../cluster-view.ts";
 import type { CommittedLog } from "./committed-log.ts";
-import type { ControllerLook, RaftRule } from "./controller-observation.ts";
+import type { ControllerObservation, RaftRule } from "./controller-observation.ts";
 import { peerName } from "./peer-name.ts";
 
 /**
@@ -19,12 +19,12 @@ export class VoterSets implements RaftRule {
     this.#committed = committed;
   }
 
-  look(look: ControllerLook): void {
-    const { name, core, before, change } = look;
-    const isUnchanged = change.cutFrom === null && change.added.length === 0;
-    if (before !== null && isUnchanged && before.base === look.log.base) return;
+  check(observation: ControllerObservation): void {
+    const { name, core, before, change } = observation;
+    const isUnchanged = change.truncatedFrom === null && change.added.length === 0;
+    if (before !== null && isUnchanged && before.base === observation.log.base) return;
     const { entries } = core.log.voters;
-    this.#checkMatchesLog(look);
+    this.#checkMatchesLog(observation);
     const open = entries.filter(({ index }) => index > this.#committed.end);
     if (open.length > 1) {
       const at = open.map(({ index }) => index).join(" and ");
@@ -42,10 +42,11 @@ export class VoterSets implements RaftRule {
     throw new InvariantViolation("I10", `${text} is committed`);
   }
 
-  #checkMatchesLog({ name, core, log, before, change }: ControllerLook): void {
+  #checkMatchesLog({ name, core, log, before, change }: ControllerObservation): void {
     const known = before === null ? [] : (this.#indexes.get(name) ?? []);
     const kept = known.filter(
-      (index) => index > log.base && (change.cutFrom === null || index < change.cutFrom),
+      (index) =>
+        index > log.base && (change.truncatedFrom === null || index < change.truncatedFrom),
     );
     const added = change.added.filter(({ body }) => body.kind === "voters");
     const indexes = [...kept, ...added.map(({ index }) => index)];

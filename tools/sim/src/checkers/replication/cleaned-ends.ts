@@ -1,14 +1,14 @@
 import { InvariantViolation } from "../cluster-view.ts";
-import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
+import type { ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
 
 /**
  * Checks that no log is compacted beyond the high watermark (I44). A record there may still be
  * truncated, and its key would then have lost the earlier value as well.
  */
 export class CleanedEnds implements ReplicaRule {
-  look({ ghost, nodeId, now }: ReplicaLook): void {
-    if (now.cleanedEnd <= ghost.highWatermark) return;
-    const what = `${ghost.name} on ${nodeId} is compacted up to ${now.cleanedEnd}`;
-    throw new InvariantViolation("I44", `${what}, but only ${ghost.highWatermark} is committed`);
+  check({ model, nodeId, now }: ReplicaObservation): void {
+    if (now.cleanedEnd <= model.highWatermark) return;
+    const what = `${model.name} on ${nodeId} is compacted up to ${now.cleanedEnd}`;
+    throw new InvariantViolation("I44", `${what}, but only ${model.highWatermark} is committed`);
   }
 }

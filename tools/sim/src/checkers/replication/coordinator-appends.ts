@@ -1,6 +1,6 @@
 import { offsetsTopic } from "@sordini/broker";
 import { InvariantViolation } from "../cluster-view.ts";
-import type { ReplicaFacts, ReplicaLook, ReplicaRule } from "./replica-observation.ts";
+import type { ReplicaFacts, ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
 
 /**
  * Checks that a coordinator, which writes with `acks=all`, appends nothing while the ISR is smaller
@@ -8,13 +8,13 @@ import type { ReplicaFacts, ReplicaLook, ReplicaRule } from "./replica-observati
  * its client received COORDINATOR_NOT_AVAILABLE.
  */
 export class CoordinatorAppends implements ReplicaRule {
-  look({ ghost, nodeId, replica, now, before }: ReplicaLook): void {
+  check({ model, nodeId, replica, now, before }: ReplicaObservation): void {
     if (replica.role !== "leader" || before?.role !== "leader") return;
     if (now.logEnd <= before.logEnd || now.leaderEpoch !== before.leaderEpoch) return;
     const isUnderMinIsr = ({ isr, minInSyncReplicas }: ReplicaFacts) =>
       isr.length < Math.min(minInSyncReplicas, replica.replicas.length);
-    if (!ghost.name.startsWith(offsetsTopic) || ![before, now].every(isUnderMinIsr)) return;
-    const text = `${ghost.name}: coordinator ${nodeId} appends with ${now.isr.length} in sync`;
+    if (!model.name.startsWith(offsetsTopic) || ![before, now].every(isUnderMinIsr)) return;
+    const text = `${model.name}: coordinator ${nodeId} appends with ${now.isr.length} in sync`;
     throw new InvariantViolation("B36", `${text}; min.insync.replicas is ${now.minInSyncReplicas}`);
   }
 }

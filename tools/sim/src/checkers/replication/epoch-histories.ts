@@ -1,5 +1,5 @@
 import { InvariantViolation } from "../cluster-view.ts";
-import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
+import type { ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
 
 /**
  * Checks that a log's epoch history strictly increases and never passes the log end, and that a
@@ -8,12 +8,12 @@ import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
  * that resumes an epoch.
  */
 export class EpochHistories implements ReplicaRule {
-  look(look: ReplicaLook): void {
-    const { ghost, nodeId, now, before, log } = look;
-    const { name } = ghost;
-    if (now.role === "leader") this.#checkSingleLeader(look);
+  check(observation: ReplicaObservation): void {
+    const { model, nodeId, now, before, log } = observation;
+    const { name } = model;
+    if (now.role === "leader") this.#checkSingleLeader(observation);
     if (now.isBusy) return;
-    this.#checkEpochRecorded(look);
+    this.#checkEpochRecorded(observation);
     if (now.epochs === before?.epochs && now.logEnd >= before.logEnd) return;
     const { entries } = now.epochs;
     for (const [i, entry] of entries.entries()) {
@@ -26,19 +26,19 @@ export class EpochHistories implements ReplicaRule {
     }
   }
 
-  #checkEpochRecorded({ ghost, nodeId, now }: ReplicaLook): void {
+  #checkEpochRecorded({ model, nodeId, now }: ReplicaObservation): void {
     const { lastEpoch } = now.epochs;
     if (now.role !== "leader" || lastEpoch === now.leaderEpoch || !now.online) return;
-    const text = `${ghost.name}: ${nodeId} leads epoch ${now.leaderEpoch}, but its log ends in`;
+    const text = `${model.name}: ${nodeId} leads epoch ${now.leaderEpoch}, but its log ends in`;
     throw new InvariantViolation("I21", `${text} ${lastEpoch}`);
   }
 
-  #checkSingleLeader({ ghost, nodeId, incarnation, now }: ReplicaLook): void {
+  #checkSingleLeader({ model, nodeId, incarnation, now }: ReplicaObservation): void {
     const process = `${nodeId}.${incarnation}`;
-    const other = ghost.leaders.get(now.leaderEpoch);
-    ghost.leaders.set(now.leaderEpoch, process);
+    const other = model.leaders.get(now.leaderEpoch);
+    model.leaders.set(now.leaderEpoch, process);
     if (other === undefined || other === process) return;
-    const text = `${ghost.name}: ${other} and ${process} lead epoch ${now.leaderEpoch}`;
+    const text = `${model.name}: ${other} and ${process} lead epoch ${now.leaderEpoch}`;
     throw new InvariantViolation("I22", text);
   }
 }

@@ -1,14 +1,14 @@
 import { InvariantViolation } from "../cluster-view.ts";
-import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
+import type { ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
 
 /**
  * Checks that nothing is appended to an offline log directory (I26, B37). The durable end may still
  * advance, because a sync that was already in flight can succeed.
  */
 export class FailedLogs implements ReplicaRule {
-  look({ ghost, nodeId, now, before }: ReplicaLook): void {
+  check({ model, nodeId, now, before }: ReplicaObservation): void {
     if (now.online || before === null || before.online || now.logEnd <= before.logEnd) return;
-    const text = `${ghost.name} on ${nodeId} is offline, and its log end went from`;
+    const text = `${model.name} on ${nodeId} is offline, and its log end went from`;
     throw new InvariantViolation("I26", `${text} ${before.logEnd} to ${now.logEnd}`);
   }
 }

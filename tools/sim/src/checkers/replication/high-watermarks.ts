@@ -1,6 +1,6 @@
 import { clientHighWatermark } from "@sordini/replication";
 import { InvariantViolation } from "../cluster-view.ts";
-import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
+import type { ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
 
 /**
  * Checks I15: a replica's high watermark never decreases and never exceeds what a leader committed,
@@ -9,37 +9,37 @@ import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
  * that starts at zero.
  */
 export class HighWatermarks implements ReplicaRule {
-  look(look: ReplicaLook): void {
-    const { ghost, nodeId, now, before } = look;
+  check(observation: ReplicaObservation): void {
+    const { model, nodeId, now, before } = observation;
     const { highWatermark } = now;
     if (before !== null && highWatermark < before.highWatermark) {
-      const text = `${ghost.name} on ${nodeId}: the high watermark went from`;
+      const text = `${model.name} on ${nodeId}: the high watermark went from`;
       throw new InvariantViolation("I15", `${text} ${before.highWatermark} to ${highWatermark}`);
     }
     // The disk may have failed during a truncation. Such a replica serves no requests (seed 14490).
     const isOutOfService = now.role === "offline" && !now.online;
     if (highWatermark > now.logEnd && !now.isBusy && !isOutOfService) {
-      const text = `${ghost.name} on ${nodeId}: high watermark ${highWatermark}`;
+      const text = `${model.name} on ${nodeId}: high watermark ${highWatermark}`;
       throw new InvariantViolation("I15", `${text}, but the log ends at ${now.logEnd}`);
     }
-    if (now.role !== "leader" && highWatermark > ghost.highWatermark) {
-      const text = `${ghost.name} on ${nodeId}: high watermark ${highWatermark}`;
-      throw new InvariantViolation("I15", `${text}, but only ${ghost.highWatermark} is committed`);
+    if (now.role !== "leader" && highWatermark > model.highWatermark) {
+      const text = `${model.name} on ${nodeId}: high watermark ${highWatermark}`;
+      throw new InvariantViolation("I15", `${text}, but only ${model.highWatermark} is committed`);
     }
-    this.#checkVisibleOffset(look);
+    this.#checkVisibleOffset(observation);
   }
 
-  #checkVisibleOffset({ ghost, nodeId, replica }: ReplicaLook): void {
+  #checkVisibleOffset({ model, nodeId, replica }: ReplicaObservation): void {
     if (replica.role !== "leader") return;
     const { leaderEpoch: epoch } = replica;
     const offset = clientHighWatermark(replica);
-    if (offset === undefined || epoch < ghost.visible.epoch) return;
-    if (epoch > ghost.visible.epoch) {
-      ghost.visibleBefore = Math.max(ghost.visibleBefore, ghost.visible.offset);
+    if (offset === undefined || epoch < model.visible.epoch) return;
+    if (epoch > model.visible.epoch) {
+      model.visibleBefore = Math.max(model.visibleBefore, model.visible.offset);
     }
-    ghost.visible = { epoch, offset };
-    if (offset >= ghost.visibleBefore) return;
-    const text = `${ghost.name}: clients of ${nodeId} see a latest offset of ${offset}`;
-    throw new InvariantViolation("I15", `${text}, but had already seen ${ghost.visibleBefore}`);
+    model.visible = { epoch, offset };
+    if (offset >= model.visibleBefore) return;
+    const text = `${model.name}: clients of ${nodeId} see a latest offset of ${offset}`;
+    throw new InvariantViolation("I15", `${text}, but had already seen ${model.visibleBefore}`);
   }
 }

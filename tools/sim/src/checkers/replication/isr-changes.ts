@@ -1,8 +1,8 @@
 import { type Image, isLive, type PartitionState } from "@sordini/metadata";
 import { type IsrProposal, progressOf } from "@sordini/replication";
 import { InvariantViolation } from "../cluster-view.ts";
-import type { PartitionGhost } from "./partition-model.ts";
-import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
+import type { PartitionModel } from "./partition-model.ts";
+import type { ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
 
 /**
  * Checks the replicas that a leader proposes to add to the ISR (I18). The leader must know their
@@ -11,27 +11,28 @@ import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
  * `checkIsrChange`.
  */
 export class IsrProposals implements ReplicaRule {
-  look({ ghost, nodeId, replica, now, before }: ReplicaLook): void {
+  check({ model, nodeId, replica, now, before }: ReplicaObservation): void {
     if (replica.role !== "leader") return;
-    checkCounted(ghost);
+    checkCounted(model);
     const { proposal } = now;
     if (proposal === null || proposal === before?.proposal) return;
-    ghost.proposals.push(proposal);
-    const isDeposed = (ghost.state?.leaderEpoch ?? 0) > proposal.leaderEpoch;
+    model.proposals.push(proposal);
+    const isDeposed = (model.state?.leaderEpoch ?? 0) > proposal.leaderEpoch;
     // The leader cannot know that, and the controller will reject the proposal.
     if (isDeposed) return;
     for (const { nodeId: member, brokerEpoch } of proposal.isr) {
       if (now.isr.includes(member)) continue;
-      const text = `${ghost.name}: ${nodeId} proposes broker ${member}`;
+      const text = `${model.name}: ${nodeId} proposes broker ${member}`;
       const known = progressOf(replica, member)?.registered?.brokerEpoch ?? brokerEpoch;
       if (known < brokerEpoch) {
         const epoch = `with broker epoch ${brokerEpoch}`;
         throw new InvariantViolation("I18", `${text} ${epoch}, but only knows epoch ${known}`);
       }
-      const sight = ghost.replicas.get(member);
-      const end = sight?.brokerEpoch === brokerEpoch ? sight.log.durableEnd : ghost.highWatermark;
-      if (end >= ghost.highWatermark) continue;
-      const committed = `but ${ghost.highWatermark} is committed`;
+      const observer = model.replicas.get(member);
+      const end =
+        observer?.brokerEpoch === brokerEpoch ? observer.log.durableEnd : model.highWatermark;
+      if (end >= model.highWatermark) continue;
+      const committed = `but ${model.highWatermark} is committed`;
       throw new InvariantViolation("I18", `${text}, which is durable up to ${end}, ${committed}`);
     }
   }
@@ -41,14 +42,14 @@ export class IsrProposals implements ReplicaRule {
  * Checks that a leader waits for every member of the committed ISR, even before it learns of the
  * commit (I19). This catches a leader that treats a lost response as a rejection (B35).
  */
-export function checkCounted({ name, state, replicas }: PartitionGhost): void {
+export function checkCounted({ name, state, replicas }: PartitionModel): void {
   const leader = state === null ? undefined : replicas.get(state.leader)?.replica;
   if (leader?.role !== "leader" || leader.leaderEpoch !== state?.leaderEpoch) return;
   const proposed = leader.proposal?.isr.map(({ nodeId }) => nodeId) ?? [];
   const counted = new Set([...leader.isr, ...proposed, ...leader.uncertainMembers]);
   const uncounted = state.isr.find((member) => !counted.has(member));
   if (uncounted === undefined) return;
-  const text = `${name}: broker ${uncounted} is in the ISR of partition epoch ${state.partitionEpoch}`;
+  const text = `${name}: broker ${uncounted} is in the ISR of epoch ${state.partitionEpoch}`;
   throw new InvariantViolation("I19", `${text}, but leader ${leader.nodeId} does not wait for it`);
 }
 
@@ -58,7 +59,7 @@ export function checkCounted({ name, state, replicas }: PartitionGhost): void {
  * which it caught up (I18, KIP-903). It skips several changes between two observations.
  */
 export function checkIsrChange(
-  { name, proposals }: PartitionGhost,
+  { name, proposals }: PartitionModel,
   { was, now, image }: { was: PartitionState; now: PartitionState; image: Image },
 ): void {
   const isOneStep = now.partitionEpoch === was.partitionEpoch + 1;
@@ -71,11 +72,16 @@ export function checkIsrChange(
     const isRemoval = left.length > 0 && joined.length === 0;
     if (isRemoval && !left.some((member) => isLive(image.brokers.get(member)))) return;
     const text = `${name}: the ISR went from ${was.isr.join(", ")} to ${now.isr.join(", ")}`;
-    throw new InvariantViolation("I19", `${text} without a proposal in epoch ${was.partitionEpoch}`);
+    throw new InvariantViolation(
+      "I19",
+      `${text} without a proposal in epoch ${was.partitionEpoch}`,
+    );
   }
   for (const member of joined) {
     const registered = image.brokers.get(member)?.brokerEpoch;
-    const epochs = matching.map(({ isr }) => isr.find(({ nodeId }) => nodeId === member)?.brokerEpoch);
+    const epochs = matching.map(
+      ({ isr }) => isr.find(({ nodeId }) => nodeId === member)?.brokerEpoch,
+    );
     if (epochs.includes(registered)) continue;
     const text = `${name}: broker ${member} joined with broker epoch ${epochs.join(", ")}`;
     throw new InvariantViolation("I18", `${text}, but is registered with ${registered}`);

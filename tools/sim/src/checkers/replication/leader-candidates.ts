@@ -1,7 +1,7 @@
 import type { NodeId } from "@sordini/base";
 import { InvariantViolation } from "../cluster-view.ts";
-import { firstDifference, type PartitionGhost } from "./partition-model.ts";
-import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
+import { firstDifference, type PartitionModel } from "./partition-model.ts";
+import type { ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
 
 /**
  * Checks that every running member of the committed ISR holds everything below the true high
@@ -11,29 +11,30 @@ import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
  * design.
  */
 export class LeaderCandidates implements ReplicaRule {
-  look(look: ReplicaLook): void {
-    const { ghost, nodeId, now, before } = look;
+  check(observation: ReplicaObservation): void {
+    const { model, nodeId, now, before } = observation;
     const isLeader = now.role === "leader";
     const hasCommitted = isLeader && now.highWatermark !== before?.highWatermark;
     const isElected = isLeader && now.leaderEpoch !== before?.leaderEpoch;
     if (hasCommitted || isElected) {
-      checkCandidates(ghost);
+      checkCandidates(model);
       return;
     }
-    const mayBeTruncated = before === null || now.logEnd < before.logEnd || now.epochs !== before.epochs;
-    if (mayBeTruncated && ghost.state?.isr.includes(nodeId) === true) checkCandidate(ghost, nodeId);
+    const mayBeTruncated =
+      before === null || now.logEnd < before.logEnd || now.epochs !== before.epochs;
+    if (mayBeTruncated && model.state?.isr.includes(nodeId) === true) checkCandidate(model, nodeId);
   }
 }
 
 /** Checks every member. Call it when the true high watermark or the committed ISR changes. */
-export function checkCandidates(ghost: PartitionGhost): void {
-  for (const member of ghost.state?.isr ?? []) checkCandidate(ghost, member);
+export function checkCandidates(model: PartitionModel): void {
+  for (const member of model.state?.isr ?? []) checkCandidate(model, member);
 }
 
-function checkCandidate(ghost: PartitionGhost, member: NodeId): void {
-  const log = ghost.replicas.get(member)?.log;
+function checkCandidate(model: PartitionModel, member: NodeId): void {
+  const log = model.replicas.get(member)?.log;
   if (log === undefined || log.config.durability !== "fsync") return;
-  const { highWatermark: to, epochs, name } = ghost;
+  const { highWatermark: to, epochs, name } = model;
   if (log.logEnd < to) {
     const text = `${name}: ${member} is in the ISR, but its log ends at ${log.logEnd}`;
     throw new InvariantViolation("I16", `${text} and ${to} is committed`);

@@ -1,5 +1,5 @@
 import { InvariantViolation } from "../cluster-view.ts";
-import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
+import type { ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
 
 /**
  * Checks that a log start offset advances only because of retention, DeleteRecords, or another
@@ -8,25 +8,28 @@ import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
  * records whose deletion was acknowledged.
  */
 export class LogStarts implements ReplicaRule {
-  look(look: ReplicaLook): void {
-    checkDeleted(look);
-    const { ghost, nodeId, log, now } = look;
-    if (now.logStart <= ghost.logStart) return;
+  check(observation: ReplicaObservation): void {
+    checkDeleted(observation);
+    const { model, nodeId, log, now } = observation;
+    if (now.logStart <= model.logStart) return;
     const { retentionMs, retentionBytes } = log.config;
     const isEnough = retentionBytes >= 0 && log.sizeBytes >= retentionBytes;
-    const isRequested = now.logStart <= ghost.deletionAsked;
+    const isRequested = now.logStart <= model.deletionRequestedTo;
     if (retentionMs < 0 && !isEnough && !isRequested) {
-      const where = `${ghost.name} on ${nodeId} starts at ${now.logStart}`;
+      const where = `${model.name} on ${nodeId} starts at ${now.logStart}`;
       const what = `keeps ${log.sizeBytes} bytes, but retention.bytes is ${retentionBytes}`;
       throw new InvariantViolation("I43", `${where}, ${what}`);
     }
-    ghost.logStart = now.logStart;
+    model.logStart = now.logStart;
   }
 }
 
-function checkDeleted({ ghost, nodeId, now }: ReplicaLook): void {
-  const isLeader = now.role === "leader" && now.leaderEpoch === ghost.state?.leaderEpoch;
-  if (!isLeader || now.logStart >= ghost.deletedTo) return;
-  const where = `${ghost.name} on leader ${nodeId} starts at ${now.logStart}`;
-  throw new InvariantViolation("I43", `${where}, but records below ${ghost.deletedTo} were deleted`);
+function checkDeleted({ model, nodeId, now }: ReplicaObservation): void {
+  const isLeader = now.role === "leader" && now.leaderEpoch === model.state?.leaderEpoch;
+  if (!isLeader || now.logStart >= model.deletedTo) return;
+  const where = `${model.name} on leader ${nodeId} starts at ${now.logStart}`;
+  throw new InvariantViolation(
+    "I43",
+    `${where}, but records below ${model.deletedTo} were deleted`,
+  );
 }

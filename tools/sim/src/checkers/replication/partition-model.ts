@@ -1,13 +1,13 @@
 import { EpochHistory, type Epoch, type NodeId, type Offset } from "@sordini/base";
 import type { PartitionState } from "@sordini/metadata";
 import type { IsrProposal } from "@sordini/replication";
-import type { ReplicaSight } from "./replica-observation.ts";
+import type { ReplicaObserver } from "./replica-observation.ts";
 
 /** The true state of one partition, independent of what each replica knows. */
-export class PartitionGhost {
+export class PartitionModel {
   readonly name: string;
   /** The running replicas with an open log, as of the last observation. */
-  readonly replicas = new Map<NodeId, ReplicaSight>();
+  readonly replicas = new Map<NodeId, ReplicaObserver>();
   /** The highest durable end that each follower reached in each epoch, across restarts. */
   readonly #held = new Map<Epoch, Map<NodeId, Offset>>();
   /** The newest committed state. It is null before the first one and after the topic's deletion. */
@@ -23,7 +23,7 @@ export class PartitionGhost {
   /** The highest log start that any replica ever had. */
   logStart: Offset = 0;
   /** The highest offset of any DeleteRecords request. */
-  deletionAsked: Offset = 0;
+  deletionRequestedTo: Offset = 0;
   /** The highest low watermark of any DeleteRecords response. */
   deletedTo: Offset = 0;
   #highWatermark: Offset = 0;

@@ -7,9 +7,9 @@ import {
   partitionKey,
 } from "@sordini/base";
 import type { LogDirectory, LogId, PartitionLog } from "@sordini/storage";
-import { type DiskHarm, InvariantViolation } from "../cluster-view.ts";
+import { type DiskCorruption, InvariantViolation } from "../cluster-view.ts";
 import { firstDifference } from "./partition-model.ts";
-import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
+import type { ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
 
 /** The part of a log that must survive a restart. */
 interface DurableLog {
@@ -42,13 +42,13 @@ export class RecoveredLogs implements ReplicaRule {
   /** The nodes whose corruption may surface at any later start. */
   readonly #latentlyCorrupted = new Set<NodeId>();
 
-  look({ ghost, nodeId, log, now }: ReplicaLook): void {
+  check({ model, nodeId, log, now }: ReplicaObservation): void {
     const logs = this.#left.get(nodeId)?.logs;
     const key = keyOf(log.id);
     if (now.isBusy || log.config.durability !== "fsync") logs?.delete(key);
     else if (now.online) {
       const { logStart: start, durableEnd: end, epochs } = now;
-      logs?.set(key, { name: ghost.name, id: log.id, start, end, epochs });
+      logs?.set(key, { name: model.name, id: log.id, start, end, epochs });
     }
   }
 
@@ -58,13 +58,13 @@ export class RecoveredLogs implements ReplicaRule {
   }
 
   /** Records that a fault has modified the node's log files or replaced its disk. */
-  onDiskHarmed(nodeId: NodeId, { isLasting }: DiskHarm): void {
+  onDiskCorrupted(nodeId: NodeId, { isLatent }: DiskCorruption): void {
     this.#corrupted.add(nodeId);
-    if (isLasting) this.#latentlyCorrupted.add(nodeId);
+    if (isLatent) this.#latentlyCorrupted.add(nodeId);
   }
 
   /** Checks the recovered logs if the node has just opened this directory. */
-  lookAtDirectory(nodeId: NodeId, directory: LogDirectory): void {
+  checkDirectory(nodeId: NodeId, directory: LogDirectory): void {
     if (this.#open.get(nodeId) === directory) return;
     this.#open.set(nodeId, directory);
     const left = this.#left.get(nodeId);

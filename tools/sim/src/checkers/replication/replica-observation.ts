@@ -2,7 +2,7 @@ import type { BrokerEpoch, Epoch, EpochHistory, NodeId, Offset } from "@sordini/
 import type { Broker, ReplicaView } from "@sordini/broker";
 import type { IsrProposal, Replica } from "@sordini/replication";
 import type { PartitionLog } from "@sordini/storage";
-import type { PartitionGhost } from "./partition-model.ts";
+import type { PartitionModel } from "./partition-model.ts";
 
 /** The state of one replica at one moment. */
 export interface ReplicaFacts {
@@ -24,8 +24,8 @@ export interface ReplicaFacts {
 }
 
 /** A replica after an event that changed it, and at the previous observation. */
-export interface ReplicaLook {
-  readonly ghost: PartitionGhost;
+export interface ReplicaObservation {
+  readonly model: PartitionModel;
   readonly nodeId: NodeId;
   readonly incarnation: number;
   readonly replica: Replica;
@@ -37,7 +37,7 @@ export interface ReplicaLook {
 
 /** Checks some replication invariants across all nodes. Throws `InvariantViolation`. */
 export interface ReplicaRule {
-  look(look: ReplicaLook): void;
+  check(observation: ReplicaObservation): void;
 }
 
 /** The process that hosts the replica. */
@@ -50,18 +50,18 @@ export interface ReplicaOwner {
 const noReplicas: readonly NodeId[] = [];
 
 /** Observes one log in one process. */
-export class ReplicaSight {
-  readonly ghost: PartitionGhost;
+export class ReplicaObserver {
+  readonly model: PartitionModel;
   readonly log: PartitionLog;
   readonly #view: ReplicaView;
   readonly #owner: ReplicaOwner;
   #facts: ReplicaFacts | null = null;
 
   constructor(
-    ghost: PartitionGhost,
+    model: PartitionModel,
     of: ReplicaOwner & { readonly view: ReplicaView; readonly log: PartitionLog },
   ) {
-    this.ghost = ghost;
+    this.model = model;
     this.log = of.log;
     this.#view = of.view;
     this.#owner = of;
@@ -77,15 +77,15 @@ export class ReplicaSight {
   }
 
   /** Returns null if nothing has changed since the previous observation. */
-  look(): ReplicaLook | null {
-    const { log, ghost } = this;
+  observe(): ReplicaObservation | null {
+    const { log, model } = this;
     const { replica } = this.#view;
     const before = this.#facts;
     if (before !== null && isUnchanged(before, this.#view, log)) return null;
     const now = factsOf(this.#view, log);
     this.#facts = now;
     const { nodeId, incarnation } = this.#owner;
-    return { ghost, nodeId, incarnation, replica, log, now, before };
+    return { model, nodeId, incarnation, replica, log, now, before };
   }
 }
 

@@ -9,7 +9,7 @@ import {
 } from "@sordini/metadata";
 import type { PartitionLog } from "@sordini/storage";
 import {
-  type DiskHarm,
+  type DiskCorruption,
   InvariantViolation,
   type NodeView,
   type Shown,
@@ -26,14 +26,14 @@ import { checkCounted, checkIsrChange, IsrProposals } from "./isr-changes.ts";
 import { checkCandidates, LeaderCandidates } from "./leader-candidates.ts";
 import { LogStarts } from "./log-starts.ts";
 import { RecoveredLogs } from "./recovered-logs.ts";
-import { PartitionGhost } from "./partition-model.ts";
-import { type ReplicaOwner, ReplicaSight, type ReplicaRule } from "./replica-observation.ts";
+import { PartitionModel } from "./partition-model.ts";
+import { type ReplicaOwner, ReplicaObserver, type ReplicaRule } from "./replica-observation.ts";
 import { ReplicationQuorum } from "./replication-quorum.ts";
 import { Truncations } from "./truncations.ts";
 
 interface ObservedBroker {
   readonly incarnation: number;
-  readonly sights: Map<ReplicaView, ReplicaSight>;
+  readonly observers: Map<ReplicaView, ReplicaObserver>;
 }
 
 /**
@@ -45,7 +45,7 @@ interface ObservedBroker {
  */
 export class ReplicationChecker implements StateChecker {
   readonly name = "Replication";
-  readonly #ghosts = new Map<PartitionKey, PartitionGhost>();
+  readonly #models = new Map<PartitionKey, PartitionModel>();
   readonly #nodes = new Map<NodeId, ObservedBroker>();
   #newest: { readonly applied: number; readonly image: Image } = { applied: 0, image: emptyImage };
   readonly #recovered = new RecoveredLogs();
@@ -68,46 +68,47 @@ export class ReplicationChecker implements StateChecker {
 
   /** Returns the highest log start offset that any replica ever had. */
   logStartOf({ topicId, partition }: Pick<Shown, "topicId" | "partition">): Offset {
-    return this.#ghosts.get(partitionKey(topicId, partition))?.logStart ?? 0;
+    return this.#models.get(partitionKey(topicId, partition))?.logStart ?? 0;
   }
 
   /** Records a DeleteRecords request. Call it before the request reaches a broker. */
-  deletionAsked(ref: PartitionRef, beforeOffset: Offset): void {
-    const ghost = this.#ghosts.get(partitionKey(ref.topicId, ref.partition));
-    if (ghost !== undefined) ghost.deletionAsked = Math.max(ghost.deletionAsked, beforeOffset);
+  onDeletionRequested(ref: PartitionRef, beforeOffset: Offset): void {
+    const model = this.#models.get(partitionKey(ref.topicId, ref.partition));
+    if (model !== undefined)
+      model.deletionRequestedTo = Math.max(model.deletionRequestedTo, beforeOffset);
   }
 
   /** Records the low watermark of a successful DeleteRecords response. */
-  wereDeleted(ref: PartitionRef, lowWatermark: Offset): void {
-    const ghost = this.#ghosts.get(partitionKey(ref.topicId, ref.partition));
-    if (ghost !== undefined) ghost.deletedTo = Math.max(ghost.deletedTo, lowWatermark);
+  onDeletionAcknowledged(ref: PartitionRef, lowWatermark: Offset): void {
+    const model = this.#models.get(partitionKey(ref.topicId, ref.partition));
+    if (model !== undefined) model.deletedTo = Math.max(model.deletedTo, lowWatermark);
   }
 
   afterEvent(node: NodeView): void {
     this.#updateMetadata(node);
     if (node.logDirectory !== null) {
-      this.#recovered.lookAtDirectory(node.nodeId, node.logDirectory);
+      this.#recovered.checkDirectory(node.nodeId, node.logDirectory);
     }
     if (node.broker !== null) this.#checkReplicas(node, node.broker);
   }
 
   /** Checks that clients only see committed offsets (I24). */
   onShown({ topicId, partition, end }: Shown): void {
-    const ghost = this.#ghosts.get(partitionKey(topicId, partition));
-    const committed = ghost?.highWatermark ?? 0;
+    const model = this.#models.get(partitionKey(topicId, partition));
+    const committed = model?.highWatermark ?? 0;
     if (end <= committed) return;
-    const text = `clients see ${ghost?.name ?? topicId} up to ${end}`;
+    const text = `clients see ${model?.name ?? topicId} up to ${end}`;
     throw new InvariantViolation("I24", `${text}, but only ${committed} is committed`);
   }
 
   onNodeEnded(nodeId: NodeId): void {
     const ended = this.#nodes.get(nodeId);
-    for (const sight of ended?.sights.values() ?? []) sight.ghost.replicas.delete(nodeId);
+    for (const observer of ended?.observers.values() ?? []) observer.model.replicas.delete(nodeId);
     this.#nodes.delete(nodeId);
   }
 
-  onDiskHarmed(nodeId: NodeId, how: DiskHarm): void {
-    this.#recovered.onDiskHarmed(nodeId, how);
+  onDiskCorrupted(nodeId: NodeId, how: DiskCorruption): void {
+    this.#recovered.onDiskCorrupted(nodeId, how);
   }
 
   /** Adopts the metadata of the controller that has applied the most entries. */
@@ -117,20 +118,20 @@ export class ReplicationChecker implements StateChecker {
     const before = this.#newest.image;
     this.#newest = { applied: controller.raft.applied, image };
     if (image === before) return;
-    for (const ghost of this.#ghosts.values()) {
-      const was = ghost.state;
+    for (const model of this.#models.values()) {
+      const was = model.state;
       if (was === null) continue;
       const now = partitionOf(image, was);
       if (now === undefined) {
-        ghost.state = null;
+        model.state = null;
         continue;
       }
-      checkFenced(ghost, now, image);
+      checkFenced(model, now, image);
       if (now === was) continue;
-      checkIsrChange(ghost, { was, now, image });
-      ghost.change(now);
-      checkCounted(ghost);
-      checkCandidates(ghost);
+      checkIsrChange(model, { was, now, image });
+      model.change(now);
+      checkCounted(model);
+      checkCandidates(model);
     }
   }
 
@@ -139,7 +140,7 @@ export class ReplicationChecker implements StateChecker {
     let known = this.#nodes.get(nodeId);
     if (known?.incarnation !== incarnation) {
       this.onNodeEnded(nodeId);
-      known = { incarnation, sights: new Map() };
+      known = { incarnation, observers: new Map() };
       this.#nodes.set(nodeId, known);
     }
     let count = 0;
@@ -147,61 +148,61 @@ export class ReplicationChecker implements StateChecker {
       const { log } = view;
       if (log === null) continue;
       count++;
-      let sight = known.sights.get(view);
-      if (sight?.log !== log) {
-        sight = this.#add(known, { view, log, nodeId, incarnation, broker });
+      let observer = known.observers.get(view);
+      if (observer?.log !== log) {
+        observer = this.#add(known, { view, log, nodeId, incarnation, broker });
       }
-      const look = sight.look();
-      if (look === null) continue;
-      for (const rule of this.#rules) rule.look(look);
+      const observation = observer.observe();
+      if (observation === null) continue;
+      for (const rule of this.#rules) rule.check(observation);
     }
-    if (count < known.sights.size) this.#forgetClosed(known, { nodeId, broker });
+    if (count < known.observers.size) this.#forgetClosed(known, { nodeId, broker });
   }
 
   #add(
     known: ObservedBroker,
     of: ReplicaOwner & { readonly view: ReplicaView; readonly log: PartitionLog },
-  ): ReplicaSight {
+  ): ReplicaObserver {
     const { view, nodeId } = of;
-    const sight = new ReplicaSight(this.#ghostOf(view), of);
-    known.sights.set(view, sight);
-    sight.ghost.replicas.set(nodeId, sight);
-    return sight;
+    const observer = new ReplicaObserver(this.#modelOf(view), of);
+    known.observers.set(view, observer);
+    observer.model.replicas.set(nodeId, observer);
+    return observer;
   }
 
   /** Drops the replicas that left the node, or whose log was closed to be replaced. */
   #forgetClosed(
-    { sights }: ObservedBroker,
+    { observers }: ObservedBroker,
     { nodeId, broker }: { readonly nodeId: NodeId; readonly broker: Broker },
   ): void {
     const open = new Set(broker.replicas);
-    for (const [view, sight] of sights) {
-      if (open.has(view) && view.log === sight.log) continue;
-      sights.delete(view);
-      if (sight.ghost.replicas.get(nodeId) !== sight) continue;
-      sight.ghost.replicas.delete(nodeId);
-      this.#recovered.forget(nodeId, sight.log);
+    for (const [view, observer] of observers) {
+      if (open.has(view) && view.log === observer.log) continue;
+      observers.delete(view);
+      if (observer.model.replicas.get(nodeId) !== observer) continue;
+      observer.model.replicas.delete(nodeId);
+      this.#recovered.forget(nodeId, observer.log);
     }
   }
 
-  #ghostOf({ ref, name }: ReplicaView): PartitionGhost {
+  #modelOf({ ref, name }: ReplicaView): PartitionModel {
     const key = partitionKey(ref.topicId, ref.partition);
-    let ghost = this.#ghosts.get(key);
-    if (ghost === undefined) {
-      ghost = new PartitionGhost(name);
-      this.#ghosts.set(key, ghost);
+    let model = this.#models.get(key);
+    if (model === undefined) {
+      model = new PartitionModel(name);
+      this.#models.set(key, model);
     }
-    ghost.state ??= partitionOf(this.#newest.image, ref) ?? null;
-    return ghost;
+    model.state ??= partitionOf(this.#newest.image, ref) ?? null;
+    return model;
   }
 }
 
 /** Checks that a fenced broker stays in the ISR only as its last member, without leading (I25). */
-function checkFenced(ghost: PartitionGhost, { isr, leader }: PartitionState, image: Image): void {
+function checkFenced(model: PartitionModel, { isr, leader }: PartitionState, image: Image): void {
   for (const member of isr) {
     const isFenced = image.brokers.get(member)?.fenced ?? true;
     if (!isFenced || (isr.length === 1 && leader !== member)) continue;
-    const text = `${ghost.name}: the fenced broker ${member} is in the ISR`;
+    const text = `${model.name}: the fenced broker ${member} is in the ISR`;
     throw new InvariantViolation("I25", `${text} ${isr.join(", ")} of leader ${leader}`);
   }
 }

@@ -1,12 +1,12 @@
 import type { NodeId, Offset } from "@sordini/base";
 import { type Leader, progressOf } from "@sordini/replication";
 import { InvariantViolation } from "../cluster-view.ts";
-import type { PartitionGhost } from "./partition-model.ts";
+import type { PartitionModel } from "./partition-model.ts";
 import type {
   ReplicaFacts,
-  ReplicaLook,
+  ReplicaObservation,
   ReplicaRule,
-  ReplicaSight,
+  ReplicaObserver,
 } from "./replica-observation.ts";
 
 /**
@@ -21,44 +21,44 @@ import type {
  * `min.insync.replicas` (B36). Finally, it records the commit in the model for the other rules.
  */
 export class ReplicationQuorum implements ReplicaRule {
-  look(look: ReplicaLook): void {
-    const { ghost, nodeId, replica, log, now, before } = look;
-    if (replica.role === "follower") ghost.hold(nodeId, now);
+  check(observation: ReplicaObservation): void {
+    const { model, nodeId, replica, log, now, before } = observation;
+    if (replica.role === "follower") model.hold(nodeId, now);
     if (replica.role !== "leader") return;
     const isSameLeadership = before?.role === "leader" && before.leaderEpoch === now.leaderEpoch;
     const earlier = isSameLeadership ? before : now;
-    if (now.highWatermark > Math.min(earlier.highWatermark, ghost.highWatermark)) {
-      this.#checkAdvance(look, { leader: replica, earlier });
+    if (now.highWatermark > Math.min(earlier.highWatermark, model.highWatermark)) {
+      this.#checkAdvance(observation, { leader: replica, earlier });
     }
-    if (now.highWatermark <= ghost.highWatermark) return;
-    const epoch = log.epochs.epochOf(ghost.highWatermark);
-    if (epoch < ghost.epochs.lastEpoch) {
-      const text = `${ghost.name}: ${nodeId} commits ${ghost.highWatermark} of epoch ${epoch}`;
-      throw new InvariantViolation("I20", `${text} after epoch ${ghost.epochs.lastEpoch}`);
+    if (now.highWatermark <= model.highWatermark) return;
+    const epoch = log.epochs.epochOf(model.highWatermark);
+    if (epoch < model.epochs.lastEpoch) {
+      const text = `${model.name}: ${nodeId} commits ${model.highWatermark} of epoch ${epoch}`;
+      throw new InvariantViolation("I20", `${text} after epoch ${model.epochs.lastEpoch}`);
     }
-    ghost.commit(now.highWatermark, log.epochs);
+    model.commit(now.highWatermark, log.epochs);
   }
 
   /** `earlier` is the previous observation of the same leadership. */
   #checkAdvance(
-    { ghost, nodeId, log, now }: ReplicaLook,
+    { model, nodeId, log, now }: ReplicaObservation,
     { leader, earlier }: { readonly leader: Leader; readonly earlier: ReplicaFacts },
   ): void {
     const { highWatermark } = now;
-    const others = [...maximalIsrOf(leader, ghost)].filter((member) => member !== nodeId);
+    const others = [...maximalIsrOf(leader, model)].filter((member) => member !== nodeId);
     const holders = [
       { member: nodeId, end: log.durableEnd },
-      ...others.map((member) => ({ member, end: heldBy(member, { leader, ghost }) })),
+      ...others.map((member) => ({ member, end: heldBy(member, { leader, model }) })),
     ];
     const without = holders.find(({ end }) => end < highWatermark);
     if (without !== undefined) {
-      const text = `${ghost.name}: ${nodeId} commits up to ${highWatermark}, but ${without.member}`;
+      const text = `${model.name}: ${nodeId} commits up to ${highWatermark}, but ${without.member}`;
       throw new InvariantViolation("I17", `${text} is in sync and only durable to ${without.end}`);
     }
     const size = Math.max(now.isr.length, earlier.isr.length);
     const min = Math.min(now.minInSyncReplicas, earlier.minInSyncReplicas);
     if (size >= Math.min(min, leader.replicas.length)) return;
-    const text = `${ghost.name}: ${nodeId} commits up to ${highWatermark} with ${size} in sync`;
+    const text = `${model.name}: ${nodeId} commits up to ${highWatermark} with ${size} in sync`;
     throw new InvariantViolation("I17", `${text}, but min.insync.replicas is ${min}`);
   }
 }
@@ -66,18 +66,18 @@ export class ReplicationQuorum implements ReplicaRule {
 /** Returns a member's durable end, or the highest one that it could have reported. */
 function heldBy(
   member: NodeId,
-  { leader, ghost }: { readonly leader: Leader; readonly ghost: PartitionGhost },
+  { leader, model }: { readonly leader: Leader; readonly model: PartitionModel },
 ): Offset {
-  const sight = ghost.replicas.get(member);
+  const observer = model.replicas.get(member);
   const isInEpoch =
-    sight?.replica.role === "follower" && sight.replica.leaderEpoch === leader.leaderEpoch;
-  if (isInEpoch && isKnown(sight, { member, leader })) return sight.log.durableEnd;
-  return ghost.heldIn(leader.leaderEpoch, member);
+    observer?.replica.role === "follower" && observer.replica.leaderEpoch === leader.leaderEpoch;
+  if (isInEpoch && isKnown(observer, { member, leader })) return observer.log.durableEnd;
+  return model.heldIn(leader.leaderEpoch, member);
 }
 
 /** Returns true if the leader knows the member's current process, directly or from metadata. */
 function isKnown(
-  { brokerEpoch }: ReplicaSight,
+  { brokerEpoch }: ReplicaObserver,
   { member, leader }: { readonly member: NodeId; readonly leader: Leader },
 ): boolean {
   const progress = progressOf(leader, member);
@@ -86,7 +86,7 @@ function isKnown(
 }
 
 /** Computes the maximal ISR from the leader's sets and the metadata, ignoring its own flags. */
-function maximalIsrOf(leader: Leader, { state }: PartitionGhost): ReadonlySet<NodeId> {
+function maximalIsrOf(leader: Leader, { state }: PartitionModel): ReadonlySet<NodeId> {
   const proposed = leader.proposal?.isr.map(({ nodeId }) => nodeId) ?? [];
   const committed = state?.leaderEpoch === leader.leaderEpoch ? state.isr : [];
   return new Set([...leader.isr, ...proposed, ...leader.uncertainMembers, ...committed]);

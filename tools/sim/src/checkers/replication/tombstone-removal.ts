@@ -1,7 +1,7 @@
 import type { NodeId, Offset } from "@sordini/base";
 import { InvariantViolation } from "../cluster-view.ts";
-import type { PartitionGhost } from "./partition-model.ts";
-import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
+import type { PartitionModel } from "./partition-model.ts";
+import type { ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
 
 /**
  * I44: a leader releases tombstones only below an offset that every assigned replica has cleaned
@@ -9,19 +9,19 @@ import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
  */
 export class TombstoneRemoval implements ReplicaRule {
   /** The furthest that each replica has ever cleaned, in any of its processes. */
-  readonly #cleanedEnds = new WeakMap<PartitionGhost, Map<NodeId, Offset>>();
+  readonly #cleanedEnds = new WeakMap<PartitionModel, Map<NodeId, Offset>>();
 
-  look({ ghost, nodeId, replica, log, now }: ReplicaLook): void {
+  check({ model, nodeId, replica, log, now }: ReplicaObservation): void {
     if (log.config.compaction === null) return;
-    const cleanedEnds = this.#cleanedEnds.get(ghost) ?? new Map<NodeId, Offset>();
-    this.#cleanedEnds.set(ghost, cleanedEnds);
+    const cleanedEnds = this.#cleanedEnds.get(model) ?? new Map<NodeId, Offset>();
+    this.#cleanedEnds.set(model, cleanedEnds);
     cleanedEnds.set(nodeId, Math.max(cleanedEnds.get(nodeId) ?? 0, now.cleanedEnd, now.logStart));
     if (replica.role !== "leader") return;
     const { removalEnd } = replica.tombstoneBounds;
     for (const other of replica.replicas) {
       const cleanedEnd = cleanedEnds.get(other) ?? 0;
       if (cleanedEnd >= removalEnd) continue;
-      const released = `${ghost.name} on ${nodeId} releases tombstones below ${removalEnd}`;
+      const released = `${model.name} on ${nodeId} releases tombstones below ${removalEnd}`;
       throw new InvariantViolation("I44", `${released}, but ${other} cleaned to ${cleanedEnd}`);
     }
   }

@@ -1,5 +1,5 @@
 import { InvariantViolation } from "../cluster-view.ts";
-import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
+import type { ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
 
 /**
  * Checks that no truncation removes committed records (I16). This includes replicas outside the
@@ -7,15 +7,15 @@ import type { ReplicaLook, ReplicaRule } from "./replica-observation.ts";
  * exempt, because that leader may lack the records.
  */
 export class Truncations implements ReplicaRule {
-  look({ ghost, nodeId, log, now, before }: ReplicaLook): void {
+  check({ model, nodeId, log, now, before }: ReplicaObservation): void {
     const newEnd = now.logEnd;
     if (before === null || newEnd >= before.logEnd) return;
-    if (now.leaderEpoch !== ghost.state?.leaderEpoch) return;
+    if (now.leaderEpoch !== model.state?.leaderEpoch) return;
     // A leader does not know the epochs of deleted or compacted offsets.
-    if (newEnd < ghost.logStart || log.config.compaction !== null) return;
-    if (newEnd >= ghost.highWatermark) return;
-    if (before.epochs.epochOf(newEnd) !== ghost.epochs.epochOf(newEnd)) return;
-    const text = `${ghost.name} on ${nodeId} truncated committed records from offset ${newEnd}`;
+    if (newEnd < model.logStart || log.config.compaction !== null) return;
+    if (newEnd >= model.highWatermark) return;
+    if (before.epochs.epochOf(newEnd) !== model.epochs.epochOf(newEnd)) return;
+    const text = `${model.name} on ${nodeId} truncated committed records from offset ${newEnd}`;
     throw new InvariantViolation("I16", text);
   }
 }

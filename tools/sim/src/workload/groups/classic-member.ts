@@ -15,17 +15,21 @@ export class ClassicMember extends GroupMember {
   #assignedCount: number | null = null;
 
   protected override async join(): Promise<void> {
-    const reply = await this.speak({
+    const reply = await this.send({
       kind: "joinGroup",
-      ...{ groupId: this.group.groupId, memberId: this.memberId, instanceId: null },
-      ...{ sessionTimeoutMs: sessionMs, rebalanceTimeoutMs: sessionMs },
+      groupId: this.group.groupId,
+      memberId: this.memberId,
+      instanceId: null,
+      sessionTimeoutMs: sessionMs,
+      rebalanceTimeoutMs: sessionMs,
       protocolType: "consumer",
       protocols: [{ name: "range", metadata: this.#subscription }],
-      ...{ takesMemberId: true, canSkipAssignment: false },
+      takesMemberId: true,
+      canSkipAssignment: false,
     });
     if (reply === null) return;
     if (isFailure<typeof reply>(reply)) {
-      this.lost(reply);
+      this.loseMembership(reply);
       if ("memberId" in reply) this.memberId = reply.memberId;
       return;
     }
@@ -35,16 +39,21 @@ export class ClassicMember extends GroupMember {
 
   /** Sends SyncGroup. `members` is only non-empty for the group leader. */
   async #sync(generation: number, members: readonly JoinedMember[]): Promise<void> {
-    const reply = await this.speak({
+    const reply = await this.send({
       kind: "syncGroup",
-      ...{ groupId: this.group.groupId, memberId: this.memberId, instanceId: null, generation },
-      ...{ protocolType: null, protocol: null, assignments: this.#assign(members) },
+      groupId: this.group.groupId,
+      memberId: this.memberId,
+      instanceId: null,
+      generation,
+      protocolType: null,
+      protocol: null,
+      assignments: this.#assign(members),
     });
     if (reply === null) return;
-    if (isFailure<typeof reply>(reply)) return this.lost(reply);
+    if (isFailure<typeof reply>(reply)) return this.loseMembership(reply);
     this.generation = generation;
     const assignment = readAssignment(reply.assignment) ?? [];
-    this.have(assignment.flatMap(({ partitions }) => partitions));
+    this.setAssignment(assignment.flatMap(({ partitions }) => partitions));
   }
 
   get #subscription(): Uint8Array {
@@ -68,24 +77,25 @@ export class ClassicMember extends GroupMember {
     return topicByName(this.client.client.cluster.image, this.group.topic)?.partitions.size ?? 0;
   }
 
-  protected override async beat(): Promise<void> {
+  protected override async sendHeartbeat(): Promise<void> {
     // The group leader must notice new partitions and rejoin (seeds 507, 621).
-    const isOutOfDate = this.#assignedCount !== null && this.#assignedCount !== this.#partitionCount;
-    if (isOutOfDate) return this.lost({ error: "REBALANCE_IN_PROGRESS", message: "" });
+    const isOutOfDate =
+      this.#assignedCount !== null && this.#assignedCount !== this.#partitionCount;
+    if (isOutOfDate) return this.loseMembership({ error: "REBALANCE_IN_PROGRESS", message: "" });
     const { memberId, generation } = this;
     const { groupId } = this.group;
     const identity = { memberId, instanceId: null, generation };
-    const reply = await this.speak({ kind: "heartbeat", groupId, ...identity });
+    const reply = await this.send({ kind: "heartbeat", groupId, ...identity });
     // The member releases all partitions before it rejoins.
-    if (reply !== null && isFailure<typeof reply>(reply) && !this.isPassing(reply)) {
-      this.lost(reply);
+    if (reply !== null && isFailure<typeof reply>(reply) && !this.isTransient(reply)) {
+      this.loseMembership(reply);
     }
   }
 
   protected override async leave(): Promise<void> {
     const { memberId } = this;
     const { groupId } = this.group;
-    this.vanish();
-    await this.speak({ kind: "leaveGroup", groupId, members: [{ memberId, instanceId: null }] });
+    this.crash();
+    await this.send({ kind: "leaveGroup", groupId, members: [{ memberId, instanceId: null }] });
   }
 }

@@ -15,24 +15,24 @@ export class ConsumerMember extends GroupMember {
   protected override async join(): Promise<void> {
     this.memberId ||= `${this.name}/${++this.#incarnation}`;
     this.#needsFullHeartbeat = true;
-    await this.#sendHeartbeat(0);
+    await this.#heartbeatWithEpoch(0);
   }
 
-  protected override beat(): Promise<void> {
-    return this.#sendHeartbeat(this.generation);
+  protected override sendHeartbeat(): Promise<void> {
+    return this.#heartbeatWithEpoch(this.generation);
   }
 
   protected override async leave(): Promise<void> {
     const { memberId } = this;
-    this.vanish();
-    await this.speak({ ...this.#heartbeat, memberId, memberEpoch: -1 });
+    this.crash();
+    await this.send({ ...this.#heartbeat, memberId, memberEpoch: -1 });
   }
 
-  async #sendHeartbeat(memberEpoch: number): Promise<void> {
+  async #heartbeatWithEpoch(memberEpoch: number): Promise<void> {
     const isFull = this.#needsFullHeartbeat;
     if (!isFull) this.#firstSentMs = this.client.nowMs;
     this.#needsFullHeartbeat = true;
-    const reply = await this.speak({
+    const reply = await this.send({
       ...this.#heartbeat,
       memberEpoch,
       rebalanceTimeoutMs: isFull ? sessionMs : null,
@@ -42,7 +42,7 @@ export class ConsumerMember extends GroupMember {
     });
     if (reply === null) return;
     if (isFailure<typeof reply>(reply)) {
-      if (!this.isPassing(reply)) this.lost(reply);
+      if (!this.isTransient(reply)) this.loseMembership(reply);
       return;
     }
     this.#needsFullHeartbeat = false;
@@ -52,15 +52,21 @@ export class ConsumerMember extends GroupMember {
     const assigned = reply.assignment.flatMap(({ partitions }) => partitions);
     // The rebalance timeout starts at the first revoking response, even a lost one (KIP-848).
     if (this.owned.some((each) => !assigned.includes(each))) this.awaitedSince(this.#firstSentMs);
-    this.have(assigned);
+    this.setAssignment(assigned);
   }
 
   get #heartbeat() {
     return {
       kind: "consumerHeartbeat",
-      ...{ groupId: this.group.groupId, memberId: this.memberId, memberEpoch: this.generation },
-      ...{ instanceId: null, rackId: null, serverAssignor: null },
-      ...{ rebalanceTimeoutMs: null, subscribedTopicNames: null, subscribedTopicRegex: null },
+      groupId: this.group.groupId,
+      memberId: this.memberId,
+      memberEpoch: this.generation,
+      instanceId: null,
+      rackId: null,
+      serverAssignor: null,
+      rebalanceTimeoutMs: null,
+      subscribedTopicNames: null,
+      subscribedTopicRegex: null,
       owned: null,
     } as const;
   }

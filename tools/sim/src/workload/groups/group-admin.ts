@@ -3,7 +3,7 @@ import { InvariantViolation } from "../../checkers/cluster-view.ts";
 import { Commits } from "../../checkers/groups/commits.ts";
 import type { ClusterClient, PartitionName } from "../cluster-client.ts";
 import { LoadLoop } from "../load-loop.ts";
-import { lastingTopic } from "../topics.ts";
+import { permanentTopic } from "../topics.ts";
 import { type BriefMember, joinClassic, joinConsumer } from "./brief-member.ts";
 import { GroupClient, nonMember } from "./group-client.ts";
 
@@ -32,7 +32,7 @@ export class GroupAdmin extends LoadLoop {
   readonly #group: GroupClient;
   /** Two partitions of one topic and one of another, all of which exist for the whole run. */
   readonly #offsets: readonly TrackedOffset[] = [
-    { topic: lastingTopic, partition: 0 },
+    { topic: permanentTopic, partition: 0 },
     { topic: offsetsTopic, partition: 0 },
     { topic: offsetsTopic, partition: 1 },
   ].map((name) => ({ name, commits: new Commits() }));
@@ -50,10 +50,10 @@ export class GroupAdmin extends LoadLoop {
   }
 
   /** Throws the first violation. */
-  judge(): void {
+  check(): void {
     if (this.#violation !== null) throw this.#violation;
     for (const { name, commits } of this.#offsets) {
-      commits.judge(`${groupId} in ${name.topic}-${name.partition}`);
+      commits.check(`${groupId} in ${name.topic}-${name.partition}`);
     }
   }
 
@@ -74,7 +74,7 @@ export class GroupAdmin extends LoadLoop {
     ];
     await chance.pick(commands)();
     const { name, commits } = chance.pick([offset, ...this.#offsets]);
-    await this.#group.look(name, commits);
+    await this.#group.fetchAndRecord(name, commits);
   }
 
   async #joinOrLeave(topic: string): Promise<void> {

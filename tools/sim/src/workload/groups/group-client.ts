@@ -71,7 +71,7 @@ export class GroupClient {
   }
 
   /** Sends the next request to this broker, whether or not it is the coordinator. */
-  turnTo(broker: NodeId): void {
+  useCoordinator(broker: NodeId): void {
     this.#coordinator = broker;
   }
 
@@ -89,7 +89,10 @@ export class GroupClient {
     const offset = commits.begin(this.nowMs);
     const reply = await this.submit({
       kind: "commitOffsets",
-      ...{ groupId: this.groupId, ...member, instanceId: null, retentionMs: -1 },
+      groupId: this.groupId,
+      ...member,
+      instanceId: null,
+      retentionMs: -1,
       offsets: [{ topic, partition, offset, leaderEpoch: -1, metadata: "" }],
     });
     const outcome = firstResultOf(reply);
@@ -152,7 +155,7 @@ export class GroupClient {
   }
 
   /** Fetches the committed offset and records the response in `commits`. */
-  async look({ topic, partition }: PartitionName, commits: Commits): Promise<void> {
+  async fetchAndRecord({ topic, partition }: PartitionName, commits: Commits): Promise<void> {
     const requestedMs = this.nowMs;
     const offset = await this.committed({ topic, partition });
     if (offset !== undefined) commits.fetched(offset, { requestedMs, respondedMs: this.nowMs });
@@ -161,8 +164,10 @@ export class GroupClient {
   /** Returns the committed offset, null if there is none, or undefined if the request failed. */
   async committed(partition: PartitionName): Promise<number | null | undefined> {
     const asked: OffsetsAsked = {
-      ...{ groupId: this.groupId, partitions: [partition] },
-      ...{ reader: null, requireStable: false },
+      groupId: this.groupId,
+      partitions: [partition],
+      reader: null,
+      requireStable: false,
     };
     const response = await this.#ask("fetch offsets", async (groups) => {
       const [first] = await groups.fetchOffsets([asked], {
@@ -187,19 +192,21 @@ export class GroupClient {
     const coordinator = this.#coordinator ?? (await this.#find());
     if (coordinator === null) return null;
     const asked = { broker: coordinator, what, timeoutMs: timeoutMs + callMs };
-    const result = await this.client.wait(asked, ({ groups }) => ask(groups));
-    if (result.outcome === "answered" && !isMoved(result.reply)) return result.reply;
+    const result = await this.client.requestWithTimeout(asked, ({ groups }) => ask(groups));
+    if (result.outcome === "responded" && !isMoved(result.reply)) return result.reply;
     this.#coordinator = null;
-    return result.outcome === "answered" ? result.reply : null;
+    return result.outcome === "responded" ? result.reply : null;
   }
 
   async #find(): Promise<NodeId | null> {
     const { chance, cluster } = this.client;
     const call = { caller: this.#caller, timeoutMs: requestMs };
-    const result = await this.client.ask(chance.pick(cluster.brokerIds), "coordinator", (asked) =>
-      asked.groups.coordinatorOf(this.groupId, call),
+    const result = await this.client.request(
+      chance.pick(cluster.brokerIds),
+      "coordinator",
+      (asked) => asked.groups.coordinatorOf(this.groupId, call),
     );
-    const isFound = result.outcome === "answered" && typeof result.reply === "number";
+    const isFound = result.outcome === "responded" && typeof result.reply === "number";
     this.#coordinator = isFound ? result.reply : null;
     return this.#coordinator;
   }

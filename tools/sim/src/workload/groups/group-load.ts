@@ -4,7 +4,7 @@ import { Commits } from "../../checkers/groups/commits.ts";
 import { Ownership } from "../../checkers/groups/ownership.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import { ClusterClient } from "../cluster-client.ts";
-import { lastingTopic } from "../topics.ts";
+import { permanentTopic } from "../topics.ts";
 import { ClassicMember } from "./classic-member.ts";
 import { ConsumerMember } from "./consumer-member.ts";
 import { GroupAdmin } from "./group-admin.ts";
@@ -35,12 +35,12 @@ class GroupLoad {
     const mixture = chance.pick(mixtures);
     this.#group = {
       groupId,
-      topic: lastingTopic,
+      topic: permanentTopic,
       ownership: new Ownership(groupId),
       commitsOf: (partition) => this.#commitsOf(partition),
       isClassic: mixture.every((Member) => Member === ClassicMember),
       hasOffset: false,
-      isCalm: false,
+      isChurnStopped: false,
     };
     this.#members = mixture.map((Member, i) => {
       const client = new ClusterClient(cluster);
@@ -57,14 +57,14 @@ class GroupLoad {
   }
 
   /** Stops members from leaving. */
-  calm(): void {
-    this.#group.isCalm = true;
+  stopChurn(): void {
+    this.#group.isChurnStopped = true;
   }
 
   /**
    * Null once all members are in one generation and own all partitions (L5), or else the reason.
    */
-  get left(): string | null {
+  get unstableReason(): string | null {
     const { groupId, topic } = this.#group;
     const memberships = this.#members.map(({ membership }) => membership);
     if (memberships.includes(null)) return `${groupId} waits for members`;
@@ -82,9 +82,9 @@ class GroupLoad {
   }
 
   /** Throws at the first OffsetFetch response that the commits cannot explain. */
-  judge(): void {
+  check(): void {
     for (const [partition, commits] of this.#commits) {
-      commits.judge(`${this.#group.groupId} in ${this.#group.topic}-${partition}`);
+      commits.check(`${this.#group.groupId} in ${this.#group.topic}-${partition}`);
     }
   }
 
@@ -129,8 +129,8 @@ export class GroupLoads {
     for (const load of [...this.#groups, ...this.#singles]) load.stop();
   }
 
-  calm(): void {
-    for (const group of this.#groups) group.calm();
+  stopChurn(): void {
+    for (const group of this.#groups) group.stopChurn();
   }
 
   /** The partitions that store the groups with several members. */
@@ -139,15 +139,18 @@ export class GroupLoads {
   }
 
   /** Why an available group is not stable yet, or undefined if all are. */
-  get left(): string | undefined {
-    return this.#available.map(({ left }) => left).find((text) => text !== null) ?? undefined;
+  get unstableReason(): string | undefined {
+    return (
+      this.#available.map(({ unstableReason: left }) => left).find((text) => text !== null) ??
+      undefined
+    );
   }
 
-  judge(): void {
+  check(): void {
     for (const single of this.#singles) {
-      if (single.partition !== undefined && !this.#isLost(single.partition)) single.judge();
+      if (single.partition !== undefined && !this.#isLost(single.partition)) single.check();
     }
-    for (const group of this.#available) group.judge();
+    for (const group of this.#available) group.check();
   }
 
   get #available(): readonly (GroupLoad | SdkGroup)[] {

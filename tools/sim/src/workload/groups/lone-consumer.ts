@@ -2,10 +2,10 @@ import type { NodeId } from "@sordini/base";
 import { Commits } from "../../checkers/groups/commits.ts";
 import type { ClusterClient } from "../cluster-client.ts";
 import { LoadLoop } from "../load-loop.ts";
-import { lastingTopic } from "../topics.ts";
+import { permanentTopic } from "../topics.ts";
 import { GroupClient, nonMember } from "./group-client.ts";
 
-const source = { topic: lastingTopic, partition: 0 };
+const source = { topic: permanentTopic, partition: 0 };
 
 /**
  * A consumer that assigns its own partition and only stores its offset in a group. Under faults,
@@ -30,8 +30,8 @@ export class LoneConsumer extends LoadLoop {
   }
 
   /** Throws at the first OffsetFetch response that the commits cannot explain. */
-  judge(): void {
-    this.#commits.judge(`${this.#group.groupId} in ${source.topic}-${source.partition}`);
+  check(): void {
+    this.#commits.check(`${this.#group.groupId} in ${source.topic}-${source.partition}`);
   }
 
   protected override async next(): Promise<void> {
@@ -40,9 +40,9 @@ export class LoneConsumer extends LoadLoop {
     const leader = this.partition?.leader ?? -1;
     if (leader === -1) return;
     if (leader !== this.#coordinators.at(-1)) this.#coordinators.push(leader);
-    this.#group.turnTo(leader);
+    this.#group.useCoordinator(leader);
     if (chance.isHit(0.7)) await this.#group.commit({ ...source, ...nonMember }, this.#commits);
-    this.#group.turnTo(chance.pick(this.#coordinators.slice(-2)));
-    await this.#group.look(source, this.#commits);
+    this.#group.useCoordinator(chance.pick(this.#coordinators.slice(-2)));
+    await this.#group.fetchAndRecord(source, this.#commits);
   }
 }

@@ -5,7 +5,7 @@ import type { Commits } from "../../checkers/groups/commits.ts";
 import type { Owner, Ownership } from "../../checkers/groups/ownership.ts";
 import type { ClusterClient } from "../cluster-client.ts";
 import { LoadLoop } from "../load-loop.ts";
-import { type Answered, GroupClient, nonMember } from "./group-client.ts";
+import { type Outcome, GroupClient, nonMember } from "./group-client.ts";
 
 /** The state and the checkers that the members of one group share. */
 export interface GroupRecord {
@@ -18,7 +18,7 @@ export interface GroupRecord {
   /** The group has a committed offset, so it does not expire and its generations never restart. */
   hasOffset: boolean;
   /** True once members must no longer leave or crash. */
-  isCalm: boolean;
+  isChurnStopped: boolean;
 }
 
 export interface MemberOptions {
@@ -28,7 +28,7 @@ export interface MemberOptions {
 }
 
 /** A lower bound of the session timeout in true time, since a coordinator's clock may be fast. */
-const patienceMs: Millis = 900;
+const timeoutMsMin: Millis = 900;
 
 const transientErrors = new Set([
   "NOT_COORDINATOR",
@@ -47,7 +47,7 @@ export abstract class GroupMember extends LoadLoop {
   protected owned: readonly number[] = [];
   /** The epoch of its last KIP-848 join. Nothing that it owns was assigned before that. */
   protected joinEpoch = 0;
-  #heardMs: Millis = 0;
+  #lastContactMs: Millis = 0;
 
   constructor({ name, group, client }: MemberOptions) {
     super();
@@ -71,25 +71,25 @@ export abstract class GroupMember extends LoadLoop {
     await process.sleep(chance.within(5, 150));
     if (!this.group.hasOffset) return this.#commitFirstOffset();
     if (this.generation <= 0) return this.join();
-    if (!this.group.isCalm && chance.isHit(0.02)) return this.leave();
+    if (!this.group.isChurnStopped && chance.isHit(0.02)) return this.leave();
     // Simulates a crash and restart, without leaving the group.
-    if (!this.group.isCalm && chance.isHit(0.01)) return this.vanish();
+    if (!this.group.isChurnStopped && chance.isHit(0.01)) return this.crash();
     const draw = chance.within(0, 1);
     if (draw < 0.3) await this.#commit();
     else if (draw < 0.5) await this.#look();
-    else await this.beat();
+    else await this.sendHeartbeat();
   }
 
   protected abstract join(): Promise<void>;
-  protected abstract beat(): Promise<void>;
+  protected abstract sendHeartbeat(): Promise<void>;
   protected abstract leave(): Promise<void>;
 
   /** Sends a command as this member. A successful response renews its ownership. */
-  protected async speak<C extends AskedCommand>(command: C): Promise<Answered<ReplyOf<C>>> {
+  protected async send<C extends AskedCommand>(command: C): Promise<Outcome<ReplyOf<C>>> {
     const sentMs = this.client.nowMs;
     const reply = await this.client.submit(command);
     const isAccepted = reply !== null && !isFailure<object>(reply);
-    if (isAccepted && this.client.isAtCoordinator) this.#heardMs = sentMs;
+    if (isAccepted && this.client.isAtCoordinator) this.#lastContactMs = sentMs;
     for (const partition of this.owned) {
       this.group.ownership.renewed(this.#nameOf(partition), this.#owner);
     }
@@ -98,19 +98,19 @@ export abstract class GroupMember extends LoadLoop {
 
   /** Records that a timeout of the coordinator may have started then, despite later heartbeats. */
   protected awaitedSince(sinceMs: Millis): void {
-    this.#heardMs = Math.min(this.#heardMs, sinceMs);
+    this.#lastContactMs = Math.min(this.#lastContactMs, sinceMs);
   }
 
   /** Replaces the member's assignment. */
-  protected have(partitions: readonly number[]): void {
+  protected setAssignment(partitions: readonly number[]): void {
     const { ownership } = this.group;
     for (const partition of this.owned) {
-      if (!partitions.includes(partition)) ownership.letGo(this.#nameOf(partition), this.name);
+      if (!partitions.includes(partition)) ownership.released(this.#nameOf(partition), this.name);
     }
     this.owned = partitions;
     try {
       for (const partition of partitions) {
-        ownership.given(this.#nameOf(partition), this.#owner, this.client.nowMs);
+        ownership.assigned(this.#nameOf(partition), this.#owner, this.client.nowMs);
       }
     } catch (error) {
       this.client.client.cluster.world.fail(error);
@@ -118,24 +118,24 @@ export abstract class GroupMember extends LoadLoop {
   }
 
   /** Drops the membership and the assignment after an error. */
-  protected lost({ error }: Failure): void {
-    this.have([]);
+  protected loseMembership({ error }: Failure): void {
+    this.setAssignment([]);
     this.generation = 0;
     if (error === "UNKNOWN_MEMBER_ID" || error === "FENCED_MEMBER_EPOCH") this.memberId = "";
   }
 
   /** Returns true for errors that say nothing about the membership. */
-  protected isPassing({ error }: Failure): boolean {
+  protected isTransient({ error }: Failure): boolean {
     return transientErrors.has(error);
   }
 
-  protected vanish(): void {
-    this.lost({ error: "UNKNOWN_MEMBER_ID", message: "" });
+  protected crash(): void {
+    this.loseMembership({ error: "UNKNOWN_MEMBER_ID", message: "" });
   }
 
   get #owner(): Owner {
     const { name, generation } = this;
-    return { name, generation, heardMs: this.#heardMs, patienceMs };
+    return { name, generation, lastContactMs: this.#lastContactMs, timeoutMsMin };
   }
 
   #nameOf(partition: number): string {
@@ -144,7 +144,7 @@ export abstract class GroupMember extends LoadLoop {
 
   async #commit(): Promise<void> {
     const { chance, cluster } = this.client.client;
-    if (this.owned.length === 0) return this.beat();
+    if (this.owned.length === 0) return this.sendHeartbeat();
     const partition = chance.pick(this.owned);
     const commits = this.group.commitsOf(partition);
     const { isClassic, ownership, topic } = this.group;
@@ -169,9 +169,9 @@ export abstract class GroupMember extends LoadLoop {
   /** Fetches the committed offset, at which the next owner of the partition would start. */
   async #look(): Promise<void> {
     const { chance } = this.client.client;
-    if (this.owned.length === 0) return this.beat();
+    if (this.owned.length === 0) return this.sendHeartbeat();
     const partition = chance.pick(this.owned);
     const { topic } = this.group;
-    await this.client.look({ topic, partition }, this.group.commitsOf(partition));
+    await this.client.fetchAndRecord({ topic, partition }, this.group.commitsOf(partition));
   }
 }

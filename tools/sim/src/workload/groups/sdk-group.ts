@@ -8,7 +8,7 @@ import {
 import { Chance } from "../../chance.ts";
 import { Processing } from "../../checkers/groups/processing.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
-import { lastingTopic } from "../topics.ts";
+import { permanentTopic } from "../topics.ts";
 import { SdkMember } from "./sdk-member.ts";
 
 /** Facts about a partition that only the simulator knows. */
@@ -27,7 +27,7 @@ export class SdkGroup {
   readonly #chance: Chance;
   readonly #processing = new Map<number, Processing>();
   #members: readonly SdkMember[] = [];
-  #isCalm = false;
+  #isChurnStopped = false;
 
   constructor(cluster: SimCluster, truth: PartitionTruth) {
     this.#cluster = cluster;
@@ -45,8 +45,8 @@ export class SdkGroup {
     this.#members = [];
   }
 
-  calm(): void {
-    this.#isCalm = true;
+  stopChurn(): void {
+    this.#isChurnStopped = true;
   }
 
   /** The partition that stores the group, or undefined until the offsets topic exists. */
@@ -56,7 +56,7 @@ export class SdkGroup {
   }
 
   /** Null once all members are in one epoch and own all partitions (L5), or else the reason. */
-  get left(): string | null {
+  get unstableReason(): string | null {
     const consumers = this.#members.map(({ consumer }) => consumer);
     const epochs = new Set(consumers.map(({ member }) => member?.epoch));
     if (epochs.size > 1 || epochs.has(undefined))
@@ -68,12 +68,12 @@ export class SdkGroup {
     return unread === undefined ? null : `${groupId} does not read partition ${unread.partition}`;
   }
 
-  judge(): void {
-    for (const { partition } of this.#available) this.#processingOf(partition).judge();
+  check(): void {
+    for (const { partition } of this.#available) this.#processingOf(partition).check();
   }
 
   get #available(): readonly PartitionState[] {
-    const topic = topicByName(this.#cluster.image, lastingTopic);
+    const topic = topicByName(this.#cluster.image, permanentTopic);
     return topic ? partitionsOf(topic).filter((state) => !this.#truth.isLost(state)) : [];
   }
 
@@ -83,7 +83,7 @@ export class SdkGroup {
       await process.sleep(this.#chance.within(50, 900));
       if (this.#members.length === 0) return;
       this.#members = this.#members.map((each) => (each.hasEnded ? this.#newMember() : each));
-      if (!this.#isCalm) this.#injectFault(this.#chance.pick(this.#members));
+      if (!this.#isChurnStopped) this.#injectFault(this.#chance.pick(this.#members));
     }
   }
 
@@ -107,14 +107,15 @@ export class SdkGroup {
       chance: this.#chance,
       processingOf: (partition) => this.#processingOf(partition),
       logStartOf: (partition) => {
-        const topicId = this.#cluster.image.topicIds.get(lastingTopic) ?? "";
+        const topicId = this.#cluster.image.topicIds.get(permanentTopic) ?? "";
         return this.#truth.logStartOf({ topicId, partition });
       },
     });
   }
 
   #processingOf(partition: number): Processing {
-    const known = this.#processing.get(partition) ?? new Processing(`${lastingTopic}-${partition}`);
+    const known =
+      this.#processing.get(partition) ?? new Processing(`${permanentTopic}-${partition}`);
     this.#processing.set(partition, known);
     return known;
   }

@@ -9,7 +9,7 @@ import type { Processing, Tenure } from "../../checkers/groups/processing.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import type { SimProcess } from "../../world/sim-process.ts";
 import { createSdk } from "../sdk-client.ts";
-import { lastingTopic } from "../topics.ts";
+import { permanentTopic } from "../topics.ts";
 
 export interface SdkMemberOptions {
   readonly cluster: SimCluster;
@@ -65,11 +65,16 @@ export class SdkMember {
     try {
       if (chance.isHit(0.5)) await this.#loop();
       else {
-        const options = { concurrency: 3, orderBy: chance.pick(["key", "partition"] as const), signal };
-        await this.consumer.run(lastingTopic, (record) => this.#work(record), options);
+        const options = {
+          concurrency: 3,
+          orderBy: chance.pick(["key", "partition"] as const),
+          signal,
+        };
+        await this.consumer.run(permanentTopic, (record) => this.#work(record), options);
       }
     } catch (error) {
-      const isExpected = error === signal.reason || (error instanceof SordiniError && error.retriable);
+      const isExpected =
+        error === signal.reason || (error instanceof SordiniError && error.retriable);
       if (!isExpected) cluster.world.fail(error);
     }
     this.kill();
@@ -77,7 +82,7 @@ export class SdkMember {
 
   async #loop(): Promise<void> {
     const { chance, processingOf } = this.#options;
-    for await (const record of this.consumer.subscribe(lastingTopic, {
+    for await (const record of this.consumer.subscribe(permanentTopic, {
       signal: this.#stop.signal,
     })) {
       const { partition, offset } = record;
@@ -109,7 +114,7 @@ export class SdkMember {
     const { chance, processingOf, logStartOf } = this.#options;
     await this.process.sleep(chance.within(0, 300));
     if (!chance.isHit(0.3)) return;
-    const [committed] = await this.consumer.committed([{ topic: lastingTopic, partition }]);
+    const [committed] = await this.consumer.committed([{ topic: permanentTopic, partition }]);
     const offset = committed?.offset ?? 0;
     processingOf(partition).reached({ offset, logStart: logStartOf(partition) });
   }

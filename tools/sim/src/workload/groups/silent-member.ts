@@ -29,7 +29,7 @@ export class SilentMember extends LoadLoop {
   }
 
   /** Throws if the member was removed before the group's session timeout. */
-  judge(): void {
+  check(): void {
     if (this.#violation !== null) throw new InvariantViolation("I39", this.#violation);
   }
 

@@ -3,12 +3,12 @@ import { InvariantViolation } from "../../checkers/cluster-view.ts";
 import { sessionMs } from "../../cluster/shape.ts";
 import type { ClusterClient } from "../cluster-client.ts";
 import { LoadLoop } from "../load-loop.ts";
-import { lastingTopic } from "../topics.ts";
+import { permanentTopic } from "../topics.ts";
 import { GroupClient } from "./group-client.ts";
 
 const groupId = "workers";
 const instanceId = "worker";
-const source = { topic: lastingTopic, partition: 0 };
+const source = { topic: permanentTopic, partition: 0 };
 
 /** One process with the instance id, in one generation. */
 interface Incarnation {
@@ -40,7 +40,7 @@ export class StaticWorker extends LoadLoop {
   }
 
   /** Throws the first violation, if any. */
-  judge(): void {
+  check(): void {
     if (this.#violation !== null) throw this.#violation;
   }
 
@@ -57,16 +57,27 @@ export class StaticWorker extends LoadLoop {
   async #join(): Promise<void> {
     const joined = await this.#group.submit({
       kind: "joinGroup",
-      ...{ groupId, memberId: "", instanceId, takesMemberId: true, canSkipAssignment: true },
-      ...{ sessionTimeoutMs: sessionMs, rebalanceTimeoutMs: sessionMs, protocolType: "worker" },
+      groupId,
+      memberId: "",
+      instanceId,
+      takesMemberId: true,
+      canSkipAssignment: true,
+      sessionTimeoutMs: sessionMs,
+      rebalanceTimeoutMs: sessionMs,
+      protocolType: "worker",
       protocols: [{ name: "all", metadata: new Uint8Array(0) }],
     });
     if (joined === null || isFailure<typeof joined>(joined)) return;
     const { memberId, generation } = joined;
     const synced = await this.#group.submit({
       kind: "syncGroup",
-      ...{ groupId, memberId, instanceId, generation },
-      ...{ protocolType: null, protocol: null, assignments: [] },
+      groupId,
+      memberId,
+      instanceId,
+      generation,
+      protocolType: null,
+      protocol: null,
+      assignments: [],
     });
     if (synced === null || isFailure<typeof synced>(synced)) return;
     this.#running = { memberId, generation, hasCommitted: false };
@@ -101,7 +112,11 @@ export class StaticWorker extends LoadLoop {
   async #commit({ memberId, generation }: Incarnation, offset: Offset): Promise<boolean> {
     const reply = await this.#group.submit({
       kind: "commitOffsets",
-      ...{ groupId, memberId, instanceId, generation, retentionMs: 1 },
+      groupId,
+      memberId,
+      instanceId,
+      generation,
+      retentionMs: 1,
       offsets: [{ ...source, offset, leaderEpoch: -1, metadata: "" }],
     });
     return reply !== null && !isFailure<typeof reply>(reply) && reply.offsets[0]?.failure === null;

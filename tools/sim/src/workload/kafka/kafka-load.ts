@@ -7,7 +7,7 @@ import { KafkaSocket } from "../../network/kafka-socket.ts";
 import { ClusterClient } from "../cluster-client.ts";
 import { LoadLoop } from "../load-loop.ts";
 import type { Recorder } from "../recorder.ts";
-import { lastingTopic } from "../topics.ts";
+import { permanentTopic } from "../topics.ts";
 import { PartitionRequests, type PartitionRequestsOptions } from "./partition-requests.ts";
 
 const adminTimeoutMs = 1_500;
@@ -32,7 +32,7 @@ export class KafkaLoad extends LoadLoop {
   #topic = this.#newName();
   /** The id of `#topic` while it is known to exist with one partition. */
   #growableId: TopicId | null = null;
-  #lastingOffset: Offset = 0;
+  #permanentOffset: Offset = 0;
   #onImage: (() => void) | null = null;
 
   constructor(cluster: SimCluster, recorder: Recorder) {
@@ -52,7 +52,7 @@ export class KafkaLoad extends LoadLoop {
       () => this.#recreateAndUse(),
       () => this.#createAndRace(),
       () => this.#growAndRace(),
-      () => this.#useLasting(),
+      () => this.#usePermanent(),
     ]);
     this.#recorder.pending += 1;
     await round();
@@ -101,19 +101,19 @@ export class KafkaLoad extends LoadLoop {
   }
 
   /** Writes to a partition that the other workloads use, too. */
-  async #useLasting(): Promise<void> {
-    const state = topicByName(this.#cluster.image, lastingTopic)?.partitions.get(0);
+  async #usePermanent(): Promise<void> {
+    const state = topicByName(this.#cluster.image, permanentTopic)?.partitions.get(0);
     if (state === undefined || state.leader < 0) return;
     const { leader: brokerId, topicId } = state;
     const replicas = [...(this.#cluster.brokerAt(brokerId)?.replicas ?? [])];
     const own = replicas.find(({ ref }) => ref.topicId === topicId && ref.partition === 0);
     const leaderEpoch = own?.replica.leaderEpoch ?? -1;
     const socket = this.#connect(brokerId);
-    const target = { socket, brokerId, topic: lastingTopic, partition: 0 };
-    const requests = this.#queueRequests(target, this.#lastingOffset);
+    const target = { socket, brokerId, topic: permanentTopic, partition: 0 };
+    const requests = this.#queueRequests(target, this.#permanentOffset);
     socket.flush();
     const end = await requests.finish({ topicId, leaderEpoch, isNew: false });
-    this.#lastingOffset = end ?? this.#lastingOffset;
+    this.#permanentOffset = end ?? this.#permanentOffset;
   }
 
   /**

@@ -148,20 +148,21 @@ export class PartitionRequests {
     const { client, brokerId } = this.#options;
     const { sessionSinceMs, disk } = client.cluster.node(brokerId);
     const isPrompt = client.cluster.nowMs - this.#sentMs < promptMs;
-    const wasAbleToWait = isPrompt && sessionSinceMs <= this.#sentMs && disk.errorsMet === 0;
+    const wasAbleToWait = isPrompt && sessionSinceMs <= this.#sentMs && disk.injectedErrors === 0;
     return { error: errorName(errorCode), wasAbleToWait };
   }
 
   #recordAcknowledged({ names, baseOffset }: Produced, topicId: TopicId): void {
     const { recorder, partition } = this.#options;
     const number = recorder.partition(topicId, partition);
-    for (const [i, name] of names.entries()) recorder.isAcknowledged(name, number, baseOffset + i);
+    for (const [i, name] of names.entries())
+      recorder.recordAcknowledged(name, number, baseOffset + i);
   }
 
   /** Each Fetch counts as a separate reader, since all of them start at the same offset. */
   #recordRead({ highWatermark, records }: Read, topicId: TopicId, index: number): void {
     const { client, recorder, partition, fetchOffset } = this.#options;
-    client.cluster.wasShown({ topicId, partition, end: highWatermark });
+    client.cluster.onOffsetExposed({ topicId, partition, end: highWatermark });
     if (records === null) return;
     const read = {
       reader: `kafka ${this.#producer}.${index}`,
@@ -170,7 +171,7 @@ export class PartitionRequests {
     for (const batch of iterateBatches(records)) {
       const bytes = recordBytesOf(records, batch, decompression);
       for (const { offset, value } of iterateRecords(bytes, batch.header)) {
-        if (offset >= fetchOffset) recorder.wasRead({ ...read, offset, name: nameIn(value) });
+        if (offset >= fetchOffset) recorder.recordRead({ ...read, offset, name: nameIn(value) });
       }
     }
   }

@@ -1,0 +1,181 @@
+import {
+  partitionOf,
+  type PartitionRef,
+  partitionsOf,
+  topicByName,
+  topicsOf,
+} from "@sordini/metadata";
+import { LogDamagedError } from "@sordini/storage";
+import { InvariantViolation } from "../checkers/cluster-view.ts";
+import { checkLogsAgree, findDivergence } from "../checkers/convergence.ts";
+import { checkHistory } from "../checkers/log-history.ts";
+import { checkProducerState } from "../checkers/producer-state.ts";
+import { hasManyPartitions, rackOf } from "../cluster/shape.ts";
+import { readThrough } from "../faults/bit-rot.ts";
+import { ClusterClient, type PartitionName } from "../workload/cluster-client.ts";
+import { expiringTopic } from "../workload/expiring-producers.ts";
+import { keyedTopic } from "../workload/keyed-load.ts";
+import { LoadReader } from "../workload/load-reader.ts";
+import type { Recovery } from "./recovery.ts";
+import { deadlines, type Simulation } from "./simulation.ts";
+import { activePartitions } from "./workloads.ts";
+
+const convergenceMsMax = 30_000;
+
+/** The last phase of a run. It compares the replicas, reads everything and checks the histories. */
+export class FinalChecks {
+  readonly #simulation: Simulation;
+  readonly #recovery: Recovery;
+  /** The partitions that a final reader had to skip because they were unavailable. */
+  readonly #unread = new Set<string>();
+
+  constructor(simulation: Simulation, recovery: Recovery) {
+    this.#simulation = simulation;
+    this.#recovery = recovery;
+  }
+
+  /** Throws the first violation. */
+  async run(): Promise<void> {
+    // Comparing a thousand partitions after every event would take longer than the rest of the run.
+    if (!hasManyPartitions(this.#simulation.scenario.shape)) {
+      await this.#detectCorruption();
+      await this.#checkConvergence();
+      await this.#checkKeys();
+    }
+    await this.#readEverything();
+    await this.#awaitProducerExpiry();
+    this.#checkHistories();
+  }
+
+  /** Reads every log, so that flipped bits that no client has read are detected and repaired. */
+  async #detectCorruption(): Promise<void> {
+    const reading = Promise.all(this.#simulation.cluster.nodes().map(readThrough));
+    await this.#simulation.complete(reading, () => "the logs cannot be read");
+    await this.#recovery.awaitInSync();
+  }
+
+  /** Checks that all nodes agree on logs, epoch histories and metadata (L2, L3, L8, L9, I20). */
+  async #checkConvergence(): Promise<void> {
+    const { world, cluster, exemptions, mayFlipBits } = this.#simulation;
+    await world.run(
+      world.nowMs + convergenceMsMax,
+      () => findDivergence(cluster, exemptions) === null,
+    );
+    const divergence = findDivergence(cluster, exemptions);
+    if (divergence !== null) throw new InvariantViolation(divergence.invariant, divergence.text);
+    let outcome: "equal" | "corrupt" | null = null;
+    void Promise.all([checkLogsAgree(cluster), checkProducerState(cluster, cluster.shape)]).then(
+      () => (outcome = "equal"),
+      (error: unknown) => {
+        if (error instanceof LogDamagedError && mayFlipBits) outcome = "corrupt";
+        else world.fail(error);
+      },
+    );
+    await this.#simulation.runUntil(
+      deadlines.operations,
+      () => outcome !== null,
+      () => "the logs cannot be compared",
+    );
+    if (outcome !== "corrupt") return;
+    // A batch that had been cached was read from disk for the first time (seed 14189).
+    await this.#recovery.awaitInSync();
+    await this.#checkConvergence();
+  }
+
+  async #checkKeys(): Promise<void> {
+    const { keyed } = this.#simulation.workloads;
+    if (keyed === null || !this.#isReadable({ topic: keyedTopic, partition: 0 })) return;
+    await this.#simulation.complete(keyed.check(), () => `${keyedTopic} cannot be read`);
+  }
+
+  /** Lets two new readers read every available partition from start to end. */
+  async #readEverything(): Promise<void> {
+    const { cluster, recorder, topics } = this.#simulation;
+    for (const [i, name] of ["final 0", "final 1"].entries()) {
+      const client = new ClusterClient(cluster);
+      const rack = rackOf(cluster.shape, i);
+      const reader = new LoadReader({
+        recorder,
+        partitions: topics.partitions,
+        client,
+        name,
+        rack,
+      });
+      const remaining = new Set(this.#recordedPartitions());
+      const readAll = async (): Promise<void> => {
+        for (const each of remaining) {
+          let isAtEnd: boolean | null = null;
+          while (isAtEnd !== true && this.#isReadable(each)) {
+            isAtEnd = await reader.poll(each);
+            await client.process.sleep(5);
+          }
+          if (isAtEnd !== true) this.#unread.add(`${each.topic}-${each.partition}`);
+          remaining.delete(each);
+        }
+      };
+      void readAll();
+      await this.#simulation.runUntil(
+        deadlines.operations,
+        () => remaining.size === 0,
+        () => `${name} cannot read ${JSON.stringify([...remaining])}`,
+      );
+      recorder.readToEnd(name);
+    }
+  }
+
+  /** Uses the committed metadata, so it includes topics whose creation was never acknowledged. */
+  #recordedPartitions(): readonly PartitionName[] {
+    const { image, shape } = this.#simulation.cluster;
+    // The history does not track the records of these topics.
+    const topics = topicsOf(image).filter(
+      ({ internal, name }) => !internal && name !== keyedTopic && name !== expiringTopic,
+    );
+    const all = topics.flatMap((topic) =>
+      partitionsOf(topic).map(({ partition }) => ({ topic: topic.name, partition })),
+    );
+    return activePartitions(shape, all);
+  }
+
+  #isReadable({ topic, partition }: PartitionName): boolean {
+    const { cluster, exemptions } = this.#simulation;
+    const state = topicByName(cluster.image, topic)?.partitions.get(partition);
+    return state !== undefined && !exemptions.isUnavailable(state);
+  }
+
+  async #awaitProducerExpiry(): Promise<void> {
+    const { exemptions, workloads } = this.#simulation;
+    if (workloads.expiring === null) return;
+    const { checker } = workloads.expiring;
+    const holders = () =>
+      checker.brokersWithProducers().filter((id) => !exemptions.isLockedOut(id));
+    await this.#simulation.runUntil(
+      deadlines.producerExpiry,
+      () => holders().length === 0,
+      () => `idle producers did not expire on brokers ${holders().join(", ")}`,
+    );
+  }
+
+  #checkHistories(): void {
+    const { recorder, replication, topics, workloads } = this.#simulation;
+    for (const [number, ref] of recorder.partitions.entries()) {
+      const offset = replication.logStartOf(ref);
+      if (offset > 0) recorder.recordExpired(number, offset);
+    }
+    const isChecked = recorder.partitions.map((ref) => this.#isChecked(ref));
+    const events = recorder.events.filter(
+      (event) => !("partition" in event) || isChecked[event.partition] === true,
+    );
+    const [first] = checkHistory(events).violations;
+    if (first !== undefined) throw new InvariantViolation(first.checker, first.text);
+    topics.history.check();
+    workloads.groups.check();
+  }
+
+  /** Excludes partitions that were deleted, lost with a disk, or skipped by a final reader. */
+  #isChecked(ref: PartitionRef): boolean {
+    const { cluster, exemptions } = this.#simulation;
+    const state = partitionOf(cluster.image, ref);
+    const name = `${cluster.image.topics.get(ref.topicId)?.name}-${ref.partition}`;
+    return state !== undefined && !exemptions.isUnavailable(state) && !this.#unread.has(name);
+  }
+}

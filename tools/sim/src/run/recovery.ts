@@ -1,0 +1,84 @@
+import type { PartitionState } from "@sordini/metadata";
+import { Chance } from "../chance.ts";
+import { notInSync } from "./not-in-sync.ts";
+import { watchOverload } from "./overload.ts";
+import { deadlines, type Simulation } from "./simulation.ts";
+
+/** The phase after the faults, in which every liveness property must hold within its deadline. */
+export class Recovery {
+  readonly #simulation: Simulation;
+
+  constructor(simulation: Simulation) {
+    this.#simulation = simulation;
+  }
+
+  /** Ends the faults, waits for the cluster and its clients to recover, and stops the clients. */
+  async run(): Promise<void> {
+    const { world, cluster, nemesis } = this.#simulation;
+    world.note("HEAL");
+    nemesis.end();
+    await this.awaitInSync();
+    await this.#simulation.runUntil(
+      deadlines.voters,
+      () => cluster.voters.isCertain,
+      () => "the controllers disagree on the voter set",
+    );
+    await this.#finishRecurringLoad();
+    await this.#awaitStableGroups();
+    const chance = new Chance(world.stream("retirement"));
+    const retired = chance.isHit(0.5) ? nemesis.retireSome(chance) : [];
+    world.note(`RETIRED ${retired.map(({ nodeId }) => `n${nodeId}`).join(" ")}`);
+    await this.awaitInSync();
+    await this.#stopWorkloads();
+    await this.awaitInSync();
+  }
+
+  /** Waits until a controller is active and every broker is in all of its ISRs. */
+  async awaitInSync(): Promise<void> {
+    const simulation = this.#simulation;
+    const { cluster, workloads } = simulation;
+    const hasLeader = () => cluster.active !== undefined;
+    await simulation.runUntil(deadlines.election, hasLeader, () => "no controller is active");
+    const isOverloaded = watchOverload(cluster, deadlines.inSync);
+    const isInSync = () => {
+      const reason = notInSync(simulation);
+      if (!workloads.isStopped && isOverloaded(reason?.waitsForDisk === true)) workloads.stop();
+      return reason === null;
+    };
+    await simulation.runUntil(deadlines.inSync, isInSync, () => notInSync(simulation)?.text ?? "");
+  }
+
+  async #finishRecurringLoad(): Promise<void> {
+    const { recurring } = this.#simulation.workloads;
+    if (recurring === null) return;
+    recurring.stopRecreating();
+    const isDone = () => recurring.isDone;
+    await this.#simulation.runUntil(deadlines.operations, isDone, () => recurring.outstanding);
+  }
+
+  async #awaitStableGroups(): Promise<void> {
+    const { cluster, exemptions, workloads } = this.#simulation;
+    const { groups } = workloads;
+    groups.stopChurn();
+    const isOverloaded = watchOverload(cluster, deadlines.groups);
+    const waitsForDisk = (state: PartitionState) =>
+      state.isr.some((id) => exemptions.waitsForDisk(state, id));
+    const isStable = () => {
+      if (workloads.isStopped) return true;
+      if (isOverloaded(groups.partitions.some(waitsForDisk))) workloads.stopAllButGroups();
+      return groups.unstableReason === undefined;
+    };
+    await this.#simulation.runUntil(deadlines.groups, isStable, () => groups.unstableReason ?? "");
+  }
+
+  async #stopWorkloads(): Promise<void> {
+    const { recorder, workloads } = this.#simulation;
+    workloads.stop();
+    const pending = () => recorder.pending + (workloads.keyed?.pending ?? 0);
+    await this.#simulation.runUntil(
+      deadlines.operations,
+      () => pending() === 0,
+      () => `${pending()} operations are still in flight`,
+    );
+  }
+}

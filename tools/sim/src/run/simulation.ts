@@ -1,0 +1,116 @@
+import type { Millis, NodeId } from "@sordini/base";
+import { InvariantViolation } from "../checkers/cluster-view.ts";
+import { RaftChecker } from "../checkers/raft/raft-checker.ts";
+import { ReplicationChecker } from "../checkers/replication/replication-checker.ts";
+import { TickChecker } from "../checkers/tick-checker.ts";
+import { hasManyPartitions } from "../cluster/shape.ts";
+import { SimCluster } from "../cluster/sim-cluster.ts";
+import { Nemesis } from "../faults/nemesis.ts";
+import { readFromReplacedLeaders } from "../workload/quorum-reads.ts";
+import { Recorder } from "../workload/recorder.ts";
+import { Topics } from "../workload/topics.ts";
+import { World } from "../world/world.ts";
+import { Exemptions } from "./exemptions.ts";
+import type { Scenario } from "./scenario.ts";
+import { Workloads } from "./workloads.ts";
+
+export interface RunOptions {
+  /** Stops the run after this many events and skips the remaining checks. */
+  readonly steps?: number;
+  /** Receives each line of the timeline. */
+  readonly trace?: (line: string) => void;
+}
+
+/** The virtual time within which a liveness property must hold in the absence of faults. */
+export interface Deadline {
+  readonly invariant: string;
+  readonly msMax: Millis;
+}
+
+export const deadlines = {
+  start: { invariant: "L1", msMax: 30_000 },
+  election: { invariant: "L1", msMax: 60_000 },
+  inSync: { invariant: "L3", msMax: 60_000 },
+  operations: { invariant: "L4", msMax: 60_000 },
+  groups: { invariant: "L5", msMax: 30_000 },
+  voters: { invariant: "L9", msMax: 30_000 },
+  producerExpiry: { invariant: "I30", msMax: 30_000 },
+} as const satisfies Record<string, Deadline>;
+
+/**
+ * How many of a thousand partitions a broker may work on in one tick. When one of three brokers
+ * fails, each of the others leads half of them, and all its leaders learn of that in one tick.
+ */
+const partitionsPerTickMax = 600;
+
+/** The components of one run: the world, the cluster, its checkers, faults and workloads. */
+export class Simulation {
+  readonly scenario: Scenario;
+  readonly world: World;
+  readonly cluster: SimCluster;
+  readonly replication = new ReplicationChecker();
+  readonly recorder: Recorder;
+  readonly topics: Topics;
+  readonly nemesis: Nemesis;
+  readonly exemptions: Exemptions;
+  readonly workloads: Workloads;
+  /** True if the scenario flips bits, so that finding a corrupt batch is not a violation. */
+  readonly mayFlipBits: boolean;
+
+  constructor(scenario: Scenario, { steps = Infinity, trace }: RunOptions) {
+    this.scenario = scenario;
+    const { shape, seed, actions } = scenario;
+    const afterEvent = (): void => {
+      this.cluster.afterEvent();
+      if (this.world.events >= steps) this.world.fail(new StepLimitReached());
+    };
+    this.world = new World({ seed, trace, afterEvent });
+    this.cluster = new SimCluster({
+      world: this.world,
+      shape,
+      checkers: (view) => [
+        new RaftChecker(view),
+        hasManyPartitions(shape) ? this.#newTickChecker() : this.replication,
+      ],
+      trace: trace !== undefined,
+    });
+    this.recorder = new Recorder(this.world);
+    this.topics = new Topics(this.cluster);
+    readFromReplacedLeaders(this.cluster);
+    this.nemesis = new Nemesis(this.cluster, this.topics);
+    this.exemptions = new Exemptions(this.cluster, this.nemesis);
+    this.mayFlipBits = actions.some(({ fault }) => fault.endsWith("rot"));
+    this.workloads = new Workloads(this);
+  }
+
+  /** Runs events until `isDone` holds. Throws InvariantViolation if the deadline passes first. */
+  async runUntil(
+    { invariant, msMax }: Deadline,
+    isDone: () => boolean,
+    describeFailure: () => string,
+  ): Promise<void> {
+    if (isDone() || (await this.world.run(this.world.nowMs + msMax, isDone))) return;
+    throw new InvariantViolation(invariant, `timed out after ${msMax} ms: ${describeFailure()}`);
+  }
+
+  /** Runs events until `work` resolves. Throws InvariantViolation (L4) if it takes too long. */
+  async complete(work: Promise<unknown>, describeFailure: () => string): Promise<void> {
+    let isDone = false;
+    void work.then(() => (isDone = true));
+    await this.runUntil(deadlines.operations, () => isDone, describeFailure);
+  }
+
+  #newTickChecker(): TickChecker {
+    const touchedBy = (id: NodeId) => {
+      const touched = this.cluster.node(id).touchedLogs?.take() ?? 0;
+      // After the workloads have stopped, the simulator itself reads every log.
+      return this.workloads.isStopped ? 0 : touched;
+    };
+    return new TickChecker({ touchedBy, touchedMax: partitionsPerTickMax });
+  }
+}
+
+/** Ends a run that has reached `RunOptions.steps`. */
+export class StepLimitReached extends Error {
+  override readonly name = "StepLimitReached";
+}

@@ -1,0 +1,126 @@
+import type { ReplicationChecker } from "../checkers/replication/replication-checker.ts";
+import { hasManyPartitions, rackOf, type Shape } from "../cluster/shape.ts";
+import type { SimCluster } from "../cluster/sim-cluster.ts";
+import { ClusterClient, type PartitionName } from "../workload/cluster-client.ts";
+import { ExpiringProducers } from "../workload/expiring-producers.ts";
+import { GroupLoads } from "../workload/groups/group-load.ts";
+import { IdempotentProducer } from "../workload/idempotent-producer.ts";
+import { KafkaLoad } from "../workload/kafka/kafka-load.ts";
+import { KeyedLoad } from "../workload/keyed-load.ts";
+import { LoadProducer } from "../workload/load-producer.ts";
+import { LoadReader } from "../workload/load-reader.ts";
+import { RecordDeletions } from "../workload/record-deletions.ts";
+import type { Recorder } from "../workload/recorder.ts";
+import { RecurringLoad } from "../workload/recurring-load.ts";
+import { SdkLoad } from "../workload/sdk-load.ts";
+import { Stragglers } from "../workload/stragglers.ts";
+import type { Topics } from "../workload/topics.ts";
+import type { Exemptions } from "./exemptions.ts";
+
+interface WorkloadsOptions {
+  readonly cluster: SimCluster;
+  readonly recorder: Recorder;
+  readonly topics: Topics;
+  readonly replication: ReplicationChecker;
+  readonly exemptions: Exemptions;
+  readonly mayFlipBits: boolean;
+}
+
+interface Workload {
+  start(): void;
+  stop(): void;
+}
+
+/** The number of partitions that clients use in a run with a thousand partitions. */
+const activePartitionsMax = 5;
+
+/** All clients of a run, as its shape selects them. */
+export class Workloads {
+  readonly groups: GroupLoads;
+  readonly expiring: ExpiringProducers | null;
+  readonly keyed: KeyedLoad | null;
+  readonly recurring: RecurringLoad | null;
+  /** Every workload except `recurring`, which ends by itself. */
+  readonly #stoppable: readonly Workload[];
+  #isStopped = false;
+
+  /** The order of construction determines the clients' process ids and thus their randomness. */
+  constructor({
+    cluster,
+    recorder,
+    topics,
+    replication,
+    exemptions,
+    mayFlipBits,
+  }: WorkloadsOptions) {
+    const { shape } = cluster;
+    const { thinkMs, recordsPerBatchMax } = shape;
+    const partitions = () => activePartitions(shape, topics.partitions());
+    const withClient = () => ({ recorder, partitions, client: new ClusterClient(cluster) });
+    const producerOptions = () => ({ ...withClient(), thinkMs, recordsPerBatchMax });
+    const producers = times(shape.producers, () => new LoadProducer(producerOptions()));
+    const idempotent = times(shape.idempotent, () => new IdempotentProducer(producerOptions()));
+    this.expiring = shape.expiresProducers ? new ExpiringProducers(cluster) : null;
+    const readers = times(
+      shape.readers,
+      (i) => new LoadReader({ ...withClient(), name: `reader ${i}`, rack: rackOf(shape, i) }),
+    );
+    const sdks = times(
+      shape.sdks,
+      (i) => new SdkLoad({ cluster, recorder, name: `sdk ${i}`, thinkMs }),
+    );
+    this.groups = new GroupLoads(cluster, {
+      isLost: exemptions.isUnavailable,
+      logStartOf: (ref) => replication.logStartOf(ref),
+    });
+    this.recurring = shape.recurs ? new RecurringLoad({ cluster, recorder, thinkMs }) : null;
+    const deleters = times(
+      shape.deleters,
+      () => new RecordDeletions({ ...withClient(), replication }),
+    );
+    this.keyed = shape.cleanerBackoffMs > 0 ? new KeyedLoad({ cluster, thinkMs }) : null;
+    this.#stoppable = [
+      ...producers,
+      ...idempotent,
+      this.expiring,
+      ...readers,
+      ...sdks,
+      ...deleters,
+      this.groups,
+      this.keyed,
+      shape.straggles ? new Stragglers(cluster, { mayFlipBits }) : null,
+      shape.kafkaRounds > 0 ? new KafkaLoad(cluster, recorder) : null,
+    ].filter((workload) => workload !== null);
+  }
+
+  /** True once `stop` has been called. */
+  get isStopped(): boolean {
+    return this.#isStopped;
+  }
+
+  start(): void {
+    for (const workload of this.#stoppable) workload.start();
+    this.recurring?.start();
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    for (const workload of this.#stoppable) workload.stop();
+  }
+
+  stopAllButGroups(): void {
+    for (const workload of this.#stoppable) if (workload !== this.groups) workload.stop();
+  }
+}
+
+/** Returns the partitions that clients use. In a run with many partitions, most stay idle. */
+export function activePartitions(
+  shape: Shape,
+  partitions: readonly PartitionName[],
+): readonly PartitionName[] {
+  return hasManyPartitions(shape) ? partitions.slice(0, activePartitionsMax) : partitions;
+}
+
+function times<T>(length: number, create: (index: number) => T): T[] {
+  return Array.from({ length }, (_, index) => create(index));
+}
