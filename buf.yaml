@@ -5,7 +5,7 @@ lint:
   use:
     - STANDARD
   ignore:
-    # Named by the gRPC standard, which is older than the rules.
+    # The gRPC standard defines these names, and it predates the lint rules.
     - proto/grpc
 breaking:
   use:

@@ -1,7 +1,7 @@
 import { defineConfig } from "vitest/config";
 
-// docker: the image in real containers. A configuration of its own, so that a plain `vitest run`
-// neither builds images nor waits for an engine: `npm run chaos:docker`.
+// `npm run chaos:docker` tests the image in real containers. It has its own configuration, so that
+// a plain `vitest run` neither builds images nor needs a container engine.
 export default defineConfig({
   test: {
     reporters: ["verbose", "./scripts/passed-failed-reporter.ts"],
@@ -10,7 +10,7 @@ export default defineConfig({
         test: {
           name: "docker",
           include: ["tools/*/test/**/*.docker.test.ts"],
-          // The first run builds an image and fetches those that it is made of.
+          // The first run pulls the base images and builds ours.
           testTimeout: 900_000,
           hookTimeout: 900_000,
           expect: { poll: { timeout: 120_000, interval: 250 } },

@@ -1,7 +1,7 @@
 import { defineConfig } from "vitest/config";
 
-// packed: the tarballs, installed as users install them. A configuration of its own, since it needs
-// the npm registry for other versions of Node and for dependencies: `npm run test:packed`.
+// `npm run test:packed` installs the tarballs as users do. It has its own configuration because it
+// needs the npm registry for dependencies and other versions of Node.
 export default defineConfig({
   test: {
     reporters: ["verbose", "./scripts/passed-failed-reporter.ts"],

@@ -1,5 +1,5 @@
-// Generates packages/rpc/src/generated from proto/. `npm run gen` writes; the drift test in
-// packages/rpc calls `generate` into a temporary folder and compares.
+// Generates packages/rpc/src/generated from proto/ for `npm run gen`. A test in packages/rpc
+// generates the same files in a temporary directory and checks that they are current.
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -16,21 +16,21 @@ export const protoFiles = [
   "grpc/health/v1/health.proto",
 ] as const;
 
-/** Writes rpc.js and rpc.d.ts, protobufjs static code for every message, into `folder`. */
-export function generate(folder: string): void {
-  mkdirSync(folder, { recursive: true });
-  const out = join(folder, "rpc.js");
-  // The types are made from the comments, so the declarations come from a run that keeps them; the
-  // code itself is loaded at every start and goes without.
+/** Writes protobufjs static code for every message (rpc.js and rpc.d.ts) into `directory`. */
+export function generate(directory: string): void {
+  mkdirSync(directory, { recursive: true });
+  const out = join(directory, "rpc.js");
+  // pbjs derives the type declarations from comments, so the first run keeps them. The second run
+  // drops them, because every process loads this code when it starts.
   runPbjs(out, ["--dts"]);
   runPbjs(out, ["--no-comments"]);
-  // For reflection: the schemas as data, so that a package that is installed alone has them too.
+  // The gRPC reflection service needs the schemas as data, also in a published package.
   execFileSync(
     join(root, "node_modules/.bin/buf"),
-    ["build", join(root, "proto"), "-o", join(folder, "descriptors.binpb")],
+    ["build", join(root, "proto"), "-o", join(directory, "descriptors.binpb")],
     { stdio: ["ignore", "inherit", "inherit"] },
   );
-  for (const file of [out, join(folder, "rpc.d.ts")]) {
+  for (const file of [out, join(directory, "rpc.d.ts")]) {
     const banner = "// Generated from proto/ by `npm run gen`; not edited by hand.\n";
     writeFileSync(file, banner + readFileSync(file, "utf8"));
   }
@@ -41,10 +41,24 @@ function runPbjs(out: string, options: readonly string[]): void {
     process.execPath,
     [
       join(root, "node_modules/protobufjs-cli/bin/pbjs"),
-      ...["-t", "static-module", "-w", "esm", "--force-number", "-r", "sordini"],
-      ...["--dependency", "protobufjs/minimal.js"],
-      ...["--no-delimited", "--no-typeurl", "--no-verify", "--no-convert", "--no-service"],
-      ...["-p", join(root, "proto"), "-o", out],
+      "-t",
+      "static-module",
+      "-w",
+      "esm",
+      "--force-number",
+      "-r",
+      "sordini",
+      "--dependency",
+      "protobufjs/minimal.js",
+      "--no-delimited",
+      "--no-typeurl",
+      "--no-verify",
+      "--no-convert",
+      "--no-service",
+      "-p",
+      join(root, "proto"),
+      "-o",
+      out,
       ...options,
       ...protoFiles,
     ],

@@ -2,18 +2,18 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { describe, expect, test } from "vitest";
 
-// docs/known-bugs.md says where each known bug is tested; this says whether that is true.
+// These tests check that the tests named in docs/known-bugs.md exist.
 
 const root = join(import.meta.dirname, "..");
 const bugCount = 47;
 
 interface Row {
-  /** `B7`. */
+  /** For example `B7`. */
   readonly bug: string;
   readonly where: string;
 }
 
-/** A script, or a test file with the name of one of its tests. */
+/** A golden script, or a test file and the title of one of its tests. */
 interface Reference {
   readonly path: string;
   readonly title: string | null;
@@ -35,11 +35,12 @@ function referencesOf({ where }: Row): Reference[] {
   }));
 }
 
-/** Why `reference` does not test `bug`; null when it does. */
+/** Returns an error message, or null if the reference is a test of `bug`. */
 function problemOf(bug: string, { path, title }: Reference): string | null {
   if (!existsSync(join(root, path))) return `${bug}: ${path} does not exist`;
   const source = readFileSync(join(root, path), "utf8");
-  if (!namesBug(source, bug) && !isNamedAfter(path, bug)) return `${bug}: ${path} is silent on it`;
+  if (!namesBug(source, bug) && !isNamedAfter(path, bug))
+    return `${bug}: ${path} does not mention it`;
   if (title !== null && !source.includes(`"${title}"`)) return `${bug}: ${path} lacks "${title}"`;
   const isScript = path.includes("/testdata/");
   return isScript || title !== null ? null : `${bug}: ${path} needs the name of a test`;
@@ -49,13 +50,13 @@ function namesBug(text: string, bug: string): boolean {
   return new RegExp(`\\b${bug}\\b`).test(text);
 }
 
-/** `B7-dirty-end.txt` and `b07-dirty-end.txt` are. */
+/** For B7, both `B7-dirty-end.txt` and `b07-dirty-end.txt` match. */
 function isNamedAfter(path: string, bug: string): boolean {
   return new RegExp(`^b0*${bug.slice(1)}-`, "i").test(basename(path));
 }
 
-/** A script or test that bears the number in its name, or a line that says why there is none. */
-function isAnswered(row: Row): boolean {
+/** Returns true if a test is named after the bug, or the row explains why it cannot arise. */
+function isCovered(row: Row): boolean {
   const isNamed = ({ path, title }: Reference): boolean =>
     isNamedAfter(path, row.bug) || (title !== null && namesBug(title, row.bug));
   return row.where.startsWith("Cannot arise: ") || referencesOf(row).some(isNamed);
@@ -67,27 +68,27 @@ describe("known bugs", () => {
     expect(rows.map(({ bug }) => bug)).toEqual(expected);
   });
 
-  test("what a row names exists and speaks of the bug", () => {
+  test("every referenced test exists and mentions the bug", () => {
     const problems = rows.flatMap((row) =>
       referencesOf(row).flatMap((reference) => problemOf(row.bug, reference) ?? []),
     );
     expect(problems).toEqual([]);
   });
 
-  test("each has something named after it, or cannot arise", () => {
-    expect(rows.filter((row) => !isAnswered(row)).map(({ bug }) => bug)).toEqual([]);
+  test("each bug has a test named after it, or cannot arise", () => {
+    expect(rows.filter((row) => !isCovered(row)).map(({ bug }) => bug)).toEqual([]);
   });
 
-  test("a wrong row is found", () => {
+  test("a row with wrong references is reported", () => {
     const [row] = rowsOf(
       "| B7 | a bug | `packages/raft/testdata/B8-entries-exist.txt`, `packages/none/x.txt` |",
     );
     expect(row).toBeDefined();
     const found = referencesOf(row as Row).map((reference) => problemOf("B7", reference));
     expect(found).toEqual([
-      "B7: packages/raft/testdata/B8-entries-exist.txt is silent on it",
+      "B7: packages/raft/testdata/B8-entries-exist.txt does not mention it",
       "B7: packages/none/x.txt does not exist",
     ]);
-    expect(isAnswered(row as Row)).toBe(false);
+    expect(isCovered(row as Row)).toBe(false);
   });
 });

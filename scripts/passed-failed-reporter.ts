@@ -7,15 +7,15 @@ interface Tally {
 }
 
 /**
- * Prints `N passed, N failed` as the very last line of a test run, so that a script need not
- * understand vitest's own summary. A file that does not load, a hook that throws and an error that
- * nobody caught count as failed, since each makes the run fail.
+ * Prints `N passed, N failed` as the last line of a test run, so that scripts need not parse
+ * Vitest's summary. A file that fails to load, a hook that throws and an uncaught error each count
+ * as one failure.
  */
 export default class PassedFailedReporter implements Reporter {
   #line: string | undefined;
 
-  // Vitest itself may still print after the run has ended (slow shutdown, open handles), so the
-  // line waits for the process's exit. Writes to a file, pipe or terminal are synchronous there.
+  // Vitest may still print after the run has ended (slow shutdown, open handles), so the line is
+  // written when the process exits. Writes to files, pipes and terminals are synchronous then.
   onInit(): void {
     process.once("exit", () => {
       if (this.#line !== undefined) process.stdout.write(`${this.#line}\n`);

@@ -7,12 +7,12 @@ import * as rules from "./tidy/rules.ts";
 import { importsOf, scan } from "./tidy/source.ts";
 import * as text from "./tidy/text.ts";
 
-// A rule that never fails is worth nothing, so each has a tiny repository here that breaks it.
+// Each rule is tested with a tiny repository that violates it.
 
 type Files = Readonly<Record<string, string>>;
 type Rule = (repository: Repository) => readonly string[];
 
-/** `files` break `rule` in exactly these ways. */
+/** Asserts that `rule` reports exactly these violations for `files`. */
 function check(rule: Rule, files: Files, violations: readonly string[]): void {
   expect(rule(repositoryOf(files))).toEqual(violations);
 }
@@ -42,7 +42,7 @@ describe("scan", () => {
     expect(trimmed).toBe(code);
   });
 
-  test("comments stand where they stood", () => {
+  test("comments keep their positions", () => {
     expect(scan("a; // b").comments).toBe("   // b");
   });
 });
@@ -119,7 +119,7 @@ describe("functionsOf", () => {
   });
 
   test.each(["if (a) {\n}", "for (const a of b) {\n}", "a ? f(b) : c;", "f(a, b, c, d);"])(
-    "%s is no function",
+    "%s is not a function",
     (source) => expect(functionsOf(scan(source))).toEqual([]),
   );
 });
@@ -142,7 +142,7 @@ describe("imports", () => {
     const changed = { ...others, ...manifest("attic") };
     check(imports.tableMatchesPackages, changed, [
       "attic: has no row in rules.ts",
-      "raft: rules.ts, but no folder",
+      "raft: has no directory",
     ]);
   });
 
@@ -156,11 +156,11 @@ describe("imports", () => {
     };
     check(imports.importsAreAllowed, files, [
       "packages/raft/src/index.ts:2: raft must not import storage (scripts/tidy/rules.ts)",
-      "packages/storage/src/index.ts:1: @sordini/base/src/prng.ts is no public entry of base",
+      "packages/storage/src/index.ts:1: @sordini/base/src/prng.ts is not a public entry of base",
     ]);
   });
 
-  test("tests of the edge may start a cluster, its sources may not", () => {
+  test("the tests of an edge package may start a cluster, but its sources may not", () => {
     const files = {
       ...manifest("testing"),
       ...manifest("server"),
@@ -185,7 +185,7 @@ describe("imports", () => {
     check(imports.relativeImportsStayInside, { ...manifest("raft"), ...drift }, []);
   });
 
-  test("two files, two packages that need each other", () => {
+  test("cycles between files and between packages", () => {
     const files = {
       ...manifest("raft"),
       ...manifest("base"),
@@ -193,7 +193,7 @@ describe("imports", () => {
       "packages/raft/src/b.ts": `import { a } from "./a.ts";\nimport type { C } from "./c.ts";`,
       "packages/raft/src/c.ts": `import { b } from "./b.ts";`,
       "packages/base/src/index.ts": `import type { A } from "@sordini/raft";`,
-      ...manifest("sim"), // may still, where it is a type that closes the circle
+      ...manifest("sim"), // This package is allowed to have cycles of type imports.
       "packages/sim/src/a.ts": `import type { B } from "./b.ts";`,
       "packages/sim/src/b.ts": `import { a } from "./a.ts";`,
     };
@@ -204,7 +204,7 @@ describe("imports", () => {
     ]);
   });
 
-  test("two rooms that need each other, though no two files do", () => {
+  test("a cycle between directories whose files form no cycle", () => {
     const files = {
       ...manifest("raft"),
       "packages/raft/src/log/a.ts": `import "../journal/b.ts";`,
@@ -216,14 +216,14 @@ describe("imports", () => {
     ]);
   });
 
-  test("a room that imports from one above it, or from one that nobody has placed", () => {
+  test("a directory that imports from a higher layer, or from a directory without a layer", () => {
     const files = {
       ...manifest("storage"),
       "packages/storage/src/log/a.ts": `import "../journal/b.ts";`,
       "packages/storage/src/journal/b.ts": `import "../recovery/c.ts";`,
       "packages/storage/src/ports/c.ts": `import "../attic/d.ts";`,
     };
-    check(imports.roomsKeepTheirOrder, files, [
+    check(imports.layersAreRespected, files, [
       "packages/storage/src/journal imports packages/storage/src/recovery, " +
         "which is not below it: see rules.ts",
       "packages/storage/src/ports imports packages/storage/src/attic, " +
@@ -231,7 +231,7 @@ describe("imports", () => {
     ]);
   });
 
-  test("a library, a Node module outside of its owner", () => {
+  test("a library or Node module that is imported outside its owner", () => {
     const files = {
       ...manifest("client"),
       ...manifest("raft"),
@@ -286,7 +286,7 @@ describe("imports", () => {
       "packages/chaos/test/forgotten.ts": "",
     };
     check(imports.filesAreAlive, files, [
-      "packages/chaos/src/dead.ts: no entry leads here (exports, bin, or a script of package.json)",
+      "packages/chaos/src/dead.ts: not reachable from exports, bin or a script of package.json",
       "packages/chaos/test/forgotten.ts: no test uses this helper",
     ]);
   });
@@ -303,8 +303,8 @@ describe("text", () => {
       "packages/raft/test/short.test.ts": lines(800),
     };
     check(text.filesAreShort, files, [
-      "packages/raft/src/long.ts: 501 lines, at most 500: split it by noun",
-      "packages/raft/test/long.test.ts: 801 lines, at most 800: split it by noun",
+      "packages/raft/src/long.ts: 501 lines, at most 500: split it",
+      "packages/raft/test/long.test.ts: 801 lines, at most 800: split it",
     ]);
   });
 
@@ -313,7 +313,7 @@ describe("text", () => {
     check(text.linesAreShort, files, ["scripts/a.ts:2: 101 columns, at most 100"]);
   });
 
-  test("a long function, a fourth parameter; describe blocks are chapters", () => {
+  test("a long function and a fourth parameter; describe blocks may be long", () => {
     const block = (name: string): string => `${name}("a", () => {\n${lines(80)}});\n`;
     const files = {
       "scripts/a.ts": `function f(a, b, c, d) {\n${lines(69)}}\n`,
@@ -326,7 +326,7 @@ describe("text", () => {
     ]);
   });
 
-  test("time, chance and waiting in a core; not in its comments, its tests, or the edge", () => {
+  test("clocks, randomness and promises in the code of a core, but not in tests or comments", () => {
     const files = {
       ...manifest("raft"),
       ...manifest("storage"),
@@ -339,14 +339,14 @@ describe("text", () => {
     };
     check(text.coresArePure, files, [
       "packages/raft/src/index.ts:1: Date: take a Clock (packages/base/src/ports.ts)",
-      "packages/raft/src/index.ts:2: Promise: return what to do; the shell waits",
+      "packages/raft/src/index.ts:2: Promise: return what to do, and let the caller wait",
       "packages/storage/src/index.ts:2: process.: pass the value in; only the edge has a process",
       "packages/storage/src/index.ts:1: Buffer: use Uint8Array and DataView",
       "packages/storage/src/index.ts:3: localeCompare: compare with < and >",
     ]);
   });
 
-  test("the environment read in the middle of the house", () => {
+  test("an environment variable that is read outside the edge", () => {
     const files = {
       ...manifest("rpc"),
       ...manifest("server"),
@@ -390,16 +390,16 @@ describe("text", () => {
 
   test("an invariant without a guard", () => {
     check(text.invariantsNameTheirGuard, {}, ["ARCHITECTURE.md is missing"]);
-    check(text.invariantsNameTheirGuard, { "ARCHITECTURE.md": "# House" }, [
+    check(text.invariantsNameTheirGuard, { "ARCHITECTURE.md": "# Title" }, [
       "ARCHITECTURE.md states no architecture invariant",
     ]);
     const document = [
       "Architecture invariant: raft\nis pure (`scripts/tidy.test.ts`).",
-      "- Architecture invariant: nobody knows why.\n- Architecture invariant: see `gone.test.ts`.",
+      "- Architecture invariant: it has no guard.\n- Architecture invariant: see `gone.test.ts`.",
     ];
     const files = { "ARCHITECTURE.md": document.join("\n\n"), "scripts/tidy.test.ts": "" };
     check(text.invariantsNameTheirGuard, files, [
-      "ARCHITECTURE.md: no guard (a .test.ts path): - Architecture invariant: nobody knows why.",
+      "ARCHITECTURE.md: no guard (a .test.ts path): - Architecture invariant: it has no guard.",
       "ARCHITECTURE.md: the guard gone.test.ts does not exist: " +
         "- Architecture invariant: see `gone.test.ts`.",
     ]);

@@ -7,8 +7,8 @@ import * as imports from "./tidy/imports.ts";
 import { readRepository } from "./tidy/repository.ts";
 import * as text from "./tidy/text.ts";
 
-// The architecture as a test. The rules are data in tidy/rules.ts; that each of them can fail is
-// shown in tidy-rules.test.ts. There is no way to suppress one.
+// This test enforces the architecture. The rules are data in tidy/rules.ts, and tidy-rules.test.ts
+// shows that each of them can fail. A rule cannot be suppressed.
 
 const repository = readRepository(join(import.meta.dirname, ".."));
 
@@ -20,25 +20,25 @@ describe("imports", () => {
   test("the table of packages is complete and acyclic", () => {
     check(imports.tableMatchesPackages(repository));
   });
-  test("packages import only whom the table allows, by a public entry", () => {
+  test("packages import only what the table allows, through public entries", () => {
     check(imports.importsAreAllowed(repository));
   });
   test("relative imports stay inside their package", () => {
     check(imports.relativeImportsStayInside(repository));
   });
-  test("neither files nor packages import each other in a circle", () => {
+  test("there are no import cycles between files, directories or packages", () => {
     check(imports.importsAreAcyclic(repository));
   });
-  test("rooms import from those below them", () => {
-    check(imports.roomsKeepTheirOrder(repository));
+  test("directories import only from lower layers", () => {
+    check(imports.layersAreRespected(repository));
   });
-  test("gRPC, level, sockets and processes stay where they belong", () => {
+  test("gRPC, level, sockets and processes are used only by the packages that own them", () => {
     check(imports.librariesStayConfined(repository));
   });
   test("pure and ported packages import no library", () => {
     check(imports.coresImportNoLibrary(repository));
   });
-  test("imported packages are declared, declared packages imported", () => {
+  test("every imported package is declared, and every declared package is imported", () => {
     check(imports.dependenciesAreDeclared(repository));
   });
   test("the root's development tools are in use", () => {
@@ -53,15 +53,15 @@ describe("text", () => {
   test("files are short", () => check(text.filesAreShort(repository)));
   test("lines are short", () => check(text.linesAreShort(repository)));
   test("functions are small", () => check(text.functionsAreSmall(repository)));
-  test("pure and ported packages are free of time, chance and the process", () => {
+  test("pure and ported packages use no clock, randomness or process of their own", () => {
     check(text.coresArePure(repository));
   });
-  test("the environment is read at the edge", () => {
+  test("only edge packages read environment variables", () => {
     check(text.environmentIsReadAtTheEdge(repository));
   });
   test("nothing is unfinished", () => check(text.nothingIsUnfinished(repository)));
   test("every package has a README", () => check(text.packagesHaveReadmes(repository)));
-  test("every architecture invariant names its guard", () => {
+  test("every architecture invariant names the test that guards it", () => {
     check(text.invariantsNameTheirGuard(repository));
   });
   test("every test file is run by one vitest project", () => {

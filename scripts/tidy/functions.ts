@@ -4,11 +4,11 @@ export interface FunctionSpan {
   readonly line: number;
   readonly lines: number;
   readonly parameters: number;
-  /** A describe block of a test: a chapter, not a function. */
-  readonly chapter: boolean;
+  /** True for the callback of a `describe` block, which may be longer than a function. */
+  readonly isDescribeBlock: boolean;
 }
 
-/** Every function with a body: declarations, methods, accessors, arrows. */
+/** Returns every function that has a body: declarations, methods, accessors and arrow functions. */
 export function functionsOf({ text, code }: Source): FunctionSpan[] {
   const pairs = matchBrackets(code);
   const found: FunctionSpan[] = [];
@@ -21,7 +21,7 @@ export function functionsOf({ text, code }: Source): FunctionSpan[] {
       line,
       lines: lineAt(text, end) - line + 1,
       parameters: countParameters(code, open, close),
-      chapter: /\bdescribe\b[^;{}]*,\s*$/.test(code.slice(Math.max(0, open - 300), open)),
+      isDescribeBlock: /\bdescribe\b[^;{}]*,\s*$/.test(code.slice(Math.max(0, open - 300), open)),
     });
   }
   return found;
@@ -51,7 +51,8 @@ function isControl(code: string, open: number): boolean {
   );
 }
 
-// Where the function ends whose parameter list ends before `from`; -1 when that is no function.
+// Returns the end of the function whose parameters end before `from`, or -1 if it is not a
+// function.
 function functionEnd({ code, pairs, from }: Cursor): number {
   let i = skipSpace(code, from);
   if (code[i] === ":") i = returnTypeEnd({ code, pairs, from: i + 1 });
@@ -74,8 +75,9 @@ function expressionEnd({ code, pairs, from }: Cursor): number {
   return i;
 }
 
-// Reads a type: operands joined by operators. A `{` or `=>` where an operator should stand is the
-// function's body, anything else that is unknown shows that the colon began no return type.
+// Returns the end of a return type, which is parsed as operands joined by operators. A `{` or `=>`
+// in the position of an operator starts the function's body. Any other token means that the colon
+// did not start a return type, and the result is -1.
 function returnTypeEnd({ code, pairs, from }: Cursor): number {
   let wantsOperand = true;
   let afterGroup = false;

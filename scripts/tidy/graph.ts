@@ -1,7 +1,7 @@
-/** Edges by node; a node without edges may be absent. */
+/** Maps each node to its successors. A node without successors may be absent. */
 export type Graph = ReadonlyMap<string, readonly string[]>;
 
-/** One cycle through each node that closes one, as `a -> b -> a`; empty for an acyclic graph. */
+/** Returns one cycle for each back edge, formatted as `a -> b -> a`. */
 export function cyclesOf(graph: Graph): string[] {
   const cycles: string[] = [];
   const finished = new Set<string>();
@@ -16,7 +16,7 @@ export function cyclesOf(graph: Graph): string[] {
   return cycles;
 }
 
-/** Every node that can be reached from `starts`, these included. */
+/** Returns the nodes that are reachable from `starts`, including `starts` themselves. */
 export function reachableFrom(graph: Graph, starts: readonly string[]): Set<string> {
   const reached = new Set<string>();
   const open = [...starts];

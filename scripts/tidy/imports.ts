@@ -1,4 +1,4 @@
-// Who may know whom. Each rule takes the repository and returns one sentence per violation.
+// These rules restrict imports. Each takes the repository and returns one message per violation.
 
 import { cyclesOf, reachableFrom, type Graph } from "./graph.ts";
 import {
@@ -18,7 +18,7 @@ interface Use extends Import {
   readonly file: SourceFile;
 }
 
-function everyone({ packages, examples, root }: Repository): readonly Package[] {
+function allPackages({ packages, examples, root }: Repository): readonly Package[] {
   return [...packages, ...examples, root];
 }
 
@@ -30,18 +30,18 @@ function isRelative({ specifier }: Import): boolean {
   return specifier.startsWith(".");
 }
 
-function place({ file, line }: Use): string {
+function locationOf({ file, line }: Use): string {
   return `${file.path}:${line}`;
 }
 
-/** The table and the folder of packages name the same ones, and allow no cycle. */
+/** Checks that the import table has exactly one row per package and allows no cycle. */
 export function tableMatchesPackages({ packages }: Repository): string[] {
   const listed = Object.keys(rules.packageRules);
   const present = packages.map(({ id }) => id);
   const allowed = new Map(listed.map((id) => [id, allowedImports(id)]));
   return [
     ...present.filter((id) => !listed.includes(id)).map((id) => `${id}: has no row in rules.ts`),
-    ...listed.filter((id) => !present.includes(id)).map((id) => `${id}: rules.ts, but no folder`),
+    ...listed.filter((id) => !present.includes(id)).map((id) => `${id}: has no directory`),
     ...cyclesOf(allowed).map((cycle) => `rules.ts allows the cycle ${cycle}`),
   ];
 }
@@ -52,7 +52,7 @@ function allowedImports(id: string): readonly string[] {
   return Object.keys(rules.packageRules).filter((other) => other !== id);
 }
 
-/** A package imports only what its row allows, and only by a public entry. */
+/** Checks that each package imports only what its row allows, and only through public entries. */
 export function importsAreAllowed(repository: Repository): string[] {
   const byName = new Map(repository.packages.map((found) => [found.manifest.name, found]));
   return [...repository.packages, ...repository.examples].flatMap((user) =>
@@ -62,35 +62,40 @@ export function importsAreAllowed(repository: Repository): string[] {
       return [
         ...(mayImport(use, target.id)
           ? []
-          : [`${place(use)}: ${user.id} must not import ${target.id} (scripts/tidy/rules.ts)`]),
+          : [
+              `${locationOf(use)}: ${user.id} must not import ${target.id} (scripts/tidy/rules.ts)`,
+            ]),
         ...(publicEntries(target).includes(use.specifier)
           ? []
-          : [`${place(use)}: ${use.specifier} is no public entry of ${target.id}`]),
+          : [`${locationOf(use)}: ${use.specifier} is not a public entry of ${target.id}`]),
       ];
     }),
   );
 }
 
 function mayImport({ user, file }: Use, target: string): boolean {
-  const isExample = user.folder.startsWith("examples/");
+  const isExample = user.directory.startsWith("examples/");
   const allowed = isExample ? rules.exampleImports : allowedImports(user.id);
   if (allowed.includes(target)) return true;
   const isEdge = isExample || rules.packageRules[user.id]?.purity === "edge";
   return file.isTest && isEdge && rules.edgeTestImports.includes(target);
 }
 
-/** Another package is named, never reached by a path; source never imports a test. */
+/** Checks that relative imports stay inside their package, and that sources import no tests. */
 export function relativeImportsStayInside(repository: Repository): string[] {
-  return everyone(repository).flatMap((user) =>
+  return allPackages(repository).flatMap((user) =>
     usesOf(user)
       .filter(isRelative)
       .flatMap((use) => {
         const target = resolveRelative(use.file, use.specifier);
-        const leaves = user.folder === "" ? isMember(target) : !target.startsWith(user.folder);
-        if (use.file.isTest && target.startsWith("scripts/")) return []; // checks its output
-        if (leaves) return [`${place(use)}: ${use.specifier} leaves ${user.folder || "the root"}`];
+        const leaves =
+          user.directory === "" ? isMember(target) : !target.startsWith(user.directory);
+        // A test may import a generator in order to check that its output is current.
+        if (use.file.isTest && target.startsWith("scripts/")) return [];
+        if (leaves)
+          return [`${locationOf(use)}: ${use.specifier} leaves ${user.directory || "the root"}`];
         if (use.file.isTest || !/\/test\//.test(target)) return [];
-        return [`${place(use)}: source imports the test file ${target}`];
+        return [`${locationOf(use)}: source imports the test file ${target}`];
       }),
   );
 }
@@ -100,12 +105,12 @@ function isMember(path: string): boolean {
 }
 
 /**
- * No cycles between the source files of a package, its rooms, or packages. Type-only imports count
- * too, but for those of tests and of the packages that rules.ts names.
+ * Checks that there are no cycles between files, between the directories of a package, or between
+ * packages. Type-only imports count too, except in tests and in the packages that rules.ts exempts.
  */
 export function importsAreAcyclic(repository: Repository): string[] {
   const files = fileGraph(repository, ({ typeOnly, file, user }) => {
-    return !typeOnly || !(file.isTest || rules.circlesOfTypes.includes(user.id));
+    return !typeOnly || !(file.isTest || rules.typeCyclesAllowed.includes(user.id));
   });
   const byName = new Map(repository.packages.map(({ manifest, id }) => [manifest.name, id]));
   const packages = new Map(
@@ -117,16 +122,16 @@ export function importsAreAcyclic(repository: Repository): string[] {
         .filter((id) => id !== user.id),
     ]),
   );
-  return [...cyclesOf(files), ...cyclesOf(roomGraph(repository)), ...cyclesOf(packages)];
+  return [...cyclesOf(files), ...cyclesOf(directoryGraph(repository)), ...cyclesOf(packages)];
 }
 
-/** Which folders of a package's `src` import which; files that lie in none belong to no room. */
-function roomGraph({ packages }: Repository): Graph {
+/** Returns the imports between the subdirectories of each package's `src`. */
+function directoryGraph({ packages }: Repository): Graph {
   const edges = new Map<string, string[]>();
-  for (const user of packages.filter(({ id }) => !rules.circlesOfRooms.includes(id))) {
+  for (const user of packages.filter(({ id }) => !rules.directoryCyclesAllowed.includes(id))) {
     for (const use of usesOf(user).filter(isRelative)) {
-      const from = roomOf(use.file.path);
-      const to = roomOf(resolveRelative(use.file, use.specifier));
+      const from = subdirectoryOf(use.file.path);
+      const to = subdirectoryOf(resolveRelative(use.file, use.specifier));
       if (from === undefined || to === undefined || from === to) continue;
       edges.set(from, [...(edges.get(from) ?? []), to]);
     }
@@ -134,29 +139,29 @@ function roomGraph({ packages }: Repository): Graph {
   return edges;
 }
 
-/** Rooms import only from rooms below them, where rules.ts says what is below what. */
-export function roomsKeepTheirOrder(repository: Repository): string[] {
-  const rowOf = (room: string): number => {
-    const [, id = "", , name = ""] = room.split("/");
-    return (rules.roomRows[id] ?? []).findIndex((row) => row.includes(name));
+/** Checks that directories import only from lower layers, in the packages that define layers. */
+export function layersAreRespected(repository: Repository): string[] {
+  const layerOf = (directory: string): number => {
+    const [, id = "", , name = ""] = directory.split("/");
+    return (rules.directoryLayers[id] ?? []).findIndex((layer) => layer.includes(name));
   };
-  const isOrdered = ([room]: readonly [string, readonly string[]]) =>
-    rules.roomRows[room.split("/")[1] ?? ""] !== undefined;
-  return [...roomGraph(repository)]
-    .filter(isOrdered)
-    .flatMap(([room, used]) =>
+  const hasLayers = ([directory]: readonly [string, readonly string[]]) =>
+    rules.directoryLayers[directory.split("/")[1] ?? ""] !== undefined;
+  return [...directoryGraph(repository)]
+    .filter(hasLayers)
+    .flatMap(([directory, used]) =>
       [...new Set(used)]
-        .filter((other) => rowOf(room) < 0 || rowOf(other) <= rowOf(room))
-        .map((other) => `${room} imports ${other}, which is not below it: see rules.ts`),
+        .filter((other) => layerOf(directory) < 0 || layerOf(other) <= layerOf(directory))
+        .map((other) => `${directory} imports ${other}, which is not below it: see rules.ts`),
     );
 }
 
-function roomOf(path: string): string | undefined {
+function subdirectoryOf(path: string): string | undefined {
   return /^(?:packages|tools)\/[^/]+\/src\/[^/]+(?=\/)/.exec(path)?.[0];
 }
 
 function fileGraph(repository: Repository, counts: (use: Use) => boolean): Graph {
-  const edges = everyone(repository).flatMap((user) =>
+  const edges = allPackages(repository).flatMap((user) =>
     user.files.map(
       (file) =>
         [
@@ -170,7 +175,7 @@ function fileGraph(repository: Repository, counts: (use: Use) => boolean): Graph
   return new Map(edges);
 }
 
-/** gRPC, level, sockets and processes stay with the packages that own them. */
+/** Checks that only the packages that own them use gRPC, level, sockets and processes. */
 export function librariesStayConfined({ packages }: Repository): string[] {
   return packages.flatMap((user) =>
     usesOf(user)
@@ -178,12 +183,14 @@ export function librariesStayConfined({ packages }: Repository): string[] {
       .flatMap((use) =>
         rules.confinements
           .filter(({ module, only }) => module.test(use.specifier) && !only.includes(user.id))
-          .map(({ why }) => `${place(use)}: ${user.id} imports ${use.specifier}: ${why}`),
+          .map(
+            ({ reason }) => `${locationOf(use)}: ${user.id} imports ${use.specifier}: ${reason}`,
+          ),
       ),
   );
 }
 
-/** Pure and ported packages import neither Node's modules nor a library. */
+/** Checks that pure and ported packages import neither Node's modules nor libraries. */
 export function coresImportNoLibrary({ packages }: Repository): string[] {
   const names = new Set(packages.map(({ manifest }) => manifest.name));
   return packages
@@ -191,10 +198,10 @@ export function coresImportNoLibrary({ packages }: Repository): string[] {
     .flatMap(usesOf)
     .filter(({ file }) => !file.isTest)
     .filter((use) => !isRelative(use) && !names.has(packageNameOf(use.specifier)))
-    .map((use) => `${place(use)}: imports ${use.specifier}; take a port instead`);
+    .map((use) => `${locationOf(use)}: imports ${use.specifier}; take a port instead`);
 }
 
-/** What is imported is declared where it is imported, and what is declared is imported. */
+/** Checks that each package declares exactly the dependencies that it imports. */
 export function dependenciesAreDeclared(repository: Repository): string[] {
   const shared = Object.keys(repository.root.manifest.devDependencies ?? {});
   return [...repository.packages, ...repository.examples].flatMap((user) => {
@@ -202,7 +209,7 @@ export function dependenciesAreDeclared(repository: Repository): string[] {
     const runtime = [...Object.keys(dependencies), ...Object.keys(peerDependencies)];
     const development = [...runtime, ...Object.keys(devDependencies), ...shared];
     const uses = usesOf(user).filter((use) => isExternal(use, user));
-    // A generated declaration may speak of what its library brings along.
+    // A generated declaration file may import the transitive dependencies of its library.
     const own = uses.filter(({ file }) => !file.path.endsWith(".d.ts"));
     const undeclared = own.filter(({ file, specifier }) => {
       const declared = file.isTest || user.manifest.private === true ? development : runtime;
@@ -219,8 +226,8 @@ export function dependenciesAreDeclared(repository: Repository): string[] {
       ...Object.keys(devDependencies).filter((name) => !usedBy(true).has(name)),
     ];
     return [
-      ...undeclared.map((use) => `${place(use)}: ${use.specifier} is not declared`),
-      ...unused.map((name) => `${user.folder}/package.json: ${name} is declared, but not used`),
+      ...undeclared.map((use) => `${locationOf(use)}: ${use.specifier} is not declared`),
+      ...unused.map((name) => `${user.directory}/package.json: ${name} is declared, but not used`),
     ];
   });
 }
@@ -230,10 +237,10 @@ function isExternal(use: Use, user: Package): boolean {
   return packageNameOf(use.specifier) !== user.manifest.name;
 }
 
-/** A development tool of the root is imported somewhere, or run by a script. */
+/** Checks that each devDependency of the root is imported somewhere or run by a script. */
 export function rootToolsAreUsed(repository: Repository): string[] {
   const imported = new Set(
-    everyone(repository)
+    allPackages(repository)
       .flatMap(usesOf)
       .map(({ specifier }) => packageNameOf(specifier)),
   );
@@ -241,7 +248,7 @@ export function rootToolsAreUsed(repository: Repository): string[] {
     ...Object.values(repository.root.manifest.scripts ?? {}),
     ...repository.root.files.map(({ text }) => text),
   ].join("\n");
-  // Code blocks of the documentation are run by a test.
+  // A test runs the code blocks of the documentation, so their imports count too.
   const pages = [...repository.texts].filter(([path]) => path.startsWith("docs/"));
   const isUsed = (name: string): boolean =>
     imported.has(name) ||
@@ -253,10 +260,10 @@ export function rootToolsAreUsed(repository: Repository): string[] {
     .map((name) => `package.json: devDependency ${name} is neither imported nor run`);
 }
 
-/** Each source file is reachable from an entry, each helper of a test from a test. */
+/** Checks that an entry point reaches each source file, and that a test uses each test helper. */
 export function filesAreAlive(repository: Repository): string[] {
   const graph = fileGraph(repository, () => true);
-  return everyone(repository).flatMap((user) => {
+  return allPackages(repository).flatMap((user) => {
     const sources = user.files.filter(({ isTest }) => !isTest).map(({ path }) => path);
     const tests = user.files.filter(({ isTest }) => isTest).map(({ path }) => path);
     const fromEntries = reachableFrom(graph, entriesOf(user, repository.root));
@@ -264,11 +271,11 @@ export function filesAreAlive(repository: Repository): string[] {
       graph,
       tests.filter((path) => path.endsWith(".test.ts")),
     );
-    const isRoot = user.folder === "";
+    const isRoot = user.directory === "";
     return [
       ...sources
         .filter((path) => !fromEntries.has(codeOf(path)) && !(isRoot && fromTests.has(path)))
-        .map((path) => `${path}: no entry leads here (exports, bin, or a script of package.json)`),
+        .map((path) => `${path}: not reachable from exports, bin or a script of package.json`),
       ...tests
         .filter((path) => !fromTests.has(path))
         .map((path) => `${path}: no test uses this helper`),
@@ -276,13 +283,13 @@ export function filesAreAlive(repository: Repository): string[] {
   });
 }
 
-// Declarations are alive when the code is that they describe.
+// A declaration file is reachable if the code that it describes is reachable.
 function codeOf(path: string): string {
   return path.replace(/\.d\.ts$/, ".js");
 }
 
 function entriesOf(user: Package, root: Package): string[] {
-  const prefix = user.folder === "" ? "" : `${user.folder}/`;
+  const prefix = user.directory === "" ? "" : `${user.directory}/`;
   const scriptFiles = (scripts: Readonly<Record<string, string>> = {}): string[] =>
     Object.values(scripts).flatMap((line) => line.match(/[\w./-]+\.[cm]?[jt]s\b/g) ?? []);
   return [
@@ -290,11 +297,11 @@ function entriesOf(user: Package, root: Package): string[] {
     ...Object.values(user.manifest.bin ?? {}).map((path) => prefix + path.replace(/^\.\//, "")),
     ...scriptFiles(user.manifest.scripts).map((path) => prefix + path.replace(/^\.\//, "")),
     ...scriptFiles(root.manifest.scripts),
-    ...toolEntries.filter(() => user.folder === ""),
+    ...toolEntries.filter(() => user.directory === ""),
   ];
 }
 
-// Files of the root that vitest loads by itself.
+// Vitest loads these files itself.
 const toolEntries = [
   "vitest.config.ts",
   "scripts/slowest-files-reporter.ts",

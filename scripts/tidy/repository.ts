@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { importsOf, scan, type Import, type Source } from "./source.ts";
 
-/** What the rules read of a package.json. */
+/** The fields of a package.json that the rules use. */
 export interface Manifest {
   readonly name?: string;
   readonly private?: boolean;
@@ -15,33 +15,34 @@ export interface Manifest {
 }
 
 export interface SourceFile extends Source {
-  /** From the repository's root, with forward slashes. */
+  /** The path from the repository's root, with forward slashes. */
   readonly path: string;
   readonly imports: readonly Import[];
   readonly isTest: boolean;
-  /** Made by a program: it counts for imports, not for limits and words. */
+  /** The imports of generated files are checked, but not their size or wording. */
   readonly isGenerated: boolean;
 }
 
-/** A folder of packages/ or examples/, or the root itself (`folder` is then ""). */
+/** A directory in packages/, tools/ or examples/, or the repository's root. */
 export interface Package {
-  /** `packages/raft`. */
-  readonly folder: string;
-  /** `raft`: the key of the rules' table. */
+  /** For example `packages/raft`. It is empty for the root. */
+  readonly directory: string;
+  /** For example `raft`. This is the key in the import table. */
   readonly id: string;
   readonly manifest: Manifest;
   readonly files: readonly SourceFile[];
 }
 
-/** A value, so that a test of a rule can hold a whole repository of three lines. */
+/** The repository as a plain value, so that a rule's test can describe one in a few lines. */
 export interface Repository {
-  /** Every text file by its path from the root. */
+  /** The content of every text file, by its path from the root. */
   readonly texts: ReadonlyMap<string, string>;
   readonly packages: readonly Package[];
   readonly examples: readonly Package[];
   readonly root: Package;
 }
 
+/** Builds a repository from the content of its files, by their paths from the root. */
 export function repositoryOf(files: Readonly<Record<string, string>>): Repository {
   const texts = new Map(Object.entries(files));
   const sources = [...texts].filter(([path]) => isSource(path)).map(sourceFile);
@@ -69,30 +70,39 @@ function sourceFile([path, text]: [string, string]): SourceFile {
 }
 
 function packageAt(
-  folder: string,
+  directory: string,
   texts: ReadonlyMap<string, string>,
   sources: readonly SourceFile[],
 ): Package {
   const inside = (path: string): boolean =>
-    folder === "" ? !/^(packages|tools|examples)\//.test(path) : path.startsWith(`${folder}/`);
+    directory === ""
+      ? !/^(packages|tools|examples)\//.test(path)
+      : path.startsWith(`${directory}/`);
   return {
-    folder,
-    id: posix.basename(folder),
-    manifest: JSON.parse(texts.get(posix.join(folder, "package.json")) ?? "{}") as Manifest,
+    directory,
+    id: posix.basename(directory),
+    manifest: JSON.parse(texts.get(posix.join(directory, "package.json")) ?? "{}") as Manifest,
     files: sources.filter(({ path }) => inside(path)),
   };
 }
 
-const foreignFolders = new Set([".git", ".sordini", ".venv", "node_modules", "dist", "coverage"]);
+const ignoredDirectories = new Set([
+  ".git",
+  ".sordini",
+  ".venv",
+  "node_modules",
+  "dist",
+  "coverage",
+]);
 const textFile = /\.([cm]?[jt]s|json|md|proto|ya?ml|sh|txt)$|^(\.ci\/run|LICENSE)$/;
 
 /** Reads the repository at `root` from the disk. */
 export function readRepository(root: string): Repository {
   const files: Record<string, string> = {};
-  const visit = (folder: string): void => {
-    for (const entry of readdirSync(join(root, folder), { withFileTypes: true })) {
-      const path = posix.join(folder, entry.name);
-      if (entry.isDirectory() && !foreignFolders.has(entry.name)) visit(path);
+  const visit = (directory: string): void => {
+    for (const entry of readdirSync(join(root, directory), { withFileTypes: true })) {
+      const path = posix.join(directory, entry.name);
+      if (entry.isDirectory() && !ignoredDirectories.has(entry.name)) visit(path);
       else if (entry.isFile() && textFile.test(path)) {
         files[path] = readFileSync(join(root, path), "utf8");
       }
@@ -102,7 +112,7 @@ export function readRepository(root: string): Repository {
   return repositoryOf(files);
 }
 
-/** `@scope/name` or `name` of `@scope/name/inner/path`. */
+/** Returns the package of an import specifier: `@scope/name` for `@scope/name/inner/path`. */
 export function packageNameOf(specifier: string): string {
   return specifier
     .split("/")
@@ -110,21 +120,21 @@ export function packageNameOf(specifier: string): string {
     .join("/");
 }
 
-/** The file that a relative import names. */
+/** Returns the path of the file that a relative import refers to. */
 export function resolveRelative(from: SourceFile, specifier: string): string {
   return posix.join(posix.dirname(from.path), specifier);
 }
 
-/** The paths behind a manifest's `exports`, whatever conditions they stand under. */
-export function exportedFiles({ folder, manifest }: Package): string[] {
+/** Returns the paths in a manifest's `exports`, under all conditions. */
+export function exportedFiles({ directory, manifest }: Package): string[] {
   const leaves = (value: unknown): string[] => {
-    if (typeof value === "string") return [posix.join(folder, value)];
+    if (typeof value === "string") return [posix.join(directory, value)];
     return typeof value === "object" && value !== null ? Object.values(value).flatMap(leaves) : [];
   };
   return leaves(manifest.exports);
 }
 
-/** The names under which other packages may import this one. */
+/** Returns the specifiers by which other packages may import this one. */
 export function publicEntries({ manifest }: Package): string[] {
   const subpaths = typeof manifest.exports === "object" ? Object.keys(manifest.exports ?? {}) : [];
   return subpaths.map((subpath) => posix.join(manifest.name ?? "", subpath));

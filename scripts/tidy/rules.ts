@@ -1,25 +1,26 @@
-// The shape of the house as data. Nothing here can be suppressed in one place only: whoever needs
-// another rule changes this table, and with it the drawing in ARCHITECTURE.md.
+// This file describes the architecture as data. A rule cannot be suppressed for one file. To make
+// an exception, change the table here and the description in ARCHITECTURE.md.
 
 /**
- * pure:   values in, values out; not even `async`.
- * ported: may wait, but reaches the world only through the ports given to its constructors.
- * edge:   sockets, files, processes, third-party libraries.
+ * - Pure code computes values from values and is never `async`.
+ * - Ported code may wait, but does I/O only through the ports that are passed to its constructors.
+ * - Edge code owns sockets, files, processes and third-party libraries.
  */
 export type Purity = "pure" | "ported" | "edge";
 
 export interface PackageRule {
   readonly purity: Purity;
-  /** Folders under packages/ whose public entry this package may import; what is absent is not. */
+  /** The only packages whose public entries this package may import. */
   readonly imports: readonly string[] | "anything";
 }
 
 const cores = ["base", "records", "raft", "configs", "metadata", "replication", "storage"];
 
-/** What clients connect to. */
-const doors = ["grpc-listener", "kafka-listener"];
+const listeners = ["grpc-listener", "kafka-listener"];
 
-/** One row for each folder of packages/, in the order of the layers. */
+/**
+ * The import table: one row for each directory in packages/ and tools/, from the lowest layer up.
+ */
 export const packageRules: Readonly<Record<string, PackageRule>> = {
   base: { purity: "pure", imports: [] },
   records: { purity: "pure", imports: ["base"] },
@@ -37,9 +38,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   },
   broker: {
     purity: "ported",
-    imports: [
-      ...["base", "records", "metadata", "replication", "storage", "pipeline", "coordinators"],
-    ],
+    imports: ["base", "records", "metadata", "replication", "storage", "pipeline", "coordinators"],
   },
   compression: { purity: "edge", imports: ["base", "records"] },
   rpc: { purity: "edge", imports: [] },
@@ -53,7 +52,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   },
   server: {
     purity: "edge",
-    imports: [...cores, "compression", "controller", "broker", "rpc", ...doors],
+    imports: [...cores, "compression", "controller", "broker", "rpc", ...listeners],
   },
   client: { purity: "edge", imports: ["base", "records", "compression", "rpc"] },
   testing: { purity: "edge", imports: ["server", "client"] },
@@ -61,8 +60,16 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   sim: {
     purity: "edge",
     imports: [
-      ...[...cores, "coordinators", "compression", "controller", "broker", "rpc"],
-      ...["grpc-listener", "kafka-listener", "wire", "client"],
+      ...cores,
+      "coordinators",
+      "compression",
+      "controller",
+      "broker",
+      "rpc",
+      "grpc-listener",
+      "kafka-listener",
+      "wire",
+      "client",
     ],
   },
   chaos: {
@@ -78,19 +85,19 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
 };
 
 /**
- * Packages of which files name each other's types in a circle. Elsewhere not even types may: then a
- * newcomer can read a package from one end to the other. This list only gets shorter.
+ * The packages in which type-only imports may form cycles. All others can be read from the bottom
+ * up. Do not add to this list.
  */
-export const circlesOfTypes: readonly string[] = ["sim"];
+export const typeCyclesAllowed: readonly string[] = ["sim"];
 
-/** Packages of which rooms, the folders of `src`, import each other both ways. */
-export const circlesOfRooms: readonly string[] = ["chaos", "sim"];
+/** The packages in which the subdirectories of `src` may import each other. */
+export const directoryCyclesAllowed: readonly string[] = ["chaos", "sim"];
 
 /**
- * Rooms from the top down: each imports only from those in rows below its own, as ARCHITECTURE.md
- * draws them.
+ * The layers of each package's `src`, from the top down. A directory may import only from
+ * directories in lower layers.
  */
-export const roomRows: Readonly<Record<string, readonly (readonly string[])[]>> = {
+export const directoryLayers: Readonly<Record<string, readonly (readonly string[])[]>> = {
   storage: [
     ["directory"],
     ["recovery", "repair"],
@@ -116,17 +123,17 @@ export const roomRows: Readonly<Record<string, readonly (readonly string[])[]>> 
   ],
 };
 
-/** What an example may import: what a user has. */
+/** An example may import only what users can install. */
 export const exampleImports: readonly string[] = ["client"];
 
-/** Tests of edge packages and of examples may also start a cluster and check its history. */
+/** Tests of edge packages and examples may also start a cluster and check its history. */
 export const edgeTestImports: readonly string[] = ["testing", "sim", "client"];
 
-/** A library, or a module of Node, that only some packages may know. */
+/** A library or Node module that only some packages may import. */
 export interface Confinement {
   readonly module: RegExp;
   readonly only: readonly string[];
-  readonly why: string;
+  readonly reason: string;
 }
 
 const processOwners = ["server", "cli", "testing", "chaos", "compat", "release", "bench"];
@@ -135,35 +142,35 @@ export const confinements: readonly Confinement[] = [
   {
     module: /^(@grpc\/|grpc-|protobufjs|@protobufjs\/)/,
     only: ["rpc", "grpc-listener", "client", "server"],
-    why: "only the doors speak gRPC; take the broker's or the SDK's interface instead",
+    reason: "only the listeners and the SDK use gRPC; use the broker's or the SDK's interface",
   },
   {
     module: /^(level|classic-level|abstract-level)$/,
     only: ["server"],
-    why: "only the composition root picks the key-value store; take the KeyValueStore port",
+    reason: "only the composition root picks the key-value store; take the KeyValueStore port",
   },
   {
     module: /^pino$/,
     only: ["server"],
-    why: "only the composition root formats logs; take a LogSink",
+    reason: "only the composition root formats logs; take a LogSink",
   },
   {
     module: /^node:(net|tls|dgram|child_process|cluster)$/,
     only: processOwners,
-    why: "only the edge of the system opens sockets and starts processes",
+    reason: "only the edge of the system opens sockets and starts processes",
   },
 ];
 
-/** Where the environment may be read: where a process begins. */
+/** The packages that may read environment variables. */
 export const environmentReaders: readonly string[] = [...processOwners, "client"];
 
-/** A word that must not occur, and what to write instead. */
+/** A banned word, and the advice that is shown when it is found. */
 export interface BannedWord {
   readonly pattern: RegExp;
   readonly instead: string;
 }
 
-/** Banned in the code (not the comments) of pure and ported packages. */
+/** These words are banned in the code of pure and ported packages, but not in their comments. */
 export const impureWords: readonly BannedWord[] = [
   { pattern: /\bDate\b/, instead: "take a Clock (packages/base/src/ports.ts)" },
   { pattern: /\bperformance\b/, instead: "take a Clock" },
@@ -173,17 +180,17 @@ export const impureWords: readonly BannedWord[] = [
   { pattern: /\bqueueMicrotask\b/, instead: "use Timers.soon()" },
   { pattern: /\bprocess\b\s*[.[]/, instead: "pass the value in; only the edge has a process" },
   { pattern: /\bBuffer\b/, instead: "use Uint8Array and DataView" },
-  { pattern: /\bconsole\b/, instead: "return the fact, or give it to a LogSink" },
+  { pattern: /\bconsole\b/, instead: "return the event, or write it to a LogSink" },
   { pattern: /\blocaleCompare\b|\bIntl\b|\btoLocale\w+/, instead: "compare with < and >" },
   { pattern: /\b(WeakRef|FinalizationRegistry)\b/, instead: "own the lifetime explicitly" },
 ];
 
-/** Banned in addition in pure packages. */
+/** These words are also banned in pure packages. */
 export const asyncWords: readonly BannedWord[] = [
-  { pattern: /\b(async|await|Promise)\b/, instead: "return what to do; the shell waits" },
+  { pattern: /\b(async|await|Promise)\b/, instead: "return what to do, and let the caller wait" },
 ];
 
-/** Banned in the code of every file, tests included. */
+/** These words are banned in the code of every file, including tests. */
 export const unfinishedCode: readonly BannedWord[] = [
   {
     pattern: /\b(test|it|describe|suite|bench)(\.\w+)*\.only\b/,
@@ -195,7 +202,7 @@ export const unfinishedCode: readonly BannedWord[] = [
   },
 ];
 
-/** Banned everywhere, comments and documents included. */
+/** These words are banned everywhere, including comments and documents. */
 export const unfinishedText: readonly BannedWord[] = [
   { pattern: /\b(FIXME|TODO|XXX)\b/, instead: "finish it, or open an issue" },
 ];
@@ -209,7 +216,7 @@ export const limits = {
   readmeLines: 10,
 } as const;
 
-/** Root devDependencies that are run, not imported, and the word that runs them. */
+/** Maps the root's devDependencies that are run, not imported, to the word that runs them. */
 export const commandTools: Readonly<Record<string, string>> = {
   "@biomejs/biome": "biome",
   "@bufbuild/buf": "buf",
@@ -221,5 +228,5 @@ export const commandTools: Readonly<Record<string, string>> = {
   vitest: "vitest",
 };
 
-/** Root devDependencies that the compiler loads by itself. */
+/** The root's devDependencies that the compiler loads itself. */
 export const ambientTypes: readonly string[] = ["@types/node"];

@@ -1,9 +1,9 @@
-// Reads TypeScript as text. TypeScript 7 has no parser to call, and the questions asked here (what
-// is imported, how long is a function) need no syntax tree: once comments and the insides of
-// strings are blanked out, brackets match and words are code. Positions stay those of the original,
-// so what was blanked out can still be read where it stood.
+// This module scans TypeScript as text, because TypeScript 7 has no parser API. Finding imports and
+// measuring functions needs no syntax tree: once comments and the contents of strings are replaced
+// by spaces, brackets match and every word is code. Positions do not change, so the original text
+// can still be read at the same index.
 
-/** One source file; `code` and `comments` are `text` with everything else turned into spaces. */
+/** A scanned file. `code` and `comments` are copies of `text` with everything else blanked out. */
 export interface Source {
   readonly text: string;
   readonly code: string;
@@ -13,22 +13,22 @@ export interface Source {
 export interface Import {
   readonly specifier: string;
   readonly line: number;
-  /** `import type`: gone at run time. */
+  /** True for `import type`, which is erased at run time. */
   readonly typeOnly: boolean;
 }
 
-/** The 1-based line of a position. */
+/** Returns the 1-based line number of a position. */
 export function lineAt(text: string, position: number): number {
   let line = 1;
   for (let i = text.indexOf("\n"); i >= 0 && i < position; i = text.indexOf("\n", i + 1)) line++;
   return line;
 }
 
-/** Separates code from comments; string insides and regular expressions belong to neither. */
+/** Separates code from comments. The contents of strings and regular expressions are in neither. */
 export function scan(text: string): Source {
   const code = blank(text);
   const comments = blank(text);
-  // Braces still open inside each `${`; empty outside of templates.
+  // This stack counts the open braces inside each enclosing `${`.
   const substitutions: number[] = [];
   let i = 0;
 
@@ -57,7 +57,7 @@ export function scan(text: string): Source {
       substitutions.pop();
       template(i);
     } else if (char === "/" && startsRegex(code, i)) {
-      code[i] = "0"; // an operand, for whoever looks at what stands before
+      code[i] = "0"; // A regular expression counts as an operand.
       i = regexEnd(text, i);
     } else {
       if (depth !== undefined && char === "{") substitutions[substitutions.length - 1] = depth + 1;
@@ -68,7 +68,7 @@ export function scan(text: string): Source {
   return { text, code: code.join(""), comments: comments.join("") };
 }
 
-// One UTF-16 unit for one unit, so that positions agree.
+// Each UTF-16 code unit becomes one space, which preserves positions.
 function blank(text: string): string[] {
   return text.replace(/[^\n]/g, " ").split("");
 }
@@ -86,7 +86,7 @@ function quotedEnd(text: string, start: number): number {
   return i + 1;
 }
 
-// Up to and including the closing backtick or the `${` of the next substitution.
+// Returns the position after the closing backtick or after the `${` of the next substitution.
 function templateChunkEnd(text: string, start: number): number {
   let i = start;
   while (i < text.length && text[i] !== "`") {
@@ -124,7 +124,7 @@ const importForms = [
   `\\bnew URL\\(\\s*${specifier}\\s*,\\s*import\\.meta\\.url`,
 ].map((form) => new RegExp(form, "dg"));
 
-/** Whatever the file names as another module: imports, re-exports, `import()`, resolved paths. */
+/** Returns the modules that a file refers to in imports, re-exports, `import()` and URLs. */
 export function importsOf({ text, code }: Source): Import[] {
   const found: Import[] = [];
   for (const form of importForms) {

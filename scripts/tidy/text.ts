@@ -1,4 +1,4 @@
-// What may stand in a file, and how much of it.
+// These rules restrict the size and content of files.
 
 import { matchesGlob } from "node:path";
 import { functionsOf } from "./functions.ts";
@@ -14,15 +14,16 @@ function writtenFiles({ packages, examples, root }: Repository): SourceFile[] {
     .filter(({ isGenerated }) => !isGenerated);
 }
 
-/** Lines a file. A file that outgrows the limit is split by noun. */
+/** Checks the number of lines in each file. */
 export function filesAreShort(repository: Repository): string[] {
   return writtenFiles(repository).flatMap(({ path, text, isTest }) => {
     const lines = text.trimEnd().split("\n").length;
     const max = isTest ? limits.testLines : limits.sourceLines;
-    return lines > max ? [`${path}: ${lines} lines, at most ${max}: split it by noun`] : [];
+    return lines > max ? [`${path}: ${lines} lines, at most ${max}: split it`] : [];
   });
 }
 
+/** Checks the number of columns in each line. */
 export function linesAreShort(repository: Repository): string[] {
   return writtenFiles(repository).flatMap(({ path, text }) =>
     text.split("\n").flatMap((line, index) => {
@@ -33,25 +34,25 @@ export function linesAreShort(repository: Repository): string[] {
   );
 }
 
-/** Lines and parameters of a function. */
+/** Checks the number of lines and parameters of each function. */
 export function functionsAreSmall(repository: Repository): string[] {
   return writtenFiles(repository).flatMap((file) =>
-    functionsOf(file).flatMap(({ line, lines, parameters, chapter }) => {
-      const place = `${file.path}:${line}`;
+    functionsOf(file).flatMap(({ line, lines, parameters, isDescribeBlock }) => {
+      const location = `${file.path}:${line}`;
       const { functionLines, parameters: parametersMax } = limits;
       const violations: string[] = [];
-      if (lines > functionLines && !(file.isTest && chapter)) {
-        violations.push(`${place}: a function of ${lines} lines, at most ${functionLines}`);
+      if (lines > functionLines && !(file.isTest && isDescribeBlock)) {
+        violations.push(`${location}: a function of ${lines} lines, at most ${functionLines}`);
       }
       if (parameters > parametersMax) {
-        violations.push(`${place}: ${parameters} parameters; take an options object`);
+        violations.push(`${location}: ${parameters} parameters; take an options object`);
       }
       return violations;
     }),
   );
 }
 
-/** Time, randomness, waiting and the process come into pure and ported packages through ports. */
+/** Checks that pure and ported packages get time, randomness and I/O only through ports. */
 export function coresArePure({ packages }: Repository): string[] {
   return packages.flatMap(({ id, files }) => {
     const purity = rules.packageRules[id]?.purity;
@@ -64,7 +65,7 @@ export function coresArePure({ packages }: Repository): string[] {
   });
 }
 
-/** The environment is read where a process begins, and handed on as values. */
+/** Checks that only the packages that start a process read environment variables. */
 export function environmentIsReadAtTheEdge({ packages }: Repository): string[] {
   const words = [{ pattern: /\bprocess\.env\b/, instead: "pass the value in" }];
   return packages
@@ -73,7 +74,7 @@ export function environmentIsReadAtTheEdge({ packages }: Repository): string[] {
     .flatMap(({ path, code }) => occurrences({ path, text: code, words }));
 }
 
-/** Nothing is left unfinished, skipped, or narrowed to one test. */
+/** Checks that no work is marked as unfinished, and that no test is skipped or focused. */
 export function nothingIsUnfinished(repository: Repository): string[] {
   const sources = writtenFiles(repository);
   const read = new Set(sources.map(({ path }) => path));
@@ -104,16 +105,16 @@ function occurrences({ path, text, words }: Search): string[] {
   );
 }
 
-/** Each package and each example explains itself. */
+/** Checks that each package and example has a README. */
 export function packagesHaveReadmes({ packages, examples, texts }: Repository): string[] {
-  return [...packages, ...examples].flatMap(({ folder }) => {
-    const lines = texts.get(`${folder}/README.md`)?.trim().split("\n").length ?? 0;
+  return [...packages, ...examples].flatMap(({ directory }) => {
+    const lines = texts.get(`${directory}/README.md`)?.trim().split("\n").length ?? 0;
     if (lines >= limits.readmeLines) return [];
-    return [`${folder}/README.md: ${lines} lines, at least ${limits.readmeLines}`];
+    return [`${directory}/README.md: ${lines} lines, at least ${limits.readmeLines}`];
   });
 }
 
-/** A paragraph "Architecture invariant: ..." names the test that guards it. */
+/** Checks that each "Architecture invariant: ..." paragraph names the test that guards it. */
 export function invariantsNameTheirGuard({ texts }: Repository): string[] {
   const document = texts.get("ARCHITECTURE.md");
   if (document === undefined) return ["ARCHITECTURE.md is missing"];
@@ -131,13 +132,13 @@ export function invariantsNameTheirGuard({ texts }: Repository): string[] {
   });
 }
 
-/** What of a vitest project decides which files it runs. */
+/** The options of a Vitest project that select its files. */
 export interface TestProject {
   readonly include: readonly string[];
   readonly exclude?: readonly string[];
 }
 
-/** Each test file is run by exactly one vitest project. */
+/** Checks that exactly one Vitest project runs each test file. */
 export function testsAreRun(repository: Repository, projects: readonly TestProject[]): string[] {
   return writtenFiles(repository)
     .filter(({ path }) => /\.(test|spec)\.[cm]?[jt]s$/.test(path))

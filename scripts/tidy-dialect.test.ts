@@ -1,0 +1,31 @@
+import { describe, expect, test } from "vitest";
+import { wordsAreStandard } from "./tidy/dialect.ts";
+import { repositoryOf } from "./tidy/repository.ts";
+
+function violationsIn(path: string, text: string): string[] {
+  return wordsAreStandard(repositoryOf({ [path]: text }));
+}
+
+describe("the dialect rule", () => {
+  test("names the replacement", () => {
+    expect(violationsIn("README.md", "# Title\nThe door is open.")).toEqual([
+      'README.md:2: instead of "door", write listener',
+    ]);
+  });
+
+  test("checks file names", () => {
+    expect(violationsIn("src/front-door.ts", "")).toEqual([
+      'src/front-door.ts: in the file name, instead of "door", write listener',
+    ]);
+  });
+
+  test.each(["frontDoor", "doorOf", "FRONT_DOOR", "Nobody reads.", "LogKeeper", "whyNoAppend"])(
+    "finds a dialect word in %s",
+    (text) => expect(violationsIn("a.ts", text)).toHaveLength(1),
+  );
+
+  test.each(["an example", "recommended", "ZooKeeper", "it led to", "troubleshooting", "isFilled"])(
+    "accepts %s",
+    (text) => expect(violationsIn("a.ts", text)).toEqual([]),
+  );
+});
