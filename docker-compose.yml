@@ -1,7 +1,7 @@
-# Three nodes, each broker and controller: `docker compose up --wait`. Clients on this machine come
-# in at localhost:29092, :39092 and :49092, containers of this network at broker-1:19092, broker-2
-# and broker-3. There is no TLS yet, so the ports are open to this machine only.
-# deploy/README.md explains it; deploy/docker-compose.isolated.yml separates the roles.
+# Start three nodes, each a broker and a controller, with `docker compose up --wait`. Clients on the
+# host connect to localhost:29092, :39092 and :49092. Containers on this network connect to port
+# 19092 of broker-1, broker-2 and broker-3. There is no TLS yet, so the ports are published on
+# loopback only. See deploy/README.md; deploy/docker-compose.isolated.yml separates the roles.
 name: sordini
 
 x-environment: &environment
@@ -15,13 +15,13 @@ x-environment: &environment
   KAFKA_LOG_DIRS: /var/lib/kafka/data
   KAFKA_DEFAULT_REPLICATION_FACTOR: "3"
   KAFKA_MIN_INSYNC_REPLICAS: "2"
-  # For `docker compose exec broker-1 sordini ...`.
+  # The CLI uses this in `docker compose exec broker-1 sordini ...`.
   SORDINI_BOOTSTRAP: broker-1:19092,broker-2:19092,broker-3:19092
 
-# No node waits for another: the quorum needs all of them to come up together.
+# The nodes do not depend on each other, because they must start together to form the quorum.
 x-node: &node
   image: sordini
-  pull_policy: never # it is built here: an image of that name in a registry is somebody else's
+  pull_policy: never # The image is built locally. A registry image of this name is not ours.
   build:
     context: .
     dockerfile: deploy/Dockerfile
@@ -34,7 +34,7 @@ x-node: &node
   healthcheck:
     test: ["CMD", "sordini", "health", "--config", "/mnt/shared/config/server.properties"]
     interval: 2s
-    timeout: 15s # the node has 3 s to answer; the rest is for the check to start on a busy host
+    timeout: 15s # The node has 3 s to respond. The rest lets the check start on a busy host.
     retries: 5
     start_period: 30s
 

@@ -1,9 +1,9 @@
-# The image of one node, broker, controller or both. Build it from the root of the repository:
+# This image runs one node as a broker, a controller or both. Build it from the repository's root:
 #   docker build -f deploy/Dockerfile -t sordini .
-# It holds the bundle of `npm run build` (docs/adr/0008). Slim, not Alpine: the tests run on
-# glibc. No BuildKit features, so that every builder takes it.
+# It contains the bundle from `npm run build` (docs/adr/0008). The base is slim rather than Alpine
+# because the tests run on glibc. The file uses no BuildKit features, so every builder accepts it.
 
-# Only what npm reads, so that a change of the sources does not install everything again.
+# This stage keeps only the manifests, so that a source change does not repeat the installation.
 FROM node:24-slim AS manifests
 WORKDIR /checkout
 COPY package.json package-lock.json ./
@@ -12,7 +12,7 @@ COPY tools tools
 COPY examples examples
 RUN find packages tools examples -type f ! -name package.json -delete
 
-# The libraries of `sordini`, and the bundler. No install script is needed, so none is run.
+# This stage installs the dependencies of `sordini` and the bundler. They need no install scripts.
 FROM node:24-slim AS build
 WORKDIR /checkout
 COPY --from=manifests /checkout ./
@@ -24,7 +24,7 @@ COPY tools/release tools/release
 RUN npm run build -- --standalone && mv dist/standalone /opt/sordini \
   && rm /opt/sordini/lib/*.map && chmod +x /opt/sordini/lib/sordini.js \
   && install -d -o 1000 /opt/sordini/compile-cache
-# A compile cache fits one Node, one path and one user: those of the last stage.
+# A compile cache is valid for one Node version, path and user, so these match the last stage.
 COPY deploy/server.properties deploy/fill-compile-cache.sh ./
 USER 1000:1000
 RUN NODE_COMPILE_CACHE=/opt/sordini/compile-cache timeout 300 bash fill-compile-cache.sh
@@ -34,21 +34,21 @@ ENV NODE_ENV=production NODE_COMPILE_CACHE=/opt/sordini/compile-cache
 WORKDIR /opt/sordini
 COPY --from=build --chown=0:0 /opt/sordini ./
 COPY deploy/server.properties /mnt/shared/config/server.properties
-# A new volume takes over owner and mode of the folder that it covers. Compose files that were
-# written for Bitnami's image point log.dirs into /bitnami/kafka.
+# A new volume inherits the owner and mode of its mount point. Compose files written for Bitnami's
+# image set log.dirs to a path in /bitnami/kafka.
 RUN ln -s /opt/sordini/lib/sordini.js /usr/local/bin/sordini \
   && mkdir -p /var/lib/kafka/data && chown 1000:1000 /var/lib/kafka/data \
   && mkdir -p /bitnami/kafka/data && chown -R 1000:1000 /bitnami
 
-# By number, so that Kubernetes can see that it is not root.
+# The user is numeric so that Kubernetes can verify that it is not root.
 USER 1000:1000
 VOLUME /var/lib/kafka/data
 EXPOSE 9092 9093
 
-# As a list, without a shell between: the signal reaches the server, which gives its leadership away
-# first and ends within 30 s. With Node's flags at once, since `sordini server` replaces its process
-# to get them, and the system drops what comes meanwhile for process 1. The server listens from its
-# first statement on; until then, for some 40 ms, only `docker run --init` helps.
+# The exec form delivers SIGTERM directly to the server, which transfers its leaderships and exits
+# within 30 s. Node's flags are given here because `sordini server` re-executes itself to set them,
+# and the kernel drops signals to process 1 in the meantime. The server handles signals from its
+# first statement. Only `docker run --init` covers the 40 ms before that.
 STOPSIGNAL SIGTERM
 CMD ["node", "--external-memory-accounted-in-global-limit", "--initial-old-space-size=128", \
   "--max-semi-space-size=16", \

@@ -1,7 +1,7 @@
-# Three controllers and three brokers, each role in containers of its own:
+# Three controllers and three brokers, each in its own container:
 #   docker compose -f deploy/docker-compose.isolated.yml up --wait
-# The same ports as docker-compose.yml, so run one of them at a time. A file of its own rather than
-# a profile: services without a profile would start beside those of any other.
+# It publishes the same ports as docker-compose.yml, so run only one of them at a time. It is a
+# separate file because Compose would start the default services alongside those of a profile.
 name: sordini-isolated
 
 x-environment: &environment
@@ -39,11 +39,11 @@ x-node: &node
   healthcheck:
     test: ["CMD", "sordini", "health", "--config", "/mnt/shared/config/server.properties"]
     interval: 2s
-    timeout: 15s # the node has 3 s to answer; the rest is for the check to start on a busy host
+    timeout: 15s # The node has 3 s to respond. The rest lets the check start on a busy host.
     retries: 5
     start_period: 30s
 
-# Brokers find a quorum that comes later too; this order spares them the search.
+# Brokers can start before the controllers, but this order avoids their retries.
 x-broker: &broker
   <<: *node
   depends_on:

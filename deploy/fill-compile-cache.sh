@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Part of the image's build: runs once what containers will run, so that Node leaves its bytecode in
-# $NODE_COMPILE_CACHE. A bundle that cannot serve fails the build here.
+# The image build runs this script. It exercises the code that containers run, so that Node stores
+# its bytecode in $NODE_COMPILE_CACHE. If the bundle cannot serve requests, the build fails here.
 set -euo pipefail
 sordini=/opt/sordini/lib/sordini.js
 export KAFKA_LOG_DIRS=/tmp/data KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://127.0.0.1:9092
@@ -10,7 +10,7 @@ server=$!
 until $sordini health --config server.properties; do kill -0 $server; done
 $sordini topic list
 
-# Kafka's protocol is loaded for its first client: ApiVersions v0, and the first byte of the answer.
+# The Kafka listener is loaded on first use, so send ApiVersions v0 and wait for the response.
 exec 3<>/dev/tcp/127.0.0.1/9092
 printf '\0\0\0\x0a\0\x12\0\0\0\0\0\x01\0\0' >&3
 head -c 1 <&3 >/dev/null

@@ -10,20 +10,20 @@ import {
   listeningPorts,
   type LocalPorts,
   localEnvironment,
-} from "./compose/places.ts";
+} from "./compose/local-environment.ts";
 import { ServiceProcess } from "./compose/service-process.ts";
 
-// A compose file where no container engine is:
+// Runs a compose file without a container engine:
 //   node scripts/compose-as-processes.ts [--file docker-compose.yml]
-// Each service is a process of this checkout with the service's environment, its volumes are
-// temporary folders, and every port is one that the kernel gave. Ctrl-C stops everything; a service
-// that ends by itself is not started again, so that one can kill it and look on. What is
-// not checked here is the image itself: tools/chaos/test/compose.docker.test.ts does that.
+// Each service is a process of this checkout with the service's environment. Its volumes are
+// temporary directories, and the kernel chooses its ports. Ctrl-C stops everything. A service that
+// exits is not restarted, so you can kill one and watch the others. The image itself is tested in
+// tools/chaos/test/containers.
 
 interface RunningServices {
   readonly processes: readonly ServiceProcess[];
   readonly localPorts: LocalPorts;
-  readonly folder: string;
+  readonly directory: string;
 }
 
 if (import.meta.main) process.exitCode = await main(process.argv.slice(2));
@@ -34,7 +34,7 @@ export async function main(commandLine: readonly string[]): Promise<number> {
     process.stdout.write("Usage: node scripts/compose-as-processes.ts [--file COMPOSE_FILE]\n");
     return 0;
   }
-  const folder = mkdtempSync(join(tmpdir(), "sordini-compose-"));
+  const directory = mkdtempSync(join(tmpdir(), "sordini-compose-"));
   const stop = new AbortController();
   const stopRequested = new Promise<void>((resolve) => {
     stop.signal.addEventListener("abort", () => resolve());
@@ -45,11 +45,12 @@ export async function main(commandLine: readonly string[]): Promise<number> {
     const file = readComposeFile(fileArgument(commandLine));
     const localPorts = assignPorts(file, await freePorts(listeningPorts(file).length));
     const onStarted = (service: ServiceProcess): void => void processes.push(service);
-    const up = startAll(file, { localPorts, folder, stop: stop.signal, onStarted });
+    const up = startAll(file, { localPorts, directory, stop: stop.signal, onStarted });
     await Promise.race([up, stopRequested]);
-    up.catch(() => undefined); // a service that is stopped while it starts is no news
+    // Stopping a service during its start rejects `up`, which is expected.
+    up.catch(() => undefined);
     if (!stop.signal.aborted) {
-      process.stdout.write(welcome({ processes, localPorts, folder }));
+      process.stdout.write(startupMessage({ processes, localPorts, directory }));
       await Promise.race([stopRequested, Promise.all(processes.map(({ ended }) => ended))]);
     }
     return 0;
@@ -59,7 +60,7 @@ export async function main(commandLine: readonly string[]): Promise<number> {
   } finally {
     stop.abort();
     await Promise.all(processes.map((service) => service.stop()));
-    rmSync(folder, { recursive: true });
+    rmSync(directory, { recursive: true });
   }
 }
 
@@ -70,12 +71,12 @@ function fileArgument(commandLine: readonly string[]): string {
 
 interface StartOptions {
   readonly localPorts: LocalPorts;
-  readonly folder: string;
+  readonly directory: string;
   readonly stop: AbortSignal;
   readonly onStarted: (service: ServiceProcess) => void;
 }
 
-/** Starts every service after what it depends on. Resolves once all are healthy. */
+/** Starts each service after its dependencies. Resolves when all of them are healthy. */
 async function startAll(file: ComposeFile, options: StartOptions): Promise<void> {
   const images = new Map<string, Image>();
   const healthy = new Map<string, Promise<void>>();
@@ -94,7 +95,7 @@ async function startAll(file: ComposeFile, options: StartOptions): Promise<void>
   await Promise.all(healthy.values());
 }
 
-/** What others depend on first. */
+/** Sorts the services so that each comes after its dependencies. */
 function inOrder(services: readonly ComposeService[]): ComposeService[] {
   const ordered: ComposeService[] = [];
   while (ordered.length < services.length) {
@@ -103,7 +104,7 @@ function inOrder(services: readonly ComposeService[]): ComposeService[] {
         !ordered.includes(service) &&
         service.dependsOn.every((each) => ordered.some(({ name }) => name === each.service)),
     );
-    if (next === undefined) throw new Error("depends_on: a circle, or a service that is none");
+    if (next === undefined) throw new Error("depends_on has a cycle or an unknown service");
     ordered.push(next);
   }
   return ordered;
@@ -112,20 +113,20 @@ function inOrder(services: readonly ComposeService[]): ComposeService[] {
 function startService(
   file: ComposeFile,
   service: ComposeService,
-  { localPorts, folder, image, onStarted }: StartOptions & { readonly image: Image },
+  { localPorts, directory, image, onStarted }: StartOptions & { readonly image: Image },
 ): ServiceProcess {
-  for (const { volume } of service.volumes) mkdirSync(join(folder, volume), { recursive: true });
+  for (const { volume } of service.volumes) mkdirSync(join(directory, volume), { recursive: true });
   const process = new ServiceProcess({
     service,
     command: image.command,
-    environment: localEnvironment(file, service, { localPorts, volumesFolder: folder }),
-    logFile: join(folder, `${service.name}.log`),
+    environment: localEnvironment(file, service, { localPorts, volumesDirectory: directory }),
+    logFile: join(directory, `${service.name}.log`),
   });
   onStarted(process);
   return process;
 }
 
-function welcome({ processes, localPorts, folder }: RunningServices): string {
+function startupMessage({ processes, localPorts, directory }: RunningServices): string {
   const lines = processes.map(({ service, pid }) => {
     const published = service.ports.map(
       ({ host, hostPort, containerPort }) =>
@@ -138,9 +139,9 @@ function welcome({ processes, localPorts, folder }: RunningServices): string {
   );
   return [
     ...lines,
-    `folder ${folder}`,
+    `directory ${directory}`,
     `bootstrap ${bootstrap.join(",")}`,
-    "Ctrl-C stops everything and removes the folder.",
+    "Ctrl-C stops everything and removes the directory.",
     "",
   ].join("\n");
 }

@@ -12,10 +12,10 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { main } from "./compose-as-processes.ts";
 import { type ComposeService, readComposeFile } from "./compose/file.ts";
 import { readDockerfile } from "./compose/image.ts";
-import { assignPorts, listeningPorts, localEnvironment } from "./compose/places.ts";
+import { assignPorts, listeningPorts, localEnvironment } from "./compose/local-environment.ts";
 
-// What a user of the compose files relies on, checked without a container engine. Settings go
-// through the server's own reader, so that a key that it does not know fails here.
+// These tests check the compose files without a container engine. The settings go through the
+// server's own loader, so an unknown key fails here.
 
 const root = join(import.meta.dirname, "..");
 const image = readDockerfile(join(root, "deploy/Dockerfile"));
@@ -40,12 +40,12 @@ describe.each(["docker-compose.yml", "deploy/docker-compose.isolated.yml"])("%s"
   test("three brokers and three controllers of one cluster, each with its own id", () => {
     expect([brokers.length, controllers.length]).toEqual([3, 3]);
     expect(new Set(nodes.map(({ config }) => config.nodeId)).size).toBe(nodes.length);
-    // None: each cluster that is made of this file draws its own (docs/adr/0019).
+    // The files set no cluster id, so each cluster generates its own (docs/adr/0019).
     const clusterIds = new Set(nodes.map(({ config }) => config.clusterId));
     expect([...clusterIds]).toEqual([null]);
   });
 
-  test("every voter is a service whose controller listens there", () => {
+  test("every voter is a service with a controller listener on that port", () => {
     for (const { config } of nodes) {
       expect(config.voters.map(({ nodeId }) => nodeId)).toEqual([1, 2, 3]);
       for (const { nodeId, host, port } of config.voters) {
@@ -56,7 +56,7 @@ describe.each(["docker-compose.yml", "deploy/docker-compose.isolated.yml"])("%s"
     }
   });
 
-  test("containers find a broker by its name, clients outside at its published port", () => {
+  test("containers reach a broker by its name, and host clients at its published port", () => {
     const hostPorts = brokers.map(({ service, config }) => {
       const [inside, outside] = config.brokerListeners;
       const [published, ...more] = service.ports;
@@ -70,14 +70,14 @@ describe.each(["docker-compose.yml", "deploy/docker-compose.isolated.yml"])("%s"
     expect(hostPorts).toEqual([29092, 39092, 49092]);
   });
 
-  test("an acknowledged record outlives one node", () => {
+  test("an acknowledged record survives the loss of one node", () => {
     for (const { config } of nodes) {
       expect(config.number("default.replication.factor")).toBe(3);
       expect(config.number("min.insync.replicas")).toBe(2);
     }
   });
 
-  test("each node keeps its data in a volume of its own", () => {
+  test("each node keeps its data in its own volume", () => {
     const volumes = nodes.map(({ service, config }) => {
       expect(service.volumes).toHaveLength(1);
       expect(service.volumes[0]?.target).toBe(image.volumes[0]);
@@ -88,14 +88,14 @@ describe.each(["docker-compose.yml", "deploy/docker-compose.isolated.yml"])("%s"
     expect(new Set(volumes).size).toBe(nodes.length);
   });
 
-  test("each node is checked, and has the time to shut down", () => {
+  test("each node has a health check and enough time to shut down", () => {
     for (const { service } of nodes) {
       expect(service.healthcheck.command).toEqual(image.healthcheck);
       expect(service.stopGraceMs).toBeGreaterThan(30_000);
     }
   });
 
-  test("nobody waits for a node of the quorum that waits for the others", () => {
+  test("brokers wait for the controllers, and controllers wait for no other node", () => {
     for (const { service, config } of nodes) {
       const awaited = service.dependsOn.map((each) => each.service);
       expect(awaited).toEqual(config.isController ? [] : controllers.map((c) => c.service.name));
@@ -103,21 +103,21 @@ describe.each(["docker-compose.yml", "deploy/docker-compose.isolated.yml"])("%s"
     }
   });
 
-  test("as processes, every address leads to a port of this machine", () => {
-    const places = listeningPorts(file);
+  test("every address maps to a loopback port when the services run as processes", () => {
+    const endpoints = listeningPorts(file);
     const localPorts = assignPorts(
       file,
-      places.map((_, index) => 40_000 + index),
+      endpoints.map((_, index) => 40_000 + index),
     );
     for (const { service } of nodes) {
-      const local = localEnvironment(file, service, { localPorts, volumesFolder: "/v" });
+      const local = localEnvironment(file, service, { localPorts, volumesDirectory: "/v" });
       const addresses = Object.values(local).flatMap((value) => value.match(/[\w.]+:\d+/g) ?? []);
       for (const address of addresses) expect(address).toMatch(/^127\.0\.0\.1:400\d\d$/);
       expect(local["KAFKA_LOG_DIRS"]).toBe(`/v/${service.name}-data`);
     }
   });
 
-  test("a name that is no service, or a port on which it does not listen, is refused", () => {
+  test("an unknown service or a port without a listener is rejected", () => {
     const localPorts = assignPorts(
       file,
       listeningPorts(file).map(() => 1),
@@ -125,19 +125,20 @@ describe.each(["docker-compose.yml", "deploy/docker-compose.isolated.yml"])("%s"
     const { service } = brokers[0] as (typeof brokers)[0];
     const localWith = (address: string) => {
       const changed = { ...service, environment: { KAFKA_ADVERTISED_LISTENERS: address } };
-      return () => localEnvironment(file, changed, { localPorts, volumesFolder: "/v" });
+      return () => localEnvironment(file, changed, { localPorts, volumesDirectory: "/v" });
     };
-    expect(localWith("PLAINTEXT://broker-9:19092")).toThrow("nobody is at broker-9:19092");
-    expect(localWith("PLAINTEXT://localhost:9999")).toThrow("nobody is at localhost:9999");
+    expect(localWith("PLAINTEXT://broker-9:19092")).toThrow("no service at broker-9:19092");
+    expect(localWith("PLAINTEXT://localhost:9999")).toThrow("no service at localhost:9999");
     expect(localWith("PLAINTEXT://broker-2:1")).toThrow("broker-2 does not listen on 1");
   });
 });
 
-test("the image runs as nobody special, hears signals, and keeps data in a volume", () => {
+test("the image runs as a non-root user, receives signals and keeps data in a volume", () => {
   expect(image.baseImages).toEqual(["node:24-slim", "node:24-slim", "node:24-slim"]);
   expect(image.user).toBe("1000:1000");
   expect(image.stopSignal).toBe("SIGTERM");
-  // At once: a process that replaces itself to get them hears nothing meanwhile.
+  // Node's flags are in the command, because a process that re-executes itself to set them misses
+  // signals in the meantime.
   expect(image.command.slice(0, 1 + serverNodeFlags.length)).toEqual(["node", ...serverNodeFlags]);
   expect(image.volumes).toEqual(["/var/lib/kafka/data"]);
   expect(image.ports).toEqual([9092, 9093]);
@@ -146,7 +147,7 @@ test("the image runs as nobody special, hears signals, and keeps data in a volum
   expect(image.healthcheck).toEqual(["sordini", "health", ...settings]);
 });
 
-test("the image alone is a cluster of one node, once it is told where clients find it", () => {
+test("the image runs a single-node cluster when given an advertised listener", () => {
   const found = { KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://localhost:9092" };
   const { config } = loadConfig([...imageSettings, ...environmentProperties(found)]);
   expect(config.brokerListeners).toMatchObject([{ host: "0.0.0.0", port: 9092 }]);
@@ -154,26 +155,26 @@ test("the image alone is a cluster of one node, once it is told where clients fi
   expect(config.logDirectory).toBe(image.volumes[0]);
 });
 
-describe("a compose file that is not understood", () => {
-  let folder: string;
+describe("an unsupported compose file", () => {
+  let directory: string;
   beforeAll(() => {
-    folder = mkdtempSync(join(tmpdir(), "sordini-compose-file-"));
+    directory = mkdtempSync(join(tmpdir(), "sordini-compose-file-"));
   });
-  afterAll(() => rmSync(folder, { recursive: true }));
+  afterAll(() => rmSync(directory, { recursive: true }));
 
   const cases: [string, string][] = [
-    ["services: { a: { network_mode: host } }", "a: network_mode is not understood here"],
-    ["networks: { n: }\nservices: {}", "networks is not understood here"],
-    ["services: { a: { build: {}, image: 1 } }", "a: image: text, found 1"],
+    ["services: { a: { network_mode: host } }", "a: network_mode is not supported"],
+    ["networks: { n: }\nservices: {}", "networks is not supported"],
+    ["services: { a: { build: {}, image: 1 } }", "a: image: expected a string, found 1"],
   ];
   test.each(cases)("%s", (text, message) => {
-    const path = join(folder, "compose.yml");
+    const path = join(directory, "compose.yml");
     writeFileSync(path, text);
     expect(() => readComposeFile(path)).toThrow(message);
   });
 
-  test("ends the script with 1", async () => {
-    const path = join(folder, "compose.yml");
+  test("makes the script exit with code 1", async () => {
+    const path = join(directory, "compose.yml");
     writeFileSync(path, "networks: {}\nservices: {}");
     expect(await main(["--file", path])).toBe(1);
   });

@@ -19,7 +19,7 @@ describe("the dialect rule", () => {
     ]);
   });
 
-  test.each(["frontDoor", "doorOf", "FRONT_DOOR", "Nobody reads.", "LogKeeper", "whyNoAppend"])(
+  test.each(["frontDoor", "doorOf", "FRONT_DOOR", "Nobody reads.", "LogKeeper", "whyNotOpenable"])(
     "finds a dialect word in %s",
     (text) => expect(violationsIn("a.ts", text)).toHaveLength(1),
   );

@@ -326,7 +326,7 @@ describe("text", () => {
     ]);
   });
 
-  test("clocks, randomness and promises in the code of a core, but not in tests or comments", () => {
+  test("clocks, randomness and promises in a core, but not in its tests or comments", () => {
     const files = {
       ...manifest("raft"),
       ...manifest("storage"),

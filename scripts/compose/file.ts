@@ -2,13 +2,13 @@ import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parse } from "yaml";
 
-// What compose files of this repository say, and nothing else of the format: a key that would be
-// overlooked here is an error.
+// This module reads the subset of the compose format that this repository uses. Any other key is an
+// error, so that it cannot be ignored silently.
 
 export interface ComposeService {
   readonly name: string;
   readonly image: string;
-  /** Path of the Dockerfile, from the working directory. */
+  /** The path of the Dockerfile, relative to the working directory. */
   readonly dockerfile: string;
   readonly environment: Readonly<Record<string, string>>;
   readonly ports: readonly PublishedPort[];
@@ -19,7 +19,7 @@ export interface ComposeService {
 }
 
 export interface PublishedPort {
-  /** Address of this machine that is bound. */
+  /** The host address to which the port is bound. */
   readonly host: string;
   readonly hostPort: number;
   readonly containerPort: number;
@@ -36,7 +36,7 @@ export interface Dependency {
 }
 
 export interface Healthcheck {
-  /** The command, without Docker's `CMD` in front. */
+  /** The command, without Docker's leading `CMD`. */
   readonly command: readonly string[];
   readonly intervalMs: number;
   readonly timeoutMs: number;
@@ -68,11 +68,11 @@ const serviceKeys = [
   "volumes",
 ];
 
-/** Throws an Error that names the place of what is missing, or not understood here. */
+/** Reads a compose file. Throws an Error that names any missing or unsupported key. */
 export function readComposeFile(path: string): ComposeFile {
   const file = parse(readFileSync(path, "utf8"), { merge: true }) as Fields;
   const unknown = Object.keys(file).find((key) => !/^(name|services|volumes|x-.*)$/.test(key));
-  if (unknown !== undefined) throw new Error(`${path}: ${unknown} is not understood here`);
+  if (unknown !== undefined) throw new Error(`${path}: ${unknown} is not supported`);
   const services = Object.entries(file["services"] as Record<string, Fields>).map(
     ([name, fields]) => {
       try {
@@ -85,14 +85,14 @@ export function readComposeFile(path: string): ComposeFile {
   return { services, volumes: Object.keys(file["volumes"] ?? {}) };
 }
 
-function readService(name: string, fields: Fields, folder: string): ComposeService {
+function readService(name: string, fields: Fields, directory: string): ComposeService {
   const unknown = Object.keys(fields).find((key) => !serviceKeys.includes(key));
-  if (unknown !== undefined) throw new Error(`${unknown} is not understood here`);
+  if (unknown !== undefined) throw new Error(`${unknown} is not supported`);
   const build = fields["build"] as { readonly context: string; readonly dockerfile: string };
   return {
     name,
     image: text(fields, "image"),
-    dockerfile: join(folder, build.context, build.dockerfile),
+    dockerfile: join(directory, build.context, build.dockerfile),
     environment: readEnvironment((fields["environment"] ?? {}) as Fields),
     ports: ((fields["ports"] ?? []) as readonly string[]).map(readPort),
     volumes: ((fields["volumes"] ?? []) as readonly string[]).map(readMount),
@@ -104,7 +104,7 @@ function readService(name: string, fields: Fields, folder: string): ComposeServi
   };
 }
 
-/** YAML has numbers and booleans, an environment has text: what is not quoted may be changed. */
+/** Requires string values, because YAML may reformat unquoted numbers and booleans. */
 function readEnvironment(fields: Fields): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.keys(fields).map((key) => [key, text(fields, key)]));
 }
@@ -143,6 +143,7 @@ function durationMs(text: string): number {
 
 function text(fields: Fields, key: string): string {
   const value = fields[key];
-  if (typeof value !== "string") throw new Error(`${key}: text, found ${String(value)}`);
+  if (typeof value !== "string")
+    throw new Error(`${key}: expected a string, found ${String(value)}`);
   return value;
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** What a container of the image runs, in the words of its last stage. */
+/** The instructions of the Dockerfile's last stage that define how a container runs. */
 export interface Image {
   readonly command: readonly string[];
   readonly healthcheck: readonly string[];
@@ -12,7 +12,9 @@ export interface Image {
   readonly baseImages: readonly string[];
 }
 
-/** Throws an Error where an instruction that is looked for is missing, or not a list. */
+/**
+ * Reads a Dockerfile. Throws if a required instruction is missing, repeated or not in exec form.
+ */
 export function readDockerfile(path: string): Image {
   const lines = readFileSync(path, "utf8")
     .replaceAll(/\\\n\s*/g, "")
@@ -40,15 +42,15 @@ export function readDockerfile(path: string): Image {
 
 const root = join(import.meta.dirname, "../..");
 
-/** Where this checkout has what the image has. */
-const places: Readonly<Record<string, readonly string[]>> = {
+/** Maps the programs and files of the image to their equivalents in this checkout. */
+const localEquivalents: Readonly<Record<string, readonly string[]>> = {
   node: [process.execPath],
   "/opt/sordini/lib/server.js": [join(root, "packages/server/bin/server.js")],
   sordini: [process.execPath, join(root, "packages/cli/bin/sordini.js")],
   "/mnt/shared/config/server.properties": [join(root, "deploy/server.properties")],
 };
 
-/** A command of the image as one of this checkout. */
+/** Translates a command of the image so that it runs from this checkout. */
 export function localCommand(command: readonly string[]): string[] {
-  return command.flatMap((word) => places[word] ?? [word]);
+  return command.flatMap((word) => localEquivalents[word] ?? [word]);
 }

@@ -6,20 +6,20 @@ import { localCommand } from "./image.ts";
 
 export interface ServiceProcessOptions {
   readonly service: ComposeService;
-  /** The image's command, as the Dockerfile has it. */
+  /** The image's command, as written in the Dockerfile. */
   readonly command: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
-  /** Where its output goes. */
+  /** The file that receives the process's stdout and stderr. */
   readonly logFile: string;
 }
 
-const lastWordsCount = 10;
+const logTailLines = 10;
 
-/** One service as a process of this machine. */
+/** Runs one compose service as a local process. */
 export class ServiceProcess {
   readonly service: ComposeService;
   readonly logFile: string;
-  /** Never rejects. */
+  /** Resolves when the process has exited or failed to start. It never rejects. */
   readonly ended: Promise<void>;
   readonly #child: ChildProcess;
   readonly #environment: NodeJS.ProcessEnv;
@@ -34,7 +34,7 @@ export class ServiceProcess {
     this.#child = spawn(program, args, {
       env: this.#environment,
       stdio: ["ignore", log, log],
-      detached: true, // Ctrl-C is for whoever started the services: it stops them in its way
+      detached: true, // The parent handles Ctrl-C and stops the services itself.
     });
     closeSync(log);
     this.ended = new Promise((resolve) => {
@@ -50,7 +50,7 @@ export class ServiceProcess {
     return this.#child.pid;
   }
 
-  /** Waits as Docker does: failed checks count once the start period is over. */
+  /** Waits for a passing health check. As in Docker, failures count only after the start period. */
   async whenHealthy(): Promise<void> {
     const { intervalMs, retries, startPeriodMs } = this.service.healthcheck;
     const startMs = performance.now();
@@ -60,7 +60,7 @@ export class ServiceProcess {
       if (performance.now() - startMs > startPeriodMs) failures++;
       await Promise.race([wait(intervalMs), this.ended]);
     }
-    throw new Error(`${this.service.name} is not healthy:\n${this.#lastWords()}`);
+    throw new Error(`${this.service.name} is not healthy:\n${this.#logTail()}`);
   }
 
   #check(): Promise<boolean> {
@@ -73,7 +73,7 @@ export class ServiceProcess {
     });
   }
 
-  /** SIGTERM, and SIGKILL when the grace period is over. */
+  /** Sends SIGTERM, and then SIGKILL if the process outlasts the grace period. */
   async stop(): Promise<void> {
     this.#child.kill("SIGTERM");
     const overdue = setTimeout(() => this.#child.kill("SIGKILL"), this.service.stopGraceMs);
@@ -81,8 +81,8 @@ export class ServiceProcess {
     clearTimeout(overdue);
   }
 
-  #lastWords(): string {
+  #logTail(): string {
     const lines = readFileSync(this.logFile, "utf8").trimEnd().split("\n");
-    return lines.slice(-lastWordsCount).join("\n");
+    return lines.slice(-logTailLines).join("\n");
   }
 }

@@ -14,7 +14,7 @@ const root = join(import.meta.dirname, "../../..");
 interface Compose {
   readonly process: ChildProcess;
   readonly bootstrap: string;
-  readonly folder: string;
+  readonly directory: string;
   readonly pids: ReadonlyMap<string, number>;
 }
 
@@ -49,7 +49,7 @@ async function up(file: string): Promise<Compose> {
   return {
     process: child,
     bootstrap: /^bootstrap (.*)$/m.exec(printed)?.[1] as string,
-    folder: /^folder (.*)$/m.exec(printed)?.[1] as string,
+    directory: /^directory (.*)$/m.exec(printed)?.[1] as string,
     pids: new Map(pids),
   };
 }
@@ -87,7 +87,7 @@ const files = Object.entries(nodes).filter(
 );
 
 test.each(files)("%s outlives one of its services", async (file, services) => {
-  const { process: script, bootstrap, folder, pids } = await up(file);
+  const { process: script, bootstrap, directory, pids } = await up(file);
   expect([...pids.keys()]).toEqual(services);
   {
     await using client = new Client({ bootstrap });
@@ -104,6 +104,6 @@ test.each(files)("%s outlives one of its services", async (file, services) => {
   expect(await readAll(bootstrap)).toEqual([...before, ...after].sort());
   script.kill("SIGINT");
   expect(await once(script, "exit")).toEqual([0, null]);
-  expect(existsSync(folder)).toBe(false);
+  expect(existsSync(directory)).toBe(false);
   for (const pid of pids.values()) expect(() => process.kill(pid, 0)).toThrow("ESRCH");
 });

@@ -1,13 +1,13 @@
 import { join } from "node:path";
 import type { ComposeFile, ComposeService } from "./file.ts";
 
-// A network of containers has names and as many ports as one likes; processes share one machine.
-// So each port of each service becomes a port of the loopback interface, in all that is said of it.
+// Containers have their own host names and ports, but processes share one machine. Each port of
+// each service is therefore mapped to a loopback port in every setting that mentions it.
 
-/** The port on 127.0.0.1 that stands for `port` of a service. */
+/** Returns the port on 127.0.0.1 to which a service's `port` is mapped. */
 export type LocalPorts = (service: string, port: number) => number;
 
-/** Every port on which a service listens, as `service:port`. */
+/** Returns every port on which a service listens, as `service:port`. */
 export function listeningPorts({ services }: ComposeFile): string[] {
   return services.flatMap(({ name, environment }) =>
     [...(environment["KAFKA_LISTENERS"] ?? "").matchAll(/:(\d+)/g)].map(
@@ -16,9 +16,9 @@ export function listeningPorts({ services }: ComposeFile): string[] {
   );
 }
 
-/** Gives each listening port one of the `free` ports; asking for another port throws. */
+/** Maps each listening port to one of the `free` ports. The result throws for any other port. */
 export function assignPorts(file: ComposeFile, free: readonly number[]): LocalPorts {
-  const assigned = new Map(listeningPorts(file).map((place, index) => [place, free[index]]));
+  const assigned = new Map(listeningPorts(file).map((endpoint, index) => [endpoint, free[index]]));
   return (service, port) => {
     const found = assigned.get(`${service}:${port}`);
     if (found === undefined) throw new Error(`${service} does not listen on ${port}`);
@@ -27,27 +27,27 @@ export function assignPorts(file: ComposeFile, free: readonly number[]): LocalPo
 }
 
 /**
- * The environment of `service` as a process: hosts and ports replaced, mounted folders below
- * `volumesFolder`. Throws where an address leads to nobody.
+ * Returns the environment for running `service` as a process, with loopback addresses and with its
+ * volumes below `volumesDirectory`. Throws if no service listens at one of the addresses.
  */
 export function localEnvironment(
   file: ComposeFile,
   service: ComposeService,
-  { localPorts, volumesFolder }: { localPorts: LocalPorts; volumesFolder: string },
+  { localPorts, volumesDirectory }: { localPorts: LocalPorts; volumesDirectory: string },
 ): Record<string, string> {
   const entries = Object.entries(service.environment).map(([key, value]) => {
-    const placed = value.replaceAll(
+    const mapped = value.replaceAll(
       /(\/\/|@|^|,)([\w.-]*:\d+)/g,
       (_, before: string, address: string) => before + localAddress(key, address),
     );
-    return [key, withFolders(placed)] as const;
+    return [key, withLocalVolumes(mapped)] as const;
   });
   return Object.fromEntries(entries);
 
   function localAddress(key: string, address: string): string {
     const [host = "", port] = address.split(":");
     const target = targetOf(host, Number(port));
-    if (target === null) throw new Error(`${service.name}: ${key}: nobody is at ${address}`);
+    if (target === null) throw new Error(`${service.name}: ${key}: no service at ${address}`);
     return `127.0.0.1:${localPorts(target.name, target.port)}`;
   }
 
@@ -55,14 +55,14 @@ export function localEnvironment(
     if (host === "" || host === "0.0.0.0") return { name: service.name, port };
     if (file.services.some(({ name }) => name === host)) return { name: host, port };
     if (host !== "localhost") return null;
-    // To clients outside, who are told so, localhost is the machine with the published ports.
+    // For clients on the host, localhost refers to the published ports.
     const published = service.ports.find(({ hostPort }) => hostPort === port);
     return published === undefined ? null : { name: service.name, port: published.containerPort };
   }
 
-  function withFolders(value: string): string {
+  function withLocalVolumes(value: string): string {
     return service.volumes.reduce(
-      (text, { volume, target }) => text.replaceAll(target, join(volumesFolder, volume)),
+      (text, { volume, target }) => text.replaceAll(target, join(volumesDirectory, volume)),
       value,
     );
   }
