@@ -52,7 +52,7 @@ test("a server whose disk was full starts anew by itself once there is room", as
 
   writeFileSync(filler, "");
   const waiting = producer.send("t", { value: "meanwhile" });
-  await expect.poll(() => facts, { timeout: 60_000 }).toContain("waits until the disk has room");
+  await expect.poll(() => facts, { timeout: 60_000 }).toContain("Waiting for free disk space");
   const configFile = join(cluster.directory, "node-1", "server.properties");
   const health = () => askHealth({ configFile, environment: {}, overrides: [] }, 30_000);
   expect(await health()).toContain(`cannot write to ${node.dataDirectory}: the disk is full`);

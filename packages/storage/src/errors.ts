@@ -1,14 +1,14 @@
 import { type Failure, MalformedError } from "@sordini/base";
 import { FileError } from "./ports/files.ts";
 
-// What this package throws, beside the errors of its ports (ports/files.ts, ports/key-value.ts).
+// The errors of this package. Those of its ports are in ports/files.ts and ports/key-value.ts.
 
-/** The directory went offline (I26): what was asked for did not happen, or may not have. */
+/** The directory is offline (I26). The operation may or may not have taken effect. */
 export class DirectoryOfflineError extends Error {
   override readonly name = "DirectoryOfflineError";
 }
 
-/** A log's files are not what was written. */
+/** A log's files do not contain what was written to them. */
 export class LogDamagedError extends Error {
   override readonly name = "LogDamagedError";
 }
@@ -18,22 +18,23 @@ export class LogClosedError extends Error {
   override readonly name = "LogClosedError";
 }
 
+/** Returns a KAFKA_STORAGE_ERROR with the given message. */
 export function storageFailure(message: string): Failure {
   return { error: "KAFKA_STORAGE_ERROR", message };
 }
 
 /**
- * What may go wrong with a log in a sound program: its disk, its files, or bytes of an earlier
- * version that nobody would append today. Throws anything else on: whoever goes on after a broken
- * invariant may acknowledge what is not there, so it must end the process.
+ * Returns `error` if it is an expected storage error, such as a failing disk or corrupt data, and
+ * rethrows it otherwise. Any other error is a bug and must end the process, because a broker that
+ * continues after a broken invariant could acknowledge records that it does not have.
  */
 export function storageErrorOr(error: unknown): Error {
-  const isOfStorage =
+  const isStorageError =
     error instanceof FileError ||
     error instanceof LogDamagedError ||
     error instanceof LogClosedError ||
     error instanceof DirectoryOfflineError ||
     error instanceof MalformedError;
-  if (isOfStorage) return error;
+  if (isStorageError) return error;
   throw error;
 }

@@ -1,46 +1,46 @@
-// Every bound of this package, with its unit in the name.
-
+import { decompressedBytesMax } from "@sordini/records";
 import type { LogConfig } from "./types.ts";
 
 const mebibyte = 1 << 20;
 
-/** Relative offsets and positions inside a segment are written as 32-bit numbers. */
-export const segmentBytesLimit = 2 ** 31 - 1;
+/** The most offsets that one segment spans, because its index stores 32-bit relative offsets. */
 export const segmentOffsetsLimit = 2 ** 31 - 1;
 
-/** What one log directory may use. */
+/** The resource limits of one log directory. */
 export interface StorageLimits {
-  /** Memory for recent runs, over all logs. What is queued but not yet written comes on top. */
+  /** The size of the tail cache, for all logs together. Unwritten appends may exceed it. */
   readonly tailBytesMax: number;
-  /** Open segment files. */
+  /** The most segment files that are open at a time. */
   readonly openFilesMax: number;
   readonly journalFileCount: number;
   readonly journalFileBytes: number;
-  /** Payload of one group: the longest time that an append waits for others before its own sync. */
+  /**
+   * The maximum payload of a group, which bounds how long an append waits for the previous sync.
+   */
   readonly groupBytesMax: number;
   /**
-   * Bytes written to segments after which a checkpoint starts even if the journal has not moved
-   * on: so many for each log that was written, `checkpointBytes` at most. A checkpoint competes
-   * with the journal for the device, so a few logs are better synced often and little; with many
-   * logs the syncs themselves are what costs.
+   * A checkpoint starts, even if the journal has space, after this many bytes per dirty log or
+   * after `checkpointBytes` in total. A checkpoint competes with the journal for the device, so a
+   * few logs are best synced often and in small amounts. With many logs, the number of syncs
+   * dominates.
    */
   readonly checkpointBytesPerLog: number;
   readonly checkpointBytes: number;
   /**
-   * The last segment of a log gets no index at a clean end with less in it: reading it at the next
-   * start takes no longer, and thousands of small logs would have twice as many files to write.
+   * A clean shutdown stores no index for an active segment smaller than this. Rebuilding it is as
+   * fast as loading it, and thousands of small logs would otherwise have many more files to write.
    */
   readonly indexedBytesMin: number;
   /**
-   * What recovery may journal again, over all logs, instead of a sync of each. Less than
-   * `roomBytesMin`: a directory that starts once its disk has so much room has it for this too.
+   * The total size of the unsynced tails that recovery may journal instead of syncing each log. It
+   * must be below `roomBytesMin`, so that a directory that reopens after a full disk has the space.
    */
   readonly restsBytesMax: number;
-  /** Room that is kept for a full disk (reserve.ts). */
+  /** The size of the file that is deleted when the disk is full (reserve.ts). */
   readonly reserveBytes: number;
-  /** Free space, beside the reserve, with which a directory that ran out of it may start again. */
+  /** The free space, in addition to the reserve, that a full directory needs in order to reopen. */
   readonly roomBytesMin: number;
-  /** A segment file grows no larger, whatever the settings of its log say. */
+  /** The upper bound on every log's `segment.bytes`. File positions are stored in 32 bits. */
   readonly segmentBytesMax: number;
 }
 
@@ -56,59 +56,53 @@ export const defaultLimits: StorageLimits = {
   restsBytesMax: 8 * mebibyte,
   reserveBytes: 4 * mebibyte,
   roomBytesMin: 12 * mebibyte,
-  segmentBytesMax: segmentBytesLimit,
+  segmentBytesMax: 2 ** 31 - 1,
 };
 
-/** Segment files that a checkpoint syncs at a time: more would make journal syncs wait. */
+/** Concurrent segment syncs of a checkpoint. More would delay the journal's syncs. */
 export const checkpointSyncsMax = 2;
-/** The same for the last checkpoint, beside which no journal is written any more. */
+/** Concurrent segment syncs at shutdown, when the journal no longer competes with them. */
 export const lastCheckpointSyncsMax = 32;
 /**
- * Folders of deleted logs that are removed at a time. They share threads with the syncs of the
- * journal and of the Raft log, which would wait behind thousands.
+ * The number of logs that are recovered or removed concurrently. These jobs share a thread pool
+ * with the syncs of the journal and the Raft log, which must not queue behind thousands of them.
  */
-export const folderRemovalsMax = 8;
-/** Logs that recovery repairs at a time. */
-export const recoveriesMax = 8;
-/** Of the journal, in memory while logs are recovered: what thousands of them have written. */
+export const concurrentLogJobsMax = 8;
+/** The journal payload that recovery caches in memory. It reads the remainder on demand. */
 export const scannedPayloadBytesMax = 32 * mebibyte;
-/** What recovery may find of one log beyond its last synced point and leave unsynced. */
-export const restBytesMax = 64 * 1024;
-/** Work done at once on the event loop before others get their turn. */
-export const filesWrittenPerTurnMax = 128;
-export const logsPerTurnMax = 512;
+/** The logs or files that a loop processes before it yields to the event loop. */
+export const logsPerTickMax = 128;
 
-/** A batch that claims more than this is none, to a repair: beyond what any topic may take. */
-export const salvagedBatchBytesMax = 256 * mebibyte;
+/** A repair treats a larger batch length as corrupt, because no topic accepts such a batch. */
+export const salvagedBatchBytesMax = 2 * decompressedBytesMax;
 
-/** Snapshots of what an owner made of a log: the newest, and one for when that does not fit. */
+/** The snapshots that a log keeps: the latest one, and a fallback in case that is unusable. */
 export const snapshotsKeptMax = 2;
 
-/** Reads of segment files: small enough for the event loop, large enough for a disk. */
-export const readBytesMin = 64 * 1024;
-export const readBytesMax = mebibyte;
-/** One read of a look-up by time: an index leads to within some kilobytes of the batch. */
-export const lookupReadBytes = 64 * 1024;
-/** Batches that one look-up by time looks into; then the header of the last one is the answer. */
+/** The size range of file I/O: large enough for the disk, and small enough for the event loop. */
+export const ioBytesMin = 64 * 1024;
+export const ioBytesMax = mebibyte;
+/** The largest unsynced tail of one log that recovery journals instead of syncing the log. */
+export const restBytesMax = ioBytesMin;
+/** The batches that a timestamp lookup parses before it falls back to a batch header. */
 export const inspectionsPerLookupMax = 4;
-/** Positions where the last cold reads of a log ended, so that sequential readers need no index. */
+/** The end positions of recent reads that a log remembers, so sequential readers need no index. */
 export const readEndsMax = 16;
 
-/** What a cleaner reads at a time, and looks through in one turn of the event loop. */
+/** The bytes that the cleaner reads and processes in one event-loop tick. */
 export const cleaningReadBytes = 256 * 1024;
-export const cleaningWriteBytes = mebibyte;
-/** What a cleaner leaves of a disk: what is appended meanwhile must not find it full. */
+/** The disk space that the cleaner leaves free for concurrent appends. */
 export const cleaningRoomBytesMin = 64 * mebibyte;
 
-/** Entries of one segment's index; beyond it every second one is dropped (see sparse-index.ts). */
+/** The entries of one segment's index. A full index drops every second one (sparse-index.ts). */
 export const indexEntriesMax = 8192;
-/** Indexes of sealed segments kept in memory, over all logs. */
+/** The indexes of sealed segments that stay in memory, for all logs together. */
 export const sealedIndexesMax = 128;
 
-/** Of a file that is read as a whole: more than the checkpoint of a million logs. */
+/** The largest file that is read in one piece. It fits the checkpoint of a million logs. */
 export const wholeFileBytesMax = 1 << 30;
 
-/** A log's settings as they are kept: the directory may bound its segments. */
+/** Returns `config` with its segment size capped at the directory's limit. */
 export function limitedConfig(
   config: LogConfig,
   { segmentBytesMax }: Pick<StorageLimits, "segmentBytesMax">,

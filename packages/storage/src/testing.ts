@@ -1,5 +1,5 @@
-// For tests and simulators, which alone load it: the ports' exams and their models in memory, and
-// what finds bytes of the journal to damage.
+// The entry point for tests and the simulator. It exports the ports' contract tests, their
+// in-memory implementations, and the journal readers that fault injection uses.
 
 export { type ExamCase, filesExam } from "./contract/files-exam.ts";
 export * from "./contract/key-value-exam.ts";

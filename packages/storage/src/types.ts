@@ -10,36 +10,36 @@ import type {
 } from "@sordini/base";
 import type { HashSecret } from "@sordini/records";
 
-// What the broker sees of the disk. One LogDirectory a data directory, one PartitionLog a replica.
-// Appends are synchronous and only queue; the directory writes and syncs what has gathered as one
-// group (design: group commit over one journal) and then reports progress.
+// The broker's interface to storage: one LogDirectory per data directory, and one PartitionLog per
+// replica. An append is synchronous and only queues the batches. The directory writes and syncs the
+// queued appends of all its logs as one group, through a shared journal, and then reports progress.
 
 /**
- * `fsync`: a batch counts once it is synced. `page-cache`: once the OS has it (Kafka's behaviour),
- * but for the first of a leader epoch or behind a gap, which is synced.
+ * When a batch counts as durable. With `fsync` it must be synced. With `page-cache` it must only be
+ * written to the operating system, as in Kafka, unless it starts a leader epoch or follows a gap.
  */
 export type Durability = "fsync" | "page-cache";
 
-/** The per-replica settings, from topic configs over broker defaults. */
+/** The settings of one log, derived from its topic's configuration and the broker's defaults. */
 export interface LogConfig {
   readonly segmentBytesMax: number;
   readonly segmentAgeMsMax: Millis;
   readonly indexIntervalBytes: number;
   readonly durability: Durability;
-  /** -1: keep for ever. */
+  /** For both retention limits, -1 means unlimited. */
   readonly retentionMs: Millis;
   readonly retentionBytes: number;
-  /** Null: every record is kept until its segment goes. */
+  /** Null if the log is not compacted. */
   readonly compaction: CompactionConfig | null;
 }
 
-/** How a log keeps the last value of each key (`cleanup.policy=compact`). */
+/** The settings of a log with `cleanup.policy=compact`. */
 export interface CompactionConfig {
-  /** Share of what was not cleaned yet above which a log is worth it. */
+  /** `min.cleanable.dirty.ratio`: the dirty ratio above which the log is cleaned. */
   readonly dirtyRatioMin: number;
-  /** A record stays so long at least, whatever follows on it. */
+  /** `min.compaction.lag.ms`: how long a record stays, even if it has been superseded. */
   readonly minLagMs: Millis;
-  /** And is cleaned after so long, however little there is to gain. */
+  /** `max.compaction.lag.ms`: the age at which a record is cleaned, whatever the dirty ratio. */
   readonly maxLagMs: Millis;
   /** A tombstone stays this long after every replica has cleaned past it. */
   readonly deleteRetentionMs: Millis;
@@ -51,42 +51,39 @@ export interface LogId {
 }
 
 /**
- * One record batch or several, whole, base offsets and leader epochs already stamped. Offsets
- * ascend, and there may be none between two batches, or between two records: compaction leaves such
- * holes, and replicas of a compacted log are given them.
+ * One or more complete batches whose base offsets and leader epochs have been assigned. Offsets
+ * increase but may have gaps, which compaction leaves and which followers copy from their leader.
  */
 export interface AppendRun {
   readonly bytes: Uint8Array;
   /**
-   * Where the log ended for whoever made the run (asserted): so nothing is missing, even if the
-   * first batch begins later.
+   * The log end offset at which the append starts, which `append` asserts. After a gap, the first
+   * batch has a higher base offset.
    */
   readonly baseOffset: Offset;
-  /** Offset after the last record. */
+  /** The offset after the last record. */
   readonly nextOffset: Offset;
 }
 
 export interface ReadRequest {
   /**
-   * Reading starts with the batch that contains this offset, or the next one where none does.
-   * logStart <= offset <= logEnd.
+   * The read starts with the batch that contains this offset, or with the next batch if it is in a
+   * gap. The offset must be between logStart and logEnd.
    */
   readonly offset: Offset;
-  /** Soft: the first batch comes whole even when it is larger (KIP-74). */
+  /** A soft limit: the first batch is returned even if it is larger (KIP-74). */
   readonly bytesMax: number;
   /** If true, a first batch that is larger than `bytesMax` is not returned either. */
   readonly isStrict?: boolean;
-  /**
-   * Batches whose base offset is at or above this one are not returned (high watermark, log end).
-   */
+  /** Only batches that start below this offset are returned. It is usually the high watermark. */
   readonly end: Offset;
 }
 
-/** Whole batches, ascending; views into shared memory that the reader must not change. */
+/** Complete batches in offset order. They may share memory with the log, so do not modify them. */
 export interface ReadResult {
   readonly runs: readonly Uint8Array[];
   readonly sizeBytes: number;
-  /** Offset after the last batch returned; equals the request's offset when nothing was found. */
+  /** The offset after the last returned batch, or the requested offset if there is none. */
   readonly nextOffset: Offset;
   /** Present if the next batch does not fit. A disk read can also end before its limit. */
   readonly isLimited?: true;
@@ -101,110 +98,109 @@ export interface ReadResult {
 export interface PartitionLog {
   readonly id: LogId;
   readonly config: LogConfig;
-  /** Smallest offset that can be read. Monotone (I43). */
+  /** The log start offset. It never decreases (I43). */
   readonly logStart: Offset;
-  /** Offset that the next record gets; includes what is only queued. */
+  /** The log end offset, which the next record gets. It includes queued appends. */
   readonly logEnd: Offset;
-  /** Below it everything was handed to the operating system: `acks=1` may be answered. */
+  /** The end of the records that were written to the operating system, as `acks=1` requires. */
   readonly writtenEnd: Offset;
-  /** Below it everything is durable as `config.durability` defines it: counts for `acks=all`. */
+  /** The end of the records that are durable under `config.durability`, as `acks=all` requires. */
   readonly durableEnd: Offset;
   readonly epochs: EpochHistory;
   readonly sizeBytes: number;
   /** The base offset of the segment that is being appended to. It rises with each roll. */
   readonly activeSegmentBase: Offset;
-  /** False once the log is corrupt or closing, or its directory is offline (I26): no appends. */
+  /** False once the log is corrupt or closing, or its directory is offline (I26). */
   readonly online: boolean;
 
   /**
-   * Queues `run`. It is readable from the in-memory tail at once. Asserts offset order and
-   * `online`.
+   * Queues batches for writing, and makes them readable immediately. The log must be online, and
+   * the record set must start at the log end.
    */
   append(run: AppendRun): void;
   /**
-   * Records that `epoch` begins at the log end; durable like an append, even if nothing follows
+   * Starts `epoch` at the log end. It becomes durable like an append, even if no record follows
    * (B29).
    */
   beginEpoch(epoch: number): void;
   /**
-   * From memory when the tail holds the offset (then synchronously), else from segment files. A
-   * read from files waits for a running truncation, and is empty if that removes `offset`. Rejects
-   * with LogDamagedError or FileError.
+   * Reads batches, synchronously if they are in the tail cache and otherwise from the segment
+   * files. A file read waits for a running truncation, and is empty if that removes `offset`.
+   * Rejects with LogDamagedError or FileError.
    */
   read(request: ReadRequest): ReadResult | Promise<ReadResult>;
   /**
-   * The first record at or after `timestampMs` below `end` (else the log's end); null when there is
-   * none. Of a batch that cannot be looked into, its first offset and its header's timestamp.
-   * THROTTLING_QUOTA_EXCEEDED when too many batches are to be looked into.
+   * Returns the first record at or after `timestampMs` that is below `end` (by default the log
+   * end), or null if there is none. For an unreadable batch it returns the first offset and the
+   * header's timestamp. Fails with THROTTLING_QUOTA_EXCEEDED if too many lookups are in flight.
    */
   offsetForTimestamp(
     timestampMs: Millis,
     below?: { readonly end: Offset },
   ): Promise<TimedOffset | null | Failure>;
-  /** The same for the record of the largest timestamp. */
+  /** Like `offsetForTimestamp`, but returns the record with the largest timestamp. */
   offsetOfLargestTimestamp(below: { readonly end: Offset }): Promise<TimedOffset | null | Failure>;
   /**
-   * Drops everything at or after `offset`, durably, before it resolves; a batch that `offset` lies
-   * inside goes as a whole. Below the log start, which may rise before its turn comes, nothing is
-   * left. It first stops the cleaner and waits for it and for running reads. No append until it
-   * resolves (asserted). Rejects with LogDamagedError or FileError.
+   * Durably removes the records at or after `offset`, including the whole batch that contains it.
+   * If the log start has passed `offset` by then, the log becomes empty. It first stops the cleaner
+   * and waits for running reads. The caller must not append until it resolves. Rejects with
+   * LogDamagedError or FileError.
    */
   truncateTo(offset: Offset): Promise<void>;
   /**
-   * Drops everything and starts an empty log at `offset` (follower fell behind the leader's start).
-   * `snapshot` is of the log that it is to become, and counts once it is as long. No append until
-   * it resolves (asserted).
+   * Removes all records and restarts the log at `offset`, for a follower that has fallen behind its
+   * leader's log start. The leader's `snapshot` becomes valid once the log has caught up with it.
+   * The caller must not append until it resolves.
    */
   truncateFullyAndStartAt(offset: Offset, snapshot?: LogSnapshot | null): Promise<void>;
   /** Raises logStart, and removes the segments below it once no read is using them. */
   raiseLogStart(offset: Offset): Promise<void>;
   /**
-   * Where the log may start, since retention no longer keeps what is below: never above
-   * `highWatermark` (I43). Nothing is appended any more to a segment that ends there.
+   * Returns the log start that retention allows, which is at most `highWatermark` (I43). If the
+   * active segment has expired, it is rolled. The caller then passes the result to `raiseLogStart`.
    */
   sealExpired(highWatermark: Offset): Offset;
   reconfigure(config: LogConfig): void;
-  /** Below it a cleaner has left only the last record of each key. */
+  /** Below this offset, the cleaner has kept only the latest record of each key. */
   readonly cleanedEnd: Offset;
   /** The tombstones that the latest pass kept; null if no pass has ended since the log opened. */
   readonly tombstones: TombstoneSummary | null;
   /** Rolls the active segment if it has records below `offset`, so that they can be cleaned. */
   sealBelow(offset: Offset): void;
   /**
-   * What a pass would clean below `highWatermark`. Null if the log cannot be cleaned now, or if
-   * nothing is dirty and the pass is not forced.
+   * Returns the range that a pass would clean below `highWatermark`. Returns null if the log cannot
+   * be cleaned now, or if nothing is dirty and the pass is not forced.
    */
   dirtyPart(highWatermark: Offset, options?: Pick<CleaningOptions, "isForced">): DirtyPart | null;
   /**
-   * Drops records that have a later one of the same key below `highWatermark`, while everything
-   * else goes on. Offsets stay, and have holes. One pass runs at a time; a truncation or closing
-   * the log stops it. Null: it was stopped, or there was nothing to do. Rejects with FileError or
-   * LogDamagedError; a full disk leaves the log as it was.
+   * Runs one compaction pass below `highWatermark`, concurrently with appends and reads. Only one
+   * pass runs at a time, and a truncation or a close stops it. Returns null if it was stopped or
+   * had nothing to do. Rejects with FileError or LogDamagedError. A full disk leaves the log
+   * intact.
    */
   clean(options: CleaningOptions): Promise<CleaningReport | null>;
   /**
-   * Keeps what the caller made of all records below `end`, beside them, for a later `loadSnapshot`,
-   * and waits until both are durable; of a log that was cut below it, nothing. `content` is asked
-   * for its pieces one a turn of the event loop. Rejects with FileError or DirectoryOfflineError.
+   * Stores state that the caller has derived from the records below `end`, and waits until both it
+   * and the records are durable. It stores nothing if the log was truncated below `end`. It takes
+   * one chunk of `content` per event-loop tick. Rejects with FileError or DirectoryOfflineError.
    */
   storeSnapshot(end: Offset, content: Iterable<Uint8Array>): Promise<void>;
   /**
-   * The newest snapshot that fits the log as it is, or was when records below `end` were deleted;
-   * null: all of it has to be read. With `ahead`, also one that the log is not as long as yet.
-   * Rejects with FileError.
+   * Returns the latest snapshot that matches the log, or null if the caller must replay the whole
+   * log. With `ahead`, the snapshot may end beyond the log end. Rejects with FileError.
    */
   loadSnapshot(options?: { readonly ahead: boolean }): Promise<LogSnapshot | null>;
 }
 
-/** What a log would gain from a cleaner. */
+/** The range of a log that is ready to be cleaned. */
 export interface DirtyPart {
-  /** Offsets whose keys may stand below as well. */
+  /** The uncleaned offsets are those from `from` up to, but excluding, `to`. */
   readonly from: Offset;
   readonly to: Offset;
   readonly dirtyBytes: number;
-  /** Of what was cleaned before, and would be read again. */
+  /** The size of the cleaned segments, which a pass reads again. */
   readonly cleanBytes: number;
-  /** Its oldest record has waited as long as one may (`max.compaction.lag.ms`). */
+  /** True if the oldest uncleaned record has exceeded `max.compaction.lag.ms`. */
   readonly isOverdue: boolean;
 }
 
@@ -223,11 +219,13 @@ export interface CleaningOptions {
   readonly tombstoneRemovalEnd: Offset;
   /** If true, the pass runs even if nothing is dirty, to expire tombstones. */
   readonly isForced?: boolean;
-  /** For the places of keys. */
+  /** The memory limit of the key map. */
   readonly mapBytesMax: number;
-  /** Random, and another one for each pass. */
+  /** The secret for hashing keys. It must be random, and new for each pass. */
   readonly secret: HashSecret;
-  /** Resolves when so many bytes more may be read or written. False: the pass is to end. */
+  /**
+   * Throttles the pass: resolves when `bytes` more may be read or written, or to false to stop it.
+   */
   readonly pace: (bytes: number) => Promise<boolean>;
 }
 
@@ -240,7 +238,7 @@ export interface RetainedProducers {
 }
 
 export interface CleaningReport {
-  /** Each key has one record below it. */
+  /** The log is now compacted below this offset. */
   readonly end: Offset;
   readonly readBytes: number;
   readonly writtenBytes: number;
@@ -249,10 +247,10 @@ export interface CleaningReport {
   readonly tombstones: TombstoneSummary;
 }
 
-/** What its owner made of all records of a log below `end`. */
+/** State that was derived from all records of a log below `end`. */
 export interface LogSnapshot {
   readonly end: Offset;
-  /** Of the last record below `end`. */
+  /** The leader epoch of the last record below `end`. */
   readonly epoch: Epoch;
   readonly content: Uint8Array;
 }
@@ -264,34 +262,34 @@ export interface TimedOffset {
 
 export interface DamagedLog {
   readonly id: LogId;
-  /** A sentence that names the file and what is wrong with it. */
+  /** A description of the corruption, including the affected file. */
   readonly reason: string;
 }
 
-/** Offsets from `from` up to and without `to`. */
+/** The offsets from `from` up to, but excluding, `to`. */
 export interface OffsetRange {
   readonly from: Offset;
   readonly to: Offset;
 }
 
-/** What a repair finds, and, once it was carried out, what it leaves. */
+/** The result of a repair, or of its dry run. */
 export interface RepairReport {
   readonly logStart: Offset;
   readonly endOffset: Offset;
-  /** Ranges whose records cannot be read any more; each is kept as a batch without records. */
+  /** The ranges whose records are unreadable. A repair replaces each with an empty batch. */
   readonly gone: readonly OffsetRange[];
   readonly keptBatches: number;
   readonly keptBytes: number;
 }
 
-/** Why a log is moved aside. */
+/** The reason for a quarantine. It becomes the suffix of the directory's name. */
 export type AsideReason = "stray" | "damaged";
 
 export interface LogDirectoryEvents {
   /**
-   * Something is so from now on with these logs: their writtenEnd or durableEnd moved (after each
-   * group, in the order of the groups), their logStart rose (before anything below it is removed),
-   * or they were found damaged and are out of service (`online` is false).
+   * Called when the writtenEnd or durableEnd of these logs has advanced (in group order), when
+   * their logStart has advanced (before any file is removed), or when they were found corrupt and
+   * went offline.
    */
   onProgress(logs: ReadonlySet<PartitionLog>): void;
   /**
@@ -302,9 +300,10 @@ export interface LogDirectoryEvents {
 }
 
 /**
- * Why nothing is written to a directory any more. `exhausted`: space or descriptors ran out, and
- * what is there is sound; reads go on, logs may be deleted, and once `hasRoom` says so it is time
- * to open the directory anew. `failed`: the disk does not do what it should.
+ * The reason why a directory accepts no more writes.
+ * - `exhausted`: disk space or file descriptors ran out. The data is intact, so logs can still be
+ *   read and deleted. The directory can be reopened once `hasFreeSpace` returns true.
+ * - `failed`: the disk returned any other error.
  */
 export type Outage = "exhausted" | "failed";
 
@@ -314,82 +313,82 @@ export interface DiskSpace {
   readonly usableBytes: number;
 }
 
+/** An open data directory with its logs. */
 export interface LogDirectory {
-  /** Where it is, as the node's settings name it. */
+  /** The path as it is configured. */
   readonly path: string;
   /** This directory's identity from meta.properties (I14). */
   readonly directoryId: string;
-  /** The newest that was recorded here; 0 for none. */
+  /** The latest recorded broker epoch, or 0 if there is none. */
   readonly brokerEpoch: BrokerEpoch;
-  /** The quorum's voters as they were last recorded here; empty for none. */
+  /** The last recorded voters of the controller quorum. The list may be empty. */
   readonly voters: readonly ControllerAddress[];
   /** Stores the voters in the background, so that the broker finds them after a restart. */
   recordVoters(voters: readonly ControllerAddress[]): void;
   readonly online: boolean;
-  /** Null while it is online, and once it is closed. */
+  /** Null while the directory is online, and after a normal close. */
   readonly outage: Outage | null;
   /**
-   * Journal or checkpoint were gone or damaged once, as this says: there may have been logs of
-   * which nothing is left. Null: whatever is not here never was.
+   * Describes a past loss or corruption of the journal or checkpoint, after which logs may have
+   * vanished without a trace. It is null if the directory's list of logs is known to be complete.
    */
   readonly lostTrack: string | null;
-  /** False when the last run ended without a clean-shutdown marker (I25). */
+  /** False if the previous process did not write the clean-shutdown marker (I25). */
   readonly wasCleanShutdown: boolean;
-  /**
-   * Appended to any log, and not yet handed to the operating system: what back pressure watches.
-   */
+  /** The bytes that were appended to any log but not yet written. It drives backpressure. */
   readonly queuedBytes: number;
   logs(): Iterable<PartitionLog>;
-  /** How many those are. */
+  /** The number of logs that `logs` returns. */
   readonly logCount: number;
   /**
-   * Logs of which durable bytes are damaged or gone. They are in neither `logs` nor `get`, and
-   * their files are left alone: `delete` the log, `create` it anew and refetch it from the leader.
+   * Returns the logs that have lost durable data. `logs` and `get` omit them, and their files are
+   * left untouched. To replace one, quarantine or delete it, create it, and fetch it from the
+   * leader.
    */
   damaged(): readonly DamagedLog[];
   get(id: LogId): PartitionLog | undefined;
   create(id: LogId, config: LogConfig): Promise<PartitionLog | Failure>;
   /**
-   * For a directory with `lostTrack`: somebody else knows that this log was here. It counts as
-   * damaged from now on, durably, like one whose files are gone.
+   * Durably marks a log as corrupt that the cluster metadata places here but that is missing. It is
+   * meant for a directory whose `lostTrack` is set.
    */
   noteMissing(id: LogId): Promise<Failure | null>;
-  /** Whatever was here is here or counts as damaged: `lostTrack` is null from now on. */
+  /** Clears `lostTrack`, once every expected log is either present or marked corrupt. */
   foundTrack(): void;
   /**
-   * Removes the replica's files, also of a damaged one, and of one in a directory that is
-   * exhausted; then the id may be created anew.
+   * Deletes a log's files, after which it can be created again. This also works for a corrupt log,
+   * and in an exhausted directory.
    */
   delete(id: LogId): Promise<void>;
   /**
-   * As `delete`, but the files are kept, in a folder of another name: its path. Nothing happens to
-   * a log that is not here. Rejects with DirectoryOfflineError.
+   * Like `delete`, but keeps the files in a renamed directory, and returns its path. It does
+   * nothing if the log does not exist. Rejects with DirectoryOfflineError.
    */
   setAside(id: LogId, why: AsideReason): Promise<string>;
-  /** What of a log could be read, a damaged one or not; nothing is changed. */
+  /** Reports what a repair of the log would keep and lose, without changing anything. */
   survey(id: LogId): Promise<RepairReport | Failure>;
   /**
-   * Makes a log of what can be read of a log that no other replica can replace (log-repair.ts).
-   * The old files are kept: `aside` is their folder. Nobody may use the log meanwhile.
+   * Rebuilds a log from its readable batches, for when no other replica can replace it. The old
+   * files are quarantined. The log must not be in use meanwhile.
    */
   repair(id: LogId): Promise<{ readonly report: RepairReport; readonly aside: string } | Failure>;
   /** Returns the size of its file system, or null if the disk has failed or reports an error. */
   space(): Promise<DiskSpace | null>;
-  /** Free bytes with which a directory that is exhausted goes on. */
+  /** The free space that an exhausted directory needs in order to reopen. */
   readonly roomBytesWanted: number;
-  /** Whether it could now, once it is opened anew; the log is told while it can not. */
+  /** Returns true if an exhausted directory can be reopened, and logs a warning while it cannot. */
   hasRoom(): Promise<boolean>;
   /**
-   * Remembers in meta.properties that the directory's broker was registered under this epoch, so
-   * that no controller without that registration is believed later (B25). Not yet durable on
-   * return; a failed write takes the directory offline.
+   * Records the broker's registration epoch in meta.properties, so that the broker later distrusts
+   * a controller that lacks this registration (B25). The write happens in the background, and its
+   * failure takes the directory offline.
    */
   recordBrokerEpoch(brokerEpoch: BrokerEpoch): void;
   /** Resolves once everything appended so far is durable. Rejects with DirectoryOfflineError. */
   flush(): Promise<void>;
   /**
-   * Flushes, takes nothing any more, writes the clean-shutdown marker, closes files, releases the
-   * lock. Once: whoever calls it again waits for the same end.
+   * Flushes the logs, writes the clean-shutdown marker, closes all files and releases the lock.
+   * Further calls wait for the same shutdown.
    */
   close(): Promise<void>;
 }

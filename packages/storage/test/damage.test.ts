@@ -99,7 +99,7 @@ describe("bit flips", () => {
       const read = await readAll(log).catch((error: Error) => error);
       if (read instanceof Error) {
         assert(
-          /should hold offset|claims offsets up to|CRC|leader epoch|format/.test(read.message),
+          /expected offset|ends at offset|CRC|leader epoch|magic/.test(read.message),
           read.message,
         );
         assert(!log.online, "a damaged log is in service");

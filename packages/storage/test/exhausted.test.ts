@@ -190,8 +190,8 @@ describe("a directory whose disk is full", () => {
     expect(world.directory.roomBytesWanted).toBe(5120);
     const { freeBytes, wantedBytes } = { freeBytes: 3000, wantedBytes: 5120 };
     expect(said.slice(-2)).toEqual([
-      ["waits until the disk has room", { directory, freeBytes, wantedBytes, forMs: 2000 }],
-      ["the disk has room again", { afterMs: 5000 }],
+      ["Waiting for free disk space", { directory, freeBytes, wantedBytes, forMs: 2000 }],
+      ["The disk has enough free space again", { afterMs: 5000 }],
     ]);
   });
 
@@ -264,7 +264,7 @@ describe("a directory whose disk is full", () => {
     const before = left.paths();
     fill(left);
     await expect(openOn(left)).rejects.toThrow(
-      /^\/data cannot be opened: .*ENOSPC; .*free some space/,
+      /^Cannot open \/data: .*ENOSPC; .*free some disk space/,
     );
     expect(left.paths()).toEqual(before);
     left.onOperation = undefined;

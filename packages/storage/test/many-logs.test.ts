@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { folderRemovalsMax } from "../src/limits.ts";
+import { concurrentLogJobsMax } from "../src/limits.ts";
 import type { MemoryFiles } from "../src/testing.ts";
 import { appendMany, createLog, logId, memoryFiles, openOn, tinyLimits } from "./world.ts";
 
@@ -95,7 +95,7 @@ test("folders of deleted logs are removed a few at a time, all before a stop end
   const deletions = ids.map((id) => opened.directory.delete(id));
   while (opened.directory.logCount > 0) await opened.directory.flush();
   await opened.directory.close();
-  expect(most).toBe(folderRemovalsMax);
+  expect(most).toBe(concurrentLogJobsMax);
   expect((await files.list("/data")).filter(({ isDirectory }) => isDirectory)).toEqual([]);
   await Promise.all(deletions);
 });

@@ -106,7 +106,7 @@ describe("meta.properties", () => {
   test("missing beside logs refuses the directory", async () => {
     const files = await written(1);
     await files.remove(meta);
-    expect((await refusal(files)).message).toContain("holds logs but no meta.properties");
+    expect((await refusal(files)).message).toContain("contains logs but no meta.properties");
   });
 });
 
@@ -292,7 +292,7 @@ describe("a look at whether a directory can be opened", () => {
       if (kind !== "open" || !path.endsWith(name)) return;
       throw new FileError("EACCES", `${path}: permission denied`);
     };
-    expect((await look(files))?.message).toMatch(/^\/data cannot be opened: .*give the user/);
+    expect((await look(files))?.message).toMatch(/^Cannot open \/data: .*read and write access/);
   });
 });
 
@@ -316,12 +316,12 @@ describe("a directory that lost its checkpoint", () => {
     const { directory: opened } = await openOn(files);
     expect(await opened.noteMissing(logId(7))).toBeNull();
     const named = opened.damaged().find(({ id }) => id.partition === 7);
-    expect(named?.reason).toMatch(/^its log is not in .*: .*checkpoint is missing$/);
+    expect(named?.reason).toMatch(/^the log is not in .*: .*checkpoint is missing$/);
     expect(await opened.create(logId(7), config)).toMatchObject({ error: "KAFKA_STORAGE_ERROR" });
     const { directory: again } = await openOn(files.kill());
     expect(again.damaged().map(({ id }) => id.partition)).toContain(7);
     expect(await again.repair(logId(7))).toMatchObject({
-      message: expect.stringContaining("holds no files: nothing is left of it to keep"),
+      message: expect.stringContaining("contains no files: nothing can be recovered"),
     });
   });
 });

@@ -62,7 +62,7 @@ test("what the file system refuses is said in a sentence, with what to do", asyn
   const folder = await metadataFolder("one", 7);
   const file = join(root, "file");
   fs.writeFileSync(file, "");
-  expect(await refusalOf([file])).toMatch(/^\S+file: .*a file stands where a folder should be/);
+  expect(await refusalOf([file])).toMatch(/^\S+file: .*expected a directory but found a file/);
   expect(await refusalOf([join(root, "none")])).toMatch(/holds no metadata log: name/);
   vi.stubEnv("TMPDIR", join(root, "nowhere"));
   expect(await refusalOf([folder])).toMatch(/nowhere.*is missing.*look at what is there/);

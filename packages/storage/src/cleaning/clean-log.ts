@@ -29,29 +29,29 @@ import { KeyMap } from "./key-map.ts";
 import { SegmentWriter } from "./segment-writer.ts";
 import { type CleaningRules, mergeTombstones, noTombstones, survivorsOf } from "./survivors.ts";
 
-/** A segment as a pass sees it. */
+/** The properties of a segment that a pass uses. */
 export type PassedSegment = CleanedSegment & Pick<SegmentState, "generation">;
 
-/** A log as far as a cleaner works on it. */
+/** The cleaner's view of a log. */
 export interface CleanedLog<Segment extends PassedSegment> extends Pick<PartitionLog, "read"> {
   readonly config: LogConfig;
   readonly logStart: Offset;
-  /** False once the log may not be changed any more, for example because its disk has failed. */
+  /** False once the log must not be changed, for example because its disk has failed. */
   readonly online: boolean;
   readonly segments: readonly Segment[];
   readonly path: string;
   pathOf(segment: Pick<SegmentState, "baseOffset" | "generation">): string;
   /**
-   * Puts `made`, whose content is on the device, in the place of its sources, by one entry of the
-   * journal. False: they are not the log's any more. When it rejects, the entry may be durable.
+   * Atomically replaces `sources` with the synced segment `made`, using one journal entry. Returns
+   * false if the sources are no longer part of the log. If it rejects, the entry may be durable.
    */
   replace(sources: readonly Segment[], made: SegmentState): Promise<boolean>;
 }
 
-/** The inspector's name for all cleaners: they are one caller. */
+/** All cleaners count as one caller of the RecordInspector. */
 const cleanerName = "cleaner";
 
-/** What is wrong with a batch and will be so tomorrow: an earlier version took it. */
+/** Inspection errors that are a property of the batch, so that a retry cannot succeed. */
 const lastingFaults: ReadonlySet<string> = new Set(["INVALID_RECORD", "MESSAGE_TOO_LARGE"]);
 
 interface FoundBatch {
@@ -60,10 +60,9 @@ interface FoundBatch {
 }
 
 /**
- * One pass over a log: first the dirty part is read for the last place of each of its keys, as far
- * as the map has room, then everything up to there is written anew without the records that have a
- * later one. Each group of segments becomes true by itself: a pass that ends early has done a part,
- * and nothing is wrong.
+ * One compaction pass over a log. It first reads the dirty part to find the latest offset of each
+ * key, until the key map is full. It then rewrites the log up to that point without the superseded
+ * records. Each group of segments is swapped in atomically, so a pass may safely stop at any time.
  */
 export class CleaningPass<Segment extends PassedSegment> {
   readonly #ports: StoragePorts;
@@ -82,7 +81,7 @@ export class CleaningPass<Segment extends PassedSegment> {
     this.#options = options;
   }
 
-  /** Makes `run` resolve soon: the pass finishes a swap that it has begun, and begins no other. */
+  /** Makes `run` resolve soon. The pass finishes a swap that has begun, but starts no other. */
   stop(): void {
     this.#isStopped = true;
     this.#interrupt?.();
@@ -91,7 +90,7 @@ export class CleaningPass<Segment extends PassedSegment> {
   /** Resolves to null if the pass was stopped. Rejects with FileError or LogDamagedError. */
   async run(part: DirtyPart): Promise<CleaningReport | null> {
     const { mapBytesMax: bytesMax, tombstoneRemovalEnd } = this.#options;
-    // Now: once the keys are read, the topic may be compacted no more.
+    // This is read now, because compaction may be turned off while the keys are being read.
     const deleteRetentionMs = this.#log.config.compaction?.deleteRetentionMs ?? 0;
     const latest = new KeyMap({ base: part.from, keysMax: part.to - part.from, bytesMax });
     const end = await this.#fill(latest, part);
@@ -118,7 +117,7 @@ export class CleaningPass<Segment extends PassedSegment> {
     };
   }
 
-  /** Up to where the map knows all keys. */
+  /** Builds the key map, and returns the offset below which it contains every dirty key. */
   async #fill(latest: KeyMap, { from, to }: DirtyPart): Promise<Offset> {
     for await (const found of this.#batches(from, to)) {
       const { header } = found.batch;
@@ -149,8 +148,9 @@ export class CleaningPass<Segment extends PassedSegment> {
       if (this.#isStopped || (!hasChanged && group.length === 1)) return;
       await writer.finish();
       if (!this.#log.online) return this.stop();
-      // After an error only recovery knows whether the journal names the file, which may then be
-      // the only copy of its records (seed 1353). If it does not, recovery removes it.
+      // After an error, only recovery can tell whether the journal refers to the new file, which
+      // may then be the only copy of its records (seed 1353). Recovery removes the file if it does
+      // not.
       mayBeInJournal = true;
       if (await this.#log.replace(group, writer.state)) return;
       mayBeInJournal = false;
@@ -160,15 +160,15 @@ export class CleaningPass<Segment extends PassedSegment> {
     }
   }
 
-  /** Both are there for a moment: what is made, and what it is made of. */
+  /** Throws ENOSPC unless the disk can hold the cleaned segment in addition to its sources. */
   async #checkRoom(group: readonly Segment[]): Promise<void> {
     const wanted = group.reduce((sum, { sizeBytes }) => sum + sizeBytes, cleaningRoomBytesMin);
     const free = await this.#ports.files.freeBytes(this.#log.path);
     if (free >= wanted) return;
-    throw new FileError("ENOSPC", `${this.#log.path}: to clean it takes ${wanted} free bytes`);
+    throw new FileError("ENOSPC", `Cleaning ${this.#log.path} requires ${wanted} free bytes`);
   }
 
-  /** Whether it differs from what was there. */
+  /** Writes the retained records, and returns true if they differ from the source. */
   async #write(
     writer: SegmentWriter,
     { from, to, rules }: { from: Offset; to: Offset; rules: CleaningRules },
@@ -182,7 +182,8 @@ export class CleaningPass<Segment extends PassedSegment> {
       await this.#throttle(bytes.length);
     };
     for await (const found of this.#batches(from, to)) {
-      // Who copies the log learns from its batches alone where each epoch ended (I21).
+      // A follower derives epoch boundaries from the batches, so each epoch keeps its last one
+      // (I21).
       const { leaderEpoch } = found.batch.header;
       if (dropped !== null && dropped.batch.header.leaderEpoch !== leaderEpoch) {
         await add(withoutRecords(dropped.bytes, dropped.batch, crc32c));
@@ -192,15 +193,14 @@ export class CleaningPass<Segment extends PassedSegment> {
       hasChanged ||= kept?.buffer !== found.bytes.buffer;
       if (kept !== null) await add(kept);
     }
-    // The next segment begins where this one ends (see LogState).
+    // A segment must end exactly where the next one begins (see LogState).
     if (dropped !== null) await add(withoutRecords(dropped.bytes, dropped.batch, crc32c));
     return hasChanged;
   }
 
   /**
-   * The last batches of an expired producer may be removed while earlier ones remain. If those kept
-   * the producer id, a replica that copies the log would expect a sequence number that is long
-   * past.
+   * The cleaner may remove the last batches of an expired producer while earlier ones remain. If
+   * those kept the producer id, a replica that copies the log would expect an outdated sequence.
    */
   #withoutExpiredProducer(kept: Uint8Array | null, { batch }: FoundBatch): Uint8Array | null {
     const { producerId, isTransactional } = batch.header;
@@ -209,7 +209,7 @@ export class CleaningPass<Segment extends PassedSegment> {
     return withoutProducer(kept, this.#ports.crc32c);
   }
 
-  /** What is left of a batch; null: nothing. One that cannot be looked into stays as it is. */
+  /** Returns the compacted batch, or null to drop it. An unreadable batch is kept unchanged. */
   async #keptOf(found: FoundBatch, rules: CleaningRules): Promise<Uint8Array | null> {
     const { bytes, batch } = found;
     const { header, position } = batch;
@@ -234,9 +234,9 @@ export class CleaningPass<Segment extends PassedSegment> {
   }
 
   /**
-   * Null: the batch cannot be looked into. If that is so for ever, nobody reads it and it is left
-   * alone. Else the pass has to end: a record that it overlooks would be back once a tombstone that
-   * stands behind it is gone.
+   * Returns null if the batch cannot be inspected. A permanently unreadable batch is left alone,
+   * since no consumer can read it either. Any other error stops the pass, because a record that the
+   * pass overlooked would reappear once a later tombstone for its key is removed.
    */
   async #ask<Q extends KeysQuery | KeepQuery>(
     { bytes, batch }: FoundBatch,
@@ -259,11 +259,13 @@ export class CleaningPass<Segment extends PassedSegment> {
     if (!mayContinue || !this.#log.online) this.#isStopped = true;
   }
 
-  /** Ends early when the pass is stopped, or what it reads is not there any more. */
+  /**
+   * Yields the batches in a range. It ends early if the pass is stopped or the range is deleted.
+   */
   async *#batches(from: Offset, to: Offset): AsyncGenerator<FoundBatch, void> {
     const log = this.#log;
     for (let offset = from; !this.#isStopped; ) {
-      offset = Math.max(offset, log.logStart); // which may rise at any time
+      offset = Math.max(offset, log.logStart); // The log start may advance at any time.
       if (offset >= to) return;
       await yieldToEventLoop(this.#ports.timers);
       await this.#throttle(cleaningReadBytes);

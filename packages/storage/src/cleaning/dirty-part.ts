@@ -1,25 +1,25 @@
 import type { Millis, Offset } from "@sordini/base";
 import type { CompactionConfig, DirtyPart } from "../types.ts";
 
-/** What a cleaner asks of a segment. */
+/** The properties of a segment that determine whether it is cleaned. */
 export interface CleanedSegment {
   readonly baseOffset: Offset;
   readonly sizeBytes: number;
-  /** -1: none of its records has a timestamp. */
+  /** The largest record timestamp, or -1 if no record has one. */
   readonly maxTimestamp: Millis;
   readonly createdMs: Millis;
 }
 
 /**
- * What may be cleaned: whole segments that take nothing any more, all of it committed, and nothing
- * that is younger than its topic allows. Null: nothing.
+ * Returns the range to clean, or null if there is none. It consists of sealed segments that are
+ * fully committed and older than `min.compaction.lag.ms`.
  */
 export function dirtyPartOf(
   segments: readonly CleanedSegment[],
   limits: {
-    /** Below it the log was cleaned. */
+    /** The log has already been cleaned below this offset. */
     readonly cleanedEnd: Offset;
-    /** Nothing above it is committed. */
+    /** The end of the committed records. */
     readonly end: Offset;
     readonly nowMs: Millis;
     readonly config: CompactionConfig;
@@ -52,14 +52,14 @@ export function dirtyPartOf(
   return limits.isForced === true ? { from, to: from, dirtyBytes, cleanBytes, isOverdue } : null;
 }
 
-/** The share of the dirty part: how much of what a cleaner reads was not cleaned before. */
+/** Returns the dirty ratio, as `min.cleanable.dirty.ratio` defines it. */
 export function dirtyRatioOf({ dirtyBytes, cleanBytes }: DirtyPart): number {
   return dirtyBytes === 0 ? 0 : dirtyBytes / (dirtyBytes + cleanBytes);
 }
 
 /**
- * Neighbours that become one file, as long as what they hold now would fit: cleaned segments are
- * small, and would become more and more.
+ * Groups adjacent segments that fit into one file at their current sizes. Without merging, cleaning
+ * would leave an ever-growing number of small segments.
  */
 export function groupedSegments<Segment extends CleanedSegment>(
   segments: readonly Segment[],

@@ -1,17 +1,16 @@
 import { assert, type Offset } from "@sordini/base";
 import { hashWords, type RecordKeys } from "@sordini/records";
 
-/** A hash and an offset, which is counted from the map's first one; 0: the slot is free. */
+/** A slot holds a hash and the relative offset plus one. An offset field of 0 marks a free slot. */
 const slotWords = hashWords + 1;
 const slotBytes = 4 * slotWords;
-/** Beyond this a search passes over too many slots. */
-const fullShare = 0.75;
+/** Above this load factor, linear probing visits too many slots. */
+const loadFactorMax = 0.75;
 const relativeOffsetMax = 0xffff_fffe;
 
 /**
- * Where the last record of each key stands, in one row of numbers: 20 bytes a key, and no key
- * itself. As Kafka's `OffsetMap`: the memory of a cleaner is bounded by its size, and what does not
- * fit is left for another pass.
+ * Maps key hashes to their latest offsets, in a flat array with 20 bytes per slot, like Kafka's
+ * `OffsetMap`. Its size bounds the cleaner's memory. Keys that do not fit wait for the next pass.
  */
 export class KeyMap {
   readonly #slots: Uint32Array;
@@ -21,20 +20,20 @@ export class KeyMap {
   #size = 0;
 
   constructor(options: {
-    /** Lowest offset that is put in. */
+    /** The lowest offset that will be stored. */
     readonly base: Offset;
-    /** As many as there may be at most: a short log takes no memory for a long one. */
+    /** An upper bound on the number of keys, so that a small log gets a small map. */
     readonly keysMax: number;
     readonly bytesMax: number;
   }) {
-    const wanted = Math.ceil(options.keysMax / fullShare) + 1;
+    const wanted = Math.ceil(options.keysMax / loadFactorMax) + 1;
     this.#slotCount = Math.max(2, Math.min(wanted, Math.floor(options.bytesMax / slotBytes)));
     this.#slots = new Uint32Array(this.#slotCount * slotWords);
-    this.#sizeMax = Math.max(1, Math.floor(this.#slotCount * fullShare));
+    this.#sizeMax = Math.max(1, Math.floor(this.#slotCount * loadFactorMax));
     this.#base = options.base;
   }
 
-  /** Keys that are known. */
+  /** The number of keys in the map. */
   get size(): number {
     return this.#size;
   }
@@ -44,8 +43,8 @@ export class KeyMap {
   }
 
   /**
-   * The key of record `index` is at `offset` now, which is above all that were put in before.
-   * False: there is no room for another key.
+   * Records `offset` as the latest offset of the key of record `index`. Offsets must increase from
+   * call to call. Returns false if the map is full.
    */
   put(keys: Pick<RecordKeys, "hashes">, index: number, offset: Offset): boolean {
     const relative = offset - this.#base;
@@ -62,13 +61,13 @@ export class KeyMap {
     return true;
   }
 
-  /** Where the last record with the key of record `index` stands; -1: not known. */
+  /** Returns the latest offset of the key of record `index`, or -1 if the key is not in the map. */
   latest(keys: Pick<RecordKeys, "hashes">, index: number): Offset {
     const relative = this.#slots[this.#slotOf(keys.hashes, index) + hashWords] as number;
     return relative === 0 ? -1 : this.#base + relative - 1;
   }
 
-  /** The slot of the key, or the free one where it would be. */
+  /** Returns the key's slot, or the free slot in which it would be stored. */
   #slotOf(hashes: Uint32Array, index: number): number {
     const slots = this.#slots;
     const at = index * hashWords;

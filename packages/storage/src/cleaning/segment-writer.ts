@@ -1,10 +1,10 @@
 import type { Millis, Offset } from "@sordini/base";
 import { maxTimestampAt } from "@sordini/records";
 import type { SegmentState } from "../journal/log-state.ts";
-import { cleaningWriteBytes } from "../limits.ts";
+import { ioBytesMax } from "../limits.ts";
 import { type File, FileError, type Files } from "../ports/files.ts";
 
-/** Who the new segment is, before anything is in it. */
+/** The identity of the segment to be written. */
 export interface NewSegment {
   readonly path: string;
   readonly baseOffset: Offset;
@@ -13,16 +13,15 @@ export interface NewSegment {
 }
 
 /**
- * Writes a segment beside those that it is made of. Nobody knows of it before the log takes it in,
- * so whatever goes wrong until then costs nothing but time: the file is removed again, and on a
- * full disk that gives back the room that it took.
+ * Writes a cleaned segment next to its sources. Nothing refers to the file until the log swaps it
+ * in, so after any earlier error it can simply be discarded, which also frees its disk space.
  */
 export class SegmentWriter {
   readonly #files: Files;
   readonly #segment: NewSegment;
   readonly #file: File;
-  #gathered: Uint8Array[] = [];
-  #gatheredBytes = 0;
+  #buffered: Uint8Array[] = [];
+  #bufferedBytes = 0;
   #writtenBytes = 0;
   #maxTimestamp: Millis = -1;
   #isClosed = false;
@@ -33,14 +32,14 @@ export class SegmentWriter {
     this.#file = file;
   }
 
-  /** One that a crash has left half done is written anew. */
+  /** Creates the file, overwriting a partial one that a crash may have left. */
   static async begin(files: Files, segment: NewSegment): Promise<SegmentWriter> {
     const file = await files.open(segment.path, "replace");
     return new SegmentWriter(files, { segment, file });
   }
 
   get sizeBytes(): number {
-    return this.#writtenBytes + this.#gatheredBytes;
+    return this.#writtenBytes + this.#bufferedBytes;
   }
 
   get state(): SegmentState {
@@ -50,30 +49,31 @@ export class SegmentWriter {
   }
 
   async add(batch: Uint8Array): Promise<void> {
-    this.#gathered.push(batch);
-    this.#gatheredBytes += batch.length;
+    this.#buffered.push(batch);
+    this.#bufferedBytes += batch.length;
     this.#maxTimestamp = Math.max(this.#maxTimestamp, maxTimestampAt(batch, 0));
-    if (this.#gatheredBytes >= cleaningWriteBytes) await this.#write();
+    if (this.#bufferedBytes >= ioBytesMax) await this.#write();
   }
 
-  /** All of it is on the device afterwards, but for its name. */
+  /** Writes, syncs and closes the file. The caller must still sync the directory. */
   async finish(): Promise<void> {
     await this.#write();
     await this.#file.sync();
     await this.#close();
   }
 
-  /** Ends it without a trace, also after an error, and also when its folder is gone. */
+  /** Closes and removes the file. This is safe after an error, and if the directory is gone. */
   async discard(): Promise<void> {
     try {
       await this.#close();
       await this.#files.remove(this.#segment.path);
     } catch (error) {
-      if (!(error instanceof FileError)) throw error; // the next start removes it
+      // Recovery removes the file at the next start.
+      if (!(error instanceof FileError)) throw error;
     }
   }
 
-  /** Once: the number of a closed file may be that of another one. */
+  /** Closes the file only once, because its descriptor may be reused afterwards. */
   async #close(): Promise<void> {
     if (this.#isClosed) return;
     this.#isClosed = true;
@@ -81,9 +81,9 @@ export class SegmentWriter {
   }
 
   async #write(): Promise<void> {
-    await this.#file.write(this.#gathered, this.#writtenBytes);
-    this.#writtenBytes += this.#gatheredBytes;
-    this.#gatheredBytes = 0;
-    this.#gathered = [];
+    await this.#file.write(this.#buffered, this.#writtenBytes);
+    this.#writtenBytes += this.#bufferedBytes;
+    this.#bufferedBytes = 0;
+    this.#buffered = [];
   }
 }

@@ -3,7 +3,7 @@ import { type BatchHeader, deleteHorizonOf, type RecordKeys, recordKinds } from 
 import type { TombstoneSummary } from "../types.ts";
 import type { KeyMap } from "./key-map.ts";
 
-/** What decides which records a pass keeps. */
+/** The inputs that decide which records a pass keeps. */
 export interface CleaningRules {
   /** The latest offset of each key in the dirty part. */
   readonly latest: Pick<KeyMap, "latest">;
@@ -11,19 +11,19 @@ export interface CleaningRules {
   readonly end: Offset;
   /** Every replica has cleaned below this offset. Tombstones at or above it stay. */
   readonly tombstoneRemovalEnd: Offset;
-  /** Wall clock. */
+  /** The current wall-clock time. */
   readonly nowMs: Millis;
-  /** The time that a consumer has to get from a record to the tombstone that deletes it. */
+  /** The topic's `delete.retention.ms`: how long a consumer has to reach a tombstone. */
   readonly deleteRetentionMs: Millis;
 }
 
 export interface Survivors {
-  /** 1 for each record that stays. */
+  /** Has one element per record: 1 if it is kept, and 0 if it is removed. */
   readonly isKept: Uint8Array;
   readonly count: number;
-  /** The delete horizon to write into the batch; null if the batch needs no new one. */
+  /** The delete horizon to write into the batch, or null if it needs no new one. */
   readonly deleteHorizonMs: Millis | null;
-  /** The tombstones among the records that stay. */
+  /** The tombstones among the kept records. */
   readonly tombstones: TombstoneSummary;
 }
 

@@ -1,31 +1,30 @@
 import { assert } from "@sordini/base";
 import { FileError, type Files, readWhole, replaceFile, withFile } from "../ports/files.ts";
 
-/** One question of the exam: resolves when the implementation answers it rightly, else throws. */
+/** One contract test. `run` rejects if the implementation violates the contract. */
 export interface ExamCase {
   readonly name: string;
   readonly run: () => Promise<void>;
 }
 
 /**
- * The exam that every implementation of the `Files` port passes: the real one, the one in memory,
- * and whichever a simulator wraps. `make` gives a fresh implementation and an empty directory to
- * work in.
+ * Returns the tests that every implementation of the `Files` port must pass, whether real or
+ * simulated. `make` must return a fresh implementation and an empty directory.
  */
 export function filesExam(make: () => Promise<{ files: Files; directory: string }>): ExamCase[] {
-  return Object.entries({ ...contentQuestions, ...directoryQuestions }).map(([name, ask]) => ({
+  return Object.entries({ ...contentTests, ...directoryTests }).map(([name, test]) => ({
     name,
     run: async () => {
       const { files, directory } = await make();
-      await ask(files, directory);
+      await test(files, directory);
     },
   }));
 }
 
-type Questions = Readonly<Record<string, (files: Files, directory: string) => Promise<void>>>;
+type TestsByName = Readonly<Record<string, (files: Files, directory: string) => Promise<void>>>;
 
-const contentQuestions: Questions = {
-  "write gathers buffers at a position and read gives them back": async (files, directory) => {
+const contentTests: TestsByName = {
+  "write stores several buffers at a position, and read returns them": async (files, directory) => {
     const path = `${directory}/a`;
     await withFile(files, { path, mode: "create" }, async (file) => {
       await file.write([bytesOf(1, 2), bytesOf(), bytesOf(3)], 0);
@@ -37,7 +36,7 @@ const contentQuestions: Questions = {
     });
   },
 
-  "large writes arrive whole": async (files, directory) => {
+  "a large write is stored completely": async (files, directory) => {
     const path = `${directory}/large`;
     const parts = Array.from({ length: 1500 }, (_, index) => new Uint8Array(700).fill(index));
     await withFile(files, { path, mode: "create" }, async (file) => {
@@ -58,7 +57,7 @@ const contentQuestions: Questions = {
     });
   },
 
-  "truncate cuts, and grows with zeros": async (files, directory) => {
+  "truncate shortens a file, or extends it with zeros": async (files, directory) => {
     await withFile(files, { path: `${directory}/cut`, mode: "create" }, async (file) => {
       await file.write([bytesOf(1, 2, 3, 4)], 0);
       await file.truncate(2);
@@ -67,7 +66,7 @@ const contentQuestions: Questions = {
     });
   },
 
-  "what is read is the reader's own": async (files, directory) => {
+  "a later write does not change bytes that were already read": async (files, directory) => {
     await withFile(files, { path: `${directory}/own`, mode: "create" }, async (file) => {
       await file.write([bytesOf(1, 2)], 0);
       const read = await file.read({ position: 0, length: 2 });
@@ -77,8 +76,8 @@ const contentQuestions: Questions = {
   },
 };
 
-const directoryQuestions: Questions = {
-  "open: create wants none, replace empties, read and write want a file": async (
+const directoryTests: TestsByName = {
+  "create needs a new path, read and write need a file, and replace empties it": async (
     files,
     directory,
   ) => {
@@ -94,7 +93,7 @@ const directoryQuestions: Questions = {
     equal(await readWhole(files, path), []);
   },
 
-  "list names files with sizes and directories; a missing one is empty": async (
+  "list returns files with sizes and directories, and nothing for a missing path": async (
     files,
     directory,
   ) => {
@@ -104,14 +103,14 @@ const directoryQuestions: Questions = {
       await file.write([bytesOf(1, 2, 3)], 0);
     });
     const entries = [...(await files.list(`${directory}/deep`))];
-    const shown = entries.map(({ name, isDirectory, sizeBytes }) =>
+    const format = entries.map(({ name, isDirectory, sizeBytes }) =>
       isDirectory ? `${name}/` : `${name}:${sizeBytes}`,
     );
-    assert(shown.toSorted().join(" ") === "er/ file:3", `listed: ${shown.join(" ")}`);
+    assert(format.toSorted().join(" ") === "er/ file:3", `listed: ${format.join(" ")}`);
     assert((await files.list(`${directory}/none`)).length === 0, "a missing directory has entries");
   },
 
-  "rename replaces; an open file survives it and its removal": async (files, directory) => {
+  "rename replaces the target, and an open file survives rename and removal": async (files, directory) => {
     const path = `${directory}/kept`;
     await replaceFile(files, { directory, name: "kept", bytes: bytesOf(1) });
     const open = await files.open(path, "read");
@@ -124,7 +123,7 @@ const directoryQuestions: Questions = {
     await fails("ENOENT", () => files.rename({ from: path, to: `${directory}/other` }));
   },
 
-  "remove takes a whole directory, and does not mind what is not there": async (
+  "remove deletes a directory recursively, and ignores a missing path": async (
     files,
     directory,
   ) => {
@@ -141,7 +140,7 @@ const directoryQuestions: Questions = {
     await fails("ENOENT", () => files.syncDirectory(`${directory}/tree`));
   },
 
-  "free space is a number of bytes, of a directory that is there": async (files, directory) => {
+  "freeBytes and totalBytes return sizes, and fail for a missing directory": async (files, directory) => {
     const free = await files.freeBytes(directory);
     assert(Number.isSafeInteger(free) && free >= 0, `${free} bytes are free`);
     await fails("ENOENT", () => files.freeBytes(`${directory}/none`));
@@ -150,7 +149,7 @@ const directoryQuestions: Questions = {
     await fails("ENOENT", () => files.totalBytes(`${directory}/none`));
   },
 
-  "a directory is locked once, until released": async (files, directory) => {
+  "a directory lock is exclusive until it is released": async (files, directory) => {
     const lock = await files.lock(directory);
     assert("release" in lock, "the first lock is refused");
     const second = await files.lock(directory);
@@ -170,8 +169,8 @@ function bytesOf(...values: number[]): Uint8Array {
 function equal(actual: Uint8Array, expected: ArrayLike<number>): void {
   const isEqual =
     actual.length === expected.length && actual.every((byte, index) => byte === expected[index]);
-  const shown = (bytes: ArrayLike<number>) => Array.from(bytes).slice(0, 16).join(",");
-  assert(isEqual, `bytes ${shown(actual)} instead of ${shown(expected)}`);
+  const format = (bytes: ArrayLike<number>) => Array.from(bytes).slice(0, 16).join(",");
+  assert(isEqual, `bytes ${format(actual)} instead of ${format(expected)}`);
 }
 
 async function fails(code: FileError["code"], action: () => Promise<unknown>): Promise<void> {
@@ -181,6 +180,6 @@ async function fails(code: FileError["code"], action: () => Promise<unknown>): P
   } catch (error) {
     caught = error;
   }
-  assert(caught instanceof FileError, `no FileError but ${String(caught)}`);
+  assert(caught instanceof FileError, `expected a FileError, got ${String(caught)}`);
   assert(caught.code === code, `${caught.code} instead of ${code}: ${caught.message}`);
 }

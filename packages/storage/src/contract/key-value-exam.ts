@@ -9,45 +9,45 @@ import {
   type KeyValueStorePlace,
 } from "../ports/key-value.ts";
 
-/** One question; `run` gets a place where nothing is yet and throws when the answer is wrong. */
+/** One contract test. `run` receives an empty location and rejects if the contract is violated. */
 export interface KeyValueStoreQuestion {
   readonly name: string;
-  readonly run: (place: KeyValueStorePlace) => Promise<void>;
+  readonly run: (location: KeyValueStorePlace) => Promise<void>;
 }
 
 /**
- * What every implementation of the port must pass, beside `keyValueHistory`. Bound to no test
- * framework.
+ * The tests that every implementation of the key-value port must pass, in addition to
+ * `runRandomKeyValueOperations`. They do not depend on a test framework.
  */
 export const keyValueStoreExam: readonly KeyValueStoreQuestion[] = [
-  { name: "a missing store is not created unless asked for", run: missingStore },
+  { name: "a missing store is created only on request", run: missingStore },
   { name: "a store can be opened only once at a time", run: openedTwice },
-  { name: "a closed store refuses everything but close", run: closedStore },
-  { name: "a store that is set aside leaves nothing in its place", run: setAsideStore },
-  { name: "bytes come back as they were, and are the caller's own", run: ownBytes },
+  { name: "a closed store rejects everything except close", run: closedStore },
+  { name: "quarantining a store leaves its location empty", run: quarantinedStore },
+  { name: "the store copies keys and values, and returns them unchanged", run: copiedBytes },
   { name: "batches take effect in the order of their calls", run: orderOfBatches },
-  { name: "a range is in byte order, from its first key to before its end", run: byteOrder },
-  { name: "a range shows the store as of the call", run: iterateSnapshot },
+  { name: "a range is in byte order, includes its start and excludes its end", run: byteOrder },
+  { name: "a range is a snapshot taken at the time of the call", run: iterateSnapshot },
 ];
 
-async function missingStore(place: KeyValueStorePlace): Promise<void> {
-  assert((await place.open({ createIfMissing: false })) === null, "opened a store out of nothing");
-  await (await mustOpen(place)).close();
-  const store = await place.open({ createIfMissing: false });
+async function missingStore(location: KeyValueStorePlace): Promise<void> {
+  assert((await location.open({ createIfMissing: false })) === null, "opened a missing store");
+  await (await mustOpen(location)).close();
+  const store = await location.open({ createIfMissing: false });
   assert(store !== null, "a created store was not found again");
   await store.close();
 }
 
-async function openedTwice(place: KeyValueStorePlace): Promise<void> {
-  const store = await mustOpen(place);
-  await mustFail("a second open", "LOCKED", () => place.open({ createIfMissing: false }));
+async function openedTwice(location: KeyValueStorePlace): Promise<void> {
+  const store = await mustOpen(location);
+  await mustFail("a second open", "LOCKED", () => location.open({ createIfMissing: false }));
   await store.batch([{ kind: "put", key: bytes(1), value: bytes(2) }]);
   assert(equal(await store.get(bytes(1)), bytes(2)), "a refused open disturbed the store");
   await store.close();
 }
 
-async function closedStore(place: KeyValueStorePlace): Promise<void> {
-  const store = await mustOpen(place);
+async function closedStore(location: KeyValueStorePlace): Promise<void> {
+  const store = await mustOpen(location);
   await store.close();
   await store.close();
   await mustFail("get", "CLOSED", () => store.get(bytes(1)));
@@ -55,23 +55,23 @@ async function closedStore(place: KeyValueStorePlace): Promise<void> {
   await mustFail("iterate", "CLOSED", () => collect(store, everything));
 }
 
-async function setAsideStore(place: KeyValueStorePlace): Promise<void> {
-  assert((await place.setAside()) === null, "set aside what is not there");
+async function quarantinedStore(location: KeyValueStorePlace): Promise<void> {
+  assert((await location.setAside()) === null, "quarantined a missing store");
   const names = new Set<string>();
   for (const value of [2, 3]) {
-    const store = await mustOpen(place);
+    const store = await mustOpen(location);
     await store.batch([{ kind: "put", key: bytes(1), value: bytes(value) }]);
     await store.close();
-    const name = await place.setAside();
-    assert(name !== null && !names.has(name), `${name} is no new name`);
+    const name = await location.setAside();
+    assert(name !== null && !names.has(name), `${name} is not a new name`);
     names.add(name);
-    assert((await place.open({ createIfMissing: false })) === null, "it is still in its place");
+    assert((await location.open({ createIfMissing: false })) === null, "the store is still there");
   }
-  assert((await place.setAside()) === null, "set aside twice");
+  assert((await location.setAside()) === null, "quarantined the store twice");
 }
 
-async function ownBytes(place: KeyValueStorePlace): Promise<void> {
-  const store = await mustOpen(place);
+async function copiedBytes(location: KeyValueStorePlace): Promise<void> {
+  const store = await mustOpen(location);
   const key = bytes(1, 2, 3);
   const value = bytes(7, 0, 255);
   const written = store.batch([
@@ -82,13 +82,13 @@ async function ownBytes(place: KeyValueStorePlace): Promise<void> {
   key.fill(0);
   value.fill(0);
   assert(equal(await store.get(bytes(1, 2, 3)), bytes(7, 0, 255)), "a value changed");
-  assert(equal(await store.get(bytes(9)), bytes()), "an empty value is not a missing one");
+  assert(equal(await store.get(bytes(9)), bytes()), "an empty value was not returned");
   assert((await store.get(bytes(1, 2))) === undefined, "a key was found by its prefix");
   await store.close();
 }
 
-async function orderOfBatches(place: KeyValueStorePlace): Promise<void> {
-  const store = await mustOpen(place);
+async function orderOfBatches(location: KeyValueStorePlace): Promise<void> {
+  const store = await mustOpen(location);
   for (let round = 0; round < 100; round++) {
     const values = [1, 2, 3, 4].map((n) => bytes(round, n));
     const batches = values.map((value) => store.batch([{ kind: "put", key: bytes(1), value }]));
@@ -98,13 +98,13 @@ async function orderOfBatches(place: KeyValueStorePlace): Promise<void> {
   const last = store.batch([{ kind: "put", key: bytes(1), value: bytes(5) }]);
   await store.close();
   await last;
-  const reopened = await mustOpen(place);
-  assert(equal(await reopened.get(bytes(1)), bytes(5)), "close lost a batch that was under way");
+  const reopened = await mustOpen(location);
+  assert(equal(await reopened.get(bytes(1)), bytes(5)), "close lost an in-flight batch");
   await reopened.close();
 }
 
-async function byteOrder(place: KeyValueStorePlace): Promise<void> {
-  const store = await mustOpen(place);
+async function byteOrder(location: KeyValueStorePlace): Promise<void> {
+  const store = await mustOpen(location);
   const keys = [bytes(255), bytes(1, 0), bytes(128), bytes(1), bytes(2), bytes(0)];
   await store.batch(keys.map((key) => ({ kind: "put", key, value: key })));
   const found = await collect(store, { from: bytes(1), end: bytes(255) });
@@ -117,8 +117,8 @@ async function byteOrder(place: KeyValueStorePlace): Promise<void> {
   await store.close();
 }
 
-async function iterateSnapshot(place: KeyValueStorePlace): Promise<void> {
-  const store = await mustOpen(place);
+async function iterateSnapshot(location: KeyValueStorePlace): Promise<void> {
+  const store = await mustOpen(location);
   const pairs = [1, 2, 3].map((n) => ({ key: bytes(n), value: bytes(n) }));
   await store.batch(pairs.map((pair) => ({ kind: "put", ...pair })));
   const seen: KeyValue[] = [];
@@ -141,9 +141,9 @@ function bytes(...values: number[]): Uint8Array {
   return Uint8Array.from(values);
 }
 
-async function mustOpen(place: KeyValueStorePlace): Promise<KeyValueStore> {
-  const store = await place.open({ createIfMissing: true });
-  assert(store !== null, "open with createIfMissing gave no store");
+async function mustOpen(location: KeyValueStorePlace): Promise<KeyValueStore> {
+  const store = await location.open({ createIfMissing: true });
+  assert(store !== null, "open with createIfMissing returned no store");
   return store;
 }
 

@@ -1,12 +1,14 @@
 import { Prng, randomBelow } from "@sordini/base";
 import { type File, FileError, type Files, type OpenMode, readWhole } from "../ports/files.ts";
 
-/** An implementation of `Files` that takes the random exam. */
+/** An implementation of `Files` under test. */
 export interface FilesCandidate {
   readonly files: Files;
-  /** Exists and is empty. */
+  /** An existing, empty directory. */
   readonly directory: string;
-  /** SIGKILL: whatever is open is gone. The files as the next process finds them. */
+  /**
+   * Simulates SIGKILL, which drops all open files. Returns the file system for the next process.
+   */
   kill(): Promise<Files>;
 }
 
@@ -15,32 +17,32 @@ export interface RandomExam {
   readonly steps: number;
 }
 
-/** Few names, so that they meet: what is a file now is a directory later. */
+/** The names are few so that operations collide, for example on a file that became a directory. */
 const names = ["a", "b", "d", "d/a", "d/b", "d/e", "d/e/a"];
 const slotCount = 3;
-/** Three sectors and a bit. */
+/** Slightly more than three sectors. */
 const sizeMax = 1_600;
 
 const kinds = [
-  ...["open", "open", "open", "write", "write", "write", "write", "read", "read", "truncate"],
-  ...["sync", "close", "readWhole", "readWhole", "list", "list", "makeDirectory", "makeDirectory"],
-  ...["rename", "rename", "remove", "syncDirectory", "kill"],
+  "open", "open", "open", "write", "write", "write", "write", "read", "read", "truncate",
+  "sync", "close", "readWhole", "readWhole", "list", "list", "makeDirectory", "makeDirectory",
+  "rename", "rename", "remove", "syncDirectory", "kill",
 ] as const;
 
 /**
- * Does what the seed says and notes each answer, errors included: two implementations that are
- * alike give the same list. What is done never depends on an answer, so after a difference the
- * lists can still be read side by side, and fewer steps are the same history cut short.
+ * Runs a seeded sequence of operations and returns each result or error. Equivalent implementations
+ * return the same list. No operation depends on an earlier result, so two lists stay comparable
+ * after a difference, and fewer steps produce a prefix of the same sequence.
  */
 export async function filesAnswers(
   candidate: FilesCandidate,
   { seed, steps }: RandomExam,
 ): Promise<string[]> {
   const history = new FilesHistory(candidate, seed);
-  const answers: string[] = [];
-  for (let step = 0; step < steps; step++) answers.push(await history.step(step));
+  const results: string[] = [];
+  for (let step = 0; step < steps; step++) results.push(await history.step(step));
   await history.end();
-  return answers;
+  return results;
 }
 
 class FilesHistory {
@@ -58,21 +60,21 @@ class FilesHistory {
   async step(number: number): Promise<string> {
     const kind = this.#pick(kinds);
     const slot = this.#below(slotCount);
-    const dice = { slot, from: this.#pick(names), to: this.#pick(names) };
+    const targets = { slot, from: this.#pick(names), to: this.#pick(names) };
     const position = this.#below(sizeMax);
     const length = this.#below(sizeMax);
     const mode = this.#pick(["read", "write", "write", "create", "replace", "replace"] as const);
     const buffers = this.#buffers(number);
     const file = this.#slots[slot] ?? null;
-    const from = this.#path(dice.from);
-    const ask = (): Promise<string | void> => {
+    const from = this.#path(targets.from);
+    const operation = (): Promise<string | void> => {
       switch (kind) {
         case "open":
           return this.#open(slot, { path: from, mode });
         case "write":
           return withOpen(file, async (opened) => opened.write(buffers, position));
         case "read":
-          return withOpen(file, async (opened) => shown(await opened.read({ position, length })));
+          return withOpen(file, async (opened) => formatBytes(await opened.read({ position, length })));
         case "truncate":
           return withOpen(file, (opened) => opened.truncate(position));
         case "sync":
@@ -80,13 +82,13 @@ class FilesHistory {
         case "close":
           return this.#close(slot);
         case "readWhole":
-          return readWhole(this.#files, from).then(shown);
+          return readWhole(this.#files, from).then(formatBytes);
         case "list":
           return this.#list(from);
         case "makeDirectory":
           return this.#files.makeDirectory(from);
         case "rename":
-          return this.#files.rename({ from, to: this.#path(dice.to) });
+          return this.#files.rename({ from, to: this.#path(targets.to) });
         case "remove":
           return this.#files.remove(from);
         case "syncDirectory":
@@ -96,7 +98,7 @@ class FilesHistory {
       }
     };
     const words = { mode, position, length, bytes: buffers.map((buffer) => buffer.length) };
-    return `${kind} ${JSON.stringify({ ...dice, ...words })}: ${await answerTo(ask)}`;
+    return `${kind} ${JSON.stringify({ ...targets, ...words })}: ${await resultOf(operation)}`;
   }
 
   async end(): Promise<void> {
@@ -109,7 +111,7 @@ class FilesHistory {
     this.#slots[slot] = file;
     if (mode !== "read") return;
     try {
-      await file.read({ position: 0, length: 1 }); // a directory may show only now what it is
+      await file.read({ position: 0, length: 1 }); // A directory may fail only at the first read.
     } catch (error) {
       await this.#close(slot);
       throw error;
@@ -161,17 +163,17 @@ async function withOpen(
   return file === null ? "not open" : action(file);
 }
 
-async function answerTo(ask: () => Promise<string | void>): Promise<string> {
+async function resultOf(operation: () => Promise<string | void>): Promise<string> {
   try {
-    return (await ask()) ?? "done";
+    return (await operation()) ?? "done";
   } catch (error) {
     if (error instanceof FileError) return error.code;
     throw error;
   }
 }
 
-/** Runs of equal bytes: "100*7 28*0". */
-function shown(bytes: Uint8Array): string {
+/** Formats bytes with run-length encoding, as in "100*7 28*0". */
+function formatBytes(bytes: Uint8Array): string {
   const runs: string[] = [];
   for (let start = 0; start < bytes.length; ) {
     const end = bytes.findIndex((byte, at) => at > start && byte !== bytes[start]);

@@ -8,23 +8,23 @@ import {
 } from "../ports/key-value.ts";
 import type { RandomExam } from "./random-files.ts";
 
-/** An implementation of the key-value port that takes the random exam. */
+/** An implementation of the key-value port under test. */
 export interface KeyValueCandidate {
-  /** Nothing is there yet. */
+  /** A location without a store. */
   readonly place: KeyValueStorePlace;
-  /** SIGKILL while a store is open: the place as the next process finds it. */
+  /** Simulates SIGKILL with an open store. Returns the location as the next process finds it. */
   kill(): Promise<KeyValueStorePlace>;
 }
 
 const kinds = [
-  ...["batch", "batch", "batch", "batch", "get", "get", "iterate", "iterate"],
-  ...["reopen", "kill", "kill in the middle", "set aside"],
+  "batch", "batch", "batch", "batch", "get", "get", "iterate", "iterate",
+  "reopen", "kill", "kill in the middle", "quarantine",
 ] as const;
 
 /**
- * Does what the seed says and compares each answer with those of a sorted map; throws at the first
- * that differs. After a kill everything that was reported as written is there, and of what was
- * under way some first batches, each whole.
+ * Runs a seeded sequence of operations against the store and a sorted map, and throws at the first
+ * difference. After a kill, the store must contain every acknowledged batch and a prefix of the
+ * in-flight batches, each of them complete.
  */
 export async function keyValueHistory(
   candidate: KeyValueCandidate,
@@ -74,7 +74,7 @@ class KeyValueHistory {
         return this.#kill([]);
       case "kill in the middle":
         return this.#kill(inFlight);
-      case "set aside":
+      case "quarantine":
         if (this.#below(4) > 0) return;
         await this.close();
         await this.#place.setAside();
@@ -85,7 +85,7 @@ class KeyValueHistory {
 
   async open(): Promise<void> {
     this.#store = await this.#place.open({ createIfMissing: true });
-    mustBeOneOf(shown(await this.#readAll()), [shown(this.#content)]);
+    mustBeOneOf(formatPairs(await this.#readAll()), [formatPairs(this.#content)]);
   }
 
   async close(): Promise<void> {
@@ -96,13 +96,13 @@ class KeyValueHistory {
     const value = await this.#opened.get(wanted);
     const found = value === undefined ? [] : [{ key: wanted, value }];
     const expected = this.#content.filter(({ key }) => compareKeys(key, wanted) === 0);
-    mustBeOneOf(shown(found), [shown(expected)]);
+    mustBeOneOf(formatPairs(found), [formatPairs(expected)]);
   }
 
   async #iterate(from: Uint8Array, end: Uint8Array): Promise<void> {
     const isWithin = ({ key }: KeyValue) =>
       compareKeys(key, from) >= 0 && compareKeys(key, end) < 0;
-    mustBeOneOf(shown(await this.#read(from, end)), [shown(this.#content.filter(isWithin))]);
+    mustBeOneOf(formatPairs(await this.#read(from, end)), [formatPairs(this.#content.filter(isWithin))]);
   }
 
   async #kill(inFlight: readonly (readonly KeyValueOperation[])[]): Promise<void> {
@@ -115,7 +115,7 @@ class KeyValueHistory {
     const possible: Content[] = [this.#content];
     for (const operations of inFlight) possible.push(applied(possible.at(-1) ?? [], operations));
     const found = await this.#readAll();
-    mustBeOneOf(shown(found), possible.map(shown));
+    mustBeOneOf(formatPairs(found), possible.map(formatPairs));
     this.#content = found;
   }
 
@@ -134,7 +134,7 @@ class KeyValueHistory {
     return pairs;
   }
 
-  /** One key may occur twice: the later operation counts. */
+  /** Returns a random batch. If it contains a key twice, the later operation wins. */
   #operations(): KeyValueOperation[] {
     return Array.from({ length: this.#below(6) }, () => {
       const key = this.#key();
@@ -144,7 +144,7 @@ class KeyValueHistory {
     });
   }
 
-  /** One to three bytes of few kinds, so that some are the beginning of others. */
+  /** Returns one to three bytes from a small alphabet, so that some keys are prefixes of others. */
   #key(): Uint8Array {
     const bytes = [0, 1, 128, 254];
     return Uint8Array.from({ length: 1 + this.#below(3) }, () => bytes[this.#below(4)] as number);
@@ -168,7 +168,7 @@ function mustBeOneOf(found: string, expected: readonly string[]): void {
   assert(expected.includes(found), `found ${found}, expected ${expected.join(" or ")}`);
 }
 
-function shown(pairs: Content): string {
+function formatPairs(pairs: Content): string {
   return (
     pairs.map(({ key, value }) => `${key.join(".")}=${value.join(".")}`).join(" ") || "nothing"
   );

@@ -1,8 +1,8 @@
 import { parseLogDirectoryName, parseSegmentName } from "../log/names.ts";
 import { FileError, type Files } from "../ports/files.ts";
 
-/** Files that a broker of Kafka keeps beside its logs, and we do not. */
-const kafkasFiles: ReadonlySet<string> = new Set([
+/** Files that Apache Kafka writes into a log directory, and Sordini does not. */
+const kafkaFiles: ReadonlySet<string> = new Set([
   ".kafka_cleanshutdown",
   "bootstrap.checkpoint",
   "cleaner-offset-checkpoint",
@@ -12,24 +12,26 @@ const kafkasFiles: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * The path that shows that `directory` is a real Kafka's, or null. Its meta.properties looks like
- * ours, but nothing behind it can be read here, and what we wrote there would be in its way.
+ * Returns a path that identifies `directory` as Apache Kafka's, or null. Kafka's meta.properties
+ * looks like Sordini's, but the data is incompatible, and writing there would break it for Kafka.
  */
 export async function findKafkasLogs(files: Files, directory: string): Promise<string | null> {
   for (const { name, isDirectory } of await files.list(directory)) {
     const path = `${directory}/${name}`;
-    if (kafkasFiles.has(name)) return path;
-    const isTopics = isDirectory && /-\d+$/.test(name) && parseLogDirectoryName(name) === undefined;
-    if (isTopics && (await holdsSegments(files, path))) return path;
+    if (kafkaFiles.has(name)) return path;
+    const isKafkaPartition = isDirectory && /-\d+$/.test(name) && parseLogDirectoryName(name) === undefined;
+    if (isKafkaPartition && (await holdsSegments(files, path))) return path;
   }
   return null;
 }
 
+/** Returns the error message for a directory in which `findKafkasLogs` has found `found`. */
 export function refuseKafkasLogs(directory: string, found: string): string {
-  return `${directory} holds Kafka's logs (${found}), which cannot be read here: name an empty one`;
+  const problem = `${directory} contains Apache Kafka's logs (${found}), which Sordini cannot read`;
+  return `${problem}: use an empty directory`;
 }
 
-/** A stranger that cannot be looked into is passed over like any other. */
+/** An unreadable subdirectory is ignored, like any other unknown one. */
 async function holdsSegments(files: Files, path: string): Promise<boolean> {
   try {
     const entries = await files.list(path);

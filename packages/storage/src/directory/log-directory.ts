@@ -17,7 +17,7 @@ import { inParallel } from "../journal/concurrency.ts";
 import { type CommitEvents, GroupCommit } from "../journal/group-commit.ts";
 import { Journal } from "../journal/journal.ts";
 import { emptyLogState, type LogState } from "../journal/log-state.ts";
-import { folderRemovalsMax, lastCheckpointSyncsMax, sealedIndexesMax } from "../limits.ts";
+import { concurrentLogJobsMax, lastCheckpointSyncsMax, sealedIndexesMax } from "../limits.ts";
 import type { LogContents } from "../log/log-contents.ts";
 import { logDirectoryName } from "../log/names.ts";
 import { asideName, deletedName, moveAside, removeContent } from "../log/removed-logs.ts";
@@ -45,14 +45,14 @@ import type { Reserve } from "./reserve.ts";
 import type { StartOptions } from "./start-options.ts";
 import { runWithin } from "../ports/run-within.ts";
 
-/** What appended bytes pass through. */
+/** The components that appended batches pass through. */
 interface JournaledParts {
   readonly journal: Journal;
   readonly commits: GroupCommit<LogContents>;
   readonly tail: TailCache;
 }
 
-/** The logs of one data directory and what they share; see openLogDirectory. */
+/** The logs of one data directory, with their shared journal and caches. See openLogDirectory. */
 export class DiskLogDirectory implements LogDirectory {
   readonly path: string;
   readonly directoryId: DirectoryId;
@@ -62,23 +62,23 @@ export class DiskLogDirectory implements LogDirectory {
   readonly #checkpointer: Checkpointer;
   readonly #lock: FileLock;
   readonly #reserve: Reserve;
-  readonly #fullness: PersistentProblemLogger;
+  readonly #diskFullLogger: PersistentProblemLogger;
   readonly #onProgress: LogDirectoryEvents["onProgress"];
-  /** Of logs that nobody has configured yet. */
+  /** The default for logs that have not been configured yet. */
   readonly #config: LogConfig;
   readonly #logs = new Map<PartitionKey, SegmentedLog>();
   readonly #damaged = new Map<PartitionKey, DamagedLog>();
-  /** The logs of `#damaged` that became corrupt while open. They serve reads until removed. */
+  /** The logs that became corrupt while open. They serve reads until they are removed. */
   readonly #corruptLogs = new Map<PartitionKey, SegmentedLog>();
   readonly #operations = new LogOperations();
-  readonly #removalLimiter = new Budget<null>({ total: folderRemovalsMax });
+  readonly #removalLimiter = new Budget<null>({ total: concurrentLogJobsMax });
   readonly #meta: MetaKeeper;
   #entrySync: Promise<void> = Promise.resolve();
-  /** Waits for the one that is under way. */
+  /** The directory sync that starts when the current one ends. */
   #nextEntrySync: Promise<void> | undefined;
   /**
-   * Invariant: closed once. A second last checkpoint beside the first one would know of nothing
-   * that changed, and mark the states of an older one as those of a clean end (I25).
+   * The directory is closed only once. A second, concurrent final checkpoint would find no dirty
+   * logs, and would mark outdated log states as those of a clean shutdown (I25).
    */
   #closed: Promise<void> | undefined;
 
@@ -92,9 +92,9 @@ export class DiskLogDirectory implements LogDirectory {
     this.wasCleanShutdown = options.wasClean;
     this.#lock = options.lock;
     this.#reserve = options.reserve;
-    this.#fullness = new PersistentProblemLogger({
+    this.#diskFullLogger = new PersistentProblemLogger({
       ...ports,
-      resolvedMessage: "the disk has room again",
+      resolvedMessage: "The disk has enough free space again",
     });
     this.#config = options.config;
     this.#journal = journal;
@@ -131,7 +131,7 @@ export class DiskLogDirectory implements LogDirectory {
         options.events.onProgress(logs);
       },
       onOffline: (reason) => {
-        // Its room first: whoever hears of the outage may have something to write.
+        // The reserve is released first, because handling the outage may require a write.
         const report = (): void => options.events.onOffline(reason);
         if (commits.outage === "exhausted") void options.reserve.release().then(report);
         else report();
@@ -171,8 +171,8 @@ export class DiskLogDirectory implements LogDirectory {
     const { isEnough, freeBytes } = room;
     const { directory } = this.#shared;
     const fields = { directory, freeBytes, wantedBytes: this.roomBytesWanted };
-    this.#fullness.update(
-      isEnough ? null : { logMessage: "waits until the disk has room", fields },
+    this.#diskFullLogger.update(
+      isEnough ? null : { logMessage: "Waiting for free disk space", fields },
     );
     return isEnough;
   }
@@ -220,7 +220,7 @@ export class DiskLogDirectory implements LogDirectory {
 
   async noteMissing(id: LogId): Promise<Failure | null> {
     const { directory, commits } = this.#shared;
-    const damage = `its log is not in ${directory}, and what was there is not known: `;
+    const damage = `the log is not in ${directory}, and the list of logs there was lost: `;
     const state = { ...emptyLogState(id, 0), damage: damage + this.lostTrack };
     try {
       await commits.commit({ kind: "synced", id, state }, () => {
@@ -243,14 +243,15 @@ export class DiskLogDirectory implements LogDirectory {
     return this.#operations.run(id, async () => {
       const name = logDirectoryName(id);
       const damage = this.#damaged.get(keyOf(id));
-      if (damage !== undefined) return storageFailure(`${name} is damaged: ${damage.reason}`);
-      if (this.#logs.has(keyOf(id)))
-        return storageFailure(`${name} exists already in ${this.path}`);
+      if (damage !== undefined) return storageFailure(`Log ${name} is corrupt: ${damage.reason}`);
+      if (this.#logs.has(keyOf(id))) {
+        return storageFailure(`Log ${name} already exists in ${this.path}`);
+      }
       try {
         return await this.#create(id, config);
       } catch (error) {
         if (!(error instanceof FileError || error instanceof DirectoryOfflineError)) throw error;
-        return storageFailure(`${name} cannot be created: ${error.message}`);
+        return storageFailure(`Cannot create log ${name}: ${error.message}`);
       }
     });
   }
@@ -273,7 +274,7 @@ export class DiskLogDirectory implements LogDirectory {
     await this.#remove(id, async () => {
       // The journal will not be replayed into these files, so they must be complete.
       if (this.online) await this.#openLog(id)?.contents.sync();
-      await this.#journalRemoval(id, "set-aside");
+      await this.#journalRemoval(id, "quarantine");
       await moveAside(this.#shared, { id, name });
     });
     return `${this.path}/${name}`;
@@ -311,7 +312,7 @@ export class DiskLogDirectory implements LogDirectory {
   #stateOf(id: LogId): LogState | Failure {
     const { directory } = this.#shared;
     const state = this.#openLog(id)?.contents.writtenState() ?? this.#checkpointer.stateOf(id);
-    return state ?? storageFailure(`${directory} has no log ${logDirectoryName(id)}`);
+    return state ?? storageFailure(`Log ${logDirectoryName(id)} not found in ${directory}`);
   }
 
   /** Returns the log of this partition, even if it has become corrupt since it was opened. */
@@ -320,8 +321,8 @@ export class DiskLogDirectory implements LogDirectory {
   }
 
   /**
-   * Closes the log and only then lets `dispose` remove or rename its directory. Every way in which
-   * a log ends goes through here, so none of its jobs can touch the log that takes over its name.
+   * Closes the log, and only then lets `dispose` remove or rename its directory. Every removal goes
+   * through here, so no job of the old log can touch a new log with the same name.
    */
   #remove(id: LogId, dispose: () => Promise<void>): Promise<void> {
     return this.#operations.run(id, async () => {
@@ -339,7 +340,7 @@ export class DiskLogDirectory implements LogDirectory {
   }
 
   /** Makes the removal of a closed log durable, and closes its files. */
-  async #journalRemoval(id: LogId, kind: "delete" | "set-aside"): Promise<void> {
+  async #journalRemoval(id: LogId, kind: "delete" | "quarantine"): Promise<void> {
     const log = this.#openLog(id);
     await this.#shared.commits.commit({ kind, id }, () => {
       if (log !== undefined) this.#detach(log);
@@ -359,15 +360,16 @@ export class DiskLogDirectory implements LogDirectory {
   #removeFolder(id: LogId): Promise<void> {
     const { files, directory } = this.#shared;
     return runWithin(this.#removalLimiter, async () => {
-      if (this.outage === "failed") return; // while it waited: the rest is up to recovery (I26)
+      // If the disk failed while this job was queued, recovery finishes the removal (I26).
+      if (this.outage === "failed") return;
       await files.remove(`${directory}/${logDirectoryName(id)}`);
       await this.#syncEntries();
     });
   }
 
   /**
-   * Deletes a closed log although nothing can be written. A rename needs no free space, and tells
-   * recovery what the journal cannot. The empty directory stays until a checkpoint knows of it.
+   * Deletes a closed log when the journal cannot be written. A rename needs no free space, and
+   * records the deletion for recovery. The empty directory stays until a checkpoint omits the log.
    */
   async #deleteFromFullDisk(id: LogId): Promise<void> {
     const log = this.#openLog(id);
@@ -406,8 +408,8 @@ export class DiskLogDirectory implements LogDirectory {
   }
 
   /**
-   * Writes the clean-shutdown marker. The logs are closed and the journal takes nothing more by
-   * then, because the next start recovers nothing from a directory that has the marker (I13).
+   * Writes the clean-shutdown marker. The logs and the journal must be closed first, because the
+   * next start skips recovery for a directory that has the marker (I13).
    */
   async #closeCleanly(): Promise<void> {
     await this.#shared.commits.close();
@@ -436,19 +438,21 @@ export class DiskLogDirectory implements LogDirectory {
   }
 
   /**
-   * Makes the entries of new logs durable before the journal names them: when it or the checkpoint
-   * is damaged, they are all that tells which logs there were (I13). Whoever comes while a sync is
-   * under way shares the next one, also whoever has removed an entry.
+   * Syncs the data directory. A new log's directory entry must be durable before the journal refers
+   * to it: if the journal or the checkpoint is corrupt, these entries are the only record of which
+   * logs existed (I13). Calls that arrive during a sync share the next one.
    */
   #syncEntries(): Promise<void> {
     this.#nextEntrySync ??= this.#entrySync.then(() => {
       this.#nextEntrySync = undefined;
       const { files, directory, commits } = this.#shared;
       const syncing = files.syncDirectory(directory).catch((error: unknown) => {
-        if (error instanceof FileError) commits.goOffline(error); // never again (I26)
+        // A failed sync is never retried (I26).
+        if (error instanceof FileError) commits.goOffline(error);
         throw error;
       });
-      this.#entrySync = syncing.catch(() => undefined); // whoever asked for it hears of it
+      // The callers receive the error from `syncing`.
+      this.#entrySync = syncing.catch(() => undefined);
       return syncing;
     });
     return this.#nextEntrySync;
@@ -474,7 +478,7 @@ export class DiskLogDirectory implements LogDirectory {
     this.#logs.delete(keyOf(id));
     this.#corruptLogs.set(keyOf(id), log);
     this.#damaged.set(keyOf(id), { id, reason });
-    this.#shared.log.error("log damaged", { log: logDirectoryName(id), reason });
+    this.#shared.log.error("Log is corrupt", { log: logDirectoryName(id), reason });
     this.#onProgress(new Set([log]));
   }
 }

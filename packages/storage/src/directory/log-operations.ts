@@ -6,15 +6,15 @@ import type { LogId } from "../types.ts";
  * the other, so a log is never created while its predecessor's directory is still being removed.
  */
 export class LogOperations {
-  /** The end of the last operation of each partition that has one. These promises never reject. */
+  /** Resolves when each busy partition's last operation has ended. These promises never reject. */
   readonly #last = new Map<PartitionKey, Promise<void>>();
 
-  /** Whether an operation on the partition is running or waiting. */
+  /** Returns true if an operation on the partition is running or waiting. */
   has({ topicId, partition }: LogId): boolean {
     return this.#last.has(partitionKey(topicId, partition));
   }
 
-  /** Runs `operation` after the partition's earlier ones, or at once if there are none. */
+  /** Runs `operation` after the partition's earlier ones, or immediately if there are none. */
   run<T>({ topicId, partition }: LogId, operation: () => Promise<T>): Promise<T> {
     const key = partitionKey(topicId, partition);
     const result = this.#last.get(key)?.then(operation) ?? operation();

@@ -15,15 +15,15 @@ import {
 } from "@sordini/base";
 import { FileError, type Files, readWhole, replaceFile } from "../ports/files.ts";
 
-/** Who a data directory belongs to: Kafka's meta.properties, version 1. */
+/** The contents of meta.properties: Kafka's version 1 fields and a few of Sordini's own. */
 export interface MetaProperties {
   readonly clusterId: Uuid;
   readonly nodeId: NodeId;
-  /** Made once: an emptied disk is another directory (I14, KIP-853). */
+  /** Generated once, so that a wiped disk counts as a different directory (I14, KIP-853). */
   readonly directoryId: Uuid;
-  /** The newest epoch under which its broker was registered; 0 before the first (B25). */
+  /** The latest epoch with which the broker registered, or 0 if it never has (B25). */
   readonly brokerEpoch: BrokerEpoch;
-  /** Why it cannot be told any more which logs were here; null: it can. */
+  /** See `LogDirectory.lostTrack`. */
   readonly lostTrack: string | null;
   /** The latest voters that the broker has received. Its settings may list older ones. */
   readonly voters: readonly ControllerAddress[];
@@ -31,7 +31,7 @@ export interface MetaProperties {
 
 const fileName = "meta.properties";
 
-/** What the file in `directory` says; null when there is none; a Failure when it is damaged. */
+/** Reads meta.properties. Returns null if the file is missing, and a Failure if it is invalid. */
 export async function readMetaProperties(
   files: Files,
   directory: string,
@@ -42,7 +42,7 @@ export async function readMetaProperties(
     if (found !== undefined) return found;
     return failure(
       "KAFKA_STORAGE_ERROR",
-      `${path} is damaged: it must hold version=1, cluster.id, node.id and directory.id`,
+      `${path} is invalid: it must contain version=1, cluster.id, node.id and directory.id`,
     );
   } catch (error) {
     if (error instanceof FileError && error.code === "ENOENT") return null;
@@ -50,19 +50,19 @@ export async function readMetaProperties(
   }
 }
 
-/** Writes the file for a new directory, with an id of its own. */
+/** Writes meta.properties for a new directory, with a new directory id. */
 export async function createMetaProperties(
   { files, directory, rng }: { files: Files; directory: string; rng: Rng },
   owner: { readonly clusterId: Uuid; readonly nodeId: NodeId },
 ): Promise<MetaProperties> {
   const { clusterId, nodeId } = owner;
-  const whose = { clusterId, nodeId, directoryId: randomUuid(rng) };
-  const created = { ...whose, brokerEpoch: 0, lostTrack: null, voters: [] };
+  const identity = { clusterId, nodeId, directoryId: randomUuid(rng) };
+  const created = { ...identity, brokerEpoch: 0, lostTrack: null, voters: [] };
   await writeMetaProperties({ files, directory }, created);
   return created;
 }
 
-/** Replaces the file as a whole; durable once it resolves. Throws what the disk throws. */
+/** Replaces the file atomically and durably. Rejects with FileError. */
 export async function writeMetaProperties(
   { files, directory }: { readonly files: Files; readonly directory: string },
   { clusterId, nodeId, directoryId, brokerEpoch, lostTrack, voters }: MetaProperties,
@@ -80,21 +80,21 @@ export async function writeMetaProperties(
   await replaceFile(files, { directory, name: fileName, bytes });
 }
 
-/** An open directory, which fails with its file. */
-interface MetaPlace {
+/** The open log directory, which goes offline if meta.properties cannot be written. */
+interface MetaOwner {
   readonly files: Files;
   readonly directory: string;
   readonly commits: { readonly online: boolean; goOffline(error: FileError): void };
 }
 
-/** Of an open directory: changes it, and sees to one write after the other. */
+/** Updates the meta.properties of an open directory in the background, one write at a time. */
 export class MetaKeeper {
-  readonly #place: MetaPlace;
+  readonly #owner: MetaOwner;
   #current: MetaProperties;
   #written: Promise<void> = Promise.resolve();
 
-  constructor(place: MetaPlace, current: MetaProperties) {
-    this.#place = place;
+  constructor(owner: MetaOwner, current: MetaProperties) {
+    this.#owner = owner;
     this.#current = current;
   }
 
@@ -102,12 +102,12 @@ export class MetaKeeper {
     return this.#current;
   }
 
-  /** Resolves when every change until now is durable, or could not be written. */
+  /** Resolves when all changes so far are durable or have failed. */
   get written(): Promise<void> {
     return this.#written;
   }
 
-  /** Counts at once. A write that fails takes the directory offline (I26). */
+  /** Applies the change in memory immediately. A failed write takes the directory offline (I26). */
   change(change: Partial<Pick<MetaProperties, "brokerEpoch" | "lostTrack" | "voters">>): void {
     const meta = { ...this.#current, ...change };
     this.#current = meta;
@@ -115,9 +115,9 @@ export class MetaKeeper {
   }
 
   async #write(meta: MetaProperties): Promise<void> {
-    const { commits } = this.#place;
+    const { commits } = this.#owner;
     try {
-      if (commits.online) await writeMetaProperties(this.#place, meta);
+      if (commits.online) await writeMetaProperties(this.#owner, meta);
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       commits.goOffline(error);
@@ -125,7 +125,7 @@ export class MetaKeeper {
   }
 }
 
-/** A Failure that says what to do when the directory is another cluster's or another node's. */
+/** Returns a Failure if the directory belongs to another cluster or another node. */
 export function checkOwner(
   found: MetaProperties,
   expected: { readonly directory: string; readonly clusterId: Uuid; readonly nodeId: NodeId },
@@ -133,17 +133,16 @@ export function checkOwner(
   if (found.clusterId !== expected.clusterId) {
     return failure(
       "INCONSISTENT_CLUSTER_ID",
-      `${expected.directory} belongs to cluster ${found.clusterId}, this node to ` +
-        `${expected.clusterId}: if its records are wanted, set the cluster's id ` +
-        "(sordini.cluster.id, CLUSTER_ID) to that of the directory; else point log.dirs at " +
-        "another one",
+      `${expected.directory} belongs to cluster ${found.clusterId}, but this node is in cluster ` +
+        `${expected.clusterId}. To use its data, set sordini.cluster.id (CLUSTER_ID) to the ` +
+        "directory's cluster id. Otherwise point log.dirs at another directory.",
     );
   }
   if (found.nodeId === expected.nodeId) return undefined;
   return failure(
     "KAFKA_STORAGE_ERROR",
     `${expected.directory} belongs to node ${found.nodeId}, this is node ${expected.nodeId}: ` +
-      "give each node a directory of its own",
+      "give each node its own directory",
   );
 }
 
@@ -158,21 +157,21 @@ function parse(text: string): MetaProperties | undefined {
   const clusterId = values.get("cluster.id") ?? "";
   const nodeId = values.get("node.id") ?? "";
   const directoryId = values.get("directory.id") ?? "";
-  const brokerEpoch = values.get("broker.epoch") ?? "0"; // Kafka's file has none
-  const isWhole = values.get("version") === "1" && clusterId !== "" && isUuid(directoryId);
-  if (!isWhole || !/^\d+$/.test(nodeId) || !/^\d+$/.test(brokerEpoch)) return undefined;
+  const brokerEpoch = values.get("broker.epoch") ?? "0"; // Kafka does not write this key.
+  const isValid = values.get("version") === "1" && clusterId !== "" && isUuid(directoryId);
+  if (!isValid || !/^\d+$/.test(nodeId) || !/^\d+$/.test(brokerEpoch)) return undefined;
   const lostTrack = values.get("lost.track") ?? null;
   const owner = { clusterId, nodeId: Number(nodeId), directoryId };
   const voters = parseVoters(values.get("quorum.voters") ?? "");
   return { ...owner, brokerEpoch: Number(brokerEpoch), lostTrack, voters };
 }
 
-/** Writes `id@host:port,...`, as in `controller.quorum.voters`. */
+/** Formats voters as `id@host:port,...`, as in `controller.quorum.voters`. */
 export function formatVoters(voters: readonly ControllerAddress[]): string {
   return voters.map((voter) => `${voter.nodeId}@${formatEndpoint(voter)}`).join(",");
 }
 
-/** The list only tells the broker where to look, so an item that is malformed is left out. */
+/** The list is only a hint for finding the controllers, so malformed items are skipped. */
 function parseVoters(text: string): ControllerAddress[] {
   return text.split(",").flatMap((item) => {
     const match = /^(\d{1,10})@(.+)$/.exec(item);

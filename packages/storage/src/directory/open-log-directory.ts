@@ -5,7 +5,7 @@ import { createJournalFiles, isJournalFileName } from "../journal/journal.ts";
 import type { Salt } from "../journal/journal-format.ts";
 import { scanJournal, secureLastGroup } from "../journal/journal-scan.ts";
 import { emptyLogState, encodeLogState, type LogState } from "../journal/log-state.ts";
-import { defaultLimits, recoveriesMax, type StorageLimits } from "../limits.ts";
+import { defaultLimits, concurrentLogJobsMax, type StorageLimits } from "../limits.ts";
 import { logDirectoryName, parseLogDirectoryName, segmentPath } from "../log/names.ts";
 import { clearLeftovers, deletedWhileExhausted } from "../log/removed-logs.ts";
 import { adviceOn } from "../ports/advice.ts";
@@ -40,29 +40,27 @@ import { Reserve } from "./reserve.ts";
 
 export interface LogDirectoryOptions {
   readonly ports: StoragePorts;
-  /**
-   * For the directory's id and the journal's salts: must not repeat what it drew at a former start.
-   */
+  /** Generates the directory id and the journal's salts. It must not repeat across restarts. */
   readonly rng: Rng;
-  /** Absolute path. */
+  /** An absolute path. */
   readonly directory: string;
   readonly clusterId: Uuid;
   readonly nodeId: NodeId;
   readonly events: LogDirectoryEvents;
-  /** For logs found on disk, until `reconfigure` says otherwise. */
+  /** The initial configuration of the logs found on disk, until they are reconfigured. */
   readonly config: LogConfig;
   readonly limits?: Partial<StorageLimits>;
   /**
-   * The directory's lock, when the caller took it: it stays the caller's. Without one it is taken
-   * here, and released when the directory is closed.
+   * The directory's lock, if the caller already holds it and will release it. By default the
+   * directory takes the lock itself, and releases it on close.
    */
   readonly lock?: FileLock;
 }
 
 /**
- * Opens a directory, takes its lock, and recovers what a crash left behind. Fails when the
- * directory is locked, another cluster's or node's (INCONSISTENT_CLUSTER_ID), or cannot be read or
- * written. A damaged log is no failure: it is named by `damaged()`.
+ * Locks and opens a log directory, and recovers it after a crash. Fails if the directory is locked,
+ * belongs to another cluster (INCONSISTENT_CLUSTER_ID) or node, has an unsupported format, or
+ * cannot be read or written. Corrupt logs do not cause a failure: `corruptLogs()` lists them.
  */
 export async function openLogDirectory(
   options: LogDirectoryOptions,
@@ -70,14 +68,14 @@ export async function openLogDirectory(
   const { files } = options.ports;
   let lock: FileLock | undefined;
   try {
-    const kafkas = await findKafkasLogs(files, options.directory);
-    if (kafkas !== null) {
-      return failure("KAFKA_STORAGE_ERROR", refuseKafkasLogs(options.directory, kafkas));
+    const kafkaPath = await findKafkasLogs(files, options.directory);
+    if (kafkaPath !== null) {
+      return failure("KAFKA_STORAGE_ERROR", refuseKafkasLogs(options.directory, kafkaPath));
     }
     await files.makeDirectory(options.directory);
     const locked = options.lock ?? (await files.lock(options.directory));
     if ("heldBy" in locked) {
-      const message = `${options.directory} is in use by ${locked.heldBy}: stop that one first`;
+      const message = `${options.directory} is in use by ${locked.heldBy}: stop that process first`;
       return failure("KAFKA_STORAGE_ERROR", message);
     }
     lock = options.lock === undefined ? locked : { release: async () => undefined };
@@ -86,23 +84,23 @@ export async function openLogDirectory(
     return opened;
   } catch (error) {
     await lock?.release();
-    return refusalOf(options.directory, error);
+    return openFailure(options.directory, error);
   }
 }
 
-type LookedAtDirectory = Pick<LogDirectoryOptions, "directory" | "clusterId" | "nodeId"> & {
+type CheckedDirectory = Pick<LogDirectoryOptions, "directory" | "clusterId" | "nodeId"> & {
   readonly files: Files;
 };
 
 /**
- * Looks whether a directory could be opened, as far as that is possible without a change: for whom
- * it is the second thing to open, and the first one cannot be undone. Null: nothing speaks against.
+ * Checks, without changing anything, whether a directory is likely to open. A caller uses this
+ * before an irreversible step that precedes opening. Returns null if no problem was found.
  */
-export async function refuseLogDirectory(options: LookedAtDirectory): Promise<Failure | null> {
+export async function refuseLogDirectory(options: CheckedDirectory): Promise<Failure | null> {
   const { files, directory } = options;
   try {
     const entries = await files.list(directory);
-    const owner = await ownerIn(options, entries);
+    const owner = await readOwner(options, entries);
     if (owner !== null && isFailure(owner)) return owner;
     for (const { name } of entries) {
       if (name !== checkpointFileName && !isJournalFileName(name)) continue;
@@ -110,14 +108,14 @@ export async function refuseLogDirectory(options: LookedAtDirectory): Promise<Fa
     }
     return null;
   } catch (error) {
-    return refusalOf(directory, error);
+    return openFailure(directory, error);
   }
 }
 
-/** What the disk refuses; anything else is thrown on. */
-function refusalOf(directory: string, error: unknown): Failure {
+/** Converts a FileError into a Failure, and rethrows any other error. */
+function openFailure(directory: string, error: unknown): Failure {
   if (!(error instanceof FileError)) throw error;
-  const message = `${directory} cannot be opened: ${error.message}${adviceOn(error)}`;
+  const message = `Cannot open ${directory}: ${error.message}${adviceOn(error)}`;
   return failure("KAFKA_STORAGE_ERROR", message);
 }
 
@@ -138,14 +136,14 @@ async function openLocked(
   const recovered = await recoverLogs({ context, limits }, entries);
   const { logs, wasClean } = recovered;
   const meta = { ...owner, lostTrack: recovered.damage ?? owner.lostTrack };
-  // Before there is a checkpoint again that names what was found, as if that were all.
+  // The loss must be recorded first, because the new checkpoint will look like a complete list.
   if (recovered.damage !== null) await writeMetaProperties({ ...ports, directory }, meta);
-  // A file that is gone after a crash is all that tells of the loss (F16): it is made again only
-  // when the checkpoint names the logs that were damaged, or another crash would hide it (I13).
-  const place = { files: ports.files, directory, fileCount };
-  if (wasClean) await createJournalFiles(place);
+  // After a crash, a missing journal file is the only evidence of the loss (F16). It is recreated
+  // only after the checkpoint has marked the logs corrupt, or a second crash would hide it (I13).
+  const journalFiles = { files: ports.files, directory, fileCount };
+  if (wasClean) await createJournalFiles(journalFiles);
   const salt = newSalt(options.rng);
-  const { restsName, ...bounds } = await journalRests(place, { ...recovered, salt });
+  const { restsName, ...bounds } = await journalRests(journalFiles, { ...recovered, salt });
   await ports.files.syncDirectory(directory);
   const found = {
     ...bounds,
@@ -153,18 +151,18 @@ async function openLocked(
     logs: logs.map(({ synced }) => encodeLogState(synced)),
   };
   await writeCheckpoint({ ...ports, directory }, found);
-  if (!wasClean) await createJournalFiles(place);
-  await removeOldRests(place, restsName);
+  if (!wasClean) await createJournalFiles(journalFiles);
+  await removeOldRests(journalFiles, restsName);
 
   const known = new Set(logs.map(({ state }) => logDirectoryName(state.id)));
-  const remnants = logIdsOf(entries).filter((id) => !known.has(logDirectoryName(id)));
-  await clearLeftovers({ ...ports, directory }, remnants, {
+  const unknownLogs = logIdsOf(entries).filter((id) => !known.has(logDirectoryName(id)));
+  await clearLeftovers({ ...ports, directory }, unknownLogs, {
     deleted: recovered.deleted,
     wallMs: ports.clock.wallMs(),
     onAside: (id, path) =>
-      ports.log.warn("nothing names this log: it was moved aside", { path, ...id }),
+      ports.log.warn("Quarantined a log that is in neither checkpoint nor journal", { path, ...id }),
   });
-  const reserve = await keepReserve(options, limits);
+  const reserve = await allocateReserve(options, limits);
   return DiskLogDirectory.start({
     ports,
     directory,
@@ -174,15 +172,15 @@ async function openLocked(
     bounds,
     lock,
     wasClean,
-    logs: logs.map(({ state, synced }) => ({ state, synced })), // not the bytes of their rests
+    logs: logs.map(({ state, synced }) => ({ state, synced })), // This frees the tails' bytes.
     config: options.config,
     events: options.events,
     reserve,
   });
 }
 
-/** A directory works without its reserve, a little less well once it is full. */
-async function keepReserve(
+/** Allocates the reserve if possible. The directory also works without one. */
+async function allocateReserve(
   { ports, directory }: LogDirectoryOptions,
   { reserveBytes, roomBytesMin }: StorageLimits,
 ): Promise<Reserve> {
@@ -192,7 +190,7 @@ async function keepReserve(
     await reserve.keep();
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
-    log.warn("no room for a reserve", { directory, reason: error.message });
+    log.warn("Cannot allocate the disk space reserve", { directory, reason: error.message });
     await reserve.release();
   }
   return reserve;
@@ -202,24 +200,24 @@ function newSalt(rng: Rng): Salt {
   return { high: rng.uint32(), low: rng.uint32() };
 }
 
-/** Whose directory it is: read and checked, or made when the directory is new. */
+/** Reads and validates meta.properties, or creates it if the directory is new. */
 async function identify(
   options: LogDirectoryOptions,
   entries: readonly DirectoryEntry[],
 ): Promise<MetaProperties | Failure> {
   const { ports, directory, rng } = options;
-  const found = await ownerIn({ ...options, files: ports.files }, entries);
+  const found = await readOwner({ ...options, files: ports.files }, entries);
   if (found !== null) return found;
-  await ports.files.syncDirectory(parentOf(directory)); // it may have been made just now
-  // The checkpoint comes first: a directory that has an owner but no checkpoint has lost it.
+  await ports.files.syncDirectory(parentOf(directory)); // The directory may have just been created.
+  // The checkpoint is written first, so that meta.properties without a checkpoint proves a loss.
   const bounds = { salt: newSalt(rng), firstGroup: 1, durableGroup: 0 };
   await writeCheckpoint({ ...ports, directory }, { ...bounds, isClean: true, logs: [] });
   return createMetaProperties({ files: ports.files, directory, rng }, options);
 }
 
-/** Null for a new directory. */
-async function ownerIn(
-  options: LookedAtDirectory,
+/** Returns the validated meta.properties, or null for a new directory. */
+async function readOwner(
+  options: CheckedDirectory,
   entries: readonly DirectoryEntry[],
 ): Promise<MetaProperties | null | Failure> {
   const { files, directory } = options;
@@ -228,7 +226,7 @@ async function ownerIn(
   if (logIdsOf(entries).length === 0) return null;
   return failure(
     "KAFKA_STORAGE_ERROR",
-    `${directory} holds logs but no meta.properties: put the file back, or empty the directory`,
+    `${directory} contains logs but no meta.properties: restore the file, or empty the directory`,
   );
 }
 
@@ -239,9 +237,9 @@ function parentOf(path: string): string {
 interface RecoveredLogs {
   readonly logs: readonly RecoveredLog[];
   readonly wasClean: boolean;
-  /** Logs that are none any more, as the journal says. */
+  /** The logs that the journal records as deleted. */
   readonly deleted: readonly LogId[];
-  /** Why there may have been other logs; null: there were not. */
+  /** The reason why `logs` may be incomplete, or null if it is complete. */
   readonly damage: string | null;
 }
 
@@ -254,39 +252,39 @@ async function recoverLogs(
   const checkpoint = await readCheckpoint(files, directory);
   if ("damage" in checkpoint) {
     const { damage } = checkpoint;
-    const reason = `${damage}, so what was durable is not known`;
+    const reason = `${damage}, so it is unknown which records were durable`;
     return { ...nothing, logs: damagedLogs(entries, reason), wasClean: false, damage };
   }
-  const gone = new Set(deletedWhileExhausted(entries).map(logDirectoryName));
+  const removed = new Set(deletedWhileExhausted(entries).map(logDirectoryName));
   if (checkpoint.isClean) {
     const logs: RecoveredLog[] = [];
     for (const state of checkpoint.logs) {
-      if (!gone.has(logDirectoryName(state.id)))
+      if (!removed.has(logDirectoryName(state.id)))
         logs.push(wholly(await checkSizes(context, state)));
     }
     return { ...nothing, logs, wasClean: true };
   }
-  const place = { files, directory, fileCount: limits.journalFileCount };
-  const { groups, damage } = await scanJournal(place, checkpoint);
+  const journalFiles = { files, directory, fileCount: limits.journalFileCount };
+  const { groups, damage } = await scanJournal(journalFiles, checkpoint);
   const planned = planRecovery(checkpoint, groups);
   const { deleted } = planned;
-  const plans = planned.logs.filter(({ id }) => !gone.has(logDirectoryName(id)));
-  log.info("recovering logs", { logs: plans.length, groups: groups.length });
+  const plans = planned.logs.filter(({ id }) => !removed.has(logDirectoryName(id)));
+  log.info("Recovering logs", { logs: plans.length, groups: groups.length });
   if (damage !== null) {
     return { ...nothing, logs: damagedLogs(entries, damage), wasClean: false, damage };
   }
   await secureLastGroup(files, groups);
   const logs: RecoveredLog[] = [];
-  // On a disk that is nearly full logs are synced: what they have takes no more room.
-  const roomBytes = (await files.freeBytes(directory)) / 4;
-  const budget = { bytesLeft: Math.min(limits.restsBytesMax, roomBytes) };
-  await inParallel(plans.values(), recoveriesMax, async (plan) => {
+  // On a nearly full disk, logs are synced instead of journaled again, which needs no extra space.
+  const spareBytes = (await files.freeBytes(directory)) / 4;
+  const budget = { bytesLeft: Math.min(limits.restsBytesMax, spareBytes) };
+  await inParallel(plans.values(), concurrentLogJobsMax, async (plan) => {
     logs.push(await recoverLog(context, plan, budget));
   });
   return { logs, wasClean: false, deleted, damage };
 }
 
-/** Nothing is known for sure of any log: each that has a directory is out of service. */
+/** Marks every log that has a directory as corrupt, for when no log's state can be trusted. */
 function damagedLogs(entries: readonly DirectoryEntry[], damage: string): RecoveredLog[] {
   return logIdsOf(entries).map((id) => wholly({ ...emptyLogState(id, 0), damage }));
 }
@@ -297,9 +295,7 @@ function logIdsOf(entries: readonly DirectoryEntry[]): LogId[] {
   );
 }
 
-/**
- * After a clean shutdown nothing is scanned; but files that are gone or were cut are noticed (F16).
- */
+/** Detects missing or truncated segments after a clean shutdown, when nothing is scanned (F16). */
 async function checkSizes(context: RecoveryContext, state: LogState): Promise<LogState> {
   if (state.damage !== null || state.segments.length === 0) return state;
   const path = `${context.directory}/${logDirectoryName(state.id)}`;
@@ -312,7 +308,7 @@ async function checkSizes(context: RecoveryContext, state: LogState): Promise<Lo
     const actual = sizes.get(segment);
     if (actual === sizeBytes) continue;
     const found = actual === undefined ? "is missing" : `has ${actual} bytes`;
-    return { ...state, damage: `${segment} ${found}, it had ${sizeBytes} at the clean shutdown` };
+    return { ...state, damage: `${segment} ${found}, but had ${sizeBytes} at shutdown` };
   }
   return state;
 }

@@ -1,28 +1,27 @@
 import { FileError, type Files, isExhaustion, type OpenMode, withFile } from "../ports/files.ts";
 
 const fileName = "reserve";
-/** No weight of its own in memory, and more than files write at once, on the event loop. */
+/** The size of each write: small in memory, but large enough to be written off the event loop. */
 const fillBytesMax = 256 << 10;
 
-/** What there is to write in. */
-export interface Room {
+/** The result of a check for free space. */
+export interface FreeSpace {
   readonly isEnough: boolean;
-  /** As the system counts it; null when it does not say. */
+  /** The free bytes that the file system reports, or null if it reports an error. */
   readonly freeBytes: number | null;
 }
 
 /**
- * Room that a log directory keeps for the day when there is none left: a file of zeros that is
- * given up then. What it leaves is for what must still be written to get out again, by whoever
- * shares the file system with the logs: the metadata log's entries that move leadership away, or
- * that delete a topic.
+ * A file of zeros that is deleted when the disk fills up. The space that this frees lets a metadata
+ * log on the same file system write the records that resolve the situation, such as a leader change
+ * or a topic deletion.
  */
 export class Reserve {
   readonly #files: Files;
   readonly #directory: string;
   readonly #sizeBytes: number;
   readonly #roomBytesMin: number;
-  /** One after the other. */
+  /** Serializes the operations on the file. */
   #work: Promise<unknown> = Promise.resolve();
   #isClosed = false;
 
@@ -30,7 +29,7 @@ export class Reserve {
     readonly files: Files;
     readonly directory: string;
     readonly sizeBytes: number;
-    /** Free space, beside the reserve, with which it is worth while to start again. */
+    /** The free space, in addition to the reserve, that is required to reopen the directory. */
     readonly roomBytesMin: number;
   }) {
     this.#files = options.files;
@@ -39,12 +38,12 @@ export class Reserve {
     this.#roomBytesMin = options.roomBytesMin;
   }
 
-  /** Free space with which a directory that ran out of it goes on. */
+  /** The free space that a full directory needs in order to resume. */
   get wantedBytes(): number {
     return this.#roomBytesMin + this.#sizeBytes;
   }
 
-  /** Takes the room that is not taken yet. Throws what the disk throws. */
+  /** Creates the file, or extends it to its full size. Rejects with FileError. */
   async keep({ isSynced = false } = {}): Promise<void> {
     const path = `${this.#directory}/${fileName}`;
     const entries = await this.#files.list(this.#directory);
@@ -60,31 +59,31 @@ export class Reserve {
     });
   }
 
-  /** Gives the room to whoever needs it. What the disk says to that changes nothing. */
+  /** Deletes the file to free its space, and ignores file system errors. */
   async release(): Promise<void> {
-    await this.#inTurn(() => this.#release());
+    await this.#enqueue(() => this.#release());
   }
 
   /**
-   * Whether files can be written again. The system's count of free bytes comes first, since it
-   * takes nothing from those who are short of it; it knows no quota, so the reserve is the proof.
-   * Undefined once this is closed.
+   * Checks whether the disk can be written again. It first reads the free byte count, which
+   * consumes no space. That count ignores quotas, so it then reallocates the reserve as a proof.
+   * Returns undefined after `close`.
    */
-  room(): Promise<Room | undefined> {
-    return this.#inTurn(() => this.#room());
+  room(): Promise<FreeSpace | undefined> {
+    return this.#enqueue(() => this.#room());
   }
 
-  /** Resolves when nothing is under way any more, and nothing will be. */
+  /** Refuses further operations, and resolves when the running ones have ended. */
   async close(): Promise<void> {
     this.#isClosed = true;
     await this.#work;
   }
 
-  /** Undefined once it is closed. */
-  async #inTurn<T>(work: () => Promise<T>): Promise<T | undefined> {
+  /** Runs `work` after the earlier operations. Returns undefined after `close`. */
+  async #enqueue<T>(work: () => Promise<T>): Promise<T | undefined> {
     if (this.#isClosed) return undefined;
     const done = this.#work.then(work);
-    this.#work = done.catch(() => undefined); // whoever asked for it hears of it
+    this.#work = done.catch(() => undefined); // The caller receives the error from `done`.
     return done;
   }
 
@@ -96,7 +95,7 @@ export class Reserve {
     }
   }
 
-  async #room(): Promise<Room> {
+  async #room(): Promise<FreeSpace> {
     let freeBytes: number | null = null;
     try {
       freeBytes = await this.#files.freeBytes(this.#directory);

@@ -8,7 +8,7 @@ import type { LogConfig, LogDirectoryEvents } from "../types.ts";
 import type { MetaProperties } from "./meta-properties.ts";
 import type { Reserve } from "./reserve.ts";
 
-/** What `openLogDirectory` hands to the log directory once recovery is complete. */
+/** The result of recovery, which `openLogDirectory` passes to the log directory. */
 export interface StartOptions {
   readonly ports: StoragePorts;
   readonly directory: string;

@@ -1,16 +1,16 @@
 import { ByteReader, ByteWriter, type Crc32c, crc32c, type Timers } from "@sordini/base";
-import { logsPerTurnMax } from "../limits.ts";
+import { logsPerTickMax } from "../limits.ts";
 import { yieldToEventLoop } from "../ports/event-loop.ts";
 import { FileError, type Files, readWhole, replaceFile } from "../ports/files.ts";
 import type { JournalBounds } from "./journal-scan.ts";
 import { type LogState, readLogState } from "./log-state.ts";
 
 /**
- * The directory's table of contents: the state of every log at one moment, and where in the journal
- * the changes since then begin. Replaced as a whole, so it is the old or the new one after a crash.
+ * The state of every log at one moment, and the point in the journal at which later changes begin.
+ * The file is replaced atomically.
  */
 export interface Checkpoint extends JournalBounds {
-  /** The clean-shutdown marker: nothing was written after this (I25). */
+  /** The clean-shutdown marker. If it is set, nothing was written after this checkpoint (I25). */
   readonly isClean: boolean;
   readonly logs: readonly LogState[];
 }
@@ -18,7 +18,10 @@ export interface Checkpoint extends JournalBounds {
 export const checkpointFileName = "checkpoint";
 const magic = 0x53_52_43_31;
 
-/** The checkpoint of `directory`; a sentence when it is missing or damaged. */
+/**
+ * Reads the checkpoint, or returns a description of the problem if it is missing or corrupt.
+ * Rejects with FileError if it cannot be read, or is intact but has an unsupported format.
+ */
 export async function readCheckpoint(
   files: Files,
   directory: string,
@@ -26,7 +29,8 @@ export async function readCheckpoint(
   const path = `${directory}/${checkpointFileName}`;
   try {
     const bytes = await readWhole(files, path);
-    return decode(bytes) ?? { damage: `${path} is damaged: its checksum is wrong` };
+    if (!hasValidCrc(bytes)) return { damage: `${path} is corrupt: its checksum is wrong` };
+    return decode(bytes, path);
   } catch (error) {
     if (error instanceof FileError && error.code === "ENOENT") {
       return { damage: `${path} is missing` };
@@ -43,8 +47,8 @@ interface CheckpointPorts {
 }
 
 /**
- * Replaces the checkpoint. `logs` come as `encodeLogState` made them, so that who writes the next
- * one encodes only what has changed.
+ * Replaces the checkpoint durably. The log states are passed already encoded, so that the caller
+ * needs to encode only those that changed.
  */
 export async function writeCheckpoint(
   { files, timers, crc32c, directory }: CheckpointPorts,
@@ -64,17 +68,23 @@ export async function writeCheckpoint(
   await replaceFile(files, { directory, name: checkpointFileName, bytes: writer.written });
 }
 
-/** Whether who looks at all logs, one after the other, has done enough for one turn. */
+/** Returns true if a loop over all logs should yield to the event loop after this index. */
 export function isTurnOver(index: number): boolean {
-  return index % logsPerTurnMax === logsPerTurnMax - 1;
+  return index % logsPerTickMax === logsPerTickMax - 1;
 }
 
-function decode(bytes: Uint8Array): Checkpoint | undefined {
-  if (bytes.length < 8) return undefined;
-  const body = bytes.subarray(0, -4);
-  if (new ByteReader(bytes, body.length).uint32() !== crc32c(body)) return undefined;
-  const reader = new ByteReader(body);
-  if (reader.uint32() !== magic) return undefined;
+function hasValidCrc(bytes: Uint8Array): boolean {
+  if (bytes.length < 8) return false;
+  return new ByteReader(bytes, bytes.length - 4).uint32() === crc32c(bytes.subarray(0, -4));
+}
+
+function decode(bytes: Uint8Array, path: string): Checkpoint {
+  const reader = new ByteReader(bytes.subarray(0, -4));
+  if (reader.uint32() !== magic) {
+    // This is not reported as corruption, because recovery would then overwrite the file.
+    const advice = "use the version of Sordini that wrote it";
+    throw new FileError("OTHER", `${path} has an unsupported format: ${advice}`);
+  }
   const isClean = reader.int8() === 1;
   const salt = { high: reader.uint32(), low: reader.uint32() };
   const bounds = { firstGroup: reader.int64(), durableGroup: reader.int64() };

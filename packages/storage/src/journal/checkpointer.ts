@@ -12,13 +12,13 @@ import { decodeLogState, encodeLogState, type LogState } from "./log-state.ts";
 import type { CommittedLog } from "./placed-run.ts";
 
 /**
- * Moves the beginning of recovery forward: the states of all logs at one moment between two groups
- * are noted, the segments that changed are synced in the background, then the states are written
- * down and the journal may overwrite what came before that moment.
+ * Takes checkpoints, which bound recovery time and free journal space. It captures the states of
+ * the dirty logs between two groups, syncs their segments in the background, writes the checkpoint,
+ * and then lets the journal overwrite the older groups.
  *
- * The order is the point: a checkpoint that is written before the segments are synced names bytes
- * that a power loss can take, and a journal file that is released before the checkpoint is durable
- * holds the only copy of acknowledged records.
+ * This order is essential. A checkpoint written before the segments are synced would refer to bytes
+ * that a power loss can destroy. A journal file released before the checkpoint is durable may hold
+ * the only durable copy of acknowledged records.
  */
 export class Checkpointer {
   readonly #ports: StoragePorts;
@@ -26,7 +26,7 @@ export class Checkpointer {
   readonly #journal: Journal;
   readonly #salt: Salt;
   readonly #onFailed: (error: FileError) => void;
-  /** Encoded once, when they change: what a checkpoint costs is what has changed. */
+  /** Each state is encoded when it changes, so that a checkpoint encodes only the dirty logs. */
   readonly #states: Map<PartitionKey, Uint8Array>;
   #dirty = new Set<CommittedLog>();
   /** The states that the running checkpoint will record once their logs are synced. */
@@ -38,7 +38,7 @@ export class Checkpointer {
     readonly directory: string;
     readonly journal: Journal;
     readonly salt: Salt;
-    /** As the last checkpoint has them. */
+    /** The log states in the last checkpoint. */
     readonly states: readonly LogState[];
     readonly onFailed: (error: FileError) => void;
   }) {
@@ -54,12 +54,12 @@ export class Checkpointer {
     return this.#running !== undefined;
   }
 
-  /** Logs that differ from their states in the last checkpoint. */
+  /** The number of logs that have changed since the last checkpoint. */
   get dirtyCount(): number {
     return this.#dirty.size;
   }
 
-  /** The log differs from its state in the last checkpoint. */
+  /** Marks the log as changed since the last checkpoint. */
   noteDirty(log: CommittedLog): void {
     this.#dirty.add(log);
   }
@@ -69,7 +69,7 @@ export class Checkpointer {
     this.#states.delete(keyOf(id));
   }
 
-  /** No checkpoint, not even the running one, syncs or records this closed log from now on. */
+  /** Ensures that no checkpoint, including the running one, syncs or records this closed log. */
   forgetChanges(log: CommittedLog): void {
     this.#dirty.delete(log);
     this.#captured.delete(log);
@@ -84,7 +84,7 @@ export class Checkpointer {
     this.#states.set(keyOf(state.id), encodeLogState(state));
   }
 
-  /** Takes a checkpoint, or waits for the one that is under way. Called between two groups. */
+  /** Takes a checkpoint, or waits for the running one. It must be called between two groups. */
   run(): Promise<void> {
     this.#running ??= this.#take(false).finally(() => {
       this.#running = undefined;
@@ -97,7 +97,7 @@ export class Checkpointer {
     await this.#running;
   }
 
-  /** The last checkpoint of a run, with the clean-shutdown marker; nothing is appended any more. */
+  /** Takes the final checkpoint, with the clean-shutdown marker. Appends must have stopped. */
   async runLast(): Promise<void> {
     await this.#running;
     await this.#take(true);

@@ -11,7 +11,7 @@ export async function allEndedOrThrow(promises: readonly Promise<void>[]): Promi
   }
 }
 
-/** Calls `action` on each item, on at most `countMax` at a time. It takes the items lazily. */
+/** Calls `action` for each item, with at most `countMax` calls in flight. It reads items lazily. */
 export async function inParallel<T>(
   items: MapIterator<T> | ArrayIterator<T>,
   countMax: number,

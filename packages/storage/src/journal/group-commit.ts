@@ -1,6 +1,6 @@
 import { assert, Fifo } from "@sordini/base";
 import { DirectoryOfflineError } from "../errors.ts";
-import { filesWrittenPerTurnMax, type StorageLimits } from "../limits.ts";
+import { logsPerTickMax, type StorageLimits } from "../limits.ts";
 import { yieldToEventLoop } from "../ports/event-loop.ts";
 import { FileError, isExhaustion } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
@@ -11,24 +11,23 @@ import type { Journal } from "./journal.ts";
 import type { ControlEntry, JournalEntry } from "./journal-format.ts";
 import type { CommittedLog, CommittedSegment, PlacedRun } from "./placed-run.ts";
 
-// The one place that writes appended bytes. What was appended while the last group was synced
-// leaves as the next one: its journal write and sync run on another thread while this one hands the
-// same bytes to the segment files. No promise per append: who waits is told by `onProgress`.
+// All appended bytes are written here. The appends that arrive while one group is being synced form
+// the next group. A worker thread writes and syncs the journal while the event loop writes the same
+// bytes to the segment files. Appends have no promises: `onProgress` reports their completion.
 
-/**
- * A journal entry that is not an append, or (without an entry) a point in the queue to wait for.
- */
+/** A journal entry other than an append. Without an entry, it is a barrier in the queue. */
 interface ControlOperation {
   readonly kind: "control";
   readonly entry: ControlEntry | null;
   /**
-   * Called once the entry is durable, before anything else happens: a checkpoint sees its effect.
+   * Called synchronously when the entry becomes durable, so that the next checkpoint sees its
+   * effect.
    */
   readonly onDurable: () => void;
   readonly onFailed: (error: Error) => void;
 }
 
-/** How a run becomes durable: by the journal, by a sync of its segments, or not at all. */
+/** How an append becomes durable: through the journal, by syncing its segment, or not at all. */
 type Path = "journal" | "direct" | "page-cache";
 
 interface Group<Log extends CommittedLog> {
@@ -36,33 +35,39 @@ interface Group<Log extends CommittedLog> {
   readonly journaled: JournalEntry[];
   readonly controls: ControlOperation[];
   readonly byLog: Map<Log, PlacedRun<Log>[]>;
-  /** How each log is treated in this group: decided once, since its configuration may change. */
+  /** Each log's path is chosen once per group, because its configuration may change meanwhile. */
   readonly paths: Map<Log, Path>;
 }
 
 /**
- * Whether to sync the segments instead of journaling their bytes. The journal's second copy of the
- * bytes costs less than a sync a file until a file gets megabytes: on warm journal pages 3 x 1 MiB
- * took 5.7 ms against 7.4, 3 x 4 MiB 21 against 27. A device that is short of bandwidth, not of
- * syncs, would like the segments better, so very large groups of few files go there.
+ * Returns true if a group should be synced in its segments instead of being journaled. The
+ * journal's second copy of the bytes costs less than one sync per file until each file receives
+ * megabytes: with warm journal pages, 3 x 1 MiB took 5.7 ms instead of 7.4, and 3 x 4 MiB took 21
+ * instead of 27. A device that is limited by bandwidth is better off without the copy, so very
+ * large groups for few files bypass the journal.
  */
 export function shouldSyncDirectly(group: { fileCount: number; sizeBytes: number }): boolean {
   return group.fileCount <= 4 && group.sizeBytes / group.fileCount >= 2 * 1024 * 1024;
 }
 
-/** Memory that may let go of runs once they are written. */
+/** A cache that can drop appends once they are written. */
 interface Evictable {
   evict(): void;
 }
 
-/** What those who wait are told: the logs are those whose runs were appended. */
+/** The callbacks through which the group commit reports progress and failure. */
 export interface CommitEvents<Log> {
-  /** writtenEnd or durableEnd of these logs moved; after each group, in the order of the groups. */
+  /** Called in group order when the writtenEnd or durableEnd of these logs has advanced. */
   onProgress(logs: Iterable<Log>): void;
-  /** A write or a sync failed, and nothing more is written (I26). See `LogDirectoryEvents`. */
+  /**
+   * Called when a write or sync has failed and writing has stopped (I26). See `LogDirectoryEvents`.
+   */
   onOffline(reason: string): void;
 }
 
+/**
+ * Queues the appends and journal entries of all logs in a directory, and commits them in groups.
+ */
 export class GroupCommit<Log extends CommittedLog> {
   readonly #ports: Pick<StoragePorts, "timers">;
   readonly #events: CommitEvents<Log>;
@@ -80,7 +85,7 @@ export class GroupCommit<Log extends CommittedLog> {
   #bytesSinceCheckpoint = 0;
   #wantsCheckpoint = false;
   #outage: Outage | null = null;
-  /** What whoever comes is told, once the directory failed or was closed. */
+  /** The error for all further operations, once the directory has failed or was closed. */
   #refusal: DirectoryOfflineError | undefined;
 
   constructor(options: {
@@ -107,7 +112,7 @@ export class GroupCommit<Log extends CommittedLog> {
     return this.#refusal === undefined;
   }
 
-  /** Appended, and not yet handed to the operating system. */
+  /** The bytes that were appended but not yet written to the operating system. */
   get queuedBytes(): number {
     return this.#queuedBytes;
   }
@@ -118,15 +123,17 @@ export class GroupCommit<Log extends CommittedLog> {
     this.#schedule();
   }
 
-  /** Queues an entry nobody waits for. */
+  /** Queues an entry without waiting for it to become durable. */
   enqueue(entry: ControlEntry): void {
     this.#push(entry, { onDurable: () => undefined, onFailed: () => undefined });
   }
 
   /**
-   * Resolves once `entry` is durable, or without one everything queued before; `onDurable` is
-   * called in the very moment. Rejects with DirectoryOfflineError, also when something else failed
-   * while the entry was written: recovery does what it says, and nobody else may (I26).
+   * Resolves when `entry` is durable or, if it is null, when everything queued earlier is.
+   * `onDurable` is called synchronously at that moment.
+   *
+   * Rejects with DirectoryOfflineError, even if the entry was written and something else failed
+   * meanwhile. The caller must then not act on the entry, because only recovery may (I26).
    */
   commit(entry: ControlEntry | null, onDurable?: () => void): Promise<void> {
     return new Promise((resolve, reject) => {
@@ -142,16 +149,16 @@ export class GroupCommit<Log extends CommittedLog> {
   }
 
   /**
-   * Resolves once everything queued before is durable; from that very moment on nothing is taken
-   * any more. Rejects with DirectoryOfflineError.
+   * Resolves when everything queued earlier is durable, and refuses all operations from that moment
+   * on. Rejects with DirectoryOfflineError.
    */
   close(): Promise<void> {
     return this.commit(null, () => this.#refuse("the log directory is closed"));
   }
 
   /**
-   * Resolves when nothing that was queued before is being written any more: either it is durable,
-   * or the directory is offline and its last writes, and its last checkpoint, have ended.
+   * Resolves when nothing that was queued earlier is still being written. Either it is durable, or
+   * the directory is offline and its last writes and its last checkpoint have ended.
    */
   async drain(): Promise<void> {
     try {
@@ -168,9 +175,9 @@ export class GroupCommit<Log extends CommittedLog> {
   }
 
   /**
-   * I26: once, for good. Nothing is written any more, whoever waits hears of it. What has run out
-   * may be there again later, but what was to be synced then may be lost to the page cache: only
-   * recovery, which writes everything again, can tell what the device holds.
+   * Stops all writing permanently and fails the queued operations (I26). This also applies to a
+   * full disk, although space may be freed later: after a failed sync the page cache may differ
+   * from the device, and only recovery, which rewrites the data, can restore a known state.
    */
   goOffline(error: FileError): void {
     const isFirst = this.#outage === null;
@@ -275,7 +282,7 @@ export class GroupCommit<Log extends CommittedLog> {
     const durable = logs.filter((log) => group.paths.get(log) !== "page-cache");
     await this.#reserve(group.journaled);
     await allEndedOrThrow([this.#writeJournal(group.journaled), this.#writeSegments(group)]);
-    // Before the states of directly synced logs are taken, which must show what is in the journal.
+    // This must precede the direct syncs, whose log states have to reflect the journaled entries.
     for (const control of group.controls) if (control.entry !== null) control.onDurable();
     const direct = durable.filter((log) => group.paths.get(log) === "direct");
     if (direct.length > 0) await this.#syncDirectly(direct);
@@ -284,9 +291,7 @@ export class GroupCommit<Log extends CommittedLog> {
     if (durable.length > 0) this.#events.onProgress(durable);
   }
 
-  /**
-   * Waits until the ring may move on: only between groups, so that a checkpoint is of one moment.
-   */
+  /** Waits for journal space. This happens between groups, so that a checkpoint is consistent. */
   async #reserve(entries: readonly JournalEntry[]): Promise<void> {
     if (entries.length === 0) return;
     while (!this.#journalOrFail.hasRoom(entries)) {
@@ -304,7 +309,7 @@ export class GroupCommit<Log extends CommittedLog> {
   async #writeSegments(group: Group<Log>): Promise<void> {
     if (group.runs.length === 0) return;
     const writes: Promise<void>[] = [];
-    let writtenAtOnce = 0;
+    let synchronousWrites = 0;
     try {
       for (const [segment, runs] of bySegment(group.runs)) {
         const buffers = runs.map((run) => run.bytes);
@@ -313,8 +318,8 @@ export class GroupCommit<Log extends CommittedLog> {
           pending.catch(() => undefined); // The error is thrown below, perhaps some ticks later.
           writes.push(pending);
         } else {
-          writtenAtOnce += 1;
-          if (writtenAtOnce % filesWrittenPerTurnMax === 0)
+          synchronousWrites += 1;
+          if (synchronousWrites % logsPerTickMax === 0)
             await yieldToEventLoop(this.#ports.timers);
         }
       }

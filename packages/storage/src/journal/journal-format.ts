@@ -18,22 +18,22 @@ import {
 import type { LogId } from "../types.ts";
 import { type LogState, readLogId, readLogState, writeLogId, writeLogState } from "./log-state.ts";
 
-// The journal is a row of groups, each one write and one sync, at a sector boundary:
+// The journal is a sequence of groups. Each group starts at a sector boundary and takes one write
+// and one sync:
 //
 //   magic 4 | salt 8 | number 8 | entries 4 | table 4 | payload 4 | crc 4 | table | payload
 //
-// The table holds the entries, the payload the runs of the append entries in the same order, and
-// the CRC covers header and table. A run is not summed up a second time: its batches carry their
-// own CRCs, and its entry one over their heads, the 21 bytes of each that the batch's CRC leaves
-// out. The salt is random and new at each start, and a group's number never returns under one salt:
-// stale groups of an earlier round, and records that look like a group, are never taken for new
-// ones.
+// The table holds the entries, and the payload holds the batches of the append entries in the same
+// order. The CRC covers the header and the table. The payload needs no second checksum: each batch
+// has its own CRC, and the append entry has one for the first 21 bytes of each batch, which that
+// CRC omits. Every start draws a new random salt, and group numbers never repeat under one salt.
+// Recovery therefore cannot mistake a stale group, or a record that resembles one, for a new group.
 
 export interface AppendEntry {
   readonly kind: "append";
   readonly id: LogId;
   readonly segmentBase: Offset;
-  /** In the segment file. */
+  /** The position in the segment file. */
   readonly position: number;
   readonly nextOffset: Offset;
   readonly bytes: Uint8Array;
@@ -44,10 +44,10 @@ export interface AppendEntry {
 export type ControlEntry =
   | { readonly kind: "create"; readonly id: LogId }
   | { readonly kind: "delete"; readonly id: LogId }
-  /** As "delete", but the log's folder is kept under another name. */
-  | { readonly kind: "set-aside"; readonly id: LogId }
+  /** Like "delete", but the log's directory is kept under another name. */
+  | { readonly kind: "quarantine"; readonly id: LogId }
   | { readonly kind: "truncate"; readonly id: LogId; readonly offset: Offset }
-  /** Everything goes, and an empty log starts at `offset`. */
+  /** Removes all records, and starts an empty log at `offset`. */
   | { readonly kind: "reset"; readonly id: LogId; readonly offset: Offset }
   | { readonly kind: "log-start"; readonly id: LogId; readonly offset: Offset }
   | {
@@ -56,12 +56,9 @@ export type ControlEntry =
       readonly epoch: Epoch;
       readonly start: Offset;
     }
-  /** `state` is on the device: all earlier entries of this log are to be ignored. */
+  /** Declares that the segment files hold `state`. It supersedes the log's earlier entries. */
   | { readonly kind: "synced"; readonly id: LogId; readonly state: LogState }
-  /**
-   * The same for what lies below the end of `state`: a cleaner has replaced segments there. What
-   * follows is as it was.
-   */
+  /** Like "synced", but only below the end of `state`, where the cleaner has replaced segments. */
   | { readonly kind: "cleaned"; readonly id: LogId; readonly state: LogState };
 
 export type JournalEntry = AppendEntry | ControlEntry;
@@ -76,7 +73,9 @@ export const groupHeaderBytes = 36;
 const magic = 0x53_52_4a_31;
 const crcAtByte = 32;
 
-/** Never below what encodeGroup returns: for reserving room before encoding. */
+/**
+ * Returns an upper bound on the encoded size of a group, for reserving space before encoding it.
+ */
 export function groupBytesAtMost(entries: readonly JournalEntry[]): number {
   let size = groupHeaderBytes + sectorBytes;
   for (const entry of entries) {
@@ -94,9 +93,7 @@ function syncedEntryBytesAtMost(state: LogState): number {
   return 128 + 12 * state.epochs.entries.length + 41 * state.segments.length;
 }
 
-/**
- * The group as buffers to be written in a row; the padding up to the next sector is not written.
- */
+/** Encodes a group as consecutive buffers, without the padding to the next sector. */
 export function encodeGroup(
   { salt, number }: { readonly salt: Salt; readonly number: number },
   entries: readonly JournalEntry[],
@@ -135,7 +132,7 @@ const kinds = [
   "log-start",
   "begin-epoch",
   "synced",
-  "set-aside",
+  "quarantine",
   "cleaned",
 ] as const satisfies readonly JournalEntry["kind"][];
 
@@ -149,7 +146,7 @@ function writeEntry(writer: ByteWriter, entry: JournalEntry): void {
       return;
     case "create":
     case "delete":
-    case "set-aside":
+    case "quarantine":
       return;
     case "truncate":
     case "reset":
@@ -168,7 +165,9 @@ function writeEntry(writer: ByteWriter, entry: JournalEntry): void {
   }
 }
 
-/** What the first 36 bytes of a group say; nothing of it is proven before readGroupTable. */
+/**
+ * The first 36 bytes of a group. They cannot be trusted until readGroupTable has checked the CRC.
+ */
 export interface GroupHeader {
   readonly number: number;
   readonly entryCount: number;
@@ -176,13 +175,16 @@ export interface GroupHeader {
   readonly payloadBytes: number;
 }
 
-/** The header at the start of `bytes`, or undefined when no group of this salt starts there. */
+/**
+ * Parses a group header. Returns undefined unless `bytes` start with a group that has this salt.
+ */
 export function readGroupHeader(bytes: Uint8Array, salt: Salt): GroupHeader | undefined {
   if (bytes.length < groupHeaderBytes) return undefined;
   const reader = new ByteReader(bytes);
   if (reader.uint32() !== magic) return undefined;
   if (reader.uint32() !== salt.high || reader.uint32() !== salt.low) return undefined;
-  if (bytes[12] !== 0 || (bytes[13] as number) >= 0x20) return undefined; // beyond 2^53
+  // The number exceeds 2^53.
+  if (bytes[12] !== 0 || (bytes[13] as number) >= 0x20) return undefined;
   return {
     number: reader.int64(),
     entryCount: reader.uint32(),
@@ -191,12 +193,12 @@ export function readGroupHeader(bytes: Uint8Array, salt: Salt): GroupHeader | un
   };
 }
 
-/** An entry as read back. The bytes of an append are still in the file, from `payloadAt` on. */
+/** A parsed entry. An append's bytes are not loaded: they start at `payloadAt` in the payload. */
 export type ReadEntry =
   | ControlEntry
   | (Omit<AppendEntry, "bytes"> & { readonly payloadAt: number; readonly length: number });
 
-/** The entries of a group from its header and table, or undefined when their CRC is wrong. */
+/** Parses a group's entries from its header and table. Returns undefined if the CRC is wrong. */
 export function readGroupTable(head: Uint8Array, header: GroupHeader): ReadEntry[] | undefined {
   const reader = new ByteReader(head, crcAtByte);
   if (reader.uint32() !== headCrc(head)) return undefined;
@@ -211,7 +213,7 @@ export function readGroupTable(head: Uint8Array, header: GroupHeader): ReadEntry
 }
 
 function readEntry(reader: ByteReader, payloadAt: number): ReadEntry {
-  const kind = kinds[reader.int8()] as JournalEntry["kind"]; // the CRC was right
+  const kind = kinds[reader.int8()] as JournalEntry["kind"]; // The CRC was valid.
   const id = readLogId(reader);
   switch (kind) {
     case "append":
@@ -227,7 +229,7 @@ function readEntry(reader: ByteReader, payloadAt: number): ReadEntry {
       };
     case "create":
     case "delete":
-    case "set-aside":
+    case "quarantine":
       return { kind, id };
     case "truncate":
     case "reset":
@@ -244,7 +246,8 @@ function readEntry(reader: ByteReader, payloadAt: number): ReadEntry {
 }
 
 /**
- * A CRC over what the CRCs of the run's batches do not cover. Throws MalformedError on no batches.
+ * Returns a CRC of the first 21 bytes of each batch, which the batch's own CRC does not cover.
+ * Throws MalformedError at an invalid batch length.
  */
 export function headsCheckOf(run: Uint8Array): number {
   let check = 0;
@@ -254,7 +257,7 @@ export function headsCheckOf(run: Uint8Array): number {
   return check;
 }
 
-/** True when `run` is, byte for byte, what was journaled with `headsCheck`. */
+/** Returns true if all batch CRCs are valid and the batch prefixes match the journaled CRC. */
 export function isRunIntact(
   run: Uint8Array,
   { headsCheck, crc32c }: { readonly headsCheck: number; readonly crc32c: Crc32c },
@@ -271,7 +274,7 @@ export function isRunIntact(
   return check === headsCheck;
 }
 
-/** Size of the batch at `position` if one that is whole can be there: the bytes may be anything. */
+/** Returns the size of the batch at `position` in untrusted bytes, if it is plausible and fits. */
 export function sizeOfPossibleBatch(bytes: Uint8Array, position: number): number | undefined {
   const remaining = bytes.length - position;
   if (remaining < batchOverheadBytes) return undefined;

@@ -1,5 +1,5 @@
 import { assert, type Crc32c } from "@sordini/base";
-import { readBytesMax, scannedPayloadBytesMax } from "../limits.ts";
+import { ioBytesMax, scannedPayloadBytesMax } from "../limits.ts";
 import type { FileCache } from "../ports/file-cache.ts";
 import { type File, type Files, withFile } from "../ports/files.ts";
 import { isJournalFileName, journalFileNames } from "./journal.ts";
@@ -16,25 +16,25 @@ import {
 } from "./journal-format.ts";
 
 export interface JournalScan {
-  /** In the order of their numbers, without gaps, from the first that recovery needs. */
+  /** Consecutive groups in order, starting with the first one that recovery needs. */
   readonly groups: readonly ScannedGroup[];
-  /** Groups that were durable are missing: what the logs held cannot be known. */
+  /** Set if durable groups are missing, in which case the contents of the logs are unknown. */
   readonly damage: string | null;
 }
 
 export interface ScannedGroup {
   readonly number: number;
   readonly path: string;
-  /** Of its head in the file. */
+  /** The file position of the group's header. */
   readonly position: number;
-  /** Of the payload in the file. */
+  /** The file position of the payload. */
   readonly payloadPosition: number;
-  /** Null when so much is in memory already that runs are read one by one. */
+  /** Null if the scan ran out of its memory budget. Each append is then read on demand. */
   readonly payload: Uint8Array | null;
   readonly entries: readonly ReadEntry[];
 }
 
-/** Where the journal begins and how far, at least, it reached when that was last written down. */
+/** The journal's first needed group, and the last group that a checkpoint knew to be durable. */
 export interface JournalBounds {
   readonly salt: Salt;
   readonly firstGroup: number;
@@ -42,9 +42,9 @@ export interface JournalBounds {
 }
 
 /**
- * Finds the groups of `salt` in the journal files by looking at every sector, so that a damaged
- * group does not hide those behind it. A torn group can only be the last one (see Journal): one
- * that is missing with others behind it was durable once, and that is damage, not the end (I13).
+ * Finds the journal's groups. It probes every sector, so that a corrupt group does not hide later
+ * ones. Only the last group can be torn (see Journal). A missing group that has successors was
+ * therefore once durable, and counts as corruption rather than as the end of the journal (I13).
  */
 export async function scanJournal(
   {
@@ -64,7 +64,7 @@ export async function scanJournal(
     if (!isJournalFileName(name)) continue;
     const path = `${directory}/${name}`;
     await withFile(files, { path, mode: "read" }, async (file) => {
-      await scanFile({ window: new Window(file), path, sizeBytes }, { bounds, found, budget });
+      await scanFile({ reader: new ReadAheadBuffer(file), path, sizeBytes }, { bounds, found, budget });
     });
   }
   found.sort((a, b) => a.number - b.number);
@@ -72,9 +72,10 @@ export async function scanJournal(
 }
 
 /**
- * Makes what the last group decides durable. A killed process may have left it in the page cache
- * alone, and recovery removes files on its word (seed 4359). It is written again, since after a
- * sync that failed another one would find nothing to do (I26). Rejects with FileError.
+ * Makes the control entries of the last group durable. A killed process may have left them only in
+ * the page cache, yet recovery deletes files because of them (seed 4359). The entries are rewritten
+ * first, because a sync after a failed sync would find no dirty pages (I26). Rejects with
+ * FileError.
  */
 export async function secureLastGroup(files: Files, groups: JournalScan["groups"]): Promise<void> {
   const last = groups.at(-1);
@@ -95,13 +96,13 @@ function chainOf(found: readonly ScannedGroup[], bounds: JournalBounds): Journal
   }
   const groups = found.slice(0, expected - bounds.firstGroup);
   const newest = Math.max(bounds.durableGroup, found.at(-1)?.number ?? 0);
-  const isWhole = newest < expected;
-  const damage = `the journal lacks group ${expected}, but once held group ${newest}`;
-  return { groups, damage: isWhole ? null : damage };
+  const isComplete = newest < expected;
+  const damage = `journal group ${expected} is missing, but group ${newest} was written`;
+  return { groups, damage: isComplete ? null : damage };
 }
 
 async function scanFile(
-  { window, path, sizeBytes }: { window: Window; path: string; sizeBytes: number },
+  { reader, path, sizeBytes }: { reader: ReadAheadBuffer; path: string; sizeBytes: number },
   {
     bounds,
     found,
@@ -110,13 +111,13 @@ async function scanFile(
 ): Promise<void> {
   let position = 0;
   while (position + groupHeaderBytes <= sizeBytes) {
-    const header = readGroupHeader(await window.bytes(position, groupHeaderBytes), bounds.salt);
+    const header = readGroupHeader(await reader.bytes(position, groupHeaderBytes), bounds.salt);
     const headBytes = groupHeaderBytes + (header?.tableBytes ?? 0);
     if (header === undefined || position + headBytes > sizeBytes) {
       position += sectorBytes;
       continue;
     }
-    const entries = readGroupTable(await window.bytes(position, headBytes), header);
+    const entries = readGroupTable(await reader.bytes(position, headBytes), header);
     if (entries === undefined) {
       position += sectorBytes;
       continue;
@@ -124,8 +125,8 @@ async function scanFile(
     const payloadPosition = position + headBytes;
     if (header.number >= bounds.firstGroup) {
       const { number, payloadBytes } = header;
-      const isHeld = payloadBytes <= budget.bytesLeft;
-      const payload = isHeld ? (await window.bytes(payloadPosition, payloadBytes)).slice() : null;
+      const isCached = payloadBytes <= budget.bytesLeft;
+      const payload = isCached ? (await reader.bytes(payloadPosition, payloadBytes)).slice() : null;
       budget.bytesLeft -= payload?.length ?? 0;
       found.push({ number, path, position, payloadPosition, payload, entries });
     }
@@ -134,11 +135,11 @@ async function scanFile(
   }
 }
 
-/** Reads a file forward in large pieces, and gives small ones. */
-class Window {
+/** Serves small sequential reads of a file from a large read-ahead buffer. */
+class ReadAheadBuffer {
   readonly #file: File;
   #start = 0;
-  #held: Uint8Array = new Uint8Array(0);
+  #buffer: Uint8Array = new Uint8Array(0);
 
   constructor(file: File) {
     this.#file = file;
@@ -146,19 +147,19 @@ class Window {
 
   async bytes(position: number, length: number): Promise<Uint8Array> {
     const from = position - this.#start;
-    if (from >= 0 && from + length <= this.#held.length) {
-      return this.#held.subarray(from, from + length);
+    if (from >= 0 && from + length <= this.#buffer.length) {
+      return this.#buffer.subarray(from, from + length);
     }
-    const wanted = Math.max(length, readBytesMax);
-    this.#held = await this.#file.read({ position, length: wanted });
+    const wanted = Math.max(length, ioBytesMax);
+    this.#buffer = await this.#file.read({ position, length: wanted });
     this.#start = position;
-    return this.#held.subarray(0, length);
+    return this.#buffer.subarray(0, length);
   }
 }
 
 type AppendedEntry = Exclude<ReadEntry, ControlEntry>;
 
-/** The run of an append entry; null when it is not what was journaled. */
+/** Reads the batches of an append entry from the journal. Returns null if they are corrupt. */
 export async function readRun(
   { cache, crc32c }: { readonly cache: FileCache; readonly crc32c: Crc32c },
   group: ScannedGroup,

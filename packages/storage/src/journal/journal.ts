@@ -10,20 +10,22 @@ import {
 
 export interface JournalOptions {
   readonly files: Files;
-  /** The log directory itself. */
+  /** The data directory, which contains the journal files. */
   readonly directory: string;
   readonly salt: Salt;
   readonly fileCount: number;
   readonly fileBytes: number;
-  /** The newest group of this salt that is durable already, outside of the ring; 0: none. */
+  /**
+   * The last group with this salt that is already durable outside the ring, or 0 if there is none.
+   */
   readonly lastNumber: number;
 }
 
 interface JournalFile {
   readonly file: File;
-  /** Up to here a write changes no inode. */
+  /** The allocated size. A write within it does not change the inode. */
   sizeBytes: number;
-  /** The newest group in it; 0 when it holds none that is needed. */
+  /** The last group in the file, or 0 if recovery needs none of its groups. */
   lastGroup: number;
 }
 
@@ -32,8 +34,8 @@ export function journalFileName(index: number): string {
 }
 
 /**
- * Makes those of a ring's files that are not there, durably, so that one that is missing later is
- * known to be lost (F16) and not just never made.
+ * Durably creates the missing files of the ring, so that a file that is missing later is known to
+ * have been lost (F16).
  */
 export async function createJournalFiles({
   files,
@@ -57,15 +59,15 @@ export function isJournalFileName(name: string): boolean {
 }
 
 /**
- * A ring of files that are written round and round: overwriting costs no inode update and finds its
- * pages in the cache. One group at a time: the next is written when the last is synced, so a group
- * that is there proves that all before it were durable.
+ * A ring of files that are overwritten in rotation, because overwriting needs no inode update and
+ * finds its pages cached. A group is written only after the previous one is synced, so its presence
+ * proves that all earlier groups were durable.
  *
- * Files grow to their size in steps on the first round, by zeros behind a group. To fill each as a
- * whole before it is used made all syncs of the device wait for 64 MiB, and the first one, for
- * which nobody can wait at the start, grew with every group.
+ * In the first rotation the files grow in steps, by zeros that are written after a group.
+ * Preallocating a whole file made every sync on the device wait for 64 MiB, and would also delay
+ * startup.
  *
- * Invariant: a file is overwritten only after `release` said that a durable checkpoint covers it.
+ * A file is overwritten only after `release` has reported that a durable checkpoint covers it.
  */
 export class Journal {
   readonly #options: JournalOptions;
@@ -81,7 +83,7 @@ export class Journal {
     this.#lastNumber = options.lastNumber;
   }
 
-  /** Starts a journal under a new salt in files that are there; what they hold is stale. */
+  /** Starts a journal with a new salt in the existing files, whose contents become stale. */
   static async open(options: JournalOptions): Promise<Journal> {
     const { files, directory, fileCount } = options;
     const found = await files.list(directory);
@@ -93,46 +95,47 @@ export class Journal {
         ring.push({ file, sizeBytes, lastGroup: 0 });
       }
     } catch (error) {
-      for (const { file } of ring) await file.close(); // who is short of descriptors tries again
+      for (const { file } of ring) await file.close(); // The caller may retry, so none may leak.
       throw error;
     }
     return new Journal(options, ring);
   }
 
-  /** Number of the newest group that is durable; the first one is 1. */
+  /** The number of the last durable group. Numbers start at 1. */
   get lastNumber(): number {
     return this.#lastNumber;
   }
 
-  /** The largest run that may be journaled; a larger one has its segment synced. */
+  /** The largest append that is journaled. A larger one is synced in its segment instead. */
   get runBytesMax(): number {
     return Math.floor(this.#options.fileBytes / 2);
   }
 
-  /** False while the group would overwrite groups that the last checkpoint does not cover. */
+  /** Returns false if the group would overwrite groups that no checkpoint covers yet. */
   hasRoom(entries: readonly JournalEntry[]): boolean {
     return this.#fits(groupBytesAtMost(entries)) || this.#next.lastGroup === 0;
   }
 
-  /** Writes and syncs one group. True when the ring moved on to its next file. */
+  /** Writes and syncs one group. Returns true if the ring advanced to its next file. */
   async write(entries: readonly JournalEntry[]): Promise<boolean> {
-    const movesOn = !this.#fits(groupBytesAtMost(entries));
-    if (movesOn) this.#moveOn();
+    const advances = !this.#fits(groupBytesAtMost(entries));
+    if (advances) this.#advance();
     const number = this.#lastNumber + 1;
     const { buffers, sizeBytes } = encodeGroup({ salt: this.#options.salt, number }, entries);
     const current = this.#ring[this.#current] as JournalFile;
     const { file } = current;
     const writing = file.write([...buffers, ...this.#growth(sizeBytes)], this.#position);
-    // To await a write that is done would put the caller's writes to segments before the sync.
+    // Awaiting a synchronous write would let the caller's segment writes delay the start of the
+    // sync.
     if (writing instanceof Promise) await writing;
     current.lastGroup = number;
     await file.sync();
     this.#lastNumber = number;
     this.#position += Math.ceil(sizeBytes / sectorBytes) * sectorBytes;
-    return movesOn;
+    return advances;
   }
 
-  /** All groups before `number` are in synced segments and in a durable checkpoint. */
+  /** Allows the groups before `number` to be overwritten, once a durable checkpoint covers them. */
   release(number: number): void {
     for (const [index, entry] of this.#ring.entries()) {
       if (index !== this.#current && entry.lastGroup < number) entry.lastGroup = 0;
@@ -148,17 +151,17 @@ export class Journal {
   }
 
   #fits(sizeBytes: number): boolean {
-    // An empty file takes any group, so that a group larger than a file is possible, if not wanted.
+    // An empty file accepts any group, so that even a group larger than a file can be written.
     return this.#position === 0 || this.#position + sizeBytes <= this.#options.fileBytes;
   }
 
-  #moveOn(): void {
+  #advance(): void {
     assert(this.#next.lastGroup === 0, "the ring would overwrite groups that are still needed");
     this.#current = (this.#current + 1) % this.#ring.length;
     this.#position = 0;
   }
 
-  /** Zeros to write behind a group of `groupBytes` that makes the file larger. */
+  /** Returns the zeros to append to a group that extends the file. */
   #growth(groupBytes: number): readonly Uint8Array[] {
     const current = this.#ring[this.#current] as JournalFile;
     const end = this.#position + groupBytes;
@@ -169,6 +172,6 @@ export class Journal {
   }
 }
 
-/** Of groups of 10 KiB one in 25 pays for it, with less than a millisecond. */
+/** With 10 KiB groups, one group in 25 extends the file, which takes less than a millisecond. */
 const growthBytes = 256 << 10;
 const zeros = new Uint8Array(growthBytes);

@@ -8,49 +8,55 @@ import {
 } from "@sordini/base";
 import type { LogId } from "../types.ts";
 
-/** A segment file as far as it is known to be on the device. */
+/** The durable part of a segment file. */
 export interface SegmentState {
   readonly baseOffset: Offset;
   readonly sizeBytes: number;
-  /** Of its records; -1 when it has none. */
+  /** The largest record timestamp, or -1 if there is none. */
   readonly maxTimestamp: Millis;
-  /** Wall clock. */
+  /** The wall-clock time at which the segment was created. */
   readonly createdMs: Millis;
   /**
-   * Of these very bytes: another one after a truncation, so that old index files do not fit. 0:
-   * none.
+   * Ties index files to this segment's content. A truncation changes it, which invalidates the old
+   * index files. It is 0 if none has been assigned.
    */
   readonly identity: number;
-  /** How often a cleaner has written it anew: each time it is another file. */
+  /**
+   * The number of times that the cleaner has rewritten the segment. It is part of the file name.
+   */
   readonly generation: number;
 }
 
 /**
- * What the device surely holds of one log: every byte that it names was synced. Recovery starts
- * here and adds what the journal knows. Written into the checkpoint file, and into the journal when
- * a change could not be replayed from journal entries alone (a truncation, a direct sync).
+ * The durable state of one log: every byte that it refers to has been synced. Recovery starts from
+ * it and replays the journal. It is stored in the checkpoint, and in the journal after a change
+ * that cannot be replayed, such as a truncation or a direct sync.
  */
 export interface LogState {
   readonly id: LogId;
   readonly logStart: Offset;
-  /** Offset after the last record of the last segment. */
+  /** The offset after the last record of the last segment. */
   readonly endOffset: Offset;
   readonly epochs: EpochHistory;
   /**
-   * Ascending; the last one is active. Each begins where the last batch of the one before ends, so
-   * that one that lost its end is known: where compaction takes the last records, it has to leave a
-   * batch without any. None: the log is empty at `endOffset`.
+   * The segments in offset order, of which the last is active. An empty list means an empty log at
+   * `endOffset`. Each segment begins exactly where the previous one's last batch ends, so that the
+   * loss of a segment's end is detectable. Compaction keeps an empty last batch for this purpose.
    */
   readonly segments: readonly SegmentState[];
-  /** A truncation that is decided and may be half done: recovery ends it. */
+  /** A truncation that was journaled and may be incomplete. Recovery finishes it. */
   readonly cut: LogCut | null;
-  /** Why this log must not be used, once damage was found; kept until it is deleted. */
+  /**
+   * The reason why the log is corrupt, or null. It stays set until the log is removed or repaired.
+   */
   readonly damage: string | null;
-  /** Below it a cleaner has left the last record of each key. What is lost of it is work. */
+  /** The log is compacted below this offset. Losing the value only causes repeated work. */
   readonly cleanedEnd: Offset;
 }
 
-/** The log ends at `offset`, a batch's edge; with `isReset` it even starts there, empty. */
+/**
+ * A truncation to `offset`, which is a batch boundary. With `isReset` the log also starts there.
+ */
 export interface LogCut {
   readonly offset: Offset;
   readonly isReset: boolean;
@@ -69,7 +75,7 @@ export function emptyLogState(id: LogId, start: Offset): LogState {
   };
 }
 
-/** Topic ids are 22 ASCII characters everywhere, so that is what stands on disk. */
+/** Writes the topic id as 22 ASCII characters, followed by the partition number. */
 export function writeLogId(writer: ByteWriter, id: LogId): void {
   writer.raw(utf8Encode(id.topicId)).int32(id.partition);
 }
@@ -89,8 +95,8 @@ export function writeLogState(writer: ByteWriter, state: LogState): void {
     writer.int64(segment.maxTimestamp).int64(segment.createdMs).int64(segment.identity);
   }
   const wasCleaned = state.cleanedEnd > 0 || state.segments.some((each) => each.generation > 0);
-  const cutKind = state.cut === null ? 0 : state.cut.isReset ? 2 : 1;
-  writer.int8(cutKind | (wasCleaned ? cleanedBit : 0)).int64(state.cut?.offset ?? 0);
+  const truncationKind = state.cut === null ? 0 : state.cut.isReset ? 2 : 1;
+  writer.int8(truncationKind | (wasCleaned ? cleanedBit : 0)).int64(state.cut?.offset ?? 0);
   const damage = utf8Encode(state.damage ?? "");
   writer.uvarint(damage.length).raw(damage);
   if (!wasCleaned) return;
@@ -98,12 +104,12 @@ export function writeLogState(writer: ByteWriter, state: LogState): void {
   for (const { generation } of state.segments) writer.uvarint(generation);
 }
 
-/** What only cleaned logs have follows: all others stand there as versions before wrote them. */
+/** This flag marks a log state that ends with `cleanedEnd` and the segment generations. */
 const cleanedBit = 4;
 
-/** The state as it stands in the checkpoint. */
+/** Encodes a log state for the checkpoint. */
 export function encodeLogState(state: LogState): Uint8Array {
-  const writer = new ByteWriter(128); // room for one segment and two epochs
+  const writer = new ByteWriter(128); // This is enough for one segment and two epochs.
   writeLogState(writer, state);
   return writer.written;
 }
@@ -124,11 +130,11 @@ export function readLogState(reader: ByteReader): LogState {
     createdMs: reader.int64(),
     identity: reader.int64(),
   }));
-  const kinds = reader.int8();
-  const cutKind = kinds & ~cleanedBit;
-  const cutOffset = reader.int64();
+  const flags = reader.int8();
+  const truncationKind = flags & ~cleanedBit;
+  const truncationOffset = reader.int64();
   const damage = reader.string(reader.uvarint());
-  const wasCleaned = (kinds & cleanedBit) !== 0;
+  const wasCleaned = (flags & cleanedBit) !== 0;
   const cleanedEnd = wasCleaned ? reader.int64() : 0;
   return {
     id,
@@ -139,7 +145,7 @@ export function readLogState(reader: ByteReader): LogState {
       ...segment,
       generation: wasCleaned ? reader.uvarint() : 0,
     })),
-    cut: cutKind === 0 ? null : { offset: cutOffset, isReset: cutKind === 2 },
+    cut: truncationKind === 0 ? null : { offset: truncationOffset, isReset: truncationKind === 2 },
     damage: damage === "" ? null : damage,
     cleanedEnd,
   };

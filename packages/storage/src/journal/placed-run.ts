@@ -3,40 +3,40 @@ import type { LogConfig, LogId } from "../types.ts";
 import type { AppendEntry, ControlEntry } from "./journal-format.ts";
 import type { LogState } from "./log-state.ts";
 
-/** A log as those see it that make its runs durable. */
+/** The view of a log that the group commit and the checkpointer have. */
 export interface CommittedLog {
   readonly id: LogId;
   readonly config: Pick<LogConfig, "durability">;
   /**
-   * The journal and synced segments together hold everything. False after unjournaled appends: then
-   * the next group syncs the segments before the journal may be relied upon again.
+   * True if the journal and the synced segments together hold the whole log. After an unjournaled
+   * append it is false, and the segments must be synced before the journal is used again.
    */
   isJournaled: boolean;
-  /** The operating system has `run`, and if `isCached` nothing more will be done for it. */
+  /** Reports that the append was written to its segment. With `isCached` it will not be synced. */
   noteWritten(run: PlacedRun, how: { readonly isCached: boolean }): void;
-  /** Everything up to `run` is durable. */
+  /** Reports that everything up to and including this append is durable. */
   noteDurable(run: PlacedRun | undefined): void;
-  /** Makes everything written durable in the segments themselves. */
+  /** Syncs everything that has been written to the segment files. */
   sync(): Promise<void>;
-  /** The log as it is written now: what the device holds once `sync` is done. */
+  /** Returns the state of what has been written, which is durable after the next `sync`. */
   writtenState(): LogState;
-  /** The journal entry that says: `sync` was done. */
+  /** Returns the journal entry that records a completed `sync`. */
   syncedEntry(): ControlEntry;
 }
 
-/** The file that a run is written to. */
+/** The segment file that an append is written to. */
 export interface CommittedSegment {
   readonly baseOffset: Offset;
-  /** With what is only queued: the next run's position. */
+  /** The size including queued appends, which is the position of the next append. */
   readonly sizeBytes: number;
   write(buffers: readonly Uint8Array[], position: number): void | Promise<void>;
-  /** A write up to `writtenBytes` has ended. */
+  /** Reports that the file has been written up to `writtenBytes`. */
   noteWritten(writtenBytes: number): void;
 }
 
 /**
- * An appended run with its place in a segment. One object for all its stations: the queue, its
- * entry in the journal, the write to its segment, and the tail, where it stays until it is evicted.
+ * An appended record set with its position in a segment. The same object serves as the item in the
+ * commit queue, the journal entry, the segment write and the item in the tail cache.
  */
 export class PlacedRun<Log extends CommittedLog = CommittedLog> implements AppendEntry {
   readonly kind = "append";
@@ -48,15 +48,15 @@ export class PlacedRun<Log extends CommittedLog = CommittedLog> implements Appen
   readonly nextOffset: Offset;
   readonly headsCheck: number;
   /**
-   * It begins a leader epoch or leaves offsets out, and is synced whatever its log's durability: no
-   * CRC covers either, so recovery does not believe it of a segment alone.
+   * True if the append starts a leader epoch or skips offsets. It is then synced even in page-cache
+   * mode, because no CRC covers epochs and base offsets, so recovery would not trust the segment.
    */
   needsWitness = false;
-  /** The operating system has it in the segment file. */
+  /** True once the append has been written to its segment file. */
   isWritten = false;
-  /** No longer part of its log's tail. */
+  /** True once the append has been removed from its log's tail. */
   isDropped = false;
-  /** Bytes that the tail cache counts for it. */
+  /** The bytes that the append counts against the tail cache's budget. */
   tailCharge = 0;
 
   constructor(fields: {

@@ -8,27 +8,27 @@ import {
   nextOffsetAt,
 } from "@sordini/records";
 import { sizeOfPossibleBatch } from "../journal/journal-format.ts";
-import { readBytesMax } from "../limits.ts";
+import { ioBytesMax } from "../limits.ts";
 
 export interface ScannedBatch {
-  /** Where the batch before it ended: its own base offset is this one or a later one. */
+  /** The end offset of the previous batch. This batch's base offset may be higher. */
   readonly offset: Offset;
   readonly nextOffset: Offset;
   readonly position: number;
   readonly sizeBytes: number;
   readonly maxTimestamp: Millis;
-  /** The whole batch, valid until the next one is asked for. */
+  /** The whole batch. The bytes are valid only until the scan continues. */
   readonly bytes: Uint8Array;
 }
 
-/** A segment's file, open or opened when it is read. */
+/** A segment file, which may be opened on demand. */
 export interface ScannedFile {
   read(range: { readonly position: number; readonly length: number }): Promise<Uint8Array>;
 }
 
 /**
- * The batches of a segment from `position`, where one stands that begins at or after `offset`, as
- * long as they are whole, ascend and have the right CRC. Ends at the first that does not.
+ * Yields a segment's batches from `position`, where the first must start at or after `offset`. It
+ * stops at the first batch that is incomplete, is out of order or has a wrong CRC.
  */
 export async function* scanBatches(
   { crc32c }: { readonly crc32c: Crc32c },
@@ -36,12 +36,12 @@ export async function* scanBatches(
     readonly segment: ScannedFile;
     readonly position: number;
     readonly offset: Offset;
-    /** Of the file. */
+    /** The file position at which the scan ends. */
     readonly end: number;
   },
 ): AsyncGenerator<ScannedBatch, void> {
   let { position, offset } = from;
-  let length = readBytesMax;
+  let length = ioBytesMax;
   while (position < from.end) {
     const window = { position, length: Math.min(length, from.end - position) };
     const bytes = await from.segment.read(window);
@@ -55,21 +55,21 @@ export async function* scanBatches(
       offset = batch.nextOffset;
     }
     position += at;
-    length = readBytesMax;
+    length = ioBytesMax;
     if (at > 0) continue;
-    length = claimedSize(bytes); // a batch larger than the window, or no batch at all
+    length = claimedSize(bytes); // Either the batch is larger than the window, or it is invalid.
     if (length <= window.length || position + length > from.end) return;
   }
 }
 
-/** Of the batch with which `bytes` begin, as its header has it; 0 where there is none. */
+/** Returns the size that the first batch in `bytes` declares, or 0 if its length is missing. */
 export function claimedSize(bytes: Uint8Array): number {
   if (bytes.length < batchLengthEndsAtByte) return 0;
   return viewOf(bytes).getInt32(batchLengthAtByte) + batchLengthEndsAtByte;
 }
 
 /**
- * The whole batch at `at`, if one that begins at or after `offset` stands there; its CRC is not
+ * Returns the batch at `at` if it is complete and starts at or after `offset`. The CRC is not
  * checked.
  */
 export function batchAt(
@@ -85,7 +85,7 @@ export function batchAt(
     if (nextOffset <= baseOffsetAt(view, 0)) return undefined;
     return { offset, nextOffset, sizeBytes, maxTimestamp: maxTimestampAt(view, 0), bytes: view };
   } catch (error) {
-    if (error instanceof MalformedError) return undefined; // bytes that are no batch
+    if (error instanceof MalformedError) return undefined; // The bytes are not a batch.
     throw error;
   }
 }

@@ -3,9 +3,9 @@ import { baseOffsetAt, batchSizeAt, leaderEpochAt, nextOffsetAt } from "@sordini
 import type { AppendRun } from "../types.ts";
 
 /**
- * The history of a log to which `run` was appended; asserts that its batches ascend. What is not
- * there between two of them belongs to the epoch of the later one: whoever has a record there, of
- * an epoch before, has one that this log never had.
+ * Returns the epoch history after an append, and asserts that the offsets increase. A gap between
+ * two batches belongs to the later batch's epoch: a replica that has a record of an earlier epoch
+ * in that gap has diverged from this log.
  */
 export function epochsAfter(epochs: EpochHistory, run: AppendRun): EpochHistory {
   let history = epochs;
@@ -16,11 +16,11 @@ export function epochsAfter(epochs: EpochHistory, run: AppendRun): EpochHistory 
     history = history.assign({ epoch: leaderEpochAt(run.bytes, at), start: offset });
     offset = nextOffsetAt(run.bytes, at);
   }
-  assert(offset === run.nextOffset, `the run ends at ${offset}, not at ${run.nextOffset}`);
+  assert(offset === run.nextOffset, `the record set ends at ${offset}, not ${run.nextOffset}`);
   return history;
 }
 
-/** Whether each batch of `run` has the epoch of the one before it, and begins where that ends. */
+/** Returns true if the batches continue the log without a new leader epoch or an offset gap. */
 export function continuesLog(epochs: EpochHistory, { bytes, baseOffset }: AppendRun): boolean {
   const last = epochs.entries.at(-1);
   if (last === undefined || last.start >= baseOffset) return false;

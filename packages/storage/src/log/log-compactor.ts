@@ -83,7 +83,7 @@ export class LogCompactor implements CleanedLog<Segment> {
     return report;
   }
 
-  // The remaining members are what a pass uses; see CleanedLog.
+  // The remaining members implement CleanedLog.
 
   get config(): LogConfig {
     return this.#contents.config;
@@ -125,8 +125,9 @@ export class LogCompactor implements CleanedLog<Segment> {
   }
 
   /**
-   * Everything that the journal entry names must be durable before it is written, including the
-   * name of the new file: recovery does not replay the earlier appends to those segments.
+   * Swaps in a cleaned segment. Everything that the journal entry refers to, including the new
+   * file's name, is synced first, because recovery does not replay earlier appends to those
+   * segments.
    */
   async #swap(sources: readonly Segment[], cleaned: SegmentState): Promise<boolean> {
     const contents = this.#contents;

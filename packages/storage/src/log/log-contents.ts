@@ -30,12 +30,12 @@ export interface LogContentsOptions {
 }
 
 /**
- * What one log holds: its offsets, leader epochs, segments and in-memory tail. This is the part of
- * a log that the group commit writes and that a checkpoint records.
+ * The contents of one log: its offsets, leader epochs, segments and in-memory tail. The group
+ * commit writes them, and a checkpoint records them.
  *
  * Invariant: logStart <= durableEnd <= writtenEnd <= logEnd. Only a truncation lowers an end, and
- * it first waits until all three are equal, so that a running sync cannot vouch for other bytes
- * than those that it was started for (B9).
+ * it first waits until all three are equal. Otherwise a running sync could mark bytes as durable
+ * that were written after it began (B9).
  */
 export class LogContents implements TailedLog {
   readonly id: LogId;
@@ -74,7 +74,7 @@ export class LogContents implements TailedLog {
 
   /** Makes the batches readable from memory and queues them for the next group commit. */
   append(run: AppendRun): void {
-    assert(run.baseOffset === this.logEnd, `run at ${run.baseOffset}, log end ${this.logEnd}`);
+    assert(run.baseOffset === this.logEnd, `append at ${run.baseOffset}, log end ${this.logEnd}`);
     const needsWitness = !continuesLog(this.epochs, run);
     this.epochs = epochsAfter(this.epochs, run);
     const bytes = this.#shared.tail.compacted(run.bytes);
@@ -129,7 +129,9 @@ export class LogContents implements TailedLog {
     return this.segments.sync();
   }
 
-  /** The state includes a corruption, so that no later journal entry or checkpoint can erase it. */
+  /**
+   * The state includes any corruption, so that no later journal entry or checkpoint can erase it.
+   */
   writtenState(): LogState {
     const segments = this.segments.all.filter((segment) => segment.exists);
     return {

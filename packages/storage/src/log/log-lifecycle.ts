@@ -12,7 +12,7 @@ export type LogPhase = "open" | "corrupt" | "closing" | "closed";
 
 /** Work that changes a log's files. */
 export interface Change {
-  /** Runs while no other change and no `inspect` job of the log does. */
+  /** Runs exclusively of the log's other changes and `inspect` jobs. */
   readonly apply: () => Promise<void>;
   /**
    * Unlinks the files that `apply` took out of the log. The next change waits for it, but an
@@ -40,7 +40,7 @@ export class LogLifecycle {
   constructor(options: {
     /** The name of the log in error messages. */
     readonly name: string;
-    /** Is called before a change or an `inspect` job rejects with a FileError (I26). */
+    /** Called before a change or an `inspect` job rejects with a FileError (I26). */
     readonly onFileError: (error: FileError) => void;
   }) {
     this.#name = options.name;
@@ -51,18 +51,20 @@ export class LogLifecycle {
     return this.#phase;
   }
 
-  /** What was found to be corrupt, or null. It stays set when the log is closed. */
+  /** The reason why the log is corrupt, or null. It stays set when the log is closed. */
   get corruption(): string | null {
     return this.#corruption;
   }
 
-  /** Starts `job` at once, beside all others. Rejects with LogClosedError after `close`. */
+  /**
+   * Starts `job` immediately, concurrently with others. Rejects with LogClosedError after `close`.
+   */
   run<T>(job: () => Promise<T>): Promise<T> {
     if (this.#phase === "open" || this.#phase === "corrupt") return this.#jobs.add(job());
     return Promise.reject(new LogClosedError(`The log ${this.#name} is closed`));
   }
 
-  /** Like `run`, but `job` sees no change half applied. It may overtake queued changes. */
+  /** Like `run`, but `job` never sees a partly applied change. It may overtake queued changes. */
   inspect<T>(job: () => Promise<T>): Promise<T> {
     return this.run(() => this.#exclusively(job));
   }

@@ -10,7 +10,7 @@ import {
   nextOffsetAt,
 } from "@sordini/records";
 import { LogDamagedError } from "../errors.ts";
-import { readBytesMax, readBytesMin, readEndsMax } from "../limits.ts";
+import { ioBytesMax, ioBytesMin, readEndsMax } from "../limits.ts";
 import type { AppendRun, ReadRequest, ReadResult } from "../types.ts";
 import { batchAt, claimedSize, type ScannedBatch, scanBatches } from "./batch-scan.ts";
 import type { LogContents } from "./log-contents.ts";
@@ -34,7 +34,7 @@ export function readTail(
   const firstIndex = log.tail.partitionPoint((run) => run.nextOffset > offset);
   for (let index = firstIndex; index < log.tail.length; index++) {
     const run = log.tail.at(index);
-    // The first batch comes whole even when it is too large (KIP-74).
+    // The first batch is returned even if it exceeds the limit (KIP-74).
     const isStrict = sizeBytes > 0 || request.isStrict === true;
     const rest = { offset: nextOffset, end, bytesMax: bytesMax - sizeBytes, isStrict };
     const taken = takeBatches(run, rest);
@@ -47,19 +47,19 @@ export function readTail(
   return { runs, sizeBytes, nextOffset };
 }
 
-/** Batches in a row; the first begins at or after `baseOffset`. */
+/** Consecutive batches, of which the first starts at or after `baseOffset`. */
 type FoundRun = Pick<AppendRun, "bytes" | "baseOffset" | "nextOffset">;
 
 interface Taken {
   readonly bytes: Uint8Array;
   readonly nextOffset: Offset;
-  /** The next batch does not fit. */
+  /** True if the next batch does not fit. */
   readonly isLimited: boolean;
 }
 
 /**
- * The batches of `run` from the one that contains `offset`. Unless the request is strict, that is
- * at least one if it begins below `end`.
+ * Returns the batches from the one that contains `offset`, up to the request's limits. Unless the
+ * request is strict, it returns at least one batch, provided that it starts below `end`.
  */
 function takeBatches(run: FoundRun, request: ReadRequest): Taken {
   const { offset, end, bytesMax, isStrict = false } = request;
@@ -91,17 +91,17 @@ export interface BatchLocation {
   readonly offset: Offset;
 }
 
-/** A point of the segment that begins at `segmentBase`. */
+/** An index point in the segment with base offset `segmentBase`. */
 export interface FarPoint extends IndexPoint {
   readonly segmentBase: Offset;
 }
 
-/** A batch begins with its base offset. */
+/** The size of the base offset, which is a batch's first field. */
 const offsetBytes = batchLengthAtByte - baseOffsetAtByte;
 
 /**
- * Reads and validates the segment files of one log. Every read works on a view that its caller has
- * pinned, so a file that is not what the view says is corrupt: it was not replaced or truncated.
+ * Reads and validates the segment files of one log. Every read uses a pinned view, whose files
+ * cannot be replaced or truncated meanwhile. A file that disagrees with the view is corrupt.
  */
 export class LogReader {
   readonly #ports: { readonly crc32c: Crc32c };
@@ -120,12 +120,16 @@ export class LogReader {
     this.#onCorrupt = onCorrupt;
   }
 
-  /** Forgets where reads ended, because a truncation lets other batches take those positions. */
+  /**
+   * Forgets where reads ended, because other batches may take those positions after a truncation.
+   */
   forgetPositions(): void {
     this.#readEnds.clear();
   }
 
-  /** Returns where to look for `offset`. A snapshot stores it for `expect` after a restart. */
+  /**
+   * Returns where to start searching for `offset`. A snapshot stores this for use after a restart.
+   */
   pointBefore(offset: Offset): FarPoint {
     const segment = segmentOf(this.#contents.segments.all, offset);
     return { segmentBase: segment.baseOffset, ...segment.pointBefore(offset) };
@@ -180,8 +184,9 @@ export class LogReader {
   }
 
   /**
-   * Runs `read` and reports the log as corrupt if it rejects with LogDamagedError. Every read of a
-   * segment goes through here: corruption that is only thrown would never be repaired.
+   * Runs `read`, and marks the log as corrupt if it rejects with LogDamagedError. Every segment
+   * read goes through here, because corruption that is thrown but not reported would never be
+   * repaired.
    */
   async #detectingCorruption<T>(segment: Segment, read: () => Promise<T>): Promise<T> {
     let corruption: LogDamagedError | undefined;
@@ -196,7 +201,7 @@ export class LogReader {
       if (!segment.distrustIndex()) break;
       this.#readEnds.clear();
     }
-    // A segment that only its pins keep alive says nothing about the log's current files.
+    // Corruption in a segment that has already been removed from the log is irrelevant.
     if (this.#contents.segments.all.includes(segment)) this.#onCorrupt(corruption.message);
     throw corruption;
   }
@@ -217,7 +222,7 @@ export class LogReader {
       await this.#checkOrder(view, { segment, position, offset: batch.nextOffset });
       return { segment, ...batch };
     }
-    throw new LogDamagedError(`${segment.path} should hold offset ${offset} and does not`);
+    throw new LogDamagedError(`${segment.path} does not contain the expected offset ${offset}`);
   }
 
   async #readFrom(
@@ -225,7 +230,7 @@ export class LogReader {
     location: BatchLocation,
     request: ReadRequest,
   ): Promise<ReadResult> {
-    const wanted = Math.min(Math.max(request.bytesMax, readBytesMin), readBytesMax);
+    const wanted = Math.min(Math.max(request.bytesMax, ioBytesMin), ioBytesMax);
     let bytes = await bytesAt(location, wanted);
     const sizeBytes = claimedSize(bytes);
     const isFirst = location.offset === request.offset;
@@ -233,22 +238,22 @@ export class LogReader {
       return { runs: [], sizeBytes: 0, nextOffset: request.offset, isLimited: true };
     }
     // If the first batch is larger than the request, exactly that batch is read again.
-    const isPartial = sizeBytes > bytes.length && sizeBytes <= readBytesMax;
+    const isPartial = sizeBytes > bytes.length && sizeBytes <= ioBytesMax;
     if (isPartial) bytes = await bytesAt(location, sizeBytes + offsetBytes);
     const run = wholeBatches(bytes, location.offset);
     if (run === undefined || run.nextOffset <= request.offset) {
       return this.#readFurtherOn(view, location, request);
     }
     const end = locationAfter(location, run);
-    const behind = bytes.subarray(run.bytes.length);
-    await this.#checkOrder(view, end, behind);
+    const following = bytes.subarray(run.bytes.length);
+    await this.#checkOrder(view, end, following);
     const taken = takeBatches(run, request);
     const hasNext = taken.nextOffset === run.nextOffset && run.nextOffset < request.end;
-    const isNextTooLarge = hasNext && taken.bytes.length + claimedSize(behind) > request.bytesMax;
+    const isNextTooLarge = hasNext && taken.bytes.length + claimedSize(following) > request.bytesMax;
     return this.#resultOf({ ...taken, isLimited: taken.isLimited || isNextTooLarge }, { run, end });
   }
 
-  /** Handles a batch that is further away than one read reaches, or is larger than one. */
+  /** Handles a batch that is larger than one read, or lies beyond the range of one. */
   async #readFurtherOn(
     view: LogView,
     location: BatchLocation,
@@ -263,11 +268,13 @@ export class LogReader {
     }
     const { segment, position } = location;
     throw new LogDamagedError(
-      `${segment.path} should hold offset ${request.offset} after byte ${position}`,
+      `${segment.path} does not contain the expected offset ${request.offset} after byte ${position}`,
     );
   }
 
-  /** Returns what was taken from `run`, which ends at `end`, and remembers where the rest is. */
+  /**
+   * Builds the result, and remembers the position of the next batch. `end` is where the read ended.
+   */
   #resultOf(
     { bytes, nextOffset, isLimited }: Taken,
     { run, end }: { readonly run: FoundRun; readonly end: BatchLocation },
@@ -297,8 +304,8 @@ export class LogReader {
       next = isComplete ? Number(viewOf(head).getBigInt64(baseOffsetAtByte)) : -1;
     }
     if (next >= offset) return;
-    const what = `claims offsets up to ${offset}, and ${next} follows`;
-    throw new LogDamagedError(`${segment.path}: the batch before byte ${position} ${what}`);
+    const problem = `ends at offset ${offset}, but the next starts at ${next}`;
+    throw new LogDamagedError(`${segment.path}: the batch before byte ${position} ${problem}`);
   }
 
   /** Returns the offset after the last batch that was written to `segment`. */
@@ -311,10 +318,9 @@ export class LogReader {
   }
 
   /**
-   * Bits may flip at rest (F15). Batches from a disk are checked before a consumer or a follower
-   * gets them, so that this replica is replaced instead of every reader failing. The CRC covers
-   * neither the format nor the leader epoch, but only one format is ever appended, and the epoch
-   * history knows the epoch.
+   * Validates batches from disk before a consumer or follower receives them. If bits have flipped
+   * (F15), this replica is then replaced, instead of every reader failing. The CRC covers neither
+   * the magic byte nor the leader epoch, so they are compared with 2 and with the epoch history.
    */
   #checkIntact({ epochs }: LogView, { runs }: ReadResult): void {
     for (const run of runs) {
@@ -325,13 +331,13 @@ export class LogReader {
         }
         const format = magicAt(run, at);
         if (format !== 2) {
-          throw new LogDamagedError(`the batch at offset ${base} claims format ${format}, not 2`);
+          throw new LogDamagedError(`the batch at offset ${base} has magic ${format}, not 2`);
         }
         const epoch = leaderEpochAt(run, at);
         const expected = epochs.epochOf(nextOffsetAt(run, at) - 1);
         if (epoch === expected) continue;
-        const what = `claims leader epoch ${epoch} instead of ${expected}`;
-        throw new LogDamagedError(`the batch at offset ${base} ${what}`);
+        const problem = `has leader epoch ${epoch} instead of ${expected}`;
+        throw new LogDamagedError(`the batch at offset ${base} ${problem}`);
       }
     }
   }

@@ -5,9 +5,9 @@ import type { LogLifecycle } from "./log-lifecycle.ts";
 import { retentionStart } from "./retention.ts";
 import type { Segment } from "./segment.ts";
 
-/** What retention needs of the log directory. */
+/** The parts of the log directory that retention uses. */
 export interface SharedByRetention extends SharedByWriters {
-  /** Reports that the log's start has risen durably, before any file below it is removed. */
+  /** Reports that the log start has durably advanced, before any file below it is removed. */
   noteLogStart(log: PartitionLog): void;
 }
 

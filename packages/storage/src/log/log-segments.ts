@@ -67,7 +67,7 @@ export class LogSegments {
     return this.#all.reduce((sum, segment) => sum + segment.sizeBytes, 0);
   }
 
-  /** Returns the segment that `run` is appended to: a new one if the active one is full or old. */
+  /** Returns the segment for the next append, and rolls first if the active one is full or old. */
   segmentFor(run: AppendRun): Segment {
     const { active } = this;
     if (active.sizeBytes === 0) return active;
@@ -128,7 +128,7 @@ export class LogSegments {
     return taken;
   }
 
-  /** Returns the index at which the list has exactly these sealed segments in a row, or -1. */
+  /** Returns the index at which these sealed segments appear consecutively in the list, or -1. */
   indexOf(segments: readonly Segment[]): number {
     const start = this.#all.indexOf(segments[0] as Segment);
     const isSame = (segment: Segment, index: number): boolean =>
@@ -136,7 +136,7 @@ export class LogSegments {
     return segments.every(isSame) ? start : -1;
   }
 
-  /** Replaces `sources` with the synced segment that the cleaner has made of them. */
+  /** Replaces `sources` with the synced segment that the cleaner has built from them. */
   replace(sources: readonly Segment[], cleaned: SegmentState): void {
     const start = this.indexOf(sources);
     assert(start >= 0, "only segments of the log can be replaced");
@@ -154,9 +154,9 @@ export class LogSegments {
   }
 
   /**
-   * Makes everything that was written durable in the segment files. Syncs run one at a time: one
-   * that finds nothing to do must not resolve before the previous one, whose bytes it also vouches
-   * for. After one has failed all later ones fail too, because a sync is never retried (I26).
+   * Syncs everything that was written to the segment files. Syncs run one at a time, because one
+   * that finds nothing dirty must not resolve before the previous one has finished. After a failure
+   * all later syncs fail too, because a sync is never retried (I26).
    */
   sync(): Promise<void> {
     this.#lastSync = this.#lastSync.then(() => this.pin((segments) => this.#sync(segments)));

@@ -6,8 +6,8 @@ import type { StoragePorts } from "../ports/storage-ports.ts";
 import type { LogSnapshot } from "../types.ts";
 import type { FarPoint, LogReader } from "./log-reader.ts";
 
-/** The log as far as a snapshot must fit it. */
-interface FittedLog {
+/** The properties of a log that a snapshot is validated against. */
+interface SnapshottedLog {
   readonly logStart: Offset;
   readonly logEnd: Offset;
   readonly writtenEnd: Offset;
@@ -16,25 +16,25 @@ interface FittedLog {
 }
 
 /**
- * Stores state that was derived from a log's records, in files beside its segments. A reader then
- * replays only the rest of the log, and still knows the effect of records that have been deleted.
+ * Stores state that was derived from a log's records, such as producer state, next to its segments.
+ * After a restart only the later records need replaying, and the effect of deleted ones is kept.
  *
- * A snapshot proves that it belongs to the log: it names the end of what it covers and the epoch of
- * the last record there. No two leaders share an epoch, and none writes an offset twice, so the two
- * identify one prefix (I20). Neither the checkpoint nor the journal therefore knows these files. A
- * snapshot that ends at the log start is trusted, since only committed records are deleted. A log
- * that restarts at a later offset gets a snapshot from its leader. An index may be lost in a crash,
- * so a snapshot also says where the rest of the log begins.
+ * A snapshot contains its end offset and the epoch of its last record. No two leaders share an
+ * epoch, and none writes an offset twice, so this pair identifies one log prefix (I20), and neither
+ * the checkpoint nor the journal has to track these files. A snapshot that ends at the log start is
+ * trusted, because only committed records are deleted. A log that restarts at a later offset gets a
+ * snapshot from its leader. A crash may lose the index, so a snapshot also stores the file position
+ * at which replay continues.
  */
 export class LogSnapshots {
   readonly #ports: Pick<StoragePorts, "files" | "timers" | "crc32c">;
   readonly #path: string;
-  readonly #log: FittedLog;
+  readonly #log: SnapshottedLog;
   readonly #reader: LogReader;
 
   constructor(
     ports: Pick<StoragePorts, "files" | "timers" | "crc32c">,
-    options: { readonly path: string; readonly log: FittedLog; readonly reader: LogReader },
+    options: { readonly path: string; readonly log: SnapshottedLog; readonly reader: LogReader },
   ) {
     this.#ports = ports;
     this.#path = options.path;
@@ -43,21 +43,23 @@ export class LogSnapshots {
   }
 
   /**
-   * Durable when it resolves. Nothing is stored of a log that was cut below `end` meanwhile, or is
-   * not durable there.
+   * Stores a snapshot durably. It does nothing if `end` is outside the durable part of the log, for
+   * example after a truncation.
    */
   async store(end: Offset, content: Iterable<Uint8Array>): Promise<void> {
     const { logStart, durableEnd } = this.#log;
     if (end <= logStart || end > durableEnd) return;
     const epoch = this.#log.epochs.epochOf(end - 1);
-    await this.#write(headOf({ end, epoch }, this.#reader.pointBefore(end)), end, content);
+    await this.#write(encodeHeader({ end, epoch }, this.#reader.pointBefore(end)), end, content);
     await this.#removeOthers(end);
   }
 
-  /** Keeps one for when the log is that long: until then only `load` with `ahead` finds it. */
+  /**
+   * Stores a snapshot from the leader. Until the log reaches it, only `load({ ahead })` finds it.
+   */
   async expect({ end, epoch, content }: LogSnapshot): Promise<void> {
-    const nowhere = { segmentBase: -1, offset: 0, position: 0 };
-    await this.#write(headOf({ end, epoch }, nowhere), end, [content]);
+    const noPosition = { segmentBase: -1, offset: 0, position: 0 };
+    await this.#write(encodeHeader({ end, epoch }, noPosition), end, [content]);
   }
 
   /**
@@ -72,7 +74,7 @@ export class LogSnapshots {
     await this.#ports.files.syncDirectory(this.#path);
   }
 
-  /** The newest that fits, or that the log is not as long as yet; null when there is none. */
+  /** Returns the latest valid snapshot, or null. With `ahead` it may end beyond the log end. */
   async load({ ahead }: { readonly ahead: boolean }): Promise<LogSnapshot | null> {
     for (const end of await this.#ends()) {
       if (end < this.#log.logStart || (end > this.#log.writtenEnd && !ahead)) continue;
@@ -82,19 +84,19 @@ export class LogSnapshots {
     return null;
   }
 
-  async #write(head: Uint8Array, end: Offset, content: Iterable<Uint8Array>): Promise<void> {
+  async #write(header: Uint8Array, end: Offset, content: Iterable<Uint8Array>): Promise<void> {
     const { files, timers, crc32c } = this.#ports;
     // A snapshot may replace one with the same end, and a crash must leave one of the two.
     const temporary = `${this.#path}/unfinished.producers`;
     await withFile(files, { path: temporary, mode: "replace" }, async (file) => {
-      await file.write([head], 0);
-      let position = head.length;
-      let crc = crc32c(head);
+      await file.write([header], 0);
+      let position = header.length;
+      let crc = crc32c(header);
       for (const bytes of content) {
         await file.write([bytes], position);
         position += bytes.length;
         crc = crc32c(bytes, crc);
-        await yieldToEventLoop(timers); // there may be much to encode
+        await yieldToEventLoop(timers); // Encoding a large snapshot takes a while.
       }
       await file.write([new ByteWriter(4).uint32(crc).written], position);
       await file.sync();
@@ -103,21 +105,24 @@ export class LogSnapshots {
     await files.syncDirectory(this.#path);
   }
 
-  /** The snapshot up to `end`, if it is whole and of this log. */
+  /**
+   * Reads the snapshot that ends at `end`. Returns null if it is corrupt or does not match the log.
+   */
   async #read(end: Offset): Promise<LogSnapshot | null> {
     const bytes = await readWhole(this.#ports.files, this.#pathOf(end));
     const body = bytes.subarray(0, -4);
-    if (body.length < headBytes) return null;
-    const isWhole = new ByteReader(bytes, body.length).uint32() === this.#ports.crc32c(body);
+    if (body.length < headerBytes) return null;
+    const isIntact = new ByteReader(bytes, body.length).uint32() === this.#ports.crc32c(body);
     const reader = new ByteReader(body);
-    if (!isWhole || reader.uint32() !== magic || reader.int64() !== end) return null;
+    if (!isIntact || reader.uint32() !== magic || reader.int64() !== end) return null;
     const epoch = reader.int32();
     const [segmentBase, offset, position] = [reader.int64(), reader.int64(), reader.uint32()];
-    const { logStart, logEnd, writtenEnd, epochs } = this.#log; // as it is now
+    // These may have changed during the read.
+    const { logStart, logEnd, writtenEnd, epochs } = this.#log;
     // Batches that are only in memory count too, because the caller replays them after `end`.
-    const isThere = logStart < end && end <= logEnd;
-    if (isThere && epochs.epochOf(end - 1) !== epoch) return null;
-    // Epochs only rise: it is of records that were cut away, and the log will never fit it.
+    const isInLog = logStart < end && end <= logEnd;
+    if (isInLog && epochs.epochOf(end - 1) !== epoch) return null;
+    // Epochs only increase, so this snapshot covers truncated records and can never match again.
     if (end > logEnd && epochs.epochOf(logEnd - 1) > epoch) return null;
     if (end < writtenEnd) this.#reader.expect(end, { segmentBase, offset, position });
     return { end, epoch, content: body.subarray(reader.position) };
@@ -127,17 +132,19 @@ export class LogSnapshots {
     return `${this.#path}/${String(end).padStart(20, "0")}.producers`;
   }
 
-  /** Another one is kept as well, in case that this one is damaged: the newest there is. */
+  /**
+   * Removes all other snapshots except the latest, which is a fallback in case this one is corrupt.
+   */
   async #removeOthers(stored: Offset): Promise<void> {
     const others = (await this.#ends()).filter((end) => end !== stored);
-    const isCutAway = (end: Offset) => end > this.#log.writtenEnd;
-    const kept = others.filter((end) => !isCutAway(end)).slice(0, snapshotsKeptMax - 1);
+    const isBeyondEnd = (end: Offset) => end > this.#log.writtenEnd;
+    const kept = others.filter((end) => !isBeyondEnd(end)).slice(0, snapshotsKeptMax - 1);
     for (const end of others) {
       if (!kept.includes(end)) await this.#ports.files.remove(this.#pathOf(end));
     }
   }
 
-  /** Of all that there are, the newest first. */
+  /** Returns the end offsets of all snapshot files, in descending order. */
   async #ends(): Promise<Offset[]> {
     const names = (await this.#ports.files.list(this.#path)).map(({ name }) => name);
     const ends = names.flatMap((name) => {
@@ -149,13 +156,15 @@ export class LogSnapshots {
 }
 
 const magic = 0x53_52_50_33;
-const headBytes = 36;
+const headerBytes = 36;
 
-/** The proof, and where the rest of the log begins. */
-function headOf(
+/**
+ * Encodes the header: the log prefix that the snapshot covers, and the position that follows it.
+ */
+function encodeHeader(
   { end, epoch }: Pick<LogSnapshot, "end" | "epoch">,
   { segmentBase, offset, position }: FarPoint,
 ): Uint8Array {
-  const proof = new ByteWriter(headBytes).uint32(magic).int64(end).int32(epoch);
-  return proof.int64(segmentBase).int64(offset).uint32(position).written;
+  const writer = new ByteWriter(headerBytes).uint32(magic).int64(end).int32(epoch);
+  return writer.int64(segmentBase).int64(offset).uint32(position).written;
 }

@@ -18,12 +18,12 @@ interface TruncatedLog {
 }
 
 /**
- * Removes the end of a log, or all of it. A truncation is the only job that overwrites what other
- * jobs may be reading, so it stops the cleaner, waits for it, and has no reader beside it.
+ * Truncates the end of a log, or all of it. Truncation is the only job that overwrites data that
+ * other jobs may be reading, so it first stops the cleaner and excludes all readers.
  *
- * It waits until all appends are durable, removes the snapshots of the records that it will remove,
- * announces itself in the journal, changes the files, syncs them and journals the new state, which
- * voids the log's earlier entries. Recovery finishes a truncation that was only announced.
+ * It then waits until all appends are durable, removes the snapshots of the affected records,
+ * announces itself in the journal, changes and syncs the files, and journals the new state, which
+ * supersedes the log's earlier entries. Recovery finishes a truncation that was only announced.
  */
 export class LogTruncator {
   readonly #shared: SharedByWriters;

@@ -1,13 +1,14 @@
 import type { Offset } from "@sordini/base";
 import type { LogId } from "../types.ts";
 
-// The names of a log's folder and of the files in it.
+// The names of a log's directory and of its segment files.
 
+/** Returns the name of a log's directory: the topic id and the partition number. */
 export function logDirectoryName(id: LogId): string {
   return `${id.topicId}-${id.partition}`;
 }
 
-/** Whose log a directory of that name is; undefined for a foreign one. */
+/** Parses the name of a log's directory. Returns undefined for any other name. */
 export function parseLogDirectoryName(name: string): LogId | undefined {
   const match = /^([A-Za-z0-9_-]{22})-(\d+)$/.exec(name);
   if (match === null) return undefined;
@@ -15,15 +16,15 @@ export function parseLogDirectoryName(name: string): LogId | undefined {
 }
 
 /**
- * The path of one of a segment's files: 20 digits, so that names sort as offsets do. One that a
- * cleaner has written anew stands beside the old one for a moment, so it says how often that was.
+ * Returns the path of a segment file. The base offset has 20 digits, so that names sort by offset.
+ * A cleaned segment briefly coexists with its source, so its name also contains its generation.
  */
 export function segmentPath(
   logPath: string,
   { baseOffset, generation, kind }: SegmentFileName,
 ): string {
-  const written = generation === 0 ? "" : `.${generation}`;
-  return `${logPath}/${String(baseOffset).padStart(20, "0")}${written}.${kind}`;
+  const suffix = generation === 0 ? "" : `.${generation}`;
+  return `${logPath}/${String(baseOffset).padStart(20, "0")}${suffix}.${kind}`;
 }
 
 export interface SegmentFileName {
@@ -34,7 +35,7 @@ export interface SegmentFileName {
 
 export type SegmentFileKind = "log" | "index" | "timeindex";
 
-/** What a file name in a log's directory means; undefined for a foreign one. */
+/** Parses the name of a segment or index file. Returns undefined for any other name. */
 export function parseSegmentName(name: string): SegmentFileName | undefined {
   const match = /^(\d{20})(?:\.([1-9]\d{0,8}))?\.(log|index|timeindex)$/.exec(name);
   if (match === null) return undefined;

@@ -4,34 +4,34 @@ import { type DirectoryEntry, FileError, type Files } from "../ports/files.ts";
 import type { AsideReason, LogId } from "../types.ts";
 import { logDirectoryName, parseLogDirectoryName } from "./names.ts";
 
-// What becomes of the folders of logs that are not in service any more. Only a deletion that was
-// asked for removes records. Whatever else loses its place, a replica that the metadata does not
-// know or one that is damaged, is renamed: a person may know better.
+// Handles the directories of logs that leave service. Only an explicit deletion removes records. A
+// stray or corrupt log is quarantined by renaming its directory, so that an operator can recover
+// it.
 
 const deletedSuffix = "-delete";
 
-/** The folder of a log that was deleted while nothing could be written: stands for its removal. */
+/** Returns the directory name that records a deletion while the journal cannot be written. */
 export function deletedName(id: LogId): string {
   return `${logDirectoryName(id)}${deletedSuffix}`;
 }
 
-/** The folder of a log that was moved aside: no name of a log, and another one each time. */
+/** Returns a timestamped directory name for a quarantined log, which is never parsed as a log. */
 export function asideName(id: LogId, { why, atMs }: { why: AsideReason; atMs: Millis }): string {
   return `${logDirectoryName(id)}.${atMs}-${why}`;
 }
 
-/** Whether `asideName` has made the name for this log, because it was damaged. */
+/** Returns true if `name` is a directory in which this log was quarantined as corrupt. */
 export function isAsideOf(id: LogId, name: string): boolean {
   const prefix = `${logDirectoryName(id)}.`;
   return name.startsWith(prefix) && /^\d+-damaged$/.test(name.slice(prefix.length));
 }
 
-/** The folder in which a repair makes the new files of a log; until it is done they are copies. */
+/** Returns the directory in which a repair builds a log's new files from copies of its batches. */
 export function mendedName(id: LogId): string {
   return `${logDirectoryName(id)}.mended`;
 }
 
-/** Logs whose deletion stands as the name of a folder, and in no journal. */
+/** Returns the logs whose deletion is recorded only by a directory name, and not in the journal. */
 export function deletedWhileExhausted(entries: readonly DirectoryEntry[]): LogId[] {
   return entries.flatMap(({ name, isDirectory }) => {
     if (!isDirectory || !name.endsWith(deletedSuffix)) return [];
@@ -39,7 +39,9 @@ export function deletedWhileExhausted(entries: readonly DirectoryEntry[]): LogId
   });
 }
 
-/** Gives the log's folder another name, or leaves an empty one of that name; then it is durable. */
+/**
+ * Durably renames a log's directory. If that is missing, it creates an empty one with the new name.
+ */
 export async function moveAside(
   { files, directory }: { readonly files: Files; readonly directory: string },
   { id, name }: { readonly id: LogId; readonly name: string },
@@ -51,42 +53,42 @@ export async function moveAside(
   } catch (error) {
     const isGone = error instanceof FileError && error.code === "ENOENT";
     if (!isGone) throw error;
-    await files.makeDirectory(to); // the folder was what was damaged
+    await files.makeDirectory(to); // A missing directory may be the very reason for the quarantine.
   }
   await files.syncDirectory(directory);
 }
 
-/** Empties a folder whose name alone is still needed. */
+/** Removes the contents of a directory, but not the directory itself. */
 export async function removeContent(files: Files, path: string): Promise<void> {
   for (const { name } of await files.list(path)) await files.remove(`${path}/${name}`);
 }
 
 export interface Leftovers {
-  /** Deletions that the journal knows. */
+  /** The logs that the journal records as deleted. */
   readonly deleted: readonly LogId[];
   readonly wallMs: Millis;
-  /** Told of each folder that nothing explains. */
+  /** Called for each unknown log directory after it has been quarantined. */
   readonly onAside: (id: LogId, path: string) => void;
 }
 
 /**
- * Clears away, durably, what no log of the checkpoint needs any more: folders of logs that were
- * deleted, as far as that is certain, and those that hold nothing. Others are moved aside. Comes
- * after the checkpoint that does not name them: a deletion that was only a folder's name is in it.
+ * Cleans up the log directories that the checkpoint does not list. It removes those that are empty
+ * or known to be deleted, and quarantines the others. It must run after the new checkpoint is
+ * durable, because a directory name may be the only record of a deletion until then.
  */
 export async function clearLeftovers(
   { files, directory }: { readonly files: Files; readonly directory: string },
-  remnants: readonly LogId[],
+  unknownLogs: readonly LogId[],
   { deleted, wallMs, onAside }: Leftovers,
 ): Promise<void> {
-  const surely = new Set<PartitionKey>(deleted.map(keyOf));
+  const deletedKeys = new Set<PartitionKey>(deleted.map(keyOf));
   for (const id of deletedWhileExhausted(await files.list(directory))) {
     await files.remove(`${directory}/${deletedName(id)}`);
   }
-  for (const id of remnants) {
+  for (const id of unknownLogs) {
     const path = `${directory}/${logDirectoryName(id)}`;
     const isEmpty = (await files.list(path)).length === 0;
-    if (isEmpty || surely.has(keyOf(id))) await files.remove(path);
+    if (isEmpty || deletedKeys.has(keyOf(id))) await files.remove(path);
     else {
       const name = asideName(id, { why: "stray", atMs: wallMs });
       await moveAside({ files, directory }, { id, name });

@@ -1,31 +1,30 @@
 import type { Millis, Offset } from "@sordini/base";
 import type { LogConfig } from "../types.ts";
 
-/** What retention asks of a segment. */
+/** The properties of a segment that retention uses. */
 export interface RetainedSegment {
   readonly baseOffset: Offset;
   readonly sizeBytes: number;
-  /** -1: none of its records has a timestamp. */
+  /** The largest record timestamp, or -1 if no record has one. */
   readonly maxTimestamp: Millis;
   readonly createdMs: Millis;
-  /** When something was last appended to it, at the latest. */
+  /** An upper bound on the time of the last append. */
   readonly appendedMs: Millis;
 }
 
 /**
- * The offset that retention lets a log start at: whole segments go from the oldest on, as long as
- * they are too old or more than is kept, and end at or below `end`. The active one goes as well (it
- * is rolled then), unless it is empty. As Kafka's `deletableSegments` (I43); but where that asks
- * the file for the age of records without timestamps, the next segment tells when this one was
- * full.
+ * Returns the log start offset that retention allows, like Kafka's `deletableSegments` (I43). The
+ * oldest segments expire while they exceed the age or size limit and end at or below `end`. A
+ * non-empty active segment can expire too, and the caller then rolls it. For records without
+ * timestamps Kafka uses the file's modification time, whereas this uses the next segment's
+ * creation.
  */
 export function retentionStart(
   segments: readonly RetainedSegment[],
   limits: {
     readonly config: Pick<LogConfig, "retentionMs" | "retentionBytes">;
-    /** Of the log. */
     readonly logEnd: Offset;
-    /** Nothing above it may go. */
+    /** No record at or above this offset may be deleted. */
     readonly end: Offset;
     readonly nowMs: Millis;
   },
@@ -40,8 +39,8 @@ export function retentionStart(
     const { maxTimestamp } = segment;
     const newestMs = maxTimestamp >= 0 ? maxTimestamp : (next?.createdMs ?? segment.appendedMs);
     const isTooOld = retentionMs >= 0 && limits.nowMs - newestMs > retentionMs;
-    const isTooMuch = retentionBytes >= 0 && rest - segment.sizeBytes >= retentionBytes;
-    if (!isTooOld && !isTooMuch) break;
+    const isOverSize = retentionBytes >= 0 && rest - segment.sizeBytes >= retentionBytes;
+    if (!isTooOld && !isOverSize) break;
     rest -= segment.sizeBytes;
     start = segmentEnd;
   }

@@ -1,4 +1,6 @@
-/** Bounds the indexes of sealed segments in memory: the least recently used one is let go. */
+/**
+ * Limits how many sealed segments keep their index in memory, by evicting the least recently used.
+ */
 export class SealedIndexes {
   readonly #countMax: number;
   readonly #owners = new Set<{ releaseIndex(): void }>();

@@ -12,15 +12,15 @@ import { type SegmentFileKind, segmentPath } from "./names.ts";
 import type { SealedIndexes } from "./sealed-indexes.ts";
 import { type IndexPoint, SparseIndex } from "./sparse-index.ts";
 
-/** What the segments of one directory share. */
+/** The resources that all segments of a directory share. */
 export interface SharedBySegments extends Pick<StoragePorts, "files" | "clock" | "crc32c" | "log"> {
   readonly cache: FileCache;
   readonly sealedIndexes: SealedIndexes;
-  /** A number that no other segment of this directory has, or had. */
+  /** Returns an identity that no other segment of this directory has ever had. */
   nextIdentity(): number;
 }
 
-/** One file of a log and its index. Writing is the log's and the group commit's business. */
+/** One segment file and its index. The log and the group commit decide what is written to it. */
 export class Segment implements CommittedSegment {
   readonly baseOffset: Offset;
   readonly createdMs: Millis;
@@ -28,27 +28,27 @@ export class Segment implements CommittedSegment {
   readonly #logPath: string;
   readonly #shared: SharedBySegments;
   readonly #intervalBytes: number;
-  /** With what is only queued. */
+  /** The size including queued appends. */
   sizeBytes: number;
-  /** Handed to the operating system. */
+  /** The bytes that have been written to the operating system. */
   writtenBytes: number;
   maxTimestamp: Millis;
-  /** When something was last appended, at the latest: after a restart, when it was opened. */
+  /** An upper bound on the time of the last append. After a restart it is the time of opening. */
   appendedMs: Millis;
-  /** There is a file, at least in the page cache. */
+  /** True if the file exists, at least in the page cache. */
   exists: boolean;
-  /** Written, truncated or made since its last sync. */
+  /** True if the file was created, written or truncated since its last sync. */
   isDirty = false;
-  /** Nothing is appended any more. */
+  /** True if the segment accepts no more appends. */
   isSealed = false;
   isIndexStored = false;
-  /** Kept: the file cache is asked by it for every write. */
+  /** The path is cached, because every write uses it to look up the open file. */
   #path: string | undefined;
   #identity: number;
-  /** Covers the segment's end; its beginning may have to be fetched first (completeIndex). */
+  /** Always covers the end of the segment. #completeIndex loads the beginning on demand. */
   #index: SparseIndex;
   #completing: Promise<SparseIndex> | undefined;
-  /** The index in the files led astray once. */
+  /** True once an index lookup has led to an invalid position. */
   #distrustsFile = false;
 
   constructor(
@@ -81,14 +81,14 @@ export class Segment implements CommittedSegment {
     return this.#path;
   }
 
-  /** The file as far as it is written. */
+  /** The state of the written part of the file. */
   get writtenState(): SegmentState {
     const { baseOffset, writtenBytes: sizeBytes, maxTimestamp, createdMs, generation } = this;
     const identity = this.#identity;
     return { baseOffset, sizeBytes, maxTimestamp, createdMs, identity, generation };
   }
 
-  /** Takes the place of the next run in this segment and notes its batches in the index. */
+  /** Reserves space for an append at the end of the segment, and adds its batches to the index. */
   place({ bytes: run, baseOffset }: Pick<AppendRun, "bytes" | "baseOffset">): void {
     let offset = baseOffset;
     for (let at = 0; at < run.length; at += batchSizeAt(run, at)) {
@@ -110,14 +110,14 @@ export class Segment implements CommittedSegment {
     return Promise.resolve(this.#shared.cache.use(this.path, (file) => file.read(range)));
   }
 
-  /** All that `noteWritten` has named is on the device afterwards. */
+  /** Makes everything that was reported to `noteWritten` durable. */
   async sync(): Promise<void> {
     if (!this.isDirty) return;
-    this.isDirty = false; // a write that ends during the sync makes it dirty again
+    this.isDirty = false; // A write that completes during the sync sets this again.
     await this.#shared.cache.use(this.path, (file) => file.sync());
   }
 
-  /** A write up to `writtenBytes` has ended. */
+  /** Reports that the file has been written up to `writtenBytes`. */
   noteWritten(writtenBytes: number): void {
     this.writtenBytes = writtenBytes;
     this.isDirty = true;
@@ -125,7 +125,8 @@ export class Segment implements CommittedSegment {
 
   async truncate(sizeBytes: number): Promise<void> {
     await this.#shared.cache.use(this.path, (file) => file.truncate(sizeBytes));
-    this.isDirty = true; // only now: a sync that is under way does not cover it
+    // This is set afterwards, because a concurrent sync does not cover the truncation.
+    this.isDirty = true;
     this.sizeBytes = sizeBytes;
     this.writtenBytes = sizeBytes;
     this.#identity = this.#shared.nextIdentity();
@@ -140,25 +141,27 @@ export class Segment implements CommittedSegment {
     }
   }
 
-  /** As `lookup`, by what is known without a look at any file. */
+  /** Like `lookup`, but uses only the part of the index that is in memory. */
   pointBefore(offset: Offset): IndexPoint {
     return this.#index.lookup(offset);
   }
 
-  /** Where to start reading for a batch that holds `offset`. */
+  /** Returns the position from which to scan for the batch that contains `offset`. */
   async lookup(offset: Offset): Promise<IndexPoint> {
     const known = this.#index.lookup(offset);
-    const isFirst = offset <= this.baseOffset; // for which nobody needs an index
+    const isFirst = offset <= this.baseOffset; // The first batch needs no index.
     if (isFirst || known.position > 0 || this.#index.coveredFrom === 0) return known;
     return (await this.#completeIndex()).lookup(offset);
   }
 
-  /** Where to start reading for the first timestamp at or above `timestampMs`. */
+  /** Returns the position from which to scan for the first timestamp at or after `timestampMs`. */
   async lookupTimestamp(timestampMs: Millis): Promise<IndexPoint> {
     return (await this.#completeIndex()).lookupTimestamp(timestampMs);
   }
 
-  /** Writes the index files of a segment that is written. Not synced: they prove themselves. */
+  /**
+   * Writes the index files if the index is complete. They are checksummed, and so are not synced.
+   */
   async storeIndex(): Promise<void> {
     const { coveredFrom, coveredTo } = this.#index;
     if (!this.exists || this.isIndexStored || coveredFrom > 0 || coveredTo !== this.writtenBytes)
@@ -173,14 +176,14 @@ export class Segment implements CommittedSegment {
       await this.#replace("timeindex", times);
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
-      // Costs a rebuild one day (I45). A disk that is full or failing shows where it matters.
-      this.#shared.log.warn("index not stored", { path: this.path, reason: error.message });
+      // The index can be rebuilt (I45). A full or failing disk is detected by the next append.
+      this.#shared.log.warn("Cannot write a segment's index", { path: this.path, reason: error.message });
     }
   }
 
   /**
-   * The index led astray, so its file is not what it should be: the next look-up makes a new one
-   * from the segment. False when there is no other one to be had.
+   * Discards the index, so that the next lookup rebuilds it from the segment. Returns false if that
+   * has already been tried, or is impossible because appends are queued.
    */
   distrustIndex(): boolean {
     if (this.#distrustsFile || this.sizeBytes !== this.writtenBytes) return false;
@@ -219,7 +222,7 @@ export class Segment implements CommittedSegment {
     const sizeBytes = this.#index.coveredFrom;
     const loaded = this.#distrustsFile ? undefined : await this.#loadIndex(sizeBytes);
     const head = loaded ?? (await this.#rebuildIndex(sizeBytes));
-    // Appended meanwhile: the index may have grown, but begins where it did unless it was replaced.
+    // Concurrent appends only extend the index. A different start means that it was replaced.
     if (this.#index.coveredFrom !== sizeBytes) return this.#index;
     this.#index = this.#index.withHead(head);
     if (this.isSealed) await this.storeIndex();
@@ -236,7 +239,7 @@ export class Segment implements CommittedSegment {
         { ...this.#indexOptions, sizeBytes, identity: this.#identity },
       );
     } catch (error) {
-      if (error instanceof FileError) return undefined; // a hint that cannot be read is none (I45)
+      if (error instanceof FileError) return undefined; // An unreadable index is rebuilt (I45).
       throw error;
     }
   }
@@ -249,7 +252,7 @@ export class Segment implements CommittedSegment {
     }
     if (index.coveredTo === sizeBytes) return index;
     throw new LogDamagedError(
-      `${this.path} holds no valid batch at byte ${index.coveredTo} of ${sizeBytes}`,
+      `${this.path} has no valid batch at byte ${index.coveredTo} of ${sizeBytes}`,
     );
   }
 

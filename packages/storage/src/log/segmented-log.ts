@@ -33,7 +33,7 @@ import { type LogView, LogViews } from "./log-views.ts";
 import { logDirectoryName } from "./names.ts";
 import { TimeLookup } from "./time-lookup.ts";
 
-/** What the logs of one directory share. */
+/** The resources that all logs of a directory share. */
 export interface SharedByLogs extends StoragePorts, SharedByRetention {
   readonly directory: string;
   readonly limits: Pick<StorageLimits, "segmentBytesMax" | "indexedBytesMin">;

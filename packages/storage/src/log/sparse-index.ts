@@ -2,19 +2,18 @@ import { ByteReader, ByteWriter, crc32c, type Millis, type Offset } from "@sordi
 import { indexEntriesMax } from "../limits.ts";
 
 export interface IndexPoint {
-  /** Where the batch before it ends: the one at `position` begins here or later. */
+  /** The end offset of the previous batch. The batch at `position` starts at or after it. */
   readonly offset: Offset;
   readonly position: number;
 }
 
 /**
- * Where some batches of one segment begin: the offset index and the time index in one, since both
- * are taken at the same batches. A hint only (I45): whoever uses it reads on from the point it
- * gives and compares offsets, and a missing or damaged file is rebuilt from the segment.
+ * A segment's offset index and time index in one structure, since both sample the same batches.
+ * Each point also holds the largest timestamp *before* it. The index is only a hint (I45): readers
+ * scan forward from a point and verify the offsets, and a missing or corrupt file is rebuilt.
  *
- * Each point also holds the largest timestamp *before* it. Bounded: when there are too many points,
- * every second one goes and the distance between them doubles, so that an index never takes more
- * than some 200 KiB of memory however large its segment is.
+ * A full index drops every second point and doubles its interval, so it never takes more than segment
+ * 200 KiB of memory, however large the segment is.
  */
 export class SparseIndex {
   readonly #segmentBase: Offset;
@@ -22,7 +21,7 @@ export class SparseIndex {
   #offsets: number[] = [];
   #positions: number[] = [];
   #timestampsBefore: number[] = [];
-  /** Points describe the segment from here on; what lies before is in a file or must be scanned. */
+  /** The file position at which the points begin. Earlier ones must be loaded or rebuilt. */
   #coveredFrom: number;
   #coveredTo: number;
   #maxTimestamp: Millis = -1;
@@ -54,9 +53,9 @@ export class SparseIndex {
     return this.#offsets.length;
   }
 
-  /** Takes note of the batch that stands behind the last one. */
+  /** Adds the batch that follows the last one in the file. */
   add(batch: {
-    /** Where the one before ended. */
+    /** The end offset of the previous batch. */
     readonly offset: Offset;
     readonly sizeBytes: number;
     readonly maxTimestamp: Millis;
@@ -73,37 +72,37 @@ export class SparseIndex {
     this.#maxTimestamp = Math.max(this.#maxTimestamp, batch.maxTimestamp);
   }
 
-  /** The last point at or before `offset`; the segment's start when there is none. */
+  /** Returns the last point at or before `offset`, or the start of the segment if there is none. */
   lookup(offset: Offset): IndexPoint {
     return this.#point(lastAtMost(this.#offsets, offset));
   }
 
-  /** The last point before which every timestamp is below `timestampMs`. */
+  /** Returns the last point before which every timestamp is below `timestampMs`. */
   lookupTimestamp(timestampMs: Millis): IndexPoint {
     return this.#point(lastAtMost(this.#timestampsBefore, timestampMs - 1));
   }
 
-  /** This index with `head`, which covers what lies before it, put in front. */
+  /** Returns the concatenation of `head`, which covers the start of the segment, and this index. */
   withHead(head: SparseIndex): SparseIndex {
-    const whole = new SparseIndex({
+    const merged = new SparseIndex({
       segmentBase: this.#segmentBase,
       intervalBytes: Math.max(this.#intervalBytes, head.#intervalBytes),
       coveredFrom: head.#coveredFrom,
     });
-    whole.#offsets = head.#offsets.concat(this.#offsets);
-    whole.#positions = head.#positions.concat(this.#positions);
-    whole.#timestampsBefore = head.#timestampsBefore.concat(
+    merged.#offsets = head.#offsets.concat(this.#offsets);
+    merged.#positions = head.#positions.concat(this.#positions);
+    merged.#timestampsBefore = head.#timestampsBefore.concat(
       this.#timestampsBefore.map((timestamp) => Math.max(timestamp, head.#maxTimestamp)),
     );
-    whole.#coveredTo = this.#coveredTo;
-    whole.#maxTimestamp = Math.max(head.#maxTimestamp, this.#maxTimestamp);
-    while (whole.#offsets.length > indexEntriesMax) whole.#thin();
-    return whole;
+    merged.#coveredTo = this.#coveredTo;
+    merged.#maxTimestamp = Math.max(head.#maxTimestamp, this.#maxTimestamp);
+    while (merged.#offsets.length > indexEntriesMax) merged.#thin();
+    return merged;
   }
 
   /**
-   * The two files: offset and position; timestamp before and offset. Each ends in its proof. Null
-   * for a segment whose offsets span more than 32 bits, as version 0.1 could be made to write them.
+   * Encodes the offset index (offset, position) and the time index (timestamp, offset), each with a
+   * trailer. Returns null if the offsets span more than 32 bits, which a repair can cause.
    */
   encode(identity: number): { readonly offsets: Uint8Array; readonly times: Uint8Array } | null {
     if ((this.#offsets.at(-1) ?? 0) - this.#segmentBase > 0xffff_ffff) return null;
@@ -114,10 +113,10 @@ export class SparseIndex {
       offsets.uint32(relative).uint32(this.#positions[i] as number);
       times.int64(this.#timestampsBefore[i] as number).uint32(relative);
     }
-    return { offsets: this.#sealed(offsets, identity), times: this.#sealed(times, identity) };
+    return { offsets: this.#withTrailer(offsets, identity), times: this.#withTrailer(times, identity) };
   }
 
-  #sealed(writer: ByteWriter, identity: number): Uint8Array {
+  #withTrailer(writer: ByteWriter, identity: number): Uint8Array {
     writer.int64(identity).uint32(this.#coveredTo).int64(this.#maxTimestamp);
     return writer.uint32(crc32c(writer.written)).written;
   }
@@ -135,24 +134,26 @@ export class SparseIndex {
     this.#intervalBytes *= 2;
   }
 
-  /** The index in the two files; undefined when they do not prove to be of this segment. */
+  /**
+   * Decodes the two index files. Returns undefined if they are corrupt or do not match the segment.
+   */
   static decode(
     { offsets, times }: { readonly offsets: Uint8Array; readonly times: Uint8Array },
-    about: {
+    segment: {
       readonly segmentBase: Offset;
       readonly intervalBytes: number;
       readonly sizeBytes: number;
       readonly identity: number;
     },
   ): SparseIndex | undefined {
-    if (!isProven(offsets, about) || !isProven(times, about)) return undefined;
+    if (!hasValidTrailer(offsets, segment) || !hasValidTrailer(times, segment)) return undefined;
     const count = (offsets.length - trailerBytes) / 8;
     if ((times.length - trailerBytes) / 12 !== count) return undefined;
-    const index = new SparseIndex(about);
+    const index = new SparseIndex(segment);
     const offsetReader = new ByteReader(offsets);
     const timeReader = new ByteReader(times);
     for (let i = 0; i < count; i++) {
-      index.#offsets.push(about.segmentBase + offsetReader.uint32());
+      index.#offsets.push(segment.segmentBase + offsetReader.uint32());
       index.#positions.push(offsetReader.uint32());
       index.#timestampsBefore.push(timeReader.int64());
       timeReader.uint32();
@@ -164,10 +165,10 @@ export class SparseIndex {
   }
 }
 
-/** The segment's identity, covered bytes, largest timestamp, CRC. */
+/** The trailer holds the segment's identity, its size, its largest timestamp and a CRC. */
 const trailerBytes = 24;
 
-function isProven(
+function hasValidTrailer(
   file: Uint8Array,
   { identity, sizeBytes }: { readonly identity: number; readonly sizeBytes: number },
 ): boolean {
@@ -177,7 +178,7 @@ function isProven(
   return reader.int64() === identity && reader.uint32() === sizeBytes;
 }
 
-/** Index of the last value <= `limit` in ascending `values`; -1 when all are larger. */
+/** Returns the index of the last value <= `limit` in ascending `values`, or -1 if there is none. */
 function lastAtMost(values: readonly number[], limit: number): number {
   let low = 0;
   let high = values.length;

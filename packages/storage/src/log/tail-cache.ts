@@ -1,21 +1,20 @@
 import { assert, Fifo } from "@sordini/base";
 import type { CommittedLog, PlacedRun } from "../journal/placed-run.ts";
 
-/** A log whose newest runs are in memory. */
+/** A log whose latest appends are cached in memory. */
 export interface TailedLog extends CommittedLog {
-  /** The oldest first. Only the directory's tail cache adds and evicts. */
+  /** The cached appends, oldest first. Only the directory's TailCache modifies this queue. */
   readonly tail: Fifo<PlacedRun>;
 }
 
 /**
- * Recent runs of all logs of a directory under one budget in bytes: followers and tailing consumers
- * are served from here, the very bytes that were appended. The oldest run of the directory goes
- * first; a run that is not yet written to its segment is never dropped, whatever the budget says,
- * since nobody else has it.
+ * Caches the latest appends of all logs in a directory within one memory budget, so that followers
+ * and caught-up consumers are served without a disk read or a copy. The oldest append is evicted
+ * first. An unwritten append is never evicted, even over budget, because it has no other copy.
  */
 export class TailCache {
   readonly #bytesMax: number;
-  /** Over all logs, oldest first. A run that was truncated away stays until it is the oldest. */
+  /** The appends of all logs, oldest first. A truncated one stays here until it is the oldest. */
   readonly #runs = new Fifo<PlacedRun<TailedLog>>();
   #usedBytes = 0;
   #slab = new Uint8Array(0);
@@ -26,13 +25,14 @@ export class TailCache {
   }
 
   /**
-   * The bytes to keep for a run: the same ones, unless they are a small view of a large buffer,
-   * which would stay in memory as a whole. Small copies share slabs, which live and die with their
-   * runs.
+   * Returns the bytes to cache for an append. A small view of a large buffer is copied, because it
+   * would keep the whole buffer in memory. Small copies share slabs, each of which is collected
+   * with its last append.
    */
   compacted(bytes: Uint8Array): Uint8Array {
     if (bytes.length * 4 >= bytes.buffer.byteLength) return bytes;
-    if (bytes.length > slabBytes / 4) return new Uint8Array(bytes); // a Buffer's slice is a view
+    // `Buffer.slice` would not copy.
+    if (bytes.length > slabBytes / 4) return new Uint8Array(bytes);
     if (this.#slabUsed + bytes.length > this.#slab.length) {
       this.#slab = new Uint8Array(slabBytes);
       this.#slabUsed = 0;
@@ -44,7 +44,7 @@ export class TailCache {
   }
 
   add(run: PlacedRun<TailedLog>): void {
-    // Runs that came in one buffer follow each other, so the first of them pays for all.
+    // Appends that share a buffer are consecutive, so the first is charged for the whole buffer.
     const isSameBuffer = this.#runs.last?.bytes.buffer === run.bytes.buffer;
     run.tailCharge = isSameBuffer ? 0 : run.bytes.buffer.byteLength;
     this.#usedBytes += run.tailCharge;
@@ -53,7 +53,7 @@ export class TailCache {
     this.evict();
   }
 
-  /** Drops the oldest runs until the budget is kept, or the oldest is not written yet. */
+  /** Evicts the oldest appends until the cache is within its budget or the oldest is unwritten. */
   evict(): void {
     while (this.#usedBytes > this.#bytesMax) {
       const oldest = this.#runs.first;
@@ -67,7 +67,7 @@ export class TailCache {
     }
   }
 
-  /** Forgets a log's runs, all or below `end`. Their memory counts until they are the oldest. */
+  /** Removes a log's appends below `end`. They count against the budget until they are evicted. */
   drop(tail: Fifo<PlacedRun>, end = Number.POSITIVE_INFINITY): void {
     for (let run = tail.first; run !== undefined && run.baseOffset < end; run = tail.first) {
       run.isDropped = true;

@@ -8,35 +8,34 @@ import {
   nextOffsetAt,
   readBatchHeader,
 } from "@sordini/records";
-import { inspectionsPerLookupMax, lookupReadBytes } from "../limits.ts";
+import { inspectionsPerLookupMax, ioBytesMin } from "../limits.ts";
 import type { RecordInspector } from "../ports/record-inspector.ts";
 import type { TimedOffset } from "../types.ts";
 import type { LogReader } from "./log-reader.ts";
 import type { LogView } from "./log-views.ts";
 
-/** Where a look-up may look: at batches that begin below `end`. */
+/** A timestamp to search for among the batches that start below `end`. */
 export interface TimeRange {
   readonly timestampMs: number;
   readonly end: Offset;
 }
 
-/** All look-ups by time are one caller, whose number is bounded where they are asked for. */
-const lookupCaller = "look-ups by time";
+/** All lookups count as one caller of the RecordInspector. The broker limits their number. */
+const lookupCaller = "timestamp lookups";
 
-/** What a header says of one batch. */
+/** A batch, with the header fields that a lookup needs. */
 interface TimedBatch {
   readonly baseOffset: Offset;
   readonly nextOffset: Offset;
   readonly maxTimestamp: number;
-  /** The batch itself. */
   readonly bytes: Uint8Array;
 }
 
 /**
- * Finds records by their time. Which batch holds one is told by headers; one batch is looked into,
- * where that holds nobody up. When it cannot be read, or unpacks to more than a batch may, as logs
- * of earlier versions may have it, the answer is the batch's first offset and its header's largest
- * timestamp: whoever reads on from there misses nothing, and other look-ups are not affected.
+ * Finds records by timestamp. It selects a batch by its header, and has the RecordInspector search
+ * the records, so that decompression does not block the event loop. If the batch is malformed or
+ * too large to decompress, the result is its first offset and its max timestamp. A consumer that
+ * starts there misses no record.
  */
 export class TimeLookup {
   readonly #log: LogView;
@@ -50,10 +49,10 @@ export class TimeLookup {
     this.#inspector = inspector;
   }
 
-  /** The first record at or after `timestampMs`; null when there is none below `end`. */
+  /** Returns the first record at or after `timestampMs`, or null if there is none below `end`. */
   async find({ timestampMs, end }: TimeRange): Promise<TimedOffset | null | Failure> {
     let start = this.#log.logStart;
-    for (let looks = 1; ; looks++) {
+    for (let inspections = 1; ; inspections++) {
       const batch = await this.#firstBatch({ timestampMs, end }, start);
       if (batch === null) return null;
       const found = await this.#inspect(batch, timestampMs);
@@ -62,16 +61,16 @@ export class TimeLookup {
       }
       if (found.offset >= end) return null;
       if (found.offset >= 0) return found;
-      // Its header promises what its records do not hold, or only before the log's start.
-      if (looks === inspectionsPerLookupMax) return this.#byHeader(batch);
+      // The header's max timestamp is wrong, or belongs to a record below the log start.
+      if (inspections === inspectionsPerLookupMax) return this.#byHeader(batch);
       start = batch.nextOffset;
     }
   }
 
   /**
-   * The first record of the largest timestamp. Segments know theirs, so the first question has the
-   * answer when all of it is below `end`. Else the range is halved: "is there a batch this new?"
-   * has one answer up to the largest timestamp and the other above it.
+   * Returns the first record with the largest timestamp below `end`. It binary-searches for the
+   * largest timestamp that a batch reaches. The first probe is the largest timestamp of the
+   * segments, which succeeds unless that record is at or beyond `end`.
    */
   async findLargest(end: Offset): Promise<TimedOffset | null | Failure> {
     let low = 0;
@@ -118,7 +117,7 @@ export class TimeLookup {
   async #firstBatchIn({ timestampMs, end }: TimeRange, from: Offset): Promise<TimedBatch | null> {
     for (let offset = from; ; ) {
       if (offset >= Math.min(end, this.#log.logEnd)) return null;
-      const request = { offset, bytesMax: lookupReadBytes, end: this.#log.logEnd };
+      const request = { offset, bytesMax: ioBytesMin, end: this.#log.logEnd };
       const result = await this.#reader.read(this.#log, request);
       for (const run of result.runs) {
         const found = firstBatchOf(run, timestampMs);

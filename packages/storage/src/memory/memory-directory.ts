@@ -5,11 +5,13 @@ export type MemoryNode = MemoryDirectory | MemoryInode;
 
 interface EntryChange {
   readonly name: string;
-  /** Undefined: the entry went. */
+  /** Undefined if the entry was removed. */
   readonly node: MemoryNode | undefined;
 }
 
-/** One directory: its entries, those the device has, and the changes in between, in their order. */
+/**
+ * A directory with its current entries, its durable entries, and the unsynced changes between them.
+ */
 export class MemoryDirectory {
   readonly #entries: Map<string, MemoryNode>;
   #durable: Map<string, MemoryNode>;
@@ -34,7 +36,9 @@ export class MemoryDirectory {
     this.#durable = new Map(this.#entries);
   }
 
-  /** A power loss takes the newest of the unsynced changes, as many as chance will. */
+  /**
+   * Returns the directory after a power loss, which keeps a random prefix of the unsynced changes.
+   */
   afterPowerLoss(rng: Rng): MemoryDirectory {
     const survived = new Map(this.#durable);
     const count = randomBelow(rng, this.#changes.length + 1);

@@ -18,55 +18,54 @@ export interface FileOperation {
 }
 
 /**
- * Called before each operation. Throws a FileError to make it fail, returns a promise to make it
- * slow, or crashes the whole. One hook for every fault, so that a test decides by what it likes.
+ * Injects faults. It is called before each operation, and may throw a FileError to fail it, return
+ * a promise to delay it, or crash the file system.
  */
 export type OperationHook = (operation: FileOperation) => void | Promise<void>;
 
 /**
- * A file system in memory that can lose power: what was not synced then survives sector by sector
- * and directory entry by directory entry, as chance will. After a crash, operations of the old
- * instance never end, as those of a process that is no more.
+ * An in-memory file system that can simulate a power loss, in which each unsynced sector and
+ * directory change may be lost. After a crash, operations on the old instance never settle, as if
+ * its process had died.
  */
 export class MemoryFiles implements Files {
   #root: MemoryDirectory;
   #isDead = false;
   readonly #locked = new Set<string>();
   onOperation: OperationHook | undefined;
-  /** What `freeBytes` says: nothing else knows of it. */
+  /** The value that `freeBytes` returns. It does not limit writes. */
   free = Number.MAX_SAFE_INTEGER;
 
   constructor(root: MemoryDirectory = new MemoryDirectory()) {
     this.#root = root;
   }
 
-  /** The disk after a power loss: synced bytes are there, of the others any subset. */
+  /** Returns the disk after a power loss, with all synced data and a random subset of the rest. */
   losePower(rng: Rng): MemoryFiles {
     this.#isDead = true;
     return new MemoryFiles(this.#root.afterPowerLoss(rng));
   }
 
   /**
-   * The disk after the process was killed: everything that was written is there, and what was not
-   * synced still is not.
+   * Returns the disk after the process was killed. Unsynced data survives, and remains unsynced.
    */
   kill(): MemoryFiles {
     this.#isDead = true;
     return new MemoryFiles(this.#root);
   }
 
-  /** A copy of everything as it is now, for another instance. */
+  /** Returns a copy of the current contents, from which another instance can be created. */
   image(): MemoryDirectory {
     return this.#root.copy();
   }
 
-  /** The bytes of a file, for tests that damage them. */
+  /** Returns a copy of a file's bytes. */
   bytesOf(path: string): Uint8Array {
     const inode = this.#inode(path);
     return inode.read({ position: 0, length: inode.sizeBytes });
   }
 
-  /** Replaces a file, durably. */
+  /** Durably creates or replaces a file, bypassing the hook. */
   plant(path: string, bytes: Uint8Array): void {
     const inode = new MemoryInode();
     inode.write([bytes], 0);
@@ -80,14 +79,14 @@ export class MemoryFiles implements Files {
     this.#inode(path).corrupt(byte.position, byte.value);
   }
 
-  /** Removes a file, durably. */
+  /** Durably removes a file, bypassing the hook. */
   unlink(path: string): void {
     const { parent, name } = this.#parentOf(path);
     parent.change({ name, node: undefined });
     parent.sync();
   }
 
-  /** Paths of all files, in order. */
+  /** Returns the sorted paths of all files. */
   paths(): string[] {
     const found: string[] = [];
     walk("", this.#root, found);
@@ -100,7 +99,7 @@ export class MemoryFiles implements Files {
       if (!isNew) return this.#fileOf({ path, mode, inode: this.#inode(path) });
       const { parent, name } = this.#parentOf(path);
       const exists = parent.entries.has(name);
-      if (exists && mode === "create") throw new FileError("OTHER", `${path}: exists already`);
+      if (exists && mode === "create") throw new FileError("OTHER", `${path}: already exists`);
       if (!exists) parent.change({ name, node: new MemoryInode() });
       const inode = this.#inode(path);
       inode.truncate(0);
@@ -145,7 +144,7 @@ export class MemoryFiles implements Files {
       const isInItself = node instanceof MemoryDirectory && to.startsWith(`${from}/`);
       const isNested = isInItself || from.startsWith(`${to}/`);
       const obstacle = isNested ? "OTHER" : obstacleTo(node, replaced);
-      if (obstacle !== null) throw new FileError(obstacle, `${to}: no place for ${from}`);
+      if (obstacle !== null) throw new FileError(obstacle, `cannot rename ${from} to ${to}`);
       target.parent.change({ name: target.name, node });
       source.parent.change({ name: source.name, node: undefined });
     });
@@ -166,7 +165,7 @@ export class MemoryFiles implements Files {
     });
   }
 
-  /** Memory has no size of its own, so this is the most that `free` can be. */
+  /** This file system has no capacity, so it reports the largest value that `free` can have. */
   async totalBytes(directory: string): Promise<number> {
     await this.freeBytes(directory);
     return Number.MAX_SAFE_INTEGER;
@@ -190,7 +189,7 @@ export class MemoryFiles implements Files {
   #fileOf(opened: { path: string; mode: OpenMode; inode: MemoryInode }): File {
     const { path, mode, inode } = opened;
     let isClosed = false;
-    // By then its descriptor may be that of another file.
+    // On a real system, the descriptor of a closed file may already belong to another file.
     const mustBeOpen = (kind: keyof File): void =>
       assert(!isClosed, `${kind} of ${path}, which was closed`);
     const perform = <T>(kind: keyof File, action: () => T) => {
@@ -230,7 +229,7 @@ export class MemoryFiles implements Files {
     };
   }
 
-  /** The effect comes at once or after the hook's promise: never after a crash, and never half. */
+  /** Runs `action` atomically, after any delay from the hook, unless a crash occurs first. */
   #perform<T>(operation: FileOperation, action: () => T): Promise<T> {
     const gated = this.#gate(operation);
     if (gated === undefined) return Promise.resolve(action());
@@ -284,7 +283,9 @@ function notDirectory(path: string): FileError {
   return new FileError("ENOTDIR", `${path}: not a directory`);
 }
 
-/** A file takes the place of a file, a directory that of an empty one. */
+/**
+ * Returns the error of a rename, if any. A file may replace a file, and a directory an empty one.
+ */
 function obstacleTo(node: MemoryNode, replaced: MemoryNode | undefined): FileErrorCode | null {
   if (replaced === undefined) return null;
   if (node instanceof MemoryInode) return replaced instanceof MemoryInode ? null : "EISDIR";

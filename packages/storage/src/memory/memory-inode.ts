@@ -2,16 +2,16 @@ import { assert, type Rng, randomBelow } from "@sordini/base";
 
 const sectorBytes = 512;
 
-/** A sync that has begun: what it will make durable. */
+/** A sync in progress, and the writes that it will make durable. */
 export interface BegunSync {
-  /** Sectors as they were on the device before. */
+  /** The previous contents of the sectors that the sync covers. */
   readonly before: Map<number, Uint8Array>;
   readonly sizeBytes: number;
 }
 
 /**
- * One file: its bytes as the page cache has them, and, of each sector written since the last sync,
- * what the device has. A crash keeps or loses each of these sectors by itself.
+ * A simulated file. It holds the bytes in the page cache, and the old contents of each sector that
+ * was written since the last sync. A power loss keeps or reverts each such sector independently.
  */
 export class MemoryInode {
   #bytes = new Uint8Array(0);
@@ -19,7 +19,7 @@ export class MemoryInode {
   #durableSizeBytes = 0;
   #before = new Map<number, Uint8Array>();
   readonly #begunSyncs: BegunSync[] = [];
-  /** What the device has of sectors whose sync failed, until another write and sync of theirs. */
+  /** The device's contents of sectors whose sync failed, until they are rewritten and synced. */
   readonly #lost = new Map<number, Uint8Array>();
 
   get sizeBytes(): number {
@@ -29,7 +29,7 @@ export class MemoryInode {
   write(buffers: readonly Uint8Array[], position: number): void {
     let at = position;
     for (const buffer of buffers) {
-      if (buffer.length === 0) continue; // writes nothing, so no gap before it either
+      if (buffer.length === 0) continue; // An empty write does not extend the file.
       this.#remember(at, at + buffer.length);
       this.#grow(at + buffer.length);
       this.#bytes.set(buffer, at);
@@ -39,7 +39,7 @@ export class MemoryInode {
   }
 
   read({ position, length }: { readonly position: number; readonly length: number }): Uint8Array {
-    assert(length >= 0, `a read of ${length} bytes, for which Node has no buffer`);
+    assert(length >= 0, `cannot read ${length} bytes`);
     return this.#bytes.slice(position, Math.min(position + length, this.#sizeBytes));
   }
 
@@ -64,8 +64,8 @@ export class MemoryInode {
   }
 
   /**
-   * What was written before the sync began is durable; what was written since is not (B9). So is
-   * what a sync that began earlier, and may end later, is still waiting for.
+   * Makes the writes that preceded this sync durable, including those that an earlier, unfinished
+   * sync covers. Writes that happened after it began stay unsynced (B9).
    */
   endSync(begun: BegunSync): void {
     const index = this.#begunSyncs.indexOf(begun);
@@ -77,8 +77,9 @@ export class MemoryInode {
   }
 
   /**
-   * The pages stay in the cache and look clean, but the device may never have got them: the next
-   * sync finds nothing to do and succeeds (ATC'20). Only who writes them again gets them there.
+   * Simulates a failed sync as on Linux (ATC'20). The pages stay cached and are marked clean, so
+   * the next sync succeeds without writing them. They reach the device only if they are written
+   * again.
    */
   failSync(begun: BegunSync): void {
     const index = this.#begunSyncs.indexOf(begun);
@@ -89,7 +90,7 @@ export class MemoryInode {
     }
   }
 
-  /** The file after a power loss. */
+  /** Returns the file as it is after a power loss. */
   afterPowerLoss(rng: Rng): MemoryInode {
     const lossPercent = [0, 100, 50, randomBelow(rng, 101)][randomBelow(rng, 4)] as number;
     const survivor = this.copy();
@@ -116,7 +117,7 @@ export class MemoryInode {
     return survivor;
   }
 
-  /** The same bytes, all of them durable. */
+  /** Returns a copy in which all bytes are durable. */
   copy(): MemoryInode {
     const copied = new MemoryInode();
     copied.#bytes = this.#bytes.slice();
@@ -125,7 +126,7 @@ export class MemoryInode {
     return copied;
   }
 
-  /** Keeps what the device has of the sectors that are about to change. */
+  /** Saves the old contents of the sectors that are about to change. */
   #remember(from: number, to: number): void {
     const first = Math.floor(Math.min(from, this.#sizeBytes) / sectorBytes);
     for (let sector = first; sector * sectorBytes < to; sector++) {

@@ -10,26 +10,26 @@ import {
 } from "../ports/key-value.ts";
 
 export interface MemoryKeyValueOptions {
-  /** Decides which of the batches that were on their way survive a crash. */
+  /** Decides how many of the in-flight batches survive a crash. */
   readonly rng: Rng;
-  /** Resolves when a sync is done; by default at once. A simulator waits in virtual time here. */
+  /** Simulates the duration of a sync. By default a sync completes immediately. */
   readonly sync?: () => Promise<void>;
-  /** Before a store is opened: throws when the place refuses, for other reasons than damage. */
+  /** Called before a store is opened. It may throw to simulate an error other than corruption. */
   readonly onOpen?: () => void | Promise<void>;
 }
 
 /**
- * A model of a LevelDB directory: its content outlives the process that opened it. `crash` loses
- * what was not synced; the `lose...` methods do what LevelDB was seen to do when its files are
- * damaged, which is to open without an error.
+ * A model of a LevelDB directory, whose contents outlive the process that opened it. `crash` may
+ * lose unsynced batches. The `lose...` methods reproduce how LevelDB was observed to handle corrupt
+ * files: it drops data and opens without an error.
  */
 export class MemoryKeyValueStorePlace implements KeyValueStorePlace {
   readonly #options: MemoryKeyValueOptions;
-  /** Sorted by key. Null: no store is here. */
+  /** The pairs sorted by key, or null if there is no store. */
   #pairs: readonly KeyValue[] | null = null;
   #open: MemoryKeyValueStore | null = null;
   #failure: KeyValueStoreError | null = null;
-  #asideCount = 0;
+  #quarantineCount = 0;
 
   constructor(options: MemoryKeyValueOptions) {
     this.#options = options;
@@ -37,7 +37,7 @@ export class MemoryKeyValueStorePlace implements KeyValueStorePlace {
 
   async open({ createIfMissing }: { createIfMissing: boolean }): Promise<KeyValueStore | null> {
     await this.#options.onOpen?.();
-    if (this.#open !== null) throw new KeyValueStoreError("LOCKED", "it is open already");
+    if (this.#open !== null) throw new KeyValueStoreError("LOCKED", "the store is already open");
     if (this.#failure !== null) throw this.#failure;
     if (this.#pairs === null && !createIfMissing) return null;
     this.#pairs ??= [];
@@ -55,52 +55,54 @@ export class MemoryKeyValueStorePlace implements KeyValueStorePlace {
   }
 
   async setAside(): Promise<string | null> {
-    if (this.#open !== null) throw new KeyValueStoreError("LOCKED", "it is open: close it first");
+    if (this.#open !== null) throw new KeyValueStoreError("LOCKED", "the store is still open");
     if (this.#pairs === null && this.#failure === null) return null;
     this.#pairs = null;
     this.#failure = null;
-    this.#asideCount += 1;
-    return `the store.damaged-${this.#asideCount}`;
+    this.#quarantineCount += 1;
+    return `the store.damaged-${this.#quarantineCount}`;
   }
 
-  /** What is synced, sorted by key: a new array after each change. Null: no store is here. */
+  /**
+   * The synced pairs sorted by key, or null if there is no store. Each change creates a new array.
+   */
   get durable(): readonly KeyValue[] | null {
     return this.#pairs;
   }
 
-  /** Power loss: of the batches not yet synced an arbitrary first few remain, each whole. */
+  /** Simulates a power loss, which keeps a random prefix of the unsynced batches. */
   crash(): void {
     this.#open?.crash(this.#options.rng);
   }
 
-  /** A bit flip in the write-ahead log: consecutive keys are gone (134 of 1,000 were, measured). */
+  /** Simulates a bit flip in the write-ahead log, which lost 134 of 1,000 keys in an experiment. */
   loseKeys(range: KeyRange): void {
     this.#pairs = (this.#pairs ?? []).filter(
       ({ key }) => compareKeys(key, range.from) < 0 || compareKeys(key, range.end) >= 0,
     );
   }
 
-  /** A bit flip in a table file: one key reads as missing. */
+  /** Simulates a bit flip in a table file, after which one key is missing. */
   loseKey(lost: Uint8Array): void {
     this.#pairs = (this.#pairs ?? []).filter(({ key }) => compareKeys(key, lost) !== 0);
   }
 
-  /** The write-ahead log's directory entry is gone: the store opens and is empty. */
+  /** Simulates the loss of the write-ahead log, after which the store opens empty. */
   loseContent(): void {
     this.#pairs = [];
   }
 
-  /** CURRENT is gone: to LevelDB there is no store here. */
+  /** Simulates the loss of the CURRENT file, after which LevelDB finds no store. */
   loseStore(): void {
     this.#pairs = null;
   }
 
-  /** The manifest or a table file is gone: opening fails, until it is set aside. */
+  /** Simulates the loss of the manifest or a table file. Opening fails until a quarantine. */
   failOpening(reason: string): void {
     this.#failure = new KeyValueStoreError("CORRUPTED", reason);
   }
 
-  /** A bit flip that LevelDB does not notice. */
+  /** Simulates a bit flip that LevelDB does not detect. */
   replaceValue(key: Uint8Array, value: Uint8Array): void {
     this.#pairs = merge(this.#pairs ?? [], [{ kind: "put", key, value }]);
   }
@@ -149,7 +151,7 @@ class MemoryKeyValueStore implements KeyValueStore {
   async close(): Promise<void> {
     if (this.#closed) return;
     this.#closed = true;
-    await this.#tail.catch(() => undefined); // whoever wrote was told
+    await this.#tail.catch(() => undefined); // The caller of `batch` has received the error.
     if (!this.#crashed) this.#content.release();
   }
 
@@ -165,7 +167,7 @@ class MemoryKeyValueStore implements KeyValueStore {
   async #syncOldest(): Promise<void> {
     await this.#content.sync();
     const batch = this.#unsynced.shift();
-    // Taken by a crash: the process that waits for this sync no longer exists, so neither does it.
+    // A crash has consumed the batch, and the process that waits for this sync no longer exists.
     if (batch === undefined) throw new KeyValueStoreError("OTHER", "the store crashed");
     this.#content.write(merge(this.#content.read(), batch));
   }
@@ -201,7 +203,7 @@ function merge(
   return merged;
 }
 
-/** Index of the first pair whose key is not below `key`. */
+/** Returns the index of the first pair whose key is not less than `key`. */
 function lowerBound(pairs: readonly KeyValue[], key: Uint8Array): number {
   let low = 0;
   let high = pairs.length;

@@ -2,26 +2,26 @@ import type { FileError } from "./files.ts";
 import type { KeyValueStoreError, KeyValueStoreErrorCode } from "./key-value.ts";
 
 /**
- * What somebody can do about it, as the end of a sentence; empty where nobody knows. Whatever was
- * refused, a start or a tool's work, may be tried again: it had not given up anything yet.
+ * Returns advice for the operator, to be appended to the error's message, or an empty string. A
+ * failed start or repair has not discarded any data, so it can always be retried.
  */
 export function adviceOn({ code }: FileError | KeyValueStoreError): string {
   return advice[code] ?? "";
 }
 
-const lookThere = "look at what is there, or name another folder";
+const checkPath = "check the path, or use another directory";
 
 const advice: Partial<Record<KeyValueStoreErrorCode, string>> = {
-  LOCKED: "; nothing is lost: stop the process that has it open, then try again",
-  ENOSPC: "; nothing is lost: free some space, then try again",
-  EMFILE: "; nothing is lost: raise the limit of open files (ulimit -n), then try again",
-  EACCES: "; nothing is lost: give the user of this process the right to read and write there",
-  EROFS: "; nothing is lost: mount the file system for writing, then try again",
-  ENOENT: `; something on the way there is missing, or a link that leads nowhere: ${lookThere}`,
-  ENOTDIR: `; a file stands where a folder should be: ${lookThere}`,
-  EISDIR: `; a folder stands where a file should be: ${lookThere}`,
-  ELOOP: `; its links lead in a circle: ${lookThere}`,
-  ENAMETOOLONG: "; name a folder with a shorter path",
-  NOT_A_FILE: "; move it away, then try again",
-  EIO: "; the device fails: look at it before anything else",
+  LOCKED: "; no data was lost: stop the process that is using it, then retry",
+  ENOSPC: "; no data was lost: free some disk space, then retry",
+  EMFILE: "; no data was lost: raise the open file limit (ulimit -n), then retry",
+  EACCES: "; no data was lost: grant this process's user read and write access",
+  EROFS: "; no data was lost: mount the file system read-write, then retry",
+  ENOENT: `; part of the path is missing or is a broken link: ${checkPath}`,
+  ENOTDIR: `; expected a directory but found a file: ${checkPath}`,
+  EISDIR: `; expected a file but found a directory: ${checkPath}`,
+  ELOOP: `; the path contains a loop of symbolic links: ${checkPath}`,
+  ENAMETOOLONG: "; use a directory with a shorter path",
+  NOT_A_FILE: "; move it away, then retry",
+  EIO: "; the device reports I/O errors: check it first",
 };

@@ -2,9 +2,9 @@ import { type File, FileError, type Files, type OpenMode } from "./files.ts";
 
 interface CachedFile {
   readonly file: File;
-  /** Calls that use the file now or are about to; it stays open while there are any. */
+  /** The number of calls that use the file or are about to. It stays open while there are any. */
   users: number;
-  /** Forgotten while in use: the last user closes it. */
+  /** True if the file was evicted while in use. Its last user then closes it. */
   isForgotten: boolean;
 }
 
@@ -14,13 +14,11 @@ interface OpeningFile {
   waiting: number;
 }
 
-/**
- * The open segment files of a directory, a bounded number of them; the least recently used goes.
- */
+/** A bounded LRU cache of the open segment files of a directory. */
 export class FileCache {
   readonly #files: Files;
   readonly #openFilesMax: number;
-  /** In order of use: a Map keeps insertion order, and each use inserts anew. */
+  /** The files in LRU order. A Map keeps insertion order, and each use reinserts the file. */
   readonly #open = new Map<string, CachedFile>();
   readonly #opening = new Map<string, OpeningFile>();
 
@@ -29,28 +27,30 @@ export class FileCache {
     this.#openFilesMax = openFilesMax;
   }
 
-  /** Runs `action` on the file at `path`, at once when the file is open already. */
+  /** Runs `action` on the file at `path`, synchronously if the file is already open. */
   use<T>(path: string, action: (file: File) => T | Promise<T>): T | Promise<T> {
     const cached = this.#open.get(path);
     if (cached !== undefined) return this.#run({ path, cached }, action);
     return this.#opened(path).then((opened) => {
-      opened.users -= 1; // as one that waits; from here on it is one that runs
+      opened.users -= 1; // This call was counted while it waited, and #run counts it again.
       return this.#run({ path, cached: opened }, action);
     });
   }
 
-  /** Makes an empty file at `path`, where there must be none. */
+  /** Creates an empty file at `path`, which must not exist. */
   async create(path: string): Promise<void> {
     const file = await this.#openFile(path, "create");
-    await this.forget(path); // whoever opened the path meanwhile may have an older file
+    await this.forget(path); // A concurrent call may have opened an older file at this path.
     this.#open.set(path, newlyCached(file));
     await this.#closeSurplus();
   }
 
-  /** Closes the file, also one that is just being opened: the path may be about to mean another. */
+  /**
+   * Closes the file, even if it is still being opened, because the path may be about to be reused.
+   */
   async forget(path: string): Promise<void> {
     const opening = this.#opening.get(path);
-    await opening?.opened.catch(() => undefined); // its caller hears of it
+    await opening?.opened.catch(() => undefined); // The call that opens it receives the error.
     const cached = this.#open.get(path);
     if (cached === undefined) return;
     this.#open.delete(path);
@@ -68,7 +68,7 @@ export class FileCache {
   ): T | Promise<T> {
     cached.users += 1;
     if (cached.isForgotten) {
-      // While it was waited for. Whoever is the last to use it closes it, which takes a promise.
+      // The file was evicted while this call waited. Its last user closes it, asynchronously.
       return this.#releaseAfter(Promise.resolve(cached.file).then(action), cached);
     }
     this.#open.delete(path);
@@ -94,11 +94,11 @@ export class FileCache {
     }
   }
 
-  /** The caller counts as one of its users, so that nobody closes it meanwhile. */
+  /** Opens the file, and counts the caller as a user so that the file is not closed meanwhile. */
   #opened(path: string): Promise<CachedFile> {
     let opening = this.#opening.get(path);
     if (opening === undefined) {
-      const opened = this.#openAnew(path).finally(() => this.#opening.delete(path));
+      const opened = this.#openAndCache(path).finally(() => this.#opening.delete(path));
       opening = { opened, waiting: 0 };
       this.#opening.set(path, opening);
     }
@@ -106,27 +106,27 @@ export class FileCache {
     return opening.opened;
   }
 
-  async #openAnew(path: string): Promise<CachedFile> {
+  async #openAndCache(path: string): Promise<CachedFile> {
     const cached = newlyCached(await this.#openFile(path, "write"));
     cached.users = this.#opening.get(path)?.waiting ?? 0;
-    this.#open.set(path, cached); // from here on nobody waits for it any more
+    this.#open.set(path, cached); // Later calls find the file here and do not wait.
     await this.#closeSurplus();
     return cached;
   }
 
-  /** When descriptors have run out, files that nobody uses are closed; only then it fails. */
+  /** Opens a file. On EMFILE it closes idle files and retries, until no idle file is left. */
   async #openFile(path: string, mode: OpenMode): Promise<File> {
     for (;;) {
       try {
         return await this.#files.open(path, mode);
       } catch (error) {
-        const isScarcity = error instanceof FileError && error.code === "EMFILE";
-        if (!isScarcity || !(await this.#closeHalf())) throw error;
+        const isOutOfDescriptors = error instanceof FileError && error.code === "EMFILE";
+        if (!isOutOfDescriptors || !(await this.#closeHalf())) throw error;
       }
     }
   }
 
-  /** Of the files that nobody uses, the half that was used longest ago. False: there are none. */
+  /** Closes the least recently used half of the idle files. Returns false if there are none. */
   async #closeHalf(): Promise<boolean> {
     const idle = [...this.#open].filter(([, { users }]) => users === 0);
     const closed = idle.slice(0, Math.ceil(idle.length / 2));

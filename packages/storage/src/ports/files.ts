@@ -1,13 +1,12 @@
-// The port to a file system. Paths use "/" and are relative to nothing: the caller passes whole
-// ones. Everything fails with a FileError; nothing else is thrown.
+// The port to the file system. Paths are absolute and use "/". Every operation reports its errors
+// as FileError.
 
 import { joinBytes } from "@sordini/base";
-import { wholeFileBytesMax } from "../limits.ts";
+import { ioBytesMax, wholeFileBytesMax } from "../limits.ts";
 
 /**
- * What a caller or a person tells apart: no room, no descriptors (both may come back), no right, a
- * disk that may only be read, a missing file, a path that is none, something that is neither file
- * nor folder, a failing device, and the rest. None of them proves damage.
+ * The errors that callers or operators handle differently. Most are POSIX codes. NOT_A_FILE means a
+ * special file, or one too large to be Sordini's. None of them proves that data is corrupt.
  */
 export type FileErrorCode =
   | "ENOSPC"
@@ -36,52 +35,52 @@ export class FileError extends Error {
 export interface DirectoryEntry {
   readonly name: string;
   readonly isDirectory: boolean;
-  /** 0 for a directory. */
+  /** The size of a file, or 0 for a directory. */
   readonly sizeBytes: number;
 }
 
-/** An open file. Calls on one file may overlap; the caller orders those that must not. */
+/** An open file. Calls may overlap, and the caller must order those that depend on each other. */
 export interface File {
   /**
-   * Writes all of `buffers`, one after the other, from `position` on. Returns nothing when small
-   * warm work was done at once (a hop to another thread costs more), a promise otherwise. The
-   * buffers must not change before that. Bytes between the old end and `position` become zeros.
+   * Writes all `buffers` consecutively from `position`, and fills any gap before it with zeros. A
+   * small write completes synchronously, which is cheaper than using another thread. Otherwise it
+   * returns a promise, and the buffers must not change until that has settled.
    */
   write(buffers: readonly Uint8Array[], position: number): void | Promise<void>;
-  /** Up to `length` bytes from `position` on, in memory of their own; fewer only at the end. */
+  /** Reads `length` bytes into a new buffer, or fewer if the file ends earlier. */
   read(range: { readonly position: number; readonly length: number }): Promise<Uint8Array>;
-  /** What was written before this call is on the device when it resolves (fdatasync). */
+  /** Makes everything that was written before the call durable (fdatasync). */
   sync(): Promise<void>;
   truncate(sizeBytes: number): Promise<void>;
   close(): Promise<void>;
 }
 
 /**
- * `read` and `write` (which can also read) want an existing file. `create` makes an empty one where
- * there is none, and fails over an existing one: nobody's bytes go by mistake. `replace` empties
- * what is there, for files that are made anew each time.
+ * `read` and `write` (which can also read) require an existing file. `create` makes an empty file
+ * and fails if one exists, so that no data is overwritten by mistake. `replace` creates the file or
+ * empties an existing one.
  */
 export type OpenMode = "read" | "write" | "create" | "replace";
 
 export interface Files {
   open(path: string, mode: OpenMode): Promise<File>;
-  /** In no particular order; nothing for a directory that does not exist. */
-  list(directory: string): Promise<readonly DirectoryEntry[]>;
-  /** Makes parents too; an existing directory is fine. */
-  makeDirectory(path: string): Promise<void>;
-  /** Replaces `to` atomically when it exists. */
-  rename(paths: { readonly from: string; readonly to: string }): Promise<void>;
-  /** A file, or a directory with all that is in it; what does not exist is fine. */
-  remove(path: string): Promise<void>;
-  /** Of the file system that holds `directory`, for this process; quotas may leave less. */
-  freeBytes(directory: string): Promise<number>;
-  /** The size of the file system that holds `directory`. */
-  totalBytes(directory: string): Promise<number>;
-  /** Entries made, renamed or removed in `directory` before this call survive a power loss. */
-  syncDirectory(directory: string): Promise<void>;
   /**
-   * Keeps other processes out of `directory` until the lock is released or this process is dead.
+   * Returns the entries in no particular order, or an empty list if the directory does not exist.
    */
+  list(directory: string): Promise<readonly DirectoryEntry[]>;
+  /** Creates a directory and its parents, unless they exist. */
+  makeDirectory(path: string): Promise<void>;
+  /** Renames a file or directory, and atomically replaces `to` if it exists. */
+  rename(paths: { readonly from: string; readonly to: string }): Promise<void>;
+  /** Removes a file or a directory tree, if it exists. */
+  remove(path: string): Promise<void>;
+  /** Returns the space that is available in the directory's file system, ignoring quotas. */
+  freeBytes(directory: string): Promise<number>;
+  /** Returns the size of the file system that holds `directory`. */
+  totalBytes(directory: string): Promise<number>;
+  /** Makes the earlier creations, renames and removals in `directory` survive a power loss. */
+  syncDirectory(directory: string): Promise<void>;
+  /** Locks `directory` against other processes until the lock is released or this process exits. */
   lock(directory: string): Promise<FileLock | LockRefusal>;
 }
 
@@ -90,16 +89,18 @@ export interface FileLock {
 }
 
 export interface LockRefusal {
-  /** Who has it, as words for a person: "process 4711". */
+  /** Describes the lock's holder for an error message, for example "process 4711". */
   readonly heldBy: string;
 }
 
-/** Something has run out that may be there again later: the disk itself is sound. */
+/**
+ * Returns true if disk space or descriptors ran out. That may be temporary, unlike a disk failure.
+ */
 export function isExhaustion({ code }: FileError): boolean {
   return code === "ENOSPC" || code === "EMFILE";
 }
 
-/** Runs `action` on the file and closes it, whatever happens. */
+/** Opens the file, runs `action` on it, and closes it even if `action` fails. */
 export async function withFile<T>(
   files: Files,
   { path, mode }: { readonly path: string; readonly mode: OpenMode },
@@ -114,32 +115,30 @@ export async function withFile<T>(
 }
 
 /**
- * The whole of a small file. Fails with ENOENT when it is missing, and with NOT_A_FILE when it is
- * none of ours: a sparse file may have more bytes than memory and patience can hold.
+ * Reads a whole file. Fails with ENOENT if it is missing, and with NOT_A_FILE if it is too large to
+ * be one of Sordini's, because a sparse file could otherwise exhaust memory.
  */
 export async function readWhole(files: Files, path: string): Promise<Uint8Array> {
   return withFile(files, { path, mode: "read" }, async (file) => {
     const chunks: Uint8Array[] = [];
     let position = 0;
     for (;;) {
-      const chunk = await file.read({ position, length: wholeReadBytes });
+      const chunk = await file.read({ position, length: ioBytesMax });
       chunks.push(chunk);
       position += chunk.length;
-      if (chunk.length < wholeReadBytes) return joinBytes(chunks);
+      if (chunk.length < ioBytesMax) return joinBytes(chunks);
       if (position < wholeFileBytesMax) continue;
       throw new FileError(
         "NOT_A_FILE",
-        `${path}: more than ${wholeFileBytesMax} bytes, none of ours`,
+        `${path} is too large: it exceeds ${wholeFileBytesMax} bytes`,
       );
     }
   });
 }
 
-const wholeReadBytes = 1 << 20;
-
 /**
- * Replaces the file at `path` so that a crash leaves the old or the new one, never a mix: a synced
- * file under another name, a rename, a synced directory (B32).
+ * Replaces a file atomically and durably. It writes and syncs a temporary file, renames it, and
+ * syncs the directory, so that a crash leaves either the old or the new content (B32).
  */
 export async function replaceFile(
   files: Files,
@@ -153,7 +152,7 @@ export async function replaceFile(
     });
   } catch (error) {
     const isFull = error instanceof FileError && isExhaustion(error);
-    if (isFull) await files.remove(temporary).catch(() => undefined); // it takes what is missing
+    if (isFull) await files.remove(temporary).catch(() => undefined); // This frees scarce space.
     throw error;
   }
   await files.rename({ from: temporary, to: `${directory}/${name}` });

@@ -1,9 +1,8 @@
 import type { FileErrorCode } from "./files.ts";
 
-// A small ordered store of bytes: the home of the Raft log. Production uses LevelDB, tests and the
-// simulator a model of it that also tells LevelDB's lies. What a store reports as written is
-// synced: an unsynced write does not exist in this interface, since a vote or an acknowledgement
-// always follows (I1, I8, B5).
+// The port to an ordered key-value store, which holds the Raft log. Production uses LevelDB. Tests
+// and the simulator use a model that reproduces LevelDB's failure modes. Every write is synced,
+// because a vote or an acknowledgement always depends on it (I1, I8, B5).
 
 export interface KeyValue {
   readonly key: Uint8Array;
@@ -14,20 +13,20 @@ export type KeyValueOperation =
   | { readonly kind: "put"; readonly key: Uint8Array; readonly value: Uint8Array }
   | { readonly kind: "delete"; readonly key: Uint8Array };
 
-/** Keys k with from <= k < end, compared byte by byte, unsigned. */
+/** The keys k with from <= k < end, in the order of `compareKeys`. */
 export interface KeyRange {
   readonly from: Uint8Array;
   readonly end: Uint8Array;
 }
 
 /**
- * Why a store cannot be opened, read or written. `CORRUPTED` alone is proof of damage: it was read,
- * and is not what was written. All others say nothing of what the store holds, which is not to be
- * touched then: it is in use, the disk is full, or somebody else's, or it fails.
+ * The reason why a store cannot be opened, read or written. Only `CORRUPTED` proves that its data
+ * is corrupt. After any other error, such as a held lock or a full disk, the store may be intact
+ * and must be left untouched.
  */
 export type KeyValueStoreErrorCode = FileErrorCode | "LOCKED" | "CORRUPTED" | "CLOSED";
 
-/** After a failed write only a reopened store writes. */
+/** An error of the store. After a failed write, the store must be reopened before it can write. */
 export class KeyValueStoreError extends Error {
   override readonly name = "KeyValueStoreError";
   readonly code: KeyValueStoreErrorCode;
@@ -39,39 +38,43 @@ export class KeyValueStoreError extends Error {
 }
 
 /**
- * An open store. It may have silently lost keys since the last run (LevelDB does, measured):
- * callers that care bring their own proof. Passes `keyValueStoreExam`.
+ * An open store. It may have silently lost keys since it was last open, as LevelDB was observed to
+ * do, so callers must verify its contents themselves. See `keyValueStoreExam` for the contract.
  */
 export interface KeyValueStore {
-  /** Undefined for a key that is not there. Throws KeyValueStoreError when it cannot be read. */
+  /** Returns the value, or undefined if the key is missing. Rejects with KeyValueStoreError. */
   get(key: Uint8Array): Promise<Uint8Array | undefined>;
-  /** The pairs of `range` in ascending order, as of the call. */
+  /**
+   * Yields the pairs in `range` in ascending order, from a snapshot taken at the time of the call.
+   */
   iterate(range: KeyRange): AsyncIterable<KeyValue>;
   /**
    * Applies all operations or none, in order, and resolves once they are synced. Two batches take
    * effect in the order of their calls.
    */
   batch(operations: readonly KeyValueOperation[]): Promise<void>;
-  /** Ends running work and releases the store's lock. Idempotent; afterwards all else throws. */
+  /**
+   * Ends running work and releases the lock. It is idempotent, and all other methods then throw.
+   */
   close(): Promise<void>;
 }
 
-/** One place where a store lives or may live. */
+/** A location, such as a directory, that may contain a store. */
 export interface KeyValueStorePlace {
   /**
-   * Null when nothing is there and `createIfMissing` is false: after the first start a missing
-   * store is a fault to report, not to paper over. Throws KeyValueStoreError when it is there but
-   * unusable.
+   * Opens the store. Returns null if there is none and `createIfMissing` is false, because a
+   * missing store after the first start is a fault that the caller must report. Rejects with
+   * KeyValueStoreError if the store exists but is unusable.
    */
   open(options: { readonly createIfMissing: boolean }): Promise<KeyValueStore | null>;
   /**
-   * Moves the (closed) store out of the way, whatever state it is in, so that a new one can be made
-   * here and a person still has the old one. Where it lies now; null when there was nothing.
+   * Moves the closed store away, even if it is corrupt, so that a new one can be created while an
+   * operator can still examine the old one. Returns its new path, or null if there was no store.
    */
   setAside(): Promise<string | null>;
 }
 
-/** Lexicographic order of unsigned bytes; a prefix comes first. Negative, zero or positive. */
+/** Compares keys lexicographically as unsigned bytes. A prefix sorts before its extensions. */
 export function compareKeys(a: Uint8Array, b: Uint8Array): number {
   const shared = Math.min(a.length, b.length);
   for (let i = 0; i < shared; i++) {

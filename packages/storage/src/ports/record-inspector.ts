@@ -1,15 +1,16 @@
 import type { RecordsQueryResult, OpaqueBatch, RecordsQuery } from "@sordini/records";
 
 /**
- * The port that looks into batches. Answers at once what takes next to no time, and everything else
- * by a promise that never rejects, in any order: what is quickly done does not wait for the rest. A
- * caller is a connection, named `address:port`; the work is shared out between addresses first.
- * THROTTLING_QUOTA_EXCEEDED when a caller asks too much at a time.
+ * The port that runs queries on the records of a batch. A cheap query returns synchronously. An
+ * expensive one returns a promise that never rejects, and such queries may complete in any order.
+ *
+ * `caller` identifies a connection as `address:port`, and capacity is shared fairly between
+ * addresses first. A caller with too many queries in flight gets THROTTLING_QUOTA_EXCEEDED.
  */
 export interface RecordInspector {
   inspect<Q extends RecordsQuery>(
     batch: OpaqueBatch,
-    question: Q,
+    query: Q,
     caller: string,
   ): RecordsQueryResult<Q> | Promise<RecordsQueryResult<Q>>;
 }

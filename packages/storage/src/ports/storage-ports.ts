@@ -2,13 +2,13 @@ import type { Clock, Crc32c, LogSink, Timers } from "@sordini/base";
 import type { Files } from "./files.ts";
 import type { RecordInspector } from "./record-inspector.ts";
 
-/** The world as this package sees it. */
+/** The interfaces through which this package reaches the outside world. */
 export interface StoragePorts {
   readonly files: Files;
   readonly clock: Clock;
   readonly timers: Timers;
   readonly crc32c: Crc32c;
   readonly log: LogSink;
-  /** To find a timestamp inside of a batch. */
+  /** Reads the records of a batch, for timestamp lookups and compaction. */
   readonly inspector: RecordInspector;
 }

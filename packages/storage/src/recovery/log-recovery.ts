@@ -18,42 +18,44 @@ import type { StoragePorts } from "../ports/storage-ports.ts";
 import type { LogPlan, PlannedRun } from "./recovery-plan.ts";
 import { SegmentFiles } from "./segment-files.ts";
 
-/** What recovery of a log needs. */
+/** The dependencies of log recovery. */
 export interface RecoveryContext extends StoragePorts {
   readonly directory: string;
   readonly cache: FileCache;
-  /** The names of the folders that were found in the directory. */
+  /** The names of the subdirectories of the data directory. */
   readonly folders: ReadonlySet<string>;
 }
 
-/** A log as recovery leaves it. */
+/** The result of recovering one log. */
 export interface RecoveredLog {
   readonly state: LogState;
-  /** What its segments surely hold: `state`, unless there is a rest. */
+  /**
+   * The state that the segments durably hold. It equals `state` unless there is an unsynced tail.
+   */
   readonly synced: LogState;
-  /** What leads from `synced` to `state`, for a journal: the segments hold it unsynced. */
+  /** The journal entries that lead from `synced` to `state`. The segments hold them, unsynced. */
   readonly rest: readonly JournalEntry[];
 }
 
-/** A log without a rest. */
+/** Returns a recovered log that has no unsynced tail. */
 export function wholly(state: LogState): RecoveredLog {
   return { state, synced: state, rest: [] };
 }
 
-/** Bytes that may still be journaled instead of synced, over all logs. */
+/** The bytes that recovery may still journal instead of syncing, for all logs together. */
 export interface RestBudget {
   bytesLeft: number;
 }
 
 /**
- * Brings one log's files to what `plan` says: journaled runs are written again, everything is
- * checked from the last synced point on, and what follows the first bad batch is cut away, unless
- * bytes that were durable would go with it: then the log is damaged and nothing of it is removed.
- * Can be repeated: a crash at any point leaves a log that the same plan recovers.
+ * Recovers one log according to `plan`. It rewrites the journaled appends, validates everything
+ * after the last synced point, and truncates at the first invalid batch. If that would remove
+ * durable records, it marks the log corrupt instead. Recovery is idempotent, so it can crash at any
+ * point.
  *
- * Of thousands of logs most have a few batches more than at the last synced point. To sync each
- * took most of a start, and held up everybody else's syncs: as long as `budget` allows, such a log
- * has a rest, which one sync makes durable for all of them.
+ * Most logs have only a few batches beyond their last synced point. Syncing thousands of them
+ * dominated startup and delayed other syncs on the device. While `budget` allows, these batches are
+ * returned as an unsynced tail instead, and one journal sync makes all tails durable.
  */
 export async function recoverLog(
   context: RecoveryContext,
@@ -76,7 +78,7 @@ export async function recoverLog(
 
 interface LogEnd {
   readonly offset: Offset;
-  /** The segment in which it lies, and where. */
+  /** The segment and the file position of that offset. */
   readonly segmentBase: Offset;
   readonly position: number;
 }
@@ -89,8 +91,8 @@ class LogRecovery {
   readonly #scanned = new Map<Offset, SegmentState>();
   readonly #epochs: EpochStart[];
   #durableEnd: Offset;
-  /** Where a run begins that was durable, and is wrong in the journal and in its segment. */
-  #soundEnd: Offset = Number.MAX_SAFE_INTEGER;
+  /** The start of the first durable append that is corrupt in both the journal and its segment. */
+  #intactEnd: Offset = Number.MAX_SAFE_INTEGER;
   #firstBase: Offset = 0;
 
   constructor(
@@ -125,9 +127,10 @@ class LogRecovery {
   }
 
   /**
-   * The log for a repair, which has no journal any more: where it began and ended, and the epochs
-   * of which the checkpoint or a sound run in the journal knows. No batch's CRC covers its epoch.
-   * Those runs go to their segments first: the journal may have their only copy.
+   * Returns the state of a corrupt log, with everything that a later repair needs once the journal
+   * is gone: the start and end offsets, and the leader epochs, which no batch CRC covers. The
+   * intact appends are written to their segments first, because the journal may hold their only
+   * copy.
    */
   async damaged(damage: string): Promise<LogState> {
     const { state, runs, epochs, logStart } = this.#plan;
@@ -137,7 +140,7 @@ class LogRecovery {
       const run = await readRun(this.#context, group, entry);
       if (run === null && !isSurelyDurable) break;
       if (run !== null) known.push(...epochsIn(run.bytes, endOffset));
-      if (run !== null && this.#hasPlaceFor(entry))
+      if (run !== null && this.#canReplay(entry))
         await this.#segments.write(run.segmentBase, run);
       endOffset = entry.nextOffset;
     }
@@ -147,43 +150,44 @@ class LogRecovery {
     return { ...state, logStart, endOffset, epochs: history, damage };
   }
 
-  /** From here on a truncation takes everything; without one, beyond every offset. */
-  get #cutOffset(): Offset {
+  /** The offset of the pending truncation, or the largest possible offset if there is none. */
+  get #truncationOffset(): Offset {
     return this.#plan.cut?.offset ?? Number.MAX_SAFE_INTEGER;
   }
 
-  /** Not behind a gap: that a file is short may be all that tells of its damage. */
-  #hasPlaceFor({ segmentBase, position }: PlannedRun["entry"]): boolean {
-    const isWithin = segmentBase >= this.#firstBase && segmentBase < this.#cutOffset;
+  /**
+   * An append is never written after a gap, because a short file may be the only sign of
+   * corruption.
+   */
+  #canReplay({ segmentBase, position }: PlannedRun["entry"]): boolean {
+    const isWithin = segmentBase >= this.#firstBase && segmentBase < this.#truncationOffset;
     return isWithin && position <= (this.#segments.sizeOf(segmentBase) ?? 0);
   }
 
-  /**
-   * Writes the journaled runs to their segments again; those there already become the same bytes.
-   */
+  /** Rewrites the journaled appends to their segments. Any that are already there stay the same. */
   async #replay(): Promise<void> {
     for (const { group, entry, isSurelyDurable } of this.#plan.runs) {
-      // Segments outside of the log's new bounds may be removed already.
-      if (entry.segmentBase >= this.#cutOffset) continue;
+      // Segments outside the log's new bounds may already have been removed.
+      if (entry.segmentBase >= this.#truncationOffset) continue;
       const run = await readRun(this.#context, group, entry);
       if (entry.segmentBase < this.#firstBase) {
-        // It may be the only witness of the epoch in which the log goes on.
+        // This append may be the only record of the epoch in which the log continues.
         if (run !== null) this.#epochs.push(...epochsIn(run.bytes, baseOffsetAt(run.bytes, 0)));
         continue;
       }
-      if (run === null && !isSurelyDurable) return; // the last group is torn: it was never reported
+      if (run === null && !isSurelyDurable) return; // The torn last group was never acknowledged.
       if (run !== null) await this.#segments.write(run.segmentBase, run);
       else if (!(await this.#isInSegment(entry))) {
         const start = Math.max(this.#durableEnd, entry.segmentBase);
-        this.#soundEnd = Math.min(this.#soundEnd, start);
+        this.#intactEnd = Math.min(this.#intactEnd, start);
       }
       this.#durableEnd = entry.nextOffset;
     }
   }
 
   /**
-   * A durable run that the journal has lost may still be in its segment. That it is the same one
-   * only the journal's entry can tell: no CRC of a batch covers its leader epoch.
+   * Returns true if an append that is corrupt in the journal is intact in its segment. It is
+   * checked against the journal entry, because no batch CRC covers the leader epoch.
    */
   async #isInSegment(entry: PlannedRun["entry"]): Promise<boolean> {
     const { segmentBase, position, length, headsCheck } = entry;
@@ -193,9 +197,7 @@ class LogRecovery {
     return bytes.length === length && isRunIntact(bytes, { headsCheck, crc32c });
   }
 
-  /**
-   * The first segment that the log's start leaves; those before it may or may not be removed yet.
-   */
+  /** Returns the base offset of the first retained segment. Earlier files may still exist. */
   #findFirstBase(): Offset {
     const { state, runs, logStart } = this.#plan;
     const known = state.segments.map(({ baseOffset }) => baseOffset);
@@ -206,8 +208,8 @@ class LogRecovery {
   }
 
   /**
-   * The log's start rose to its durable end or beyond, and the file to go on from is not there: not
-   * made yet, or already removed by a recovery that crashed in its turn.
+   * Returns true if the log start has reached the durable end and the active segment has no file.
+   * That file was either never created, or was removed by an earlier recovery that crashed.
    */
   #isAllBelowStart(): boolean {
     const { state, runs, logStart } = this.#plan;
@@ -218,7 +220,7 @@ class LogRecovery {
   async #startEmpty(): Promise<LogState> {
     const { id, state, logStart } = this.#plan;
     const epochs = this.#historyUpTo(logStart).startFrom(logStart);
-    // Of thousands of logs most may be as empty as they were: nothing of them is to be synced.
+    // Thousands of logs may have been empty all along, and those need no sync.
     const wasEmpty = state.segments.length === 0 && state.logStart === logStart;
     const isUntouched = wasEmpty && this.#segments.found.length === 0;
     const empty = isUntouched ? emptyLogState(id, logStart) : await this.#reset(logStart);
@@ -231,14 +233,14 @@ class LogRecovery {
     }
   }
 
-  /** What was synced before must be there, before anything is written over a gap (F15, F16). */
+  /** Verifies the sizes of the synced segments, before a replay can hide a gap (F15, F16). */
   #checkSynced(): void {
     const { segments, endOffset } = this.#plan.state;
     const { cut } = this.#plan;
-    const isCutBelow = cut !== null && cut.offset <= endOffset;
+    const isTruncatedBelow = cut !== null && cut.offset <= endOffset;
     for (const [index, { baseOffset, sizeBytes }] of segments.entries()) {
       if (baseOffset < this.#firstBase) continue;
-      if (isCutBelow && baseOffset >= this.#scanStart.segmentBase) return; // perhaps cut already
+      if (isTruncatedBelow && baseOffset >= this.#scanStart.segmentBase) return; // It may be truncated.
       this.#expectSize(baseOffset, { sizeBytes, isExact: index < segments.length - 1 });
     }
   }
@@ -254,7 +256,7 @@ class LogRecovery {
     throw new LogDamagedError(`${path} has ${actual} bytes instead of ${sizeBytes}`);
   }
 
-  /** The last synced point; for a truncation below it, the start of the segment to be cut. */
+  /** The last synced point or, if a truncation goes below it, the start of the affected segment. */
   get #scanStart(): LogEnd {
     const { state, cut } = this.#plan;
     const active = state.segments.at(-1);
@@ -270,15 +272,15 @@ class LogRecovery {
     return { offset: state.endOffset, segmentBase, position };
   }
 
-  /** Follows valid batches from segment to segment, as far as they go or the truncation allows. */
+  /** Scans valid batches across segments, up to the first invalid one or the truncation offset. */
   async #scan(): Promise<LogEnd> {
     let end = this.#scanStart;
-    const endMax = Math.min(this.#soundEnd, this.#cutOffset);
+    const endMax = Math.min(this.#intactEnd, this.#truncationOffset);
     for (;;) {
       end = await this.#scanSegment(end, endMax);
-      const isWhole = (this.#segments.sizeOf(end.segmentBase) ?? 0) === end.position;
+      const isComplete = (this.#segments.sizeOf(end.segmentBase) ?? 0) === end.position;
       if (!this.#segments.has(end.offset) || end.offset === end.segmentBase) return end;
-      if (!isWhole || end.offset >= endMax) return end;
+      if (!isComplete || end.offset >= endMax) return end;
       end = { offset: end.offset, segmentBase: end.offset, position: 0 };
     }
   }
@@ -294,14 +296,14 @@ class LogRecovery {
     };
     const end = this.#segments.sizeOf(segmentBase) ?? 0;
     let epoch: Epoch | undefined;
-    const begun = new Set([...this.#plan.state.epochs.entries, ...this.#plan.epochs].map(startOf));
+    const started = new Set([...this.#plan.state.epochs.entries, ...this.#plan.epochs].map(startOf));
     const scan = { segment, position, offset, end };
     for await (const batch of scanBatches(this.#context, scan)) {
       if (batch.nextOffset > endMax) break;
       const batchEpoch = leaderEpochAt(batch.bytes, 0);
       if (!this.#isOfKnownEpoch(batch, batchEpoch)) break;
       if (batch.nextOffset > this.#durableEnd && !this.#continuesLog(batch, epoch)) break;
-      if (batchEpoch !== epoch || begun.has(batch.offset)) {
+      if (batchEpoch !== epoch || started.has(batch.offset)) {
         this.#epochs.push({ epoch: batchEpoch, start: batch.offset });
       }
       epoch = batchEpoch;
@@ -322,7 +324,10 @@ class LogRecovery {
     return { offset, segmentBase, position };
   }
 
-  /** Below the last synced point the log's history knows better than a batch, as for readers. */
+  /**
+   * Below the last synced point, a batch's epoch must match the epoch history, as it must for
+   * reads.
+   */
   #isOfKnownEpoch({ nextOffset }: ScannedBatch, epoch: Epoch): boolean {
     const { endOffset, epochs } = this.#plan.state;
     const known = nextOffset <= endOffset ? epochs.epochOf(nextOffset - 1) : -1;
@@ -330,8 +335,9 @@ class LogRecovery {
   }
 
   /**
-   * No CRC covers offset, epoch and format, so a batch of which only its segment tells must have
-   * those that follow from the log before it. No other was durable (`PlacedRun.needsWitness`).
+   * No CRC covers a batch's base offset, epoch and magic. A batch that is known only from its
+   * segment must therefore continue the log without a gap or a new epoch. Any other batch was never
+   * acknowledged, because it would have been synced (`PlacedRun.needsWitness`).
    */
   #continuesLog({ bytes, offset }: ScannedBatch, epochBefore: Epoch | undefined): boolean {
     if (baseOffsetAt(bytes, 0) !== offset || bytes[magicAtByte] !== 2) return false;
@@ -344,14 +350,14 @@ class LogRecovery {
   #checkEnd(end: LogEnd): void {
     const expected = Math.min(this.#durableEnd, this.#plan.cut?.offset ?? this.#durableEnd);
     if (end.offset >= expected) return;
-    const place = `${this.#segments.pathOf(end.segmentBase)} at byte ${end.position}`;
+    const location = `${this.#segments.pathOf(end.segmentBase)} at byte ${end.position}`;
     const lost = `records from offset ${end.offset} to ${expected} were durable`;
-    throw new LogDamagedError(`no valid batch in ${place}, though ${lost}`);
+    throw new LogDamagedError(`no valid batch in ${location}, although ${lost}`);
   }
 
   async #finish(end: LogEnd): Promise<RecoveredLog> {
     const { state, logStart } = this.#plan;
-    await this.#cutAt(end);
+    await this.#truncateAt(end);
     const before = state.segments.filter((each) => !this.#scanned.has(each.baseOffset));
     const segments = [
       ...before.filter((each) => each.baseOffset < end.segmentBase),
@@ -359,20 +365,20 @@ class LogRecovery {
     ].filter((each) => this.#segments.has(each.baseOffset));
     segments.sort((a, b) => a.baseOffset - b.baseOffset);
     const epochs = this.#historyUpTo(end.offset).startFrom(logStart);
-    // What is appended behind a cut was never cleaned.
+    // Records that are appended after a truncation have not been cleaned.
     const ends = { endOffset: end.offset, cleanedEnd: Math.min(state.cleanedEnd, end.offset) };
     const recovered = { ...state, logStart, ...ends, epochs, segments, cut: null };
-    const rest = await this.#takeRest(recovered);
+    const rest = await this.#takeUnsyncedTail(recovered);
     if (rest !== null) return { state: recovered, synced: state, rest };
     await this.#sync();
     return wholly(recovered);
   }
 
   /**
-   * What the log has more than at the last synced point, if that is a few batches at the end of one
-   * segment and nothing else changed; null when its files are to be synced.
+   * Returns the log's unsynced tail as journal entries, if its only change since the last synced
+   * point is a few batches at the end of one segment. Returns null if its files must be synced.
    */
-  async #takeRest({ id, endOffset, epochs }: LogState): Promise<JournalEntry[] | null> {
+  async #takeUnsyncedTail({ id, endOffset, epochs }: LogState): Promise<JournalEntry[] | null> {
     const { cut, logStart, state } = this.#plan;
     if (cut !== null || logStart !== state.logStart) return null;
     const [grown, ...others] = this.#unsynced();
@@ -384,15 +390,15 @@ class LogRecovery {
     this.#budget.bytesLeft -= length;
     await this.#segments.writeAgain(segmentBase, { position, length });
     const bytes = await this.#segments.read(segmentBase, { position, length });
-    const begun = epochs.entries.filter(({ start }) => start >= state.endOffset);
+    const started = epochs.entries.filter(({ start }) => start >= state.endOffset);
     const headsCheck = headsCheckOf(bytes);
     return [
-      ...begun.map((each) => ({ kind: "begin-epoch", id, ...each }) as const),
+      ...started.map((each) => ({ kind: "begin-epoch", id, ...each }) as const),
       { kind: "append", id, segmentBase, position, nextOffset: endOffset, bytes, headsCheck },
     ];
   }
 
-  /** Segments that differ from what the last synced point knows, and the bytes that it lacks. */
+  /** Returns the byte range of each segment that differs from the last synced point. */
   #unsynced(): { baseOffset: Offset; from: number; to: number }[] {
     return [...this.#scanned].flatMap(([baseOffset, { sizeBytes }]) => {
       const known = this.#plan.state.segments.find((each) => each.baseOffset === baseOffset);
@@ -401,8 +407,8 @@ class LogRecovery {
     });
   }
 
-  /** Removes what lies behind the end. */
-  async #cutAt(end: LogEnd): Promise<void> {
+  /** Removes everything after `end`. */
+  async #truncateAt(end: LogEnd): Promise<void> {
     for (const { baseOffset } of this.#segments.found) {
       if (baseOffset > end.segmentBase) await this.#segments.remove(baseOffset);
     }
@@ -418,8 +424,8 @@ class LogRecovery {
   }
 
   /**
-   * Everything that was scanned may be in the page cache only, and so may the names of files that
-   * the last synced point does not know. One that was removed may come back: it is removed again.
+   * Syncs the scanned bytes and the names of new files, which may exist only in the page cache. A
+   * removed file may reappear after a power loss, and the next recovery then removes it again.
    */
   async #sync(): Promise<void> {
     for (const { baseOffset, from, to } of this.#unsynced()) {
@@ -431,7 +437,9 @@ class LogRecovery {
     await this.#segments.sync({ hasNewNames });
   }
 
-  /** None that begins beyond the end (I21), nor in what a truncation takes. */
+  /**
+   * Returns the epoch history without epochs that start beyond `end` (I21) or in a truncated range.
+   */
   #historyUpTo(end: Offset): EpochHistory {
     const { cut, state } = this.#plan;
     if (cut === null) return extended(state.epochs, this.#epochs, end);
@@ -445,21 +453,20 @@ function startOf({ start }: EpochStart): Offset {
 }
 
 /**
- * Epochs of the last synced point, of the journal and of the batches themselves, in the order of
- * their starts, up to `end`. At one offset a batch has the last word: an epoch that only began
- * there wrote nothing.
+ * Extends the synced epoch history up to `end` with the epochs from the journal and the batches. If
+ * two start at the same offset, the batch's epoch wins, because the other one wrote nothing.
  */
 function extended(synced: EpochHistory, later: readonly EpochStart[], end: Offset): EpochHistory {
   let history = synced.truncateTo(end + 1);
   for (const { epoch, start } of later.toSorted((a, b) => a.start - b.start)) {
-    const isNews = start <= end && start >= (history.entries.at(-1)?.start ?? 0);
-    if (!isNews || epoch < history.truncateTo(start).lastEpoch) continue;
+    const isRelevant = start <= end && start >= (history.entries.at(-1)?.start ?? 0);
+    if (!isRelevant || epoch < history.truncateTo(start).lastEpoch) continue;
     history = history.assign({ epoch, start });
   }
   return history;
 }
 
-/** Of a run that follows on `start`. */
+/** Returns the epochs of a record set that follows the offset `start`. */
 function epochsIn(run: Uint8Array, start: Offset): EpochStart[] {
   const found: EpochStart[] = [];
   let offset = start;

@@ -6,32 +6,31 @@ import type { ScannedGroup } from "../journal/journal-scan.ts";
 import { emptyLogState, type LogCut, type LogState } from "../journal/log-state.ts";
 import type { LogId } from "../types.ts";
 
-// What the journal adds to the checkpoint, one log at a time. Pure: files are read and changed
-// later (log-recovery.ts), and since nothing here depends on them, a crash during recovery changes
-// nothing.
+// Combines the checkpoint and the journal into a plan for each log, which log-recovery.ts carries
+// out. The plan does not depend on the segment files, so a crash during recovery cannot change it.
 
 type AppendedEntry = Extract<ReadEntry, { kind: "append" }>;
 
-/** A run in the journal that is to be written to its segment again. */
+/** A journaled append that recovery rewrites to its segment. */
 export interface PlannedRun {
   readonly group: ScannedGroup;
   readonly entry: AppendedEntry;
   /**
-   * A later group is there, or the checkpoint names this one, so it was durable: if the run is
-   * damaged, that is a loss.
+   * True if a later group or the checkpoint proves that this group was durable. A corrupt append is
+   * then data loss, and not a torn write.
    */
   readonly isSurelyDurable: boolean;
 }
 
 export interface LogPlan {
   readonly id: LogId;
-  /** What the segments surely hold. */
+  /** The state that the segment files durably hold. */
   readonly state: LogState;
   readonly runs: readonly PlannedRun[];
   readonly logStart: Offset;
-  /** Epochs that began after `state`, in the order of the journal. */
+  /** The epochs that began after `state`, in journal order. */
   readonly epochs: readonly EpochStart[];
-  /** A truncation to carry out after the runs: always the last thing that happened to the log. */
+  /** A truncation to apply after the appends. It is always the log's last journaled operation. */
   readonly cut: LogCut | null;
 }
 
@@ -41,9 +40,9 @@ type Draft = { -readonly [K in keyof LogPlan]: LogPlan[K] } & {
 };
 
 export interface RecoveryPlan {
-  /** Of the logs that exist after the last entry. */
+  /** The plans for the logs that exist after the last entry. */
   readonly logs: readonly LogPlan[];
-  /** Of the others, those whose files were to be removed. */
+  /** The deleted logs, whose files may still have to be removed. */
   readonly deleted: readonly LogId[];
 }
 
@@ -68,7 +67,7 @@ function deletedBy(
   const deleted = new Map<PartitionKey, LogId>();
   for (const { kind, id } of entries) {
     if (kind === "delete") deleted.set(keyOf(id), id);
-    else if (kind === "set-aside") deleted.delete(keyOf(id));
+    else if (kind === "quarantine") deleted.delete(keyOf(id));
   }
   return [...deleted.values()].filter((id) => !drafts.has(keyOf(id)));
 }
@@ -93,7 +92,7 @@ function apply(
       drafts.set(key, draftFrom(emptyLogState(entry.id, 0)));
       return;
     case "delete":
-    case "set-aside":
+    case "quarantine":
       drafts.delete(key);
       return;
     case "synced":
@@ -122,15 +121,15 @@ function apply(
   }
 }
 
-/** Files below the end of `cleaned` are other ones now, and hold what was to be written to them. */
+/** Applies a "cleaned" entry. The new files already include the earlier appends below its end. */
 function replaceBelow(draft: Draft, cleaned: LogState): void {
   const { state } = draft;
   if (state.damage !== null) return;
   const end = cleaned.endOffset;
-  const isBehind = ({ baseOffset }: { readonly baseOffset: Offset }) => baseOffset >= end;
+  const isAfterCleaned = ({ baseOffset }: { readonly baseOffset: Offset }) => baseOffset >= end;
   const [endOffset, epochs] =
     state.endOffset > end ? [state.endOffset, state.epochs] : [end, cleaned.epochs];
-  const segments = [...cleaned.segments, ...state.segments.filter(isBehind)];
+  const segments = [...cleaned.segments, ...state.segments.filter(isAfterCleaned)];
   draft.state = { ...state, endOffset, epochs, segments };
   draft.runs = draft.runs.filter(({ entry }) => entry.segmentBase >= end);
   draft.epochs = draft.epochs.filter(({ start }) => start >= end);

@@ -4,25 +4,25 @@ import type { JournalBounds } from "../journal/journal-scan.ts";
 import { type Files, withFile } from "../ports/files.ts";
 import type { RecoveredLog } from "./log-recovery.ts";
 
-// Recovery makes what thousands of logs have beyond their last synced points durable with one sync:
-// as the first group of the new journal. The ring still holds the only durable copy of it, so the
-// group gets a file of its own, which every later recovery reads as it reads the ring's. The next
-// checkpoint syncs the segments, as it does with all that is journaled, and nobody needs it then.
+// Recovery makes the unsynced tails of thousands of logs durable with one sync, by writing them as
+// the first group of the new journal. The ring still holds their only durable copy, so the group
+// gets a separate file, which later recoveries scan like the ring's files. The file becomes
+// obsolete when the next checkpoint has synced the segments.
 
-interface JournalPlace {
+interface JournalFiles {
   readonly files: Files;
   readonly directory: string;
   readonly fileCount: number;
 }
 
 /**
- * Makes the rests of `logs` durable, but for the file's entry in the directory, and returns where a
- * journal begins that has them. No file that is there is touched: until there is a new checkpoint
- * another recovery may need it, also one after a power loss that brings back an older checkpoint.
+ * Journals the unsynced tails of `logs`, and returns the bounds of the new journal. The caller must
+ * sync the directory. No existing file is changed, because another recovery may need it until the
+ * new checkpoint is durable, for example after a power loss restores the old checkpoint.
  */
 export async function journalRests(
-  { files, directory, fileCount }: JournalPlace,
-  { salt, logs }: RestsToJournal,
+  { files, directory, fileCount }: JournalFiles,
+  { salt, logs }: TailsToJournal,
 ): Promise<JournalBounds & { readonly restsName: string | null }> {
   const entries = logs.flatMap(({ rest }) => rest);
   if (entries.length === 0) return { salt, firstGroup: 1, durableGroup: 0, restsName: null };
@@ -37,14 +37,14 @@ export async function journalRests(
   return { salt, firstGroup: 1, durableGroup: 1, restsName };
 }
 
-interface RestsToJournal {
+interface TailsToJournal {
   readonly salt: Salt;
   readonly logs: readonly RecoveredLog[];
 }
 
-/** Removes journal files that are neither the ring's nor `restsName`: no checkpoint needs them. */
+/** Removes the tail journals of earlier recoveries, which the new checkpoint no longer needs. */
 export async function removeOldRests(
-  { files, directory, fileCount }: JournalPlace,
+  { files, directory, fileCount }: JournalFiles,
   restsName: string | null,
 ): Promise<void> {
   const kept = new Set([...journalFileNames(fileCount), restsName]);

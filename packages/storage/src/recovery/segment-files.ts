@@ -1,6 +1,6 @@
 import { joinBytes, type Offset } from "@sordini/base";
 import type { LogState } from "../journal/log-state.ts";
-import { readBytesMax, restBytesMax } from "../limits.ts";
+import { ioBytesMax, restBytesMax } from "../limits.ts";
 import { parseSegmentName, segmentPath } from "../log/names.ts";
 import type { FileCache } from "../ports/file-cache.ts";
 import type { File, Files } from "../ports/files.ts";
@@ -22,20 +22,20 @@ interface Range {
 }
 
 /**
- * The segment files of a log that is being recovered, and nobody else's meanwhile: looked for once,
- * and what was written last is not read back.
+ * The segment files of a log under recovery, which has exclusive access to them. This class lists
+ * the directory only once, and serves recently written bytes from memory.
  */
 export class SegmentFiles {
   readonly #context: { readonly files: Files; readonly cache: FileCache };
   readonly #path: string;
-  /** Written, cut or made since the last sync. */
+  /** The segments that were created, written or truncated since the last sync. */
   readonly #touched = new Set<Offset>();
-  /** The end of what was written to each, as long as it is small. */
+  /** The latest contiguous bytes written to each segment, if they are few. */
   readonly #written = new Map<Offset, Piece>();
   #found: readonly FoundSegment[] = [];
-  /** Files that a cleaner has replaced, or had not finished. */
+  /** The files that the cleaner had replaced or not yet finished. */
   readonly #leftovers: string[] = [];
-  #hasCut = false;
+  #hasRemovedData = false;
 
   private constructor(context: { readonly files: Files; readonly cache: FileCache }, path: string) {
     this.#context = context;
@@ -43,7 +43,7 @@ export class SegmentFiles {
   }
 
   /**
-   * Those in the folder at `path`. Below the end of `synced` only what it names is the log's.
+   * Lists the segments in `path`. Below the end of `synced`, any file that it omits is a leftover.
    */
   static async find(
     context: { readonly files: Files; readonly cache: FileCache },
@@ -68,7 +68,7 @@ export class SegmentFiles {
     return segments;
   }
 
-  /** Ascending. */
+  /** The segments in offset order. */
   get found(): readonly FoundSegment[] {
     return this.#found;
   }
@@ -89,15 +89,15 @@ export class SegmentFiles {
     return this.#nameOf(baseOffset).generation;
   }
 
-  /** What nobody reads any more; one that was removed before may have come back. */
+  /** Removes the cleaner's leftovers, including any that a power loss has brought back. */
   async removeLeftovers(): Promise<void> {
     for (const path of this.#leftovers.splice(0)) {
       await this.#context.files.remove(path);
-      this.#hasCut = true;
+      this.#hasRemovedData = true;
     }
   }
 
-  /** Makes the file if it is not there. */
+  /** Writes to a segment, and creates its file if necessary. */
   async write(baseOffset: Offset, piece: Piece): Promise<void> {
     const { position, bytes } = piece;
     if (!this.has(baseOffset)) await this.#context.cache.create(this.pathOf(baseOffset));
@@ -114,13 +114,14 @@ export class SegmentFiles {
   }
 
   /**
-   * After a sync that failed, pages are clean that the device never got: no other sync brings them
-   * there, until they are written again (B37, ATC'20). Bytes that were written here are not.
+   * Rewrites a range unless recovery has just written it. After a failed sync, pages that never
+   * reached the device are marked clean, and no sync writes them until they are dirtied (B37,
+   * ATC'20).
    */
   async writeAgain(baseOffset: Offset, { position, length }: Range): Promise<void> {
     const end = position + length;
-    for (let at = position; at < end; at += readBytesMax) {
-      const range = { position: at, length: Math.min(readBytesMax, end - at) };
+    for (let at = position; at < end; at += ioBytesMax) {
+      const range = { position: at, length: Math.min(ioBytesMax, end - at) };
       if (this.#writtenIn(baseOffset, range) !== undefined) continue;
       const bytes = await this.read(baseOffset, range);
       await this.#use(baseOffset, (file) => file.write([bytes], at));
@@ -134,10 +135,10 @@ export class SegmentFiles {
     this.#put({ ...this.#nameOf(baseOffset), sizeBytes });
     this.#written.delete(baseOffset);
     this.#touched.add(baseOffset);
-    this.#hasCut = true;
+    this.#hasRemovedData = true;
   }
 
-  /** With its indexes. */
+  /** Removes a segment and its indexes. */
   async remove(baseOffset: Offset): Promise<void> {
     await this.#context.cache.forget(this.pathOf(baseOffset));
     const segment = this.#nameOf(baseOffset);
@@ -147,15 +148,19 @@ export class SegmentFiles {
     this.#found = this.#found.filter((found) => found.baseOffset !== baseOffset);
     this.#written.delete(baseOffset);
     this.#touched.delete(baseOffset);
-    this.#hasCut = true;
+    this.#hasRemovedData = true;
   }
 
-  /** False also when something was removed or cut away, which may come back without a sync. */
+  /**
+   * Returns true if writes to this segment are the only change. Removals and truncations count too.
+   */
   isOnlyChange(baseOffset: Offset): boolean {
-    return !this.#hasCut && [...this.#touched].every((touched) => touched === baseOffset);
+    return !this.#hasRemovedData && [...this.#touched].every((touched) => touched === baseOffset);
   }
 
-  /** Files that were touched, and then the folder: also if a name there may not be durable. */
+  /**
+   * Syncs the changed files. It also syncs the directory, unless all names are known to be durable.
+   */
   async sync({ hasNewNames }: { readonly hasNewNames: boolean }): Promise<void> {
     for (const baseOffset of this.#touched) await this.#use(baseOffset, (file) => file.sync());
     if (hasNewNames || this.#touched.size > 0) await this.syncFolder();

@@ -5,10 +5,10 @@ import {
   isBatchIntact,
   readBatchHeader,
 } from "@sordini/records";
-import { readBytesMax } from "../limits.ts";
+import { ioBytesMax } from "../limits.ts";
 import type { Files } from "../ports/files.ts";
 
-/** One batch of a segment file, for people. */
+/** The summary of one batch in a log dump. */
 export interface DumpedBatch {
   readonly position: number;
   readonly baseOffset: Offset;
@@ -22,9 +22,8 @@ export interface DumpedBatch {
 }
 
 /**
- * The batches of the segment file at `path`, in order, damaged ones too. Ends at the end of the
- * file or before a batch that is not there whole. Throws MalformedError where no batch header
- * stands: the next one cannot be found from there.
+ * Yields the batches of a segment file, including those with a wrong CRC. It stops before an
+ * incomplete batch. Throws MalformedError at an invalid header, which hides the next batch.
  */
 export async function* dumpLogFile(
   { files, crc32c }: { readonly files: Files; readonly crc32c: Crc32c },
@@ -34,7 +33,7 @@ export async function* dumpLogFile(
   try {
     let position = 0;
     for (;;) {
-      let bytes = await file.read({ position, length: readBytesMax });
+      let bytes = await file.read({ position, length: ioBytesMax });
       let at = 0;
       while (bytes.length - at >= batchOverheadBytes) {
         const header = readBatchHeader(bytes, at);
@@ -43,7 +42,7 @@ export async function* dumpLogFile(
         at += header.sizeBytes;
       }
       if (at === 0 && bytes.length >= batchOverheadBytes) {
-        const { sizeBytes } = readBatchHeader(bytes, 0); // larger than one read
+        const { sizeBytes } = readBatchHeader(bytes, 0); // The batch is larger than one read.
         bytes = await file.read({ position, length: sizeBytes });
         if (bytes.length < sizeBytes) return;
         yield dumped(bytes, { at, position, crc32c });

@@ -8,96 +8,95 @@ import { FileError, type Files } from "../ports/files.ts";
 import type { LogId, RepairReport } from "../types.ts";
 import { salvageLog } from "./salvage-log.ts";
 
-// What `sordini log repair` does with one log of a directory. Nobody else asks for it, so that a
-// server does not load it.
+// Implements `sordini log repair` for one log. It is imported lazily, so a server never loads it.
 
-/** The directory whose log is repaired. */
-export interface RepairPlace {
+/** The data directory that contains the log, and the ports that a repair needs. */
+export interface RepairContext {
   readonly files: Files;
   readonly crc32c: Crc32c;
   readonly clock: Clock;
   readonly directory: string;
 }
 
-/** What of the log that was last known as `state` could be read; nothing is changed. */
-export function surveyLog(place: RepairPlace, state: LogState): Promise<RepairReport | Failure> {
-  const options = { ...place, from: folderOf(place, state.id), to: null, state };
+/** Reports what a repair would keep, without changing anything. `state` is the last known state. */
+export function surveyLog(context: RepairContext, state: LogState): Promise<RepairReport | Failure> {
+  const options = { ...context, from: logPathOf(context, state.id), to: null, state };
   return repairOrFailure(state.id, async () => (await salvageLog(options)).report);
 }
 
-/** How the directory goes along with a repair. */
+/** The callbacks through which the log directory takes part in a repair. */
 export interface RepairSteps {
-  /** Nobody may use the old files any more. */
+  /** Closes the log, so that its old files are no longer in use. */
   readonly letGo: () => Promise<void>;
-  /** The new files are in their place: from now on, durably, the log is as `state` says. */
+  /** Durably records the state of the repaired log, once its new files are in context. */
   readonly adopt: (state: LogState) => Promise<void>;
 }
 
 /**
- * The old files are moved aside when the new ones are durable, and the state of the new ones
- * becomes the log's when they are in their place: before that the old state does not fit them,
- * so that who comes next finds the log damaged and may repair it again.
+ * Rebuilds a log from its readable batches. It syncs the new files, quarantines the old ones, moves
+ * the new ones into context, and only then records the new state. After a crash in between, the old
+ * state does not match the files, so the log is found corrupt and can be repaired again.
  */
 export function repairLog(
-  place: RepairPlace,
+  context: RepairContext,
   state: LogState,
   steps: RepairSteps,
 ): Promise<{ readonly report: RepairReport; readonly aside: string } | Failure> {
-  return repairOrFailure(state.id, () => repair(place, state, steps));
+  return repairOrFailure(state.id, () => repair(context, state, steps));
 }
 
 async function repair(
-  place: RepairPlace,
+  context: RepairContext,
   known: LogState,
   { letGo, adopt }: RepairSteps,
 ): Promise<{ report: RepairReport; aside: string } | Failure> {
-  const { files, directory, clock } = place;
+  const { files, directory, clock } = context;
   const { id } = known;
-  const from = folderOf(place, id);
-  if ((await files.list(from)).length === 0) return nothingToRepair(place, id);
-  const mended = `${directory}/${mendedName(id)}`;
-  await files.remove(mended); // of a repair that was interrupted: it held copies
-  const options = { ...place, from, to: mended, state: known };
+  const from = logPathOf(context, id);
+  if ((await files.list(from)).length === 0) return nothingToRepair(context, id);
+  const repairPath = `${directory}/${mendedName(id)}`;
+  await files.remove(repairPath); // An interrupted repair leaves only copies here.
+  const options = { ...context, from, to: repairPath, state: known };
   const { report, state } = await salvageLog(options).catch(async (error: unknown) => {
-    await files.remove(mended).catch(() => undefined); // the first error tells more
+    await files.remove(repairPath).catch(() => undefined); // The original error is more useful.
     throw error;
   });
   await letGo();
   const name = asideName(id, { why: "damaged", atMs: clock.wallMs() });
-  await moveAside(place, { id, name });
-  await files.rename({ from: mended, to: from });
+  await moveAside(context, { id, name });
+  await files.rename({ from: repairPath, to: from });
   await files.syncDirectory(directory);
   await adopt(state);
   return { report, aside: `${directory}/${name}` };
 }
 
-/** A repair that was interrupted in its last moment, or a person, has moved the files. */
-async function nothingToRepair(place: RepairPlace, id: LogId): Promise<Failure> {
-  const { files, directory } = place;
-  const path = folderOf(place, id);
-  const asides = (await files.list(directory)).filter(({ name }) => isAsideOf(id, name));
-  const newest = asides
+/** Explains an empty log directory, which an operator or an interrupted repair has caused. */
+async function nothingToRepair(context: RepairContext, id: LogId): Promise<Failure> {
+  const { files, directory } = context;
+  const path = logPathOf(context, id);
+  const quarantined = (await files.list(directory)).filter(({ name }) => isAsideOf(id, name));
+  const newest = quarantined
     .map(({ name }) => name)
     .toSorted()
     .at(-1);
-  const cure =
+  const advice =
     newest === undefined
-      ? "nothing is left of it to keep: put the folder back, or delete the topic"
+      ? "nothing can be recovered, so restore the directory or delete the topic"
       : `rename ${directory}/${newest} to ${path}`;
-  return storageFailure(`${path} holds no files: ${cure}`);
+  return storageFailure(`${path} contains no files: ${advice}`);
 }
 
-function folderOf({ directory }: RepairPlace, id: LogId): string {
+function logPathOf({ directory }: RepairContext, id: LogId): string {
   return `${directory}/${logDirectoryName(id)}`;
 }
 
-/** What the disk refuses of a repair, as a sentence. */
+/** Runs `action`, and converts a disk error into a Failure with advice. */
 async function repairOrFailure<T>(id: LogId, action: () => Promise<T>): Promise<T | Failure> {
   try {
     return await action();
   } catch (error) {
     if (!(error instanceof FileError || error instanceof DirectoryOfflineError)) throw error;
     const advice = error instanceof FileError ? adviceOn(error) : "";
-    return storageFailure(`${logDirectoryName(id)} cannot be repaired: ${error.message}${advice}`);
+    return storageFailure(`Cannot repair ${logDirectoryName(id)}: ${error.message}${advice}`);
   }
 }

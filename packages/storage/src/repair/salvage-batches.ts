@@ -16,16 +16,18 @@ import {
   producerIdAtByte,
   stampBatch,
 } from "@sordini/records";
-import { readBytesMax, salvagedBatchBytesMax, segmentOffsetsLimit } from "../limits.ts";
+import { ioBytesMax, salvagedBatchBytesMax, segmentOffsetsLimit } from "../limits.ts";
 import type { File } from "../ports/files.ts";
 
-// Reads what can be read of a damaged segment file: batches whose CRC is right, wherever they
-// stand. What lies in front of the part that the CRC covers (offset, length, epoch, format) is
-// taken from the neighbours where it is wrong, so that one bad byte there costs nothing.
+// Salvages every batch with a valid CRC from a corrupt segment file. The CRC does not cover the
+// base offset, length, leader epoch and magic, so wrong values there are corrected from the
+// neighbouring batches where possible.
 
-/** One sound batch, its head put right. */
+/** An intact batch, with its base offset, epoch and magic corrected. */
 export interface SalvagedBatch {
-  /** Something before it cannot be read. Otherwise what is missing there is a hole, and no loss. */
+  /**
+   * True if unreadable bytes precede it. Otherwise an offset gap is due to compaction, not loss.
+   */
   readonly isAfterDamage: boolean;
   readonly bytes: Uint8Array;
   readonly baseOffset: Offset;
@@ -33,9 +35,9 @@ export interface SalvagedBatch {
 }
 
 /**
- * The sound batches of a file of `sizeBytes` that lie within `range`. Of their epochs those are put
- * right that rise for one batch alone: the newest epoch before them, and the one behind, are -1
- * where nothing is known.
+ * Yields the intact batches of a file whose offsets are within `range`. An epoch that rises for
+ * only one batch is corrected. `epochBefore` and `epochAfter` are the epochs around the file, or -1
+ * if they are unknown.
  */
 export async function* salvageBatches(
   source: { readonly file: File; readonly sizeBytes: number; readonly crc32c: Crc32c },
@@ -52,18 +54,18 @@ export async function* salvageBatches(
   let position = 0;
   let isAfterDamage = false;
   while (position + batchOverheadBytes <= source.sizeBytes) {
-    const bytes = await reader.soundAt(position);
+    const bytes = await reader.intactBatchAt(position);
     if (bytes === undefined) {
       isAfterDamage = true;
-      position = await reader.afterDamage(position, next);
+      position = await reader.skipCorruption(position, next);
       continue;
     }
     position += bytes.length;
-    const baseOffset = await reader.placeOf(bytes, { end: position, expected: next });
-    if (baseOffset === undefined) continue; // it belongs to what was read already
+    const baseOffset = await reader.baseOffsetOf(bytes, { end: position, expected: next });
+    if (baseOffset === undefined) continue; // Its offsets have already been salvaged.
     if (leaderEpochAt(bytes, 0) > epoch) {
-      const behind = (await reader.epochAt(position)) ?? range.epochBehind;
-      epoch = epochBetween(epoch, leaderEpochAt(bytes, 0), behind);
+      const after = (await reader.epochAt(position)) ?? range.epochBehind;
+      epoch = epochBetween(epoch, leaderEpochAt(bytes, 0), after);
     }
     stampBatch(bytes, 0, { baseOffset, leaderEpoch: epoch });
     bytes[magicAtByte] = 2;
@@ -77,13 +79,13 @@ export async function* salvageBatches(
   }
 }
 
-/** No CRC covers an epoch: one that is newer than the next batch's, or the log's last, is wrong. */
-function epochBetween(before: Epoch, claimed: Epoch, behind: Epoch): Epoch {
-  if (before < 0 && behind < 0) return claimed; // there is no other batch to ask
-  return Math.max(before, Math.min(claimed, behind));
+/** Clamps a batch's epoch between those of its neighbours, because no CRC covers it. */
+function epochBetween(before: Epoch, claimed: Epoch, after: Epoch): Epoch {
+  if (before < 0 && after < 0) return claimed; // There is no neighbour to compare with.
+  return Math.max(before, Math.min(claimed, after));
 }
 
-/** A batch without records: stands for offsets that are gone, and readers pass over it. */
+/** Builds a batch without records, which covers lost offsets so that consumers skip them. */
 export function emptyBatch(
   { from, to, epoch }: { readonly from: Offset; readonly to: Offset; readonly epoch: Epoch },
   crc32c: Crc32c,
@@ -94,7 +96,7 @@ export function emptyBatch(
   bytes[magicAtByte] = 2;
   view.setInt32(lastOffsetDeltaAtByte, to - from - 1);
   view.setBigInt64(maxTimestampAtByte, -1n);
-  bytes.fill(0xff, producerIdAtByte, batchOverheadBytes - 4); // no producer, epoch and sequence
+  bytes.fill(0xff, producerIdAtByte, batchOverheadBytes - 4); // The producer fields are all -1.
   view.setInt32(crcAtByte, crc32c(bytes.subarray(attributesAtByte)) | 0);
   stampBatch(bytes, 0, { baseOffset: from, leaderEpoch: epoch });
   return bytes;
@@ -105,7 +107,7 @@ class BatchReader {
   readonly #sizeBytes: number;
   readonly #crc32c: Crc32c;
   #start = 0;
-  #held: Uint8Array = new Uint8Array(0);
+  #buffer: Uint8Array = new Uint8Array(0);
 
   constructor({ file, sizeBytes, crc32c }: { file: File; sizeBytes: number; crc32c: Crc32c }) {
     this.#file = file;
@@ -113,50 +115,51 @@ class BatchReader {
     this.#crc32c = crc32c;
   }
 
-  /** A copy of the batch at `position`, if one with a right CRC stands there. */
-  async soundAt(position: number): Promise<Uint8Array | undefined> {
+  /** Returns a copy of the batch at `position` if its CRC is valid. */
+  async intactBatchAt(position: number): Promise<Uint8Array | undefined> {
     const size = await this.#claimedSize(position);
     if (size === undefined) return undefined;
     const bytes = (await this.#bytes(position, size)).slice();
     return isBatchIntact(bytes, 0, this.#crc32c) ? bytes : undefined;
   }
 
-  /** What the sound batch at `position` claims; undefined where there is none. */
+  /** Returns the leader epoch of the batch at `position` if its CRC is valid. */
   async epochAt(position: number): Promise<Epoch | undefined> {
-    const bytes = await this.soundAt(position);
+    const bytes = await this.intactBatchAt(position);
     return bytes === undefined ? undefined : leaderEpochAt(bytes, 0);
   }
 
   /**
-   * Where to go on after something that is no sound batch: where its length says, if that leads to
-   * the next one; otherwise byte by byte to something that is one beyond doubt. Records may hold
-   * anything, also bytes that look like a batch, so the length comes first.
+   * Returns the position at which to continue after a corrupt batch. It trusts the batch's length
+   * if that leads to an intact batch, and otherwise searches byte by byte. The length is tried
+   * first, because a record's value may itself look like a batch.
    */
-  async afterDamage(position: number, expected: Offset): Promise<number> {
+  async skipCorruption(position: number, expected: Offset): Promise<number> {
     const size = await this.#claimedSize(position);
     if (size !== undefined) {
       const isEnd = position + size === this.#sizeBytes;
-      if (isEnd || (await this.soundAt(position + size)) !== undefined) return position + size;
+      if (isEnd || (await this.intactBatchAt(position + size)) !== undefined) return position + size;
     }
     for (let at = position + 1; at + batchOverheadBytes <= this.#sizeBytes; at++) {
       const head = await this.#bytes(at, batchOverheadBytes);
       if (magicAt(head, 0) !== 2 || !isLater(head, expected)) continue;
-      if ((await this.soundAt(at)) !== undefined) return at;
+      if ((await this.intactBatchAt(at)) !== undefined) return at;
     }
     return this.#sizeBytes;
   }
 
   /**
-   * The base offset of a sound batch that ends at `end`. One that does not follow on the last one
-   * is believed, since batches are missing, unless the next batch says that it is wrong.
+   * Returns the base offset of an intact batch that ends at file position `end`. An offset beyond
+   * the expected one is trusted, because batches may be missing, unless the next batch contradicts
+   * it.
    */
-  async placeOf(
+  async baseOffsetOf(
     bytes: Uint8Array,
     { end, expected }: { readonly end: number; readonly expected: Offset },
   ): Promise<Offset | undefined> {
     const delta = viewOf(bytes).getInt32(lastOffsetDeltaAtByte);
     if (isAt(bytes, expected)) return expected;
-    const next = await this.soundAt(end);
+    const next = await this.intactBatchAt(end);
     if (next !== undefined && isAt(next, expected + delta + 1)) return expected;
     if (!isLater(bytes, expected)) return undefined;
     const baseOffset = baseOffsetAt(bytes, 0);
@@ -173,12 +176,12 @@ class BatchReader {
 
   async #bytes(position: number, length: number): Promise<Uint8Array> {
     const from = position - this.#start;
-    if (from < 0 || from + length > this.#held.length) {
-      this.#held = await this.#file.read({ position, length: Math.max(length, readBytesMax) });
+    if (from < 0 || from + length > this.#buffer.length) {
+      this.#buffer = await this.#file.read({ position, length: Math.max(length, ioBytesMax) });
       this.#start = position;
-      return this.#held.subarray(0, length);
+      return this.#buffer.subarray(0, length);
     }
-    return this.#held.subarray(from, from + length);
+    return this.#buffer.subarray(from, from + length);
   }
 }
 
@@ -186,7 +189,7 @@ function isAt(bytes: Uint8Array, offset: Offset): boolean {
   return isLater(bytes, offset) && baseOffsetAt(bytes, 0) === offset;
 }
 
-/** Its offsets are numbers that may stand in a log behind `offset`. */
+/** Returns true if the batch's offsets are valid and start at or after `offset`. */
 function isLater(bytes: Uint8Array, offset: Offset): boolean {
   try {
     return baseOffsetAt(bytes, 0) >= offset && nextOffsetAt(bytes, 0) > offset;

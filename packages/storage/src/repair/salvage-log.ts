@@ -24,18 +24,17 @@ interface RepairOptions {
   readonly files: Files;
   readonly crc32c: Crc32c;
   readonly clock: Clock;
-  /** Folder of the log. */
+  /** The log's directory. */
   readonly from: string;
-  /** Where the repaired files go; null to look only. */
+  /** The directory for the repaired files, or null for a dry run. */
   readonly to: string | null;
-  /** As it was known last; its epochs and its end are believed, its segments are not. */
+  /** The last known state. Its epochs and end offset are trusted, but its segment list is not. */
   readonly state: LogState;
 }
 
 /**
- * Reads everything of a log that can be read, and writes it down as a log without damage: a hole
- * becomes a batch without records, as compaction leaves them, so that no offset changes, none is
- * given twice, and consumers pass over it.
+ * Copies every readable batch of a log into a new, valid log. Each lost range becomes an empty
+ * batch, as after compaction, so that no offset changes or is reused and consumers skip the range.
  */
 export async function salvageLog(
   options: RepairOptions,
@@ -79,9 +78,8 @@ class Salvage {
   }
 
   /**
-   * Where a cleaner was at work there are two files for one place: what it made may not be whole,
-   * and what it made that of has everything, so that is taken unless the log is known to have left
-   * it behind.
+   * Selects one file per base offset. An interrupted cleaning leaves two generations, and the newer
+   * one may be incomplete. The older one is used unless the log's state refers to the newer one.
    */
   async #sources(): Promise<readonly Source[]> {
     const { files, from, state } = this.#options;
@@ -99,7 +97,7 @@ class Salvage {
     return [...found.values()].toSorted((a, b) => a.baseOffset - b.baseOffset);
   }
 
-  /** Fills up to where the next segment begins, or the log is known to have ended. */
+  /** Salvages one segment, and pads it up to the next segment or the log's known end. */
   async #segment(source: Source & { readonly next: Source | undefined }): Promise<void> {
     const { files, crc32c, clock, to, state } = this.#options;
     const { path, baseOffset, sizeBytes, next } = source;
@@ -110,7 +108,7 @@ class Salvage {
       epochBefore: this.#epochs.lastEpoch,
       epochBehind: next === undefined ? state.epochs.lastEpoch : await this.#firstEpoch(next.path),
     };
-    const out = new SegmentOut(baseOffset, clock.wallMs());
+    const out = new RepairedSegment(baseOffset, clock.wallMs());
     const salvage = async (target: File | null): Promise<void> => {
       await withFile(files, { path, mode: "read" }, async (file) => {
         for await (const batch of salvageBatches({ file, sizeBytes, crc32c }, range)) {
@@ -129,7 +127,7 @@ class Salvage {
     this.#segments.push(out.state);
   }
 
-  /** What the first batch of a segment claims; -1 where none can be. */
+  /** Returns the leader epoch of a segment's first batch, or -1 if the file is too short. */
   async #firstEpoch(path: string): Promise<Epoch> {
     const { files } = this.#options;
     const head = await withFile(files, { path, mode: "read" }, (file) =>
@@ -138,14 +136,14 @@ class Salvage {
     return head.length < batchOverheadBytes ? -1 : leaderEpochAt(head, 0);
   }
 
-  /** The newest epoch may have written nothing (B29): then no batch names it. */
+  /** Restores the latest epoch if it wrote nothing, in which case no batch records it (B29). */
   #beginLastEpoch(): void {
     const last = this.#options.state.epochs.entries.at(-1);
     if (last === undefined || last.start !== this.#next) return;
     if (last.epoch > this.#epochs.lastEpoch) this.#epochs = this.#epochs.assign(last);
   }
 
-  async #fillTo(offset: Offset, out: SegmentOut, target: File | null): Promise<void> {
+  async #fillTo(offset: Offset, out: RepairedSegment, target: File | null): Promise<void> {
     while (this.#next < offset) {
       const from = this.#next;
       const to = Math.min(offset, from + segmentOffsetsLimit);
@@ -156,10 +154,12 @@ class Salvage {
     }
   }
 
-  /** A batch without records is what an earlier repair has left of others. */
+  /**
+   * Keeps a batch. An empty one is reported as lost, because an earlier repair may have written it.
+   */
   async #keep(
     { bytes, baseOffset, nextOffset }: SalvagedBatch,
-    out: SegmentOut,
+    out: RepairedSegment,
     target: File | null,
   ): Promise<void> {
     const range = { from: baseOffset, to: nextOffset };
@@ -172,11 +172,11 @@ class Salvage {
     this.#keptBytes += bytes.length;
   }
 
-  /** An epoch lies outside of the CRC too: it never goes back, and the log's history knows it. */
+  /** Writes a batch. Its epoch comes from the log's history if possible, and never decreases. */
   async #write(
     bytes: Uint8Array,
     { from, to }: OffsetRange,
-    { out, target }: { readonly out: SegmentOut; readonly target: File | null },
+    { out, target }: { readonly out: RepairedSegment; readonly target: File | null },
   ): Promise<void> {
     const { epochs, endOffset } = this.#options.state;
     const known = from < endOffset ? epochs.epochOf(from) : -1;
@@ -190,7 +190,7 @@ class Salvage {
   }
 }
 
-/** A segment's file as it was found. */
+/** A segment file of the corrupt log. */
 interface Source {
   readonly baseOffset: Offset;
   readonly generation: number;
@@ -199,7 +199,7 @@ interface Source {
 }
 
 /** A segment of the repaired log. */
-class SegmentOut {
+class RepairedSegment {
   readonly #baseOffset: Offset;
   readonly #createdMs: number;
   #maxTimestamp = -1;
