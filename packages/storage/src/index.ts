@@ -1,5 +1,5 @@
 export { dirtyRatioOf } from "./cleaning/dirty-part.ts";
-export { findKafkasLogs, refuseKafkasLogs } from "./directory/foreign-logs.ts";
+export { findKafkasLogs, refuseKafkasLogs } from "./directory/kafka-logs.ts";
 export { LogOperations } from "./directory/log-operations.ts";
 export { type MetaProperties, readMetaProperties } from "./directory/meta-properties.ts";
 export * from "./directory/open-log-directory.ts";

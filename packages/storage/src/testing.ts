@@ -1,8 +1,8 @@
 // The entry point for tests and the simulator. It exports the ports' contract tests, their
 // in-memory implementations, and the journal readers that fault injection uses.
 
-export { type ExamCase, filesExam } from "./contract/files-exam.ts";
-export * from "./contract/key-value-exam.ts";
+export { type ExamCase, filesExam } from "./contract/files-contract.ts";
+export * from "./contract/key-value-contract.ts";
 export * from "./contract/random-files.ts";
 export * from "./contract/random-key-value.ts";
 export { readCheckpoint } from "./journal/checkpoint.ts";

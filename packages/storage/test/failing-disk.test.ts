@@ -1,7 +1,7 @@
 import { assert, isFailure, Prng } from "@sordini/base";
 import { describe, expect, test } from "vitest";
 import { FileError, type PartitionLog } from "../src/index.ts";
-import { path, wide } from "./damage-world.ts";
+import { path, wide } from "./corruption-world.ts";
 import {
   appendMany,
   batchAt,

@@ -1,7 +1,7 @@
 import { Prng } from "@sordini/base";
 import { asyncProperty, assert as check, integer, nat } from "fast-check";
 import { describe, expect, test } from "vitest";
-import { keyValueStoreExam } from "../src/contract/key-value-exam.ts";
+import { keyValueStoreExam } from "../src/contract/key-value-contract.ts";
 import { keyValueHistory } from "../src/contract/random-key-value.ts";
 import { MemoryKeyValueStorePlace } from "../src/memory/memory-key-value.ts";
 import { type KeyValueStore, KeyValueStoreError } from "../src/ports/key-value.ts";

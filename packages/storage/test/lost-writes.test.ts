@@ -3,7 +3,7 @@ import { crcAtByte } from "@sordini/records";
 import { describe, expect, test } from "vitest";
 import { type PartitionLog } from "../src/index.ts";
 import { MemoryFiles } from "../src/testing.ts";
-import { path, wide, withFileChanged } from "./damage-world.ts";
+import { path, wide, withFileChanged } from "./corruption-world.ts";
 import {
   appendMany,
   batchAt,

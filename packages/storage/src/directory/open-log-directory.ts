@@ -25,9 +25,9 @@ import {
   wholly,
 } from "../recovery/log-recovery.ts";
 import { planRecovery } from "../recovery/recovery-plan.ts";
-import { journalRests, removeOldRests } from "../recovery/rests.ts";
+import { journalRests, removeOldRests } from "../recovery/unsynced-tails.ts";
 import type { LogConfig, LogDirectory, LogDirectoryEvents, LogId } from "../types.ts";
-import { findKafkasLogs, refuseKafkasLogs } from "./foreign-logs.ts";
+import { findKafkasLogs, refuseKafkasLogs } from "./kafka-logs.ts";
 import { DiskLogDirectory } from "./log-directory.ts";
 import {
   checkOwner,

@@ -9,7 +9,7 @@ import { inParallel } from "./concurrency.ts";
 import type { Journal } from "./journal.ts";
 import type { Salt } from "./journal-format.ts";
 import { decodeLogState, encodeLogState, type LogState } from "./log-state.ts";
-import type { CommittedLog } from "./placed-run.ts";
+import type { CommittedLog } from "./queued-append.ts";
 
 /**
  * Takes checkpoints, which bound recovery time and free journal space. It captures the states of

@@ -9,7 +9,7 @@ import type { Checkpointer } from "./checkpointer.ts";
 import { allEndedOrThrow } from "./concurrency.ts";
 import type { Journal } from "./journal.ts";
 import type { ControlEntry, JournalEntry } from "./journal-format.ts";
-import type { CommittedLog, CommittedSegment, PlacedRun } from "./placed-run.ts";
+import type { CommittedLog, CommittedSegment, PlacedRun } from "./queued-append.ts";
 
 // All appended bytes are written here. The appends that arrive while one group is being synced form
 // the next group. A worker thread writes and syncs the journal while the event loop writes the same

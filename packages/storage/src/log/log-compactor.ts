@@ -1,5 +1,5 @@
 import type { Offset } from "@sordini/base";
-import { type CleanedLog, CleaningPass } from "../cleaning/clean-log.ts";
+import { type CleanedLog, CleaningPass } from "../cleaning/cleaning-pass.ts";
 import { dirtyPartOf } from "../cleaning/dirty-part.ts";
 import type { SegmentState } from "../journal/log-state.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";

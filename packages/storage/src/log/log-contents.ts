@@ -2,7 +2,7 @@ import { assert, type Epoch, type EpochHistory, Fifo, type Offset } from "@sordi
 import type { GroupCommit } from "../journal/group-commit.ts";
 import { type ControlEntry, headsCheckOf } from "../journal/journal-format.ts";
 import type { LogCut, LogState } from "../journal/log-state.ts";
-import { PlacedRun } from "../journal/placed-run.ts";
+import { PlacedRun } from "../journal/queued-append.ts";
 import type { AppendRun, LogConfig, LogId, PartitionLog } from "../types.ts";
 import { continuesLog, epochsAfter } from "./epochs-after.ts";
 import type { LogLifecycle } from "./log-lifecycle.ts";

@@ -2,7 +2,7 @@ import type { Millis, Offset } from "@sordini/base";
 import { batchSizeAt, maxTimestampAt, nextOffsetAt } from "@sordini/records";
 import { LogDamagedError } from "../errors.ts";
 import type { SegmentState } from "../journal/log-state.ts";
-import type { CommittedSegment } from "../journal/placed-run.ts";
+import type { CommittedSegment } from "../journal/queued-append.ts";
 import type { FileCache } from "../ports/file-cache.ts";
 import { FileError, readWhole, withFile } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";

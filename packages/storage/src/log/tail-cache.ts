@@ -1,5 +1,5 @@
 import { assert, Fifo } from "@sordini/base";
-import type { CommittedLog, PlacedRun } from "../journal/placed-run.ts";
+import type { CommittedLog, PlacedRun } from "../journal/queued-append.ts";
 
 /** A log whose latest appends are cached in memory. */
 export interface TailedLog extends CommittedLog {

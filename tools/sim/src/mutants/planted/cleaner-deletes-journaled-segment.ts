@@ -6,7 +6,7 @@ export default {
   breaks: ["I13", "I44"],
   edits: [
     {
-      file: "packages/storage/src/cleaning/clean-log.ts",
+      file: "packages/storage/src/cleaning/cleaning-pass.ts",
       fragment: "if (!mayBeInJournal) await",
       replacement: "if (!mayBeInJournal || !this.#log.online) await",
     },

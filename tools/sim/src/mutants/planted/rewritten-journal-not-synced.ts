@@ -6,7 +6,7 @@ export default {
   breaks: ["I13", "I16"],
   edits: [
     {
-      file: "packages/storage/src/recovery/rests.ts",
+      file: "packages/storage/src/recovery/unsynced-tails.ts",
       fragment: "await file.sync();",
       replacement: "",
     },

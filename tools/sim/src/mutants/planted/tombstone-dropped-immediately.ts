@@ -6,7 +6,7 @@ export default {
   breaks: ["I44"],
   edits: [
     {
-      file: "packages/storage/src/cleaning/survivors.ts",
+      file: "packages/storage/src/cleaning/retained-records.ts",
       fragment: "isReleased && horizonMs !== null && rules.nowMs >= horizonMs",
       replacement: "true",
     },

@@ -6,7 +6,7 @@ export default {
   breaks: ["I44", "I20"],
   edits: [
     {
-      file: "packages/storage/src/cleaning/clean-log.ts",
+      file: "packages/storage/src/cleaning/cleaning-pass.ts",
       fragment: "keys?.kinds[i] !== recordKinds.keyless;",
       replacement: "keys?.kinds[i] === recordKinds.value;",
     },

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Life } from "./law.ts";
+import { Life } from "./durability-model.ts";
 
 const lifeCount = 60;
 /** 4128: a checkpoint's sync that was under way vouched for a truncation that came during it. */

@@ -14,7 +14,7 @@ import {
 import { describe, expect, test } from "vitest";
 import { LogDamagedError, type PartitionLog } from "../src/index.ts";
 import { MemoryFiles } from "../src/testing.ts";
-import { path, wide, withFileChanged } from "./damage-world.ts";
+import { path, wide, withFileChanged } from "./corruption-world.ts";
 import {
   appendMany,
   batchAt,

@@ -27,7 +27,7 @@ import type {
 import { type CleanedSegment, groupedSegments } from "./dirty-part.ts";
 import { KeyMap } from "./key-map.ts";
 import { SegmentWriter } from "./segment-writer.ts";
-import { type CleaningRules, mergeTombstones, noTombstones, survivorsOf } from "./survivors.ts";
+import { type CleaningRules, mergeTombstones, noTombstones, survivorsOf } from "./retained-records.ts";
 
 /** The properties of a segment that a pass uses. */
 export type PassedSegment = CleanedSegment & Pick<SegmentState, "generation">;
