@@ -219,7 +219,7 @@ export class TestCluster {
 
 const smallLimits = {
   reserveBytes: 4 << 10,
-  roomBytesMin: 16 << 10,
+  reopenFreeBytesMin: 16 << 10,
   journalFileCount: 3,
   journalFileBytes: 512 << 10,
   groupBytesMax: 128 << 10,

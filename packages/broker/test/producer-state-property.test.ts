@@ -31,7 +31,7 @@ const config: LogConfig = {
 /** Small, so that most reads are from the disk. */
 const limits = {
   ...{ tailBytesMax: 1_000, journalFileCount: 2, journalFileBytes: 16 << 10 },
-  ...{ reserveBytes: 1_024, roomBytesMin: 4_096 },
+  ...{ reserveBytes: 1_024, reopenFreeBytesMin: 4_096 },
 };
 const soon: Timers["soon"] = (callback) => void Promise.resolve().then(callback);
 

@@ -36,7 +36,7 @@ export class MemoryRaftFiles implements RaftFiles {
     this.durable.delete(name);
   }
 
-  async setAside(name: string): Promise<string> {
+  async quarantine(name: string): Promise<string> {
     const bytes = this.durable.get(name);
     if (bytes !== undefined) this.durable.set(`${name}.damaged-1`, bytes);
     this.durable.delete(name);

@@ -8,7 +8,7 @@ import {
   Prng,
 } from "@sordini/base";
 import type { Message, Peer, RaftOptions } from "@sordini/raft";
-import { MemoryKeyValueStorePlace } from "@sordini/storage/testing";
+import { MemoryKeyValueStoreLocation } from "@sordini/storage/testing";
 import { type ControllerConfig, defaultControllerConfig } from "../src/config.ts";
 import { Controller } from "../src/controller.ts";
 import { decodeMessage } from "../src/raft-node/raft-codec.ts";
@@ -155,7 +155,7 @@ export class Node {
   readonly #options: NodeOptions;
   readonly facts: string[] = [];
   readonly warnings: string[] = [];
-  place: MemoryKeyValueStorePlace;
+  place: MemoryKeyValueStoreLocation;
   files: MemoryRaftFiles;
   incarnation = 0;
   /** Where it listens. */
@@ -257,10 +257,10 @@ export class Node {
     return [...this.controller.image.topicIds.keys()].sort();
   }
 
-  #newDisk(): [MemoryKeyValueStorePlace, MemoryRaftFiles] {
+  #newDisk(): [MemoryKeyValueStoreLocation, MemoryRaftFiles] {
     const rng = new Prng(this.#options.seed);
     const sync = () => this.#world.time.sleep(0.3);
-    return [new MemoryKeyValueStorePlace({ rng, sync }), new MemoryRaftFiles(rng, sync)];
+    return [new MemoryKeyValueStoreLocation({ rng, sync }), new MemoryRaftFiles(rng, sync)];
   }
 
   #log(): LogSink {

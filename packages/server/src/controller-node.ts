@@ -26,7 +26,7 @@ import {
   nodeService,
   raftService,
 } from "@sordini/rpc";
-import { adviceOn, FileError, KeyValueStoreError } from "@sordini/storage";
+import { adviceFor, FileError, KeyValueStoreError } from "@sordini/storage";
 import { advertisedEndpoint } from "./config/controllers.ts";
 import type { ServerConfig } from "./config/server-config.ts";
 import type { Reception } from "./connections/listener-context.ts";
@@ -178,7 +178,7 @@ async function openedOrRefused(options: RaftStoreOptions): Promise<OpenedRaftSto
     return await openRaftStore(options);
   } catch (error) {
     if (!(error instanceof KeyValueStoreError) && !(error instanceof FileError)) throw error;
-    throw new ServerError(`the metadata log: ${error.message}${adviceOn(error)}`);
+    throw new ServerError(`the metadata log: ${error.message}${adviceFor(error)}`);
   }
 }
 
@@ -194,7 +194,7 @@ export function whyStopped(error: unknown): string {
   }
   if (error instanceof NewerRecordError) return error.message;
   const isDisks = error instanceof KeyValueStoreError || error instanceof FileError;
-  if (isDisks) return `${error.message}${adviceOn(error)}`;
+  if (isDisks) return `${error.message}${adviceFor(error)}`;
   throw error;
 }
 

@@ -6,7 +6,7 @@ import {
   type KeyValueStore,
   KeyValueStoreError,
   type KeyValueStoreErrorCode,
-  type KeyValueStorePlace,
+  type KeyValueStoreLocation,
 } from "@sordini/storage";
 import { Level } from "level";
 import { NodeFiles } from "./files-node.ts";
@@ -22,7 +22,7 @@ const iteratePairsMax = 1_000;
  * A LevelDB directory. LevelDB hides some kinds of damage (docs/non-obvious.md): trust no content
  * that does not prove itself. What the file system refuses is thrown as a FileError.
  */
-export class LevelStorePlace implements KeyValueStorePlace {
+export class LevelStorePlace implements KeyValueStoreLocation {
   readonly #path: string;
 
   constructor(path: string) {
@@ -64,7 +64,7 @@ export class LevelStorePlace implements KeyValueStorePlace {
   }
 
   /** Renames the folder: `log.damaged-20260131T235959Z` beside `log`. */
-  async setAside(): Promise<string | null> {
+  async quarantine(): Promise<string | null> {
     if (!(await this.#has("CURRENT")) && !(await this.#has("data"))) return null;
     const directory = dirname(this.#path);
     const time = new Date().toISOString().replaceAll(/[-:]|\.\d+/g, "");

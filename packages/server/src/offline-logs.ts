@@ -1,12 +1,12 @@
 import { type Failure, failure, isFailure, type LogSink } from "@sordini/base";
 import { ThreadedInspector } from "@sordini/compression";
 import {
-  findKafkasLogs,
+  findKafkaLogs,
   type LogConfig,
   type LogDirectory,
   openLogDirectory,
   readMetaProperties,
-  refuseKafkasLogs,
+  kafkaLogsMessage,
 } from "@sordini/storage";
 import { NodeFiles } from "./files-node.ts";
 import { systemCrc32c } from "./ports/crc.ts";
@@ -34,8 +34,8 @@ export async function openLogsOffline(
   log: LogSink,
 ): Promise<LogDirectory | Failure> {
   const files = new NodeFiles();
-  const kafkas = await findKafkasLogs(files, directory);
-  if (kafkas !== null) return failure("KAFKA_STORAGE_ERROR", refuseKafkasLogs(directory, kafkas));
+  const kafkas = await findKafkaLogs(files, directory);
+  if (kafkas !== null) return failure("KAFKA_STORAGE_ERROR", kafkaLogsMessage(directory, kafkas));
   const meta = await readMetaProperties(files, directory);
   if (meta === null) {
     const message = `${directory} is no log directory: name one that log.dirs names`;

@@ -2,11 +2,11 @@ import { resolve } from "node:path";
 import type { Uuid } from "@sordini/base";
 import type { Endpoint } from "@sordini/broker";
 import {
-  adviceOn,
+  adviceFor,
   FileError,
-  findKafkasLogs,
-  refuseKafkasLogs,
-  refuseLogDirectory,
+  findKafkaLogs,
+  kafkaLogsMessage,
+  checkLogDirectory,
 } from "@sordini/storage";
 import { BrokerNode } from "./broker-node.ts";
 import { findClusterId } from "./cluster-identity.ts";
@@ -116,8 +116,8 @@ async function stopped(controller: ControllerNode | null, folders: NodeFolders):
 async function takeFolders(config: ServerConfig): Promise<NodeFolders> {
   for (const directory of [config.logDirectory, config.metadataDirectory]) {
     if (directory === null) continue;
-    const kafkas = await findKafkasLogs(new NodeFiles(), resolve(directory));
-    if (kafkas !== null) throw new ServerError(refuseKafkasLogs(resolve(directory), kafkas));
+    const kafkas = await findKafkaLogs(new NodeFiles(), resolve(directory));
+    if (kafkas !== null) throw new ServerError(kafkaLogsMessage(resolve(directory), kafkas));
   }
   return lockNodeFolders(config);
 }
@@ -125,7 +125,7 @@ async function takeFolders(config: ServerConfig): Promise<NodeFolders> {
 /** Before the controller takes part in anything: of what it does nothing can be taken back. */
 async function refuseLogs({ logDirectory, nodeId }: ServerConfig, clusterId: Uuid): Promise<void> {
   const directory = resolve(logDirectory);
-  const refused = await refuseLogDirectory({
+  const refused = await checkLogDirectory({
     files: new NodeFiles(),
     directory,
     clusterId,
@@ -140,6 +140,6 @@ async function withoutStack<T>(action: () => Promise<T>): Promise<T> {
     return await action();
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
-    throw new ServerError(`${error.message}${adviceOn(error)}`);
+    throw new ServerError(`${error.message}${adviceFor(error)}`);
   }
 }

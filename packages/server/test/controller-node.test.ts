@@ -6,7 +6,8 @@ import { whyStopped } from "../src/controller-node.ts";
 test("a controller that stops on a full disk says what to do", () => {
   const full = new KeyValueStoreError("ENOSPC", "IO error: /m/log/000003.log: No space left");
   expect(whyStopped(full)).toBe(
-    "IO error: /m/log/000003.log: No space left; no data was lost: free some disk space, then retry",
+    "IO error: /m/log/000003.log: No space left; " +
+      "no data was lost: free some disk space, then retry",
   );
 });
 

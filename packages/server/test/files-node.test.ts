@@ -4,7 +4,7 @@ import fs from "node:fs/promises";
 import os from "node:os";
 import path from "node:path";
 import type { File } from "@sordini/storage";
-import { filesAnswers, filesExam, MemoryFiles } from "@sordini/storage/testing";
+import { runRandomFileOperations, filesContractTests, MemoryFiles } from "@sordini/storage/testing";
 import { assert as check, asyncProperty, integer, nat } from "fast-check";
 import { afterAll, describe, expect, test } from "vitest";
 import { NodeFiles } from "../src/files-node.ts";
@@ -22,7 +22,7 @@ async function emptyDirectory(): Promise<{ files: NodeFiles; directory: string }
 afterAll(() => fs.rm(root, { recursive: true }));
 
 describe("NodeFiles passes the exam of the port", () => {
-  test.each(filesExam(emptyDirectory))("$name", async ({ run }) => {
+  test.each(filesContractTests(emptyDirectory))("$name", async ({ run }) => {
     await expect(run()).resolves.toBeUndefined();
   });
 });
@@ -59,7 +59,10 @@ test("NodeFiles and MemoryFiles answer any history alike", async () => {
       const { directory } = await emptyDirectory();
       const real = new MortalFiles();
       const kill = () => real.kill();
-      const answers = await filesAnswers({ files: real, directory, kill }, { seed, steps });
+      const answers = await runRandomFileOperations(
+        { files: real, directory, kill },
+        { seed, steps },
+      );
       expect(answers).toEqual(await memoryAnswers({ seed, steps }));
     }),
     { seed: 4, numRuns: 150 },
@@ -70,7 +73,7 @@ async function memoryAnswers(exam: { seed: number; steps: number }): Promise<str
   let files = new MemoryFiles();
   await files.makeDirectory("/exam");
   const kill = async () => (files = files.kill());
-  return filesAnswers({ files, directory: "/exam", kill }, exam);
+  return runRandomFileOperations({ files, directory: "/exam", kill }, exam);
 }
 
 describe("a lock across processes", () => {

@@ -16,11 +16,11 @@ import { join } from "node:path";
 import { crc32c, isFailure, Prng, randomBelow } from "@sordini/base";
 import { type OpenedRaftStore, openRaftStore, type RaftFiles } from "@sordini/controller";
 import type { Entry, Persist } from "@sordini/raft";
-import type { KeyValueStore, KeyValueStorePlace } from "@sordini/storage";
+import type { KeyValueStore, KeyValueStoreLocation } from "@sordini/storage";
 import {
   type KeyValueCandidate,
-  keyValueHistory,
-  keyValueStoreExam,
+  runRandomKeyValueOperations,
+  keyValueStoreContractTests,
 } from "@sordini/storage/testing";
 import { assert as check, asyncProperty, integer, nat } from "fast-check";
 import { Level } from "level";
@@ -34,7 +34,7 @@ beforeEach(async () => {
 afterEach(() => rm(root, { recursive: true }));
 
 describe("LevelStorePlace passes the exam", () => {
-  for (const { name, run } of keyValueStoreExam) {
+  for (const { name, run } of keyValueStoreContractTests) {
     test(name, () => run(new LevelStorePlace(join(root, "raft"))));
   }
 
@@ -44,7 +44,7 @@ describe("LevelStorePlace passes the exam", () => {
       asyncProperty(nat(), integer({ min: 1, max: 80 }), async (seed, steps) => {
         histories += 1;
         const candidate = new LevelCandidate(join(root, `history-${histories}`));
-        await keyValueHistory(candidate, { seed, steps });
+        await runRandomKeyValueOperations(candidate, { seed, steps });
       }),
       { seed: 4, numRuns: 12 },
     );
@@ -78,21 +78,21 @@ class LevelCandidate implements KeyValueCandidate {
     this.#path = path;
   }
 
-  get place(): KeyValueStorePlace {
+  get location(): KeyValueStoreLocation {
     const place = new LevelStorePlace(`${this.#path}-${this.#kills}`);
     return {
       open: async (options) => (this.#store = await place.open(options)),
-      setAside: () => place.setAside(),
+      quarantine: () => place.quarantine(),
     };
   }
 
-  async kill(): Promise<KeyValueStorePlace> {
+  async kill(): Promise<KeyValueStoreLocation> {
     const killed = this.#store;
     const from = `${this.#path}-${this.#kills}`;
     this.#kills += 1;
     await copyMoment(from, `${this.#path}-${this.#kills}`);
     await killed?.close();
-    return this.place;
+    return this.location;
   }
 }
 
@@ -269,7 +269,7 @@ class NodeRaftFiles implements RaftFiles {
     await rm(join(this.#directory, name));
   }
 
-  async setAside(name: string): Promise<string> {
+  async quarantine(name: string): Promise<string> {
     await rename(join(this.#directory, name), join(this.#directory, `${name}.damaged`));
     return `${name}.damaged`;
   }

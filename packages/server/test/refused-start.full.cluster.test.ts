@@ -170,7 +170,7 @@ describe.skipIf(!canMount)("a file system that refuses", () => {
   test("a full disk, at the first start and at a later one: both may be repeated", async () => {
     fill();
     for (let start = 0; start < 3; start++) {
-      expect(sentenceOf(run({}))).toMatch(/no space left on device.*free some space/i);
+      expect(sentenceOf(run({}))).toMatch(/no space left on device.*free some disk space/i);
     }
     makeRoom();
     await node().start();
@@ -178,7 +178,7 @@ describe.skipIf(!canMount)("a file system that refuses", () => {
     await node().kill();
     fill();
     for (let start = 0; start < 3; start++) {
-      expect(sentenceOf(run({}))).toMatch(/no space left on device.*free some space/i);
+      expect(sentenceOf(run({}))).toMatch(/no space left on device.*free some disk space/i);
     }
     makeRoom();
     await node().start();
@@ -216,7 +216,7 @@ test.skipIf(!isRoot)("a file of the metadata log that belongs to another user", 
     own(0, join(metadata, name));
     chmodSync(join(metadata, name), 0o600);
     const before = readdirSync(metadata).join();
-    expect(sentenceOf(run({ by: nobody }))).toMatch(/permission denied.*give the user/i);
+    expect(sentenceOf(run({ by: nobody }))).toMatch(/permission denied.*read and write access/i);
     expect(readdirSync(metadata).join()).toBe(before);
   }
   own(0, cluster.directory);
@@ -238,7 +238,7 @@ test.skipIf(!isRoot)(
       own(0, join(data(), name));
       chmodSync(join(data(), name), 0o600);
       const before = treeOf(metadata);
-      expect(sentenceOf(run({ by: nobody }))).toMatch(/permission denied.*give the user/i);
+      expect(sentenceOf(run({ by: nobody }))).toMatch(/permission denied.*read and write access/i);
       expect(treeOf(metadata)).toBe(before);
     }
     own(0, cluster.directory);

@@ -9,8 +9,8 @@ export class DirectoryOfflineError extends Error {
 }
 
 /** A log's files do not contain what was written to them. */
-export class LogDamagedError extends Error {
-  override readonly name = "LogDamagedError";
+export class LogCorruptError extends Error {
+  override readonly name = "LogCorruptError";
 }
 
 /** A deletion, a quarantine or a shutdown closed the log before the job began. */
@@ -31,7 +31,7 @@ export function storageFailure(message: string): Failure {
 export function storageErrorOr(error: unknown): Error {
   const isStorageError =
     error instanceof FileError ||
-    error instanceof LogDamagedError ||
+    error instanceof LogCorruptError ||
     error instanceof LogClosedError ||
     error instanceof DirectoryOfflineError ||
     error instanceof MalformedError;

@@ -1,18 +1,18 @@
 export { dirtyRatioOf } from "./cleaning/dirty-part.ts";
-export { findKafkasLogs, refuseKafkasLogs } from "./directory/kafka-logs.ts";
+export { findKafkaLogs, kafkaLogsMessage } from "./directory/kafka-logs.ts";
 export { LogOperations } from "./directory/log-operations.ts";
 export { type MetaProperties, readMetaProperties } from "./directory/meta-properties.ts";
 export * from "./directory/open-log-directory.ts";
 export {
   DirectoryOfflineError,
   LogClosedError,
-  LogDamagedError,
+  LogCorruptError,
   storageErrorOr,
 } from "./errors.ts";
 export { defaultLimits, type StorageLimits } from "./limits.ts";
 export { logDirectoryName, parseLogDirectoryName, parseSegmentName } from "./log/names.ts";
 export { yieldToEventLoop } from "./ports/event-loop.ts";
-export { adviceOn } from "./ports/advice.ts";
+export { adviceFor } from "./ports/advice.ts";
 export * from "./ports/files.ts";
 export * from "./ports/key-value.ts";
 export * from "./ports/record-inspector.ts";

@@ -33,13 +33,14 @@ export interface StorageLimits {
   readonly indexedBytesMin: number;
   /**
    * The total size of the unsynced tails that recovery may journal instead of syncing each log. It
-   * must be below `roomBytesMin`, so that a directory that reopens after a full disk has the space.
+   * must be below `reopenFreeBytesMin`, so that a directory that reopens after a full disk has the
+   * space.
    */
-  readonly restsBytesMax: number;
+  readonly unsyncedTailsTotalBytesMax: number;
   /** The size of the file that is deleted when the disk is full (reserve.ts). */
   readonly reserveBytes: number;
   /** The free space, in addition to the reserve, that a full directory needs in order to reopen. */
-  readonly roomBytesMin: number;
+  readonly reopenFreeBytesMin: number;
   /** The upper bound on every log's `segment.bytes`. File positions are stored in 32 bits. */
   readonly segmentBytesMax: number;
 }
@@ -53,9 +54,9 @@ export const defaultLimits: StorageLimits = {
   checkpointBytesPerLog: 2 * mebibyte,
   checkpointBytes: 256 * mebibyte,
   indexedBytesMin: 64 * 1024,
-  restsBytesMax: 8 * mebibyte,
+  unsyncedTailsTotalBytesMax: 8 * mebibyte,
   reserveBytes: 4 * mebibyte,
-  roomBytesMin: 12 * mebibyte,
+  reopenFreeBytesMin: 12 * mebibyte,
   segmentBytesMax: 2 ** 31 - 1,
 };
 
@@ -83,7 +84,7 @@ export const snapshotsKeptMax = 2;
 export const ioBytesMin = 64 * 1024;
 export const ioBytesMax = mebibyte;
 /** The largest unsynced tail of one log that recovery journals instead of syncing the log. */
-export const restBytesMax = ioBytesMin;
+export const unsyncedTailBytesMax = ioBytesMin;
 /** The batches that a timestamp lookup parses before it falls back to a batch header. */
 export const inspectionsPerLookupMax = 4;
 /** The end positions of recent reads that a log remembers, so sequential readers need no index. */
@@ -92,7 +93,7 @@ export const readEndsMax = 16;
 /** The bytes that the cleaner reads and processes in one event-loop tick. */
 export const cleaningReadBytes = 256 * 1024;
 /** The disk space that the cleaner leaves free for concurrent appends. */
-export const cleaningRoomBytesMin = 64 * mebibyte;
+export const cleaningFreeBytesMin = 64 * mebibyte;
 
 /** The entries of one segment's index. A full index drops every second one (sparse-index.ts). */
 export const indexEntriesMax = 8192;

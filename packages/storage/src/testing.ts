@@ -1,7 +1,7 @@
 // The entry point for tests and the simulator. It exports the ports' contract tests, their
 // in-memory implementations, and the journal readers that fault injection uses.
 
-export { type ExamCase, filesExam } from "./contract/files-contract.ts";
+export { type ContractTest, filesContractTests } from "./contract/files-contract.ts";
 export * from "./contract/key-value-contract.ts";
 export * from "./contract/random-files.ts";
 export * from "./contract/random-key-value.ts";

@@ -54,7 +54,7 @@ export interface LogId {
  * One or more complete batches whose base offsets and leader epochs have been assigned. Offsets
  * increase but may have gaps, which compaction leaves and which followers copy from their leader.
  */
-export interface AppendRun {
+export interface RecordSet {
   readonly bytes: Uint8Array;
   /**
    * The log end offset at which the append starts, which `append` asserts. After a gap, the first
@@ -93,7 +93,7 @@ export interface ReadResult {
  * The log of one replica. Every method that returns a promise is a job of the log: deleting or
  * quarantining the log, or closing its directory, waits for the running jobs, and later ones reject
  * with LogClosedError. A corrupt log can be read, and jobs that would change it reject with
- * LogDamagedError (docs/adr/0028).
+ * LogCorruptError (docs/adr/0028).
  */
 export interface PartitionLog {
   readonly id: LogId;
@@ -117,7 +117,7 @@ export interface PartitionLog {
    * Queues batches for writing, and makes them readable immediately. The log must be online, and
    * the record set must start at the log end.
    */
-  append(run: AppendRun): void;
+  append(recordSet: RecordSet): void;
   /**
    * Starts `epoch` at the log end. It becomes durable like an append, even if no record follows
    * (B29).
@@ -126,7 +126,7 @@ export interface PartitionLog {
   /**
    * Reads batches, synchronously if they are in the tail cache and otherwise from the segment
    * files. A file read waits for a running truncation, and is empty if that removes `offset`.
-   * Rejects with LogDamagedError or FileError.
+   * Rejects with LogCorruptError or FileError.
    */
   read(request: ReadRequest): ReadResult | Promise<ReadResult>;
   /**
@@ -144,7 +144,7 @@ export interface PartitionLog {
    * Durably removes the records at or after `offset`, including the whole batch that contains it.
    * If the log start has passed `offset` by then, the log becomes empty. It first stops the cleaner
    * and waits for running reads. The caller must not append until it resolves. Rejects with
-   * LogDamagedError or FileError.
+   * LogCorruptError or FileError.
    */
   truncateTo(offset: Offset): Promise<void>;
   /**
@@ -175,7 +175,7 @@ export interface PartitionLog {
   /**
    * Runs one compaction pass below `highWatermark`, concurrently with appends and reads. Only one
    * pass runs at a time, and a truncation or a close stops it. Returns null if it was stopped or
-   * had nothing to do. Rejects with FileError or LogDamagedError. A full disk leaves the log
+   * had nothing to do. Rejects with FileError or LogCorruptError. A full disk leaves the log
    * intact.
    */
   clean(options: CleaningOptions): Promise<CleaningReport | null>;
@@ -260,7 +260,7 @@ export interface TimedOffset {
   readonly timestampMs: Millis;
 }
 
-export interface DamagedLog {
+export interface CorruptLog {
   readonly id: LogId;
   /** A description of the corruption, including the affected file. */
   readonly reason: string;
@@ -277,13 +277,13 @@ export interface RepairReport {
   readonly logStart: Offset;
   readonly endOffset: Offset;
   /** The ranges whose records are unreadable. A repair replaces each with an empty batch. */
-  readonly gone: readonly OffsetRange[];
+  readonly lostRanges: readonly OffsetRange[];
   readonly keptBatches: number;
   readonly keptBytes: number;
 }
 
 /** The reason for a quarantine. It becomes the suffix of the directory's name. */
-export type AsideReason = "stray" | "damaged";
+export type QuarantineReason = "stray" | "damaged";
 
 export interface LogDirectoryEvents {
   /**
@@ -332,7 +332,7 @@ export interface LogDirectory {
    * Describes a past loss or corruption of the journal or checkpoint, after which logs may have
    * vanished without a trace. It is null if the directory's list of logs is known to be complete.
    */
-  readonly lostTrack: string | null;
+  readonly inventoryLoss: string | null;
   /** False if the previous process did not write the clean-shutdown marker (I25). */
   readonly wasCleanShutdown: boolean;
   /** The bytes that were appended to any log but not yet written. It drives backpressure. */
@@ -345,16 +345,16 @@ export interface LogDirectory {
    * left untouched. To replace one, quarantine or delete it, create it, and fetch it from the
    * leader.
    */
-  damaged(): readonly DamagedLog[];
+  corruptLogs(): readonly CorruptLog[];
   get(id: LogId): PartitionLog | undefined;
   create(id: LogId, config: LogConfig): Promise<PartitionLog | Failure>;
   /**
    * Durably marks a log as corrupt that the cluster metadata places here but that is missing. It is
-   * meant for a directory whose `lostTrack` is set.
+   * meant for a directory whose `inventoryLoss` is set.
    */
-  noteMissing(id: LogId): Promise<Failure | null>;
-  /** Clears `lostTrack`, once every expected log is either present or marked corrupt. */
-  foundTrack(): void;
+  markMissing(id: LogId): Promise<Failure | null>;
+  /** Clears `inventoryLoss`, once every expected log is either present or marked corrupt. */
+  clearInventoryLoss(): void;
   /**
    * Deletes a log's files, after which it can be created again. This also works for a corrupt log,
    * and in an exhausted directory.
@@ -364,20 +364,22 @@ export interface LogDirectory {
    * Like `delete`, but keeps the files in a renamed directory, and returns its path. It does
    * nothing if the log does not exist. Rejects with DirectoryOfflineError.
    */
-  setAside(id: LogId, why: AsideReason): Promise<string>;
+  quarantine(id: LogId, reason: QuarantineReason): Promise<string>;
   /** Reports what a repair of the log would keep and lose, without changing anything. */
-  survey(id: LogId): Promise<RepairReport | Failure>;
+  previewRepair(id: LogId): Promise<RepairReport | Failure>;
   /**
    * Rebuilds a log from its readable batches, for when no other replica can replace it. The old
    * files are quarantined. The log must not be in use meanwhile.
    */
-  repair(id: LogId): Promise<{ readonly report: RepairReport; readonly aside: string } | Failure>;
+  repair(
+    id: LogId,
+  ): Promise<{ readonly report: RepairReport; readonly quarantinePath: string } | Failure>;
   /** Returns the size of its file system, or null if the disk has failed or reports an error. */
   space(): Promise<DiskSpace | null>;
   /** The free space that an exhausted directory needs in order to reopen. */
-  readonly roomBytesWanted: number;
+  readonly requiredFreeBytes: number;
   /** Returns true if an exhausted directory can be reopened, and logs a warning while it cannot. */
-  hasRoom(): Promise<boolean>;
+  hasFreeSpace(): Promise<boolean>;
   /**
    * Records the broker's registration epoch in meta.properties, so that the broker later distrusts
    * a controller that lacks this registration (B25). The write happens in the background, and its

@@ -1,7 +1,7 @@
 import { Prng } from "@sordini/base";
 import { expect, test } from "vitest";
 import { DirectoryOfflineError } from "../src/errors.ts";
-import { FileError, LogDamagedError, type PartitionLog } from "../src/index.ts";
+import { FileError, LogCorruptError, type PartitionLog } from "../src/index.ts";
 import type { MemoryFiles } from "../src/testing.ts";
 import {
   appendKeyed,
@@ -40,7 +40,7 @@ async function lastValues(log: PartitionLog) {
 
 async function restarted(files: MemoryFiles): Promise<PartitionLog> {
   const { directory } = await openUntailed(files.kill(), new TestClock());
-  expect(directory.damaged()).toEqual([]);
+  expect(directory.corruptLogs()).toEqual([]);
   return directory.get(logId(0)) as PartitionLog;
 }
 
@@ -145,8 +145,8 @@ test("a log in the place of a damaged one is not read from that one's files", as
   const file = await files.open(cleaned, "write");
   await file.write([new Uint8Array(100)], 0);
   await file.close();
-  await expect(readAll(damaged)).rejects.toThrow(LogDamagedError);
-  await opened.directory.setAside(damaged.id, "damaged");
+  await expect(readAll(damaged)).rejects.toThrow(LogCorruptError);
+  await opened.directory.quarantine(damaged.id, "damaged");
 
   const log = await createLog(opened, logId(0), { compaction, segmentBytesMax: 400 });
   fill(log, { epoch: 0, end: 12 });

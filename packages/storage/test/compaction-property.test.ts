@@ -73,7 +73,7 @@ test("each key has its last value, and all that is left was written there", asyn
     await world.directory.flush();
     await expectWhole(log);
     const again = await openUntailed(new MemoryFiles(files.image()), clock);
-    expect(again.directory.damaged()).toEqual([]);
+    expect(again.directory.corruptLogs()).toEqual([]);
     const recovered = again.directory.get(logId(0)) as PartitionLog;
     expect(await recordsIn(recovered)).toEqual(await recordsIn(log));
     expect(recovered.epochs.entries).toEqual(log.epochs.entries);

@@ -12,7 +12,7 @@ import {
   stampBatch,
 } from "@sordini/records";
 import { describe, expect, test } from "vitest";
-import { LogDamagedError, type PartitionLog } from "../src/index.ts";
+import { LogCorruptError, type PartitionLog } from "../src/index.ts";
 import { MemoryFiles } from "../src/testing.ts";
 import { path, wide, withFileChanged } from "./corruption-world.ts";
 import {
@@ -127,8 +127,8 @@ describe("bit flips", () => {
     }
     const opened = await openOn(changed);
     const log = opened.directory.get(logId(0)) as PartitionLog;
-    await expect(look(log)).rejects.toThrow(LogDamagedError);
-    expect([log.online, opened.directory.damaged()]).toMatchObject([false, [{ id: logId(0) }]]);
+    await expect(look(log)).rejects.toThrow(LogCorruptError);
+    expect([log.online, opened.directory.corruptLogs()]).toMatchObject([false, [{ id: logId(0) }]]);
   });
 
   describe("in a batch's offsets", () => {
@@ -147,13 +147,13 @@ describe("bit flips", () => {
 
     test("make no truncation take more than it should (seed 3501)", async () => {
       for (const flip of [shorter, { ...shorter, bit: 64 }, { at: 7, bit: 64 }]) {
-        await expect((await rotten(flip)).truncateTo(8)).rejects.toThrow(LogDamagedError);
+        await expect((await rotten(flip)).truncateTo(8)).rejects.toThrow(LogCorruptError);
       }
     });
 
     test("make no reader pass over records", async () => {
       const reading = readAll(await rotten(shorter), { from: 6 });
-      await expect(reading).rejects.toThrow(LogDamagedError);
+      await expect(reading).rejects.toThrow(LogCorruptError);
     });
   });
 
@@ -179,7 +179,7 @@ describe("bit flips", () => {
     await truncating;
     expect((await reading).nextOffset).toBeGreaterThan(5);
     expect(await later).toMatchObject({ runs: [], nextOffset: 5 });
-    expect([log.online, opened.directory.damaged()]).toEqual([true, []]);
+    expect([log.online, opened.directory.corruptLogs()]).toEqual([true, []]);
   });
 
   /** A log with a flipped bit in its first batch, and a step of its next change that takes long. */
@@ -199,7 +199,7 @@ describe("bit flips", () => {
         return new Promise((goOn) => (gate.goOn = goOn));
       };
     });
-    const findDamage = () => expect(readAll(log, { from: 0 })).rejects.toThrow(LogDamagedError);
+    const findDamage = () => expect(readAll(log, { from: 0 })).rejects.toThrow(LogCorruptError);
     return { disk, opened, log, reached, gate, findDamage };
   }
 
@@ -207,8 +207,8 @@ describe("bit flips", () => {
     const { disk, log, findDamage } = await rottenLog(() => false);
     const before = disk.paths();
     await findDamage();
-    await expect(log.raiseLogStart(40)).rejects.toThrow(LogDamagedError);
-    await expect(log.truncateFullyAndStartAt(40)).rejects.toThrow(LogDamagedError);
+    await expect(log.raiseLogStart(40)).rejects.toThrow(LogCorruptError);
+    await expect(log.truncateFullyAndStartAt(40)).rejects.toThrow(LogCorruptError);
     expect([log.logStart, disk.paths()]).toEqual([0, before]);
   });
 
@@ -223,8 +223,8 @@ describe("bit flips", () => {
     await new Promise(setImmediate); // The corruption is journaled after the change has ended.
     await opened.directory.flush();
     const { directory: restarted } = await openOn(disk.kill());
-    expect(restarted.damaged()).toMatchObject([{ id: logId(0) }]);
-    expect(await restarted.survey(logId(0))).toMatchObject({ logStart: 30, gone: [] });
+    expect(restarted.corruptLogs()).toMatchObject([{ id: logId(0) }]);
+    expect(await restarted.previewRepair(logId(0))).toMatchObject({ logStart: 30, lostRanges: [] });
   });
 
   test("that a read finds after waiting for a truncation are known after a crash", async () => {
@@ -236,7 +236,7 @@ describe("bit flips", () => {
     gate.goOn();
     await Promise.all([truncating, finding]);
     await opened.directory.flush();
-    expect((await openOn(disk.kill())).directory.damaged()).toMatchObject([{ id: logId(0) }]);
+    expect((await openOn(disk.kill())).directory.corruptLogs()).toMatchObject([{ id: logId(0) }]);
   });
 
   function range(from: number, to: number, step: number): number[] {
@@ -265,7 +265,7 @@ describe("bit flips", () => {
     }
     const cut = withFileChanged(disk, { [path]: disk.bytesOf(path).subarray(0, 5000) });
     const again = await openOn(cut);
-    expect(again.directory.damaged()).toMatchObject([{ id: logId(0) }]);
+    expect(again.directory.corruptLogs()).toMatchObject([{ id: logId(0) }]);
     expect(cut.bytesOf(path).length).toBeGreaterThanOrEqual(5000);
   });
 
@@ -286,7 +286,7 @@ describe("bit flips", () => {
       const changed = withFileChanged(disk, { [journalPath]: flipped });
       const { directory: again } = await openOn(changed);
       const isLast = sector === 5; // nothing shows that it was durable, but the segment has it
-      expect(again.damaged()).toHaveLength(isLast ? 0 : 1);
+      expect(again.corruptLogs()).toHaveLength(isLast ? 0 : 1);
       expect(again.get(logId(0))?.logEnd).toBe(isLast ? 5 : undefined);
     }
   });
@@ -315,7 +315,7 @@ describe("bit flips", () => {
     for (let byte = 0; byte < run.length; byte++) {
       const changes = { [journalPath]: journal, [path]: flippedIn(path, byte) };
       const again = await openOn(withFileChanged(disk, changes));
-      expect(again.directory.damaged()).toMatchObject([{ id: logId(0) }]);
+      expect(again.directory.corruptLogs()).toMatchObject([{ id: logId(0) }]);
     }
   });
 
@@ -335,7 +335,7 @@ describe("bit flips", () => {
       const bytes = disk.bytesOf(path).slice();
       bytes[2 * sizeBytes + byte] = (bytes[2 * sizeBytes + byte] as number) ^ 0x20;
       const again = await openOn(withFileChanged(disk, { [path]: bytes }));
-      expect(again.directory.damaged()).toMatchObject([{ id: logId(0) }]);
+      expect(again.directory.corruptLogs()).toMatchObject([{ id: logId(0) }]);
     }
   });
 });
@@ -364,10 +364,14 @@ describe("a log whose offsets span more than an index can say", () => {
     const again = await openOn(files);
     const reopened = again.directory.get(logId(0)) as PartitionLog;
     for (const i of [0, 1, 70, 150, 299]) {
-      const { runs } = await reopened.read({ offset: i * count, bytesMax: 1, end: log.logEnd });
+      const { runs } = await reopened.read({
+        offset: i * count,
+        bytesMax: 1,
+        end: log.logEnd,
+      });
       expect(runs).toEqual([batches[i]]);
     }
     expect(await readAll(reopened, { from: 300 * count })).toHaveLength(50 * batchAt(0).length);
-    expect(again.directory.damaged()).toEqual([]);
+    expect(again.directory.corruptLogs()).toEqual([]);
   });
 });

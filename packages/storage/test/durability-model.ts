@@ -136,7 +136,7 @@ export class Life {
     this.#wasKilled = wasOnlyKilled;
     this.#files.onOperation = undefined;
     this.#opened = await this.#open();
-    const [damaged] = this.#opened.directory.damaged();
+    const [damaged] = this.#opened.directory.corruptLogs();
     assert(damaged === undefined, `damaged: ${damaged?.reason}`);
     for (const index of [...this.#models.keys()]) await this.#check(index);
     for (const { id } of this.#opened.directory.logs()) {

@@ -1,10 +1,10 @@
 import { AssertionError, MalformedError } from "@sordini/base";
 import { expect, test } from "vitest";
-import { DirectoryOfflineError, FileError, LogDamagedError, storageErrorOr } from "../src/index.ts";
+import { DirectoryOfflineError, FileError, LogCorruptError, storageErrorOr } from "../src/index.ts";
 
 test.each([
   new FileError("EIO", "input/output error"),
-  new LogDamagedError("a batch is not what was written"),
+  new LogCorruptError("a batch is not what was written"),
   new DirectoryOfflineError("the disk failed"),
   new MalformedError("a batch of an earlier version"),
 ])("%s is trouble with a log", (error) => {

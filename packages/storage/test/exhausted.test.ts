@@ -1,6 +1,6 @@
 import { isFailure, Prng } from "@sordini/base";
 import { describe, expect, test } from "vitest";
-import { FileError, LogDamagedError, type PartitionLog, withFile } from "../src/index.ts";
+import { FileError, LogCorruptError, type PartitionLog, withFile } from "../src/index.ts";
 import { type FileOperation, MemoryFiles } from "../src/testing.ts";
 import {
   appendMany,
@@ -153,22 +153,22 @@ describe("a directory whose disk is full", () => {
       if (isClosed) late.push(`${kind} ${path}`);
       await untilNextTurn();
     };
-    const asked = world.directory.hasRoom();
+    const asked = world.directory.hasFreeSpace();
     await world.directory.close();
     isClosed = true;
     await asked;
-    expect(await world.directory.hasRoom()).toBe(false);
+    expect(await world.directory.hasFreeSpace()).toBe(false);
     expect(late).toEqual([]);
   });
 
   test("knows when there is room again, and a new start recovers everything durable", async () => {
     const { files, world, log, disk } = await fullDirectory();
-    expect(await world.directory.hasRoom()).toBe(false);
+    expect(await world.directory.hasFreeSpace()).toBe(false);
     files.free = 1 << 30; // somebody's quota is used up: the system counts bytes that we get not
-    expect(await world.directory.hasRoom()).toBe(false);
+    expect(await world.directory.hasFreeSpace()).toBe(false);
     expect(files.paths()).not.toContain(`${directory}/reserve`);
     disk.free();
-    expect(await world.directory.hasRoom()).toBe(true);
+    expect(await world.directory.hasFreeSpace()).toBe(true);
     await world.directory.close();
     const again = await openOn(files);
     const recovered = again.directory.get(logId(0)) as PartitionLog;
@@ -182,12 +182,12 @@ describe("a directory whose disk is full", () => {
     const { files, world, clock, said, disk } = await fullDirectory();
     for (let second = 0; second < 5; second++) {
       files.free = 3000;
-      expect(await world.directory.hasRoom()).toBe(false);
+      expect(await world.directory.hasFreeSpace()).toBe(false);
       clock.nowMs += 1000;
     }
     disk.free();
-    expect(await world.directory.hasRoom()).toBe(true);
-    expect(world.directory.roomBytesWanted).toBe(5120);
+    expect(await world.directory.hasFreeSpace()).toBe(true);
+    expect(world.directory.requiredFreeBytes).toBe(5120);
     const { freeBytes, wantedBytes } = { freeBytes: 3000, wantedBytes: 5120 };
     expect(said.slice(-2)).toEqual([
       ["Waiting for free disk space", { directory, freeBytes, wantedBytes, forMs: 2000 }],
@@ -228,7 +228,7 @@ describe("a directory whose disk is full", () => {
     const left = end === "kill" ? files.kill() : files.losePower(new Prng(1));
     const again = await openOn(left);
     expect(again.directory.get(other.id)).toBeUndefined();
-    expect(again.directory.damaged()).toEqual([]);
+    expect(again.directory.corruptLogs()).toEqual([]);
     const anew = await createLog(again, other.id);
     appendMany(anew, 2);
     await again.directory.flush();
@@ -289,11 +289,11 @@ test.each(["EACCES", "EROFS", "EMFILE"] as const)(
       const opened = await openOn(disk).catch((error: Error) => error);
       const isRefused = opened instanceof Error;
       expect(isRefused ? opened.message : code).toContain(code);
-      expect(isRefused ? [] : opened.directory.damaged()).toEqual([]);
+      expect(isRefused ? [] : opened.directory.corruptLogs()).toEqual([]);
       disk = disk.kill();
     }
     const last = await openOn(disk);
-    expect(last.directory.damaged()).toEqual([]);
+    expect(last.directory.corruptLogs()).toEqual([]);
     expect(last.directory.get(logId(0))?.logEnd).toBe(30);
   },
 );
@@ -332,9 +332,9 @@ describe("too few descriptors", () => {
     await world.directory.flush().catch(() => undefined);
     await untilNextTurn();
     expect(world.directory.outage).toBe("exhausted");
-    expect(await world.directory.hasRoom()).toBe(false);
+    expect(await world.directory.hasFreeSpace()).toBe(false);
     disk.free();
-    expect(await world.directory.hasRoom()).toBe(true);
+    expect(await world.directory.hasFreeSpace()).toBe(true);
   });
 });
 
@@ -353,7 +353,7 @@ describe("what is left of a log", () => {
 
   test("a stray is moved aside with its files, and its id may be created anew", async () => {
     const { files, world, log } = await withRecords();
-    const path = await world.directory.setAside(log.id, "stray");
+    const path = await world.directory.quarantine(log.id, "stray");
     expect(path).toMatch(/-0\.\d+-stray$/);
     expect(folders(files)).toEqual([`${path}/${"0".repeat(20)}.log`]);
     await createLog(world, log.id);
@@ -374,8 +374,8 @@ describe("what is left of a log", () => {
     const storing = log.storeSnapshot(5, []).catch(() => undefined);
     const [segment] = folders(files) as [string];
     files.plant(segment, new Uint8Array(files.bytesOf(segment).length));
-    await expect(readAll(log)).rejects.toThrow(LogDamagedError);
-    const quarantining = again.directory.setAside(log.id, "damaged");
+    await expect(readAll(log)).rejects.toThrow(LogCorruptError);
+    const quarantining = again.directory.quarantine(log.id, "damaged");
     await untilNextTurn();
     isAside.resolve();
     await Promise.all([storing, quarantining]);
@@ -391,7 +391,7 @@ describe("what is left of a log", () => {
         count += 1;
         if (count === k) left = files.losePower(new Prng(k));
       };
-      void world.directory.setAside(log.id, "damaged").catch(() => undefined);
+      void world.directory.quarantine(log.id, "damaged").catch(() => undefined);
       for (let turn = 0; turn < 5; turn++) await untilNextTurn();
       left ??= files.losePower(new Prng(k));
       const again = await openOn(left);
@@ -406,8 +406,8 @@ describe("what is left of a log", () => {
     await world.directory.close();
     await files.remove(`${directory}/${log.id.topicId}-0`);
     const again = await openOn(files);
-    expect(again.directory.damaged()).toHaveLength(1);
-    await again.directory.setAside(log.id, "damaged");
+    expect(again.directory.corruptLogs()).toHaveLength(1);
+    await again.directory.quarantine(log.id, "damaged");
     expect(again.directory.online).toBe(true);
     appendMany(await createLog(again, log.id), 2);
     await again.directory.flush();

@@ -192,12 +192,12 @@ describe("a failing disk (I26)", () => {
 
   // The pages of a failed sync look clean: another sync finds nothing to do (ATC'20).
   test.each([
-    { how: "is synced", restsBytesMax: 0 },
-    { how: "is journaled", restsBytesMax: 8192 },
+    { how: "is synced", unsyncedTailsTotalBytesMax: 0 },
+    { how: "is journaled", unsyncedTailsTotalBytesMax: 8192 },
   ])(
     "of a sync leaves nothing that the next process, where it $how, takes for durable (B37)",
-    async ({ restsBytesMax }) => {
-      const limits = { ...tinyLimits, restsBytesMax };
+    async ({ unsyncedTailsTotalBytesMax }) => {
+      const limits = { ...tinyLimits, unsyncedTailsTotalBytesMax };
       for (let seed = 0; seed < 20; seed++) {
         const files = memoryFiles();
         const opened = await openOn(files);

@@ -16,7 +16,9 @@ test.each(kafkas)("Kafka's folder is refused and left as it is: %s", async (_, p
   await plant(files, paths);
   const before = files.paths();
   const opened = await openLogDirectory(optionsOn(files));
-  expect(isFailure(opened) && opened.message).toMatch(/^\/data contains Apache Kafka's logs \(\/data\/\S+\)/);
+  expect(isFailure(opened) && opened.message).toMatch(
+    /^\/data contains Apache Kafka's logs \(\/data\/\S+\)/,
+  );
   expect(files.paths()).toEqual(before);
 });
 

@@ -1,41 +1,41 @@
 import { Prng } from "@sordini/base";
 import { asyncProperty, assert as check, integer, nat } from "fast-check";
 import { describe, expect, test } from "vitest";
-import { keyValueStoreExam } from "../src/contract/key-value-contract.ts";
-import { keyValueHistory } from "../src/contract/random-key-value.ts";
-import { MemoryKeyValueStorePlace } from "../src/memory/memory-key-value.ts";
+import { keyValueStoreContractTests } from "../src/contract/key-value-contract.ts";
+import { runRandomKeyValueOperations } from "../src/contract/random-key-value.ts";
+import { MemoryKeyValueStoreLocation } from "../src/memory/memory-key-value.ts";
 import { type KeyValueStore, KeyValueStoreError } from "../src/ports/key-value.ts";
 
 const key = (n: number) => Uint8Array.of(n);
 
-describe("MemoryKeyValueStorePlace passes the exam", () => {
-  for (const { name, run } of keyValueStoreExam) {
-    test(name, () => run(new MemoryKeyValueStorePlace({ rng: new Prng(1) })));
+describe("MemoryKeyValueStoreLocation passes the exam", () => {
+  for (const { name, run } of keyValueStoreContractTests) {
+    test(name, () => run(new MemoryKeyValueStoreLocation({ rng: new Prng(1) })));
   }
 
   test("any history, with kills, reads like a sorted map", async () => {
     await check(
       asyncProperty(nat(), integer({ min: 1, max: 80 }), async (seed, steps) => {
-        const place = new MemoryKeyValueStorePlace({ rng: new Prng(seed) });
+        const place = new MemoryKeyValueStoreLocation({ rng: new Prng(seed) });
         const kill = async () => {
           place.crash();
           return place;
         };
-        await keyValueHistory({ place, kill }, { seed, steps });
+        await runRandomKeyValueOperations({ location: place, kill }, { seed, steps });
       }),
       { seed: 4, numRuns: 200 },
     );
   });
 });
 
-async function filled(place: MemoryKeyValueStorePlace): Promise<KeyValueStore> {
+async function filled(place: MemoryKeyValueStoreLocation): Promise<KeyValueStore> {
   const store = await place.open({ createIfMissing: true });
   if (store === null) throw new Error("no store");
   await store.batch([1, 2, 3, 4].map((n) => ({ kind: "put", key: key(n), value: key(n) })));
   return store;
 }
 
-async function keysAfterReopen(place: MemoryKeyValueStorePlace): Promise<number[] | null> {
+async function keysAfterReopen(place: MemoryKeyValueStoreLocation): Promise<number[] | null> {
   const store = await place.open({ createIfMissing: false });
   if (store === null) return null;
   const keys: number[] = [];
@@ -49,7 +49,7 @@ describe("a crash", () => {
   test("keeps what was synced, and of the rest some whole first batches", async () => {
     const survivors = new Set<string>();
     for (let seed = 0; seed < 20; seed++) {
-      const place = new MemoryKeyValueStorePlace({ rng: new Prng(seed) });
+      const place = new MemoryKeyValueStoreLocation({ rng: new Prng(seed) });
       const store = await filled(place);
       const lost = [
         store.batch([
@@ -71,7 +71,7 @@ test("a store that failed to write can be closed and opened again", async () => 
   const sync = async () => {
     if (isFailing) throw new KeyValueStoreError("EIO", "the disk is failing");
   };
-  const place = new MemoryKeyValueStorePlace({ rng: new Prng(1), sync });
+  const place = new MemoryKeyValueStoreLocation({ rng: new Prng(1), sync });
   const store = await filled(place);
   isFailing = true;
   const batch = store.batch([{ kind: "delete", key: key(1) }]);
@@ -83,7 +83,7 @@ test("a store that failed to write can be closed and opened again", async () => 
 });
 
 describe("the lies of LevelDB", () => {
-  const lies: readonly [string, (place: MemoryKeyValueStorePlace) => void, number[] | null][] = [
+  const lies: readonly [string, (place: MemoryKeyValueStoreLocation) => void, number[] | null][] = [
     ["a gap", (place) => place.loseKeys({ from: key(2), end: key(4) }), [1, 4]],
     ["a missing key", (place) => place.loseKey(key(3)), [1, 2, 4]],
     ["an empty store", (place) => place.loseContent(), []],
@@ -91,7 +91,7 @@ describe("the lies of LevelDB", () => {
   ];
   for (const [name, lie, expected] of lies) {
     test(name, async () => {
-      const place = new MemoryKeyValueStorePlace({ rng: new Prng(1) });
+      const place = new MemoryKeyValueStoreLocation({ rng: new Prng(1) });
       await (await filled(place)).close();
       lie(place);
       expect(await keysAfterReopen(place)).toEqual(expected);
@@ -99,7 +99,7 @@ describe("the lies of LevelDB", () => {
   }
 
   test("a store that does not open", async () => {
-    const place = new MemoryKeyValueStorePlace({ rng: new Prng(1) });
+    const place = new MemoryKeyValueStoreLocation({ rng: new Prng(1) });
     await (await filled(place)).close();
     place.failOpening("Corruption: 1 missing files");
     await expect(place.open({ createIfMissing: false })).rejects.toThrow("1 missing files");

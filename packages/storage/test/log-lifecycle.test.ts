@@ -48,10 +48,10 @@ const jobs: Readonly<Record<string, Job>> = {
 /** Each of these ends the old log, so that its name may be used again. */
 const removals: Readonly<Record<string, Job>> = {
   deleted: ({ opened }) => opened.directory.delete(id),
-  "quarantined as a stray": ({ opened }) => opened.directory.setAside(id, "stray"),
+  "quarantined as a stray": ({ opened }) => opened.directory.quarantine(id, "stray"),
   "corrupted at its start and quarantined": async (world) => {
     await corrupt(world, 0);
-    await world.opened.directory.setAside(id, "damaged");
+    await world.opened.directory.quarantine(id, "damaged");
   },
   "corrupted at its end and deleted": async (world) => {
     await corrupt(world, -1);
@@ -81,7 +81,7 @@ describe.each(Object.entries(jobs))("%s, held at each file operation,", (_, job)
         expect(lateOperations).toEqual([]);
         expect(directory.outage).toBe("exhausted");
         const restarted = await reopen(world.files);
-        expect([restarted.directory.get(id), restarted.directory.damaged()]).toEqual([
+        expect([restarted.directory.get(id), restarted.directory.corruptLogs()]).toEqual([
           undefined,
           [],
         ]);
@@ -97,7 +97,7 @@ describe.each(Object.entries(jobs))("%s, held at each file operation,", (_, job)
       return async () => {
         expect(lateOperations).toEqual([]);
         const { directory } = await reopen(files);
-        expect([directory.wasCleanShutdown, directory.damaged()]).toEqual([true, []]);
+        expect([directory.wasCleanShutdown, directory.corruptLogs()]).toEqual([true, []]);
         await readAll(directory.get(id) as PartitionLog);
       };
     });
@@ -109,7 +109,7 @@ describe.each(Object.entries(jobs))("%s, held at each file operation,", (_, job)
       await jobs[other]?.(world);
       return async () => {
         const { files, opened, log } = world;
-        expect([opened.offline, opened.directory.damaged()]).toEqual([[], []]);
+        expect([opened.offline, opened.directory.corruptLogs()]).toEqual([[], []]);
         const records = await recordsIn(log);
         const { directory } = await reopen(files);
         expect(await recordsIn(directory.get(id) as PartitionLog)).toEqual(records);
@@ -240,7 +240,7 @@ async function checkSuccessor({ files, opened }: World): Promise<void> {
 }
 
 async function checkIntact({ directory, offline }: Opened): Promise<void> {
-  expect([offline, directory.damaged()]).toEqual([[], []]);
+  expect([offline, directory.corruptLogs()]).toEqual([[], []]);
   const log = directory.get(id) as PartitionLog;
   const values = (await recordsIn(log)).map(({ value }) => value);
   expect(values).toEqual(Array.from({ length: recordCount }, (_, offset) => `1/${offset}`));

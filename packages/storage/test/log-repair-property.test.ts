@@ -60,7 +60,7 @@ async function repairUntilDone(files: MemoryFiles): Promise<PartitionLog> {
     await files.rename({ from, to });
   }
   const again = await openOn(files);
-  expect(again.directory.damaged()).toEqual([]);
+  expect(again.directory.corruptLogs()).toEqual([]);
   return again.directory.get(logId(0)) as PartitionLog;
 }
 
@@ -112,7 +112,7 @@ test("a repair that finds no room says so, and leaves none of its own files", as
     const result = await opened.repair(logId(0));
     expect(result).toMatchObject({ error: "KAFKA_STORAGE_ERROR" });
     expect(isFailure(result) && result.message).toMatch(
-      /no space left on device; .*free some space/,
+      /no space left on device; .*free some disk space/,
     );
     disk.onOperation = undefined;
     await opened.close();

@@ -31,7 +31,9 @@ async function written(): Promise<{ files: MemoryFiles; bases: number[] }> {
   return { files, bases: paths.map((path) => Number(path.slice(-24, -4))) };
 }
 
-async function repaired(opened: LogDirectory): Promise<{ report: RepairReport; aside: string }> {
+async function repaired(
+  opened: LogDirectory,
+): Promise<{ report: RepairReport; quarantinePath: string }> {
   const result = await opened.repair(logId(0));
   if (isFailure(result)) throw new Error(result.message);
   return result;
@@ -66,17 +68,19 @@ describe("one bad byte", () => {
       const disk = new MemoryFiles(files.image());
       flip(disk, segment(base), at);
       const opened = await openOn(disk);
-      const survey = await opened.directory.survey(logId(0));
+      const survey = await opened.directory.previewRepair(logId(0));
       const { report } = await repaired(opened.directory);
       expect(survey).toEqual(report);
       const hit = base + Math.floor(at / size);
-      expect(report.gone).toEqual(report.gone.length > 0 ? [{ from: hit, to: hit + 1 }] : []);
+      expect(report.lostRanges).toEqual(
+        report.lostRanges.length > 0 ? [{ from: hit, to: hit + 1 }] : [],
+      );
       await opened.directory.close();
       const again = await openOn(disk);
       const log = again.directory.get(logId(0)) as PartitionLog;
-      const gone = report.gone.map(({ from }) => from);
+      const gone = report.lostRanges.map(({ from }) => from);
       expect(await offsetsOf(log)).toEqual({ records: without(gone), holes: gone });
-      expect(again.directory.damaged()).toEqual([]);
+      expect(again.directory.corruptLogs()).toEqual([]);
     }
   });
 
@@ -87,7 +91,7 @@ describe("one bad byte", () => {
       const disk = new MemoryFiles(files.image());
       flip(disk, segment(base), at);
       const { report } = await repaired((await openOn(disk)).directory);
-      expect([at, report.gone]).toEqual([at, []]);
+      expect([at, report.lostRanges]).toEqual([at, []]);
     }
   });
 });
@@ -100,9 +104,9 @@ test("a lost segment, a torn end and a lost beginning are holes of the right siz
   files.unlink(segment(second));
   files.plant(segment(last), files.bytesOf(segment(last)).subarray(0, 150));
   const opened = await openOn(files);
-  expect(opened.directory.damaged()).toHaveLength(1);
+  expect(opened.directory.corruptLogs()).toHaveLength(1);
   const { report } = await repaired(opened.directory);
-  const [head, tail] = report.gone;
+  const [head, tail] = report.lostRanges;
   expect(head).toEqual({ from: 0, to: third });
   expect(tail?.to).toBe(40);
   expect(report).toMatchObject({ logStart: third, endOffset: 40 });
@@ -116,7 +120,7 @@ test("the old files are kept, and the log goes on where it ended", async () => {
   flip(files, segment(base), 80);
   const before = files.bytesOf(segment(base)).slice();
   const opened = await openOn(files);
-  const { aside } = await repaired(opened.directory);
+  const { quarantinePath: aside } = await repaired(opened.directory);
   expect(files.bytesOf(segment(base, aside.slice(directory.length + 1)))).toEqual(before);
   const log = opened.directory.get(logId(0)) as PartitionLog;
   expect(log.epochs.entries).toEqual([
@@ -138,7 +142,7 @@ test("records that look like batches are not taken for ones", async () => {
   const world = await openOn(outer.files);
   flip(outer.files, segment(0), 61);
   const { report } = await repaired(world.directory);
-  expect(report.gone).toEqual([{ from: 0, to: 1 }]);
+  expect(report.lostRanges).toEqual([{ from: 0, to: 1 }]);
 });
 
 /** A log whose first batch holds `value` in its record, and two more. */
@@ -178,8 +182,8 @@ test("a log that was repaired before still names what is gone", async () => {
   flip(files, segment(bases[1] as number), 80);
   const { directory: opened } = await openOn(files);
   const { report } = await repaired(opened);
-  expect(report).toMatchObject({ keptBatches: 39, gone: [{ from: bases[1] }] });
-  expect(await opened.survey(logId(0))).toEqual(report);
+  expect(report).toMatchObject({ keptBatches: 39, lostRanges: [{ from: bases[1] }] });
+  expect(await opened.previewRepair(logId(0))).toEqual(report);
 });
 
 // No CRC of a batch covers its leader epoch, so one that nobody vouches for is not to be believed:
@@ -210,7 +214,7 @@ describe("a wrong leader epoch behind the last checkpoint", () => {
     flip(disk, segment(0), 3 * size + 80);
     // Recovery may write the runs again, so the epoch rots once the log is out of service.
     const found = await openOn(disk);
-    expect(found.directory.damaged()).toHaveLength(1);
+    expect(found.directory.corruptLogs()).toHaveLength(1);
     await found.directory.close();
     flip(disk, segment(0), wrongAt * size + epochAtByte + 2);
     if (isCheckpointLost) disk.unlink(`${directory}/checkpoint`);
@@ -222,7 +226,7 @@ describe("a wrong leader epoch behind the last checkpoint", () => {
     async (wrongAt) => {
       const opened = await damaged({ wrongAt });
       const { report } = await repaired(opened);
-      expect(report).toMatchObject({ endOffset: 7, gone: [{ from: 3, to: 4 }] });
+      expect(report).toMatchObject({ endOffset: 7, lostRanges: [{ from: 3, to: 4 }] });
       expect((opened.get(logId(0)) as PartitionLog).epochs.entries).toEqual([
         { epoch: 3, start: 0 },
         { epoch: 4, start: 2 },
@@ -251,7 +255,7 @@ test("a log that recovery finds damaged keeps the start that only the journal kn
   await disk.remove(segment(bases[2] as number));
   const again = await openOn(disk);
   const { report } = await repaired(again.directory);
-  expect(report).toMatchObject({ logStart: start, gone: [{ from: bases[2] }] });
+  expect(report).toMatchObject({ logStart: start, lostRanges: [{ from: bases[2] }] });
 });
 
 test.each([1, 2, 3, 4])("a repair finds what only the journal had (%i)", async (seed) => {
@@ -264,5 +268,5 @@ test.each([1, 2, 3, 4])("a repair finds what only the journal had (%i)", async (
   await openOn(disk); // which begins another journal
   const again = await openOn(disk.losePower(new Prng(seed)));
   const { report } = await repaired(again.directory);
-  expect(report).toMatchObject({ gone: [{ from: bases[1], to: bases[2] }], endOffset: 60 });
+  expect(report).toMatchObject({ lostRanges: [{ from: bases[1], to: bases[2] }], endOffset: 60 });
 });

@@ -161,7 +161,7 @@ describe("a loss of power", () => {
       bytes[at % bytes.length] = (bytes[at % bytes.length] as number) ^ 1;
       disk.plant(rotten, bytes);
       const again = await openOn(disk);
-      expect(again.directory.damaged()).toMatchObject([{ id: logId(0) }]);
+      expect(again.directory.corruptLogs()).toMatchObject([{ id: logId(0) }]);
     }
   });
 
@@ -204,7 +204,7 @@ describe("a journal file that is gone (F16)", () => {
     const disk = files.kill();
     disk.unlink(`/data/journal-${index}`);
     const again = await openOn(disk);
-    expect(again.directory.damaged()).toMatchObject([
+    expect(again.directory.corruptLogs()).toMatchObject([
       { id: logId(0), reason: `/data/journal-${index} is missing` },
     ]);
   });
@@ -220,7 +220,7 @@ describe("a journal file that is gone (F16)", () => {
     harmed.unlink("/data/journal-0");
     for await (const disk of killedStarts(harmed)) {
       const again = await openOn(disk);
-      expect(again.directory.damaged()).toMatchObject([{ id: logId(0) }]);
+      expect(again.directory.corruptLogs()).toMatchObject([{ id: logId(0) }]);
     }
   });
 

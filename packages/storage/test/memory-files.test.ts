@@ -1,7 +1,7 @@
 import { Prng } from "@sordini/base";
 import { describe, expect, test } from "vitest";
 import { type File, FileError, readWhole, replaceFile, withFile } from "../src/index.ts";
-import { filesExam, MemoryFiles } from "../src/testing.ts";
+import { filesContractTests, MemoryFiles } from "../src/testing.ts";
 
 async function emptyDirectory(): Promise<{ files: MemoryFiles; directory: string }> {
   const files = new MemoryFiles();
@@ -10,7 +10,7 @@ async function emptyDirectory(): Promise<{ files: MemoryFiles; directory: string
 }
 
 describe("MemoryFiles passes the exam of the port", () => {
-  test.each(filesExam(emptyDirectory))("$name", async ({ run }) => {
+  test.each(filesContractTests(emptyDirectory))("$name", async ({ run }) => {
     await expect(run()).resolves.toBeUndefined();
   });
 });

@@ -80,7 +80,7 @@ function imageOf(files: MemoryFiles): MemoryFiles {
 
 async function opened(files: MemoryFiles): Promise<PartitionLog> {
   const { directory } = await openOn(files);
-  expect(directory.damaged()).toEqual([]);
+  expect(directory.corruptLogs()).toEqual([]);
   return directory.get(logId(0)) as PartitionLog;
 }
 
@@ -158,8 +158,8 @@ test("a repair takes no hole for a loss", async () => {
     const { files, log, batches } = await filled(layout);
     const { directory } = await openOn(imageOf(files));
     const repaired = await directory.repair(logId(0));
-    if (isFailure<{ report: RepairReport; aside: string }>(repaired)) throw new Error();
-    expect(repaired.report).toMatchObject({ endOffset: log.logEnd, gone: [] });
+    if (isFailure<{ report: RepairReport; quarantinePath: string }>(repaired)) throw new Error();
+    expect(repaired.report).toMatchObject({ endOffset: log.logEnd, lostRanges: [] });
     const mended = directory.get(logId(0)) as PartitionLog;
     expect(await readAll(mended)).toEqual(concatenated(batches));
     expect(mended.epochs.entries).toEqual(log.epochs.entries);
@@ -181,10 +181,10 @@ test("a batch that rots in a log with holes is missing alone", async () => {
     bytes[position + batchSizeAt(rotten, 0) - 1]! ^= 1;
     files.plant(path, bytes);
     const { directory } = await openOn(files);
-    const report = (await directory.survey(logId(0))) as RepairReport;
+    const report = (await directory.previewRepair(logId(0))) as RepairReport;
     const from = at === 0 ? 0 : nextOffsetAt(batches[at - 1]!, 0);
-    expect(report).toMatchObject({ keptBatches: batches.length - 1, gone: [{ from }] });
-    expect(report.gone[0]?.to).toBeGreaterThanOrEqual(nextOffsetAt(rotten, 0));
+    expect(report).toMatchObject({ keptBatches: batches.length - 1, lostRanges: [{ from }] });
+    expect(report.lostRanges[0]?.to).toBeGreaterThanOrEqual(nextOffsetAt(rotten, 0));
   };
   await fc.assert(fc.asyncProperty(sparseLog, fc.nat(), check), { numRuns: 40 });
 });

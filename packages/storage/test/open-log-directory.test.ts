@@ -5,7 +5,7 @@ import {
   type LogDirectory,
   type LogDirectoryOptions,
   openLogDirectory,
-  refuseLogDirectory,
+  checkLogDirectory,
 } from "../src/index.ts";
 import { dumpLogFile } from "../src/repair/log-dump.ts";
 import type { MemoryFiles } from "../src/testing.ts";
@@ -99,7 +99,7 @@ describe("meta.properties", () => {
     async (text) => {
       const files = await written(1);
       files.plant(meta, utf8Encode(text));
-      expect((await refusal(files)).message).toContain("is damaged");
+      expect((await refusal(files)).message).toContain("is invalid");
     },
   );
 
@@ -150,7 +150,7 @@ test("a directory that is closed twice is closed once (I25)", async () => {
   await opened.directory.close(); // For whoever asked, the process may end now.
   const again = await openOn(files.kill());
   expect(again.directory.wasCleanShutdown).toBe(true);
-  expect(again.directory.damaged()).toEqual([]);
+  expect(again.directory.corruptLogs()).toEqual([]);
   expect(again.directory.get(logId(0))?.logEnd).toBe(40);
 });
 
@@ -198,7 +198,7 @@ describe("damage that a clean start can see", () => {
     const path = files.paths().findLast((each) => each.endsWith(".log")) as string;
     files.plant(path, change(files.bytesOf(path)));
     const { directory: opened } = await openOn(files);
-    expect(opened.damaged()).toEqual([{ id: logId(0), reason: expect.stringContaining(path) }]);
+    expect(opened.corruptLogs()).toEqual([{ id: logId(0), reason: expect.stringContaining(path) }]);
     expect(opened.get(logId(0))).toBeUndefined();
   });
 
@@ -209,11 +209,11 @@ describe("damage that a clean start can see", () => {
     const first = await openOn(files);
     await first.directory.close();
     const second = await openOn(files);
-    expect(second.directory.damaged()).toHaveLength(1);
+    expect(second.directory.corruptLogs()).toHaveLength(1);
     const refused = await second.directory.create(logId(0), config);
     expect(refused).toMatchObject({ error: "KAFKA_STORAGE_ERROR" });
     await second.directory.delete(logId(0));
-    expect(second.directory.damaged()).toEqual([]);
+    expect(second.directory.corruptLogs()).toEqual([]);
     const log = await createLog(second, logId(0));
     expect(log).toMatchObject({ logStart: 0, logEnd: 0 });
     log.append(runAt(0));
@@ -226,7 +226,7 @@ describe("damage that a clean start can see", () => {
     const files = await written(3);
     files.plant(`${directory}/checkpoint`, utf8Encode("garbage"));
     const { directory: opened } = await openOn(files);
-    expect(opened.damaged()).toMatchObject([{ reason: expect.stringContaining("checkpoint") }]);
+    expect(opened.corruptLogs()).toMatchObject([{ reason: expect.stringContaining("checkpoint") }]);
   });
 });
 
@@ -269,7 +269,7 @@ test("a topic id that is created anew never shows the deleted log (I46)", async 
 
 describe("a look at whether a directory can be opened", () => {
   const look = (files: MemoryFiles, changes = {}) =>
-    refuseLogDirectory({ files, directory, clusterId, nodeId: 1, ...changes });
+    checkLogDirectory({ files, directory, clusterId, nodeId: 1, ...changes });
 
   test("changes nothing, and says what an opening would say", async () => {
     const files = await written(3);
@@ -305,21 +305,21 @@ describe("a directory that lost its checkpoint", () => {
 
   test("knows for ever that there may have been more than is there", async () => {
     const files = await lost();
-    expect((await openOn(await written(1))).directory.lostTrack).toBeNull();
+    expect((await openOn(await written(1))).directory.inventoryLoss).toBeNull();
     for (const opened of [await openOn(files), await openOn(files.kill())]) {
-      expect(opened.directory.lostTrack).toBe(`${directory}/checkpoint is missing`);
+      expect(opened.directory.inventoryLoss).toBe(`${directory}/checkpoint is missing`);
     }
   });
 
   test("a log that is said to be missing is damaged, and there is nothing to repair", async () => {
     const files = await lost();
     const { directory: opened } = await openOn(files);
-    expect(await opened.noteMissing(logId(7))).toBeNull();
-    const named = opened.damaged().find(({ id }) => id.partition === 7);
+    expect(await opened.markMissing(logId(7))).toBeNull();
+    const named = opened.corruptLogs().find(({ id }) => id.partition === 7);
     expect(named?.reason).toMatch(/^the log is not in .*: .*checkpoint is missing$/);
     expect(await opened.create(logId(7), config)).toMatchObject({ error: "KAFKA_STORAGE_ERROR" });
     const { directory: again } = await openOn(files.kill());
-    expect(again.damaged().map(({ id }) => id.partition)).toContain(7);
+    expect(again.corruptLogs().map(({ id }) => id.partition)).toContain(7);
     expect(await again.repair(logId(7))).toMatchObject({
       message: expect.stringContaining("contains no files: nothing can be recovered"),
     });

@@ -57,8 +57,10 @@ describe("append and its three ends", () => {
   test("out of order, or not in one piece, is a bug of the caller", async () => {
     const { log } = await opened();
     expect(() => log.append(runAt(1))).toThrow("append at 1, log end 0");
-    expect(() => log.append({ ...runAt(0), nextOffset: 2 })).toThrow("the record set ends at 1, not 2");
-    expect(() => log.append({ ...runAt(0), bytes: batchAt(5) })).toThrow("ends at 6, not at 1");
+    expect(() => log.append({ ...runAt(0), nextOffset: 2 })).toThrow(
+      "the record set ends at 1, not 2",
+    );
+    expect(() => log.append({ ...runAt(0), bytes: batchAt(5) })).toThrow("ends at 6, not 1");
     const bytes = concatenated([batchAt(1), batchAt(0)]);
     const backwards = { bytes, baseOffset: 0, nextOffset: 1 };
     expect(() => log.append(backwards)).toThrow("offset 0 after one that ends at 2");

@@ -15,7 +15,7 @@ import {
 } from "./world.ts";
 
 const logCount = 20;
-const limits = { ...tinyLimits, journalFileBytes: 1 << 16, restsBytesMax: 1 << 16 };
+const limits = { ...tinyLimits, journalFileBytes: 1 << 16, unsyncedTailsTotalBytesMax: 1 << 16 };
 
 /** A disk as a killed process leaves it whose logs have three batches each, all in the journal. */
 async function killedWithManyLogs(): Promise<MemoryFiles> {
@@ -106,7 +106,7 @@ test("rot in the rests is noticed, though no group follows them (I13)", async ()
   bytes[last] = (bytes[last] as number) ^ 1;
   files.plant(rests, bytes);
   const { directory: opened } = await openOn(files, { limits });
-  expect(opened.damaged()).toHaveLength(1);
+  expect(opened.corruptLogs()).toHaveLength(1);
   expect([...opened.logs()].map(({ logEnd }) => logEnd)).toEqual(Array(logCount - 1).fill(3));
 });
 
@@ -115,7 +115,7 @@ test("without the rests a directory vouches for no log (F16)", async () => {
   await openOn(killed, { limits });
   const files = killed.kill();
   for (const path of restsIn(files)) files.unlink(path);
-  expect((await openOn(files, { limits })).directory.damaged()).toHaveLength(logCount);
+  expect((await openOn(files, { limits })).directory.corruptLogs()).toHaveLength(logCount);
 });
 
 test("what recovery cuts away does not come back behind what is appended there", async () => {

@@ -11,7 +11,7 @@ import {
 } from "@sordini/records";
 import { expect } from "vitest";
 import {
-  type AppendRun,
+  type RecordSet,
   type Files,
   type LogConfig,
   type LogDirectory,
@@ -85,9 +85,9 @@ export const tinyLimits: Partial<StorageLimits> = {
   groupBytesMax: 2048,
   checkpointBytes: 8192,
   indexedBytesMin: 0,
-  restsBytesMax: 1024,
+  unsyncedTailsTotalBytesMax: 1024,
   reserveBytes: 1024,
-  roomBytesMin: 4096,
+  reopenFreeBytesMin: 4096,
 };
 
 /** Each start draws other random numbers, as in production. */
@@ -182,7 +182,7 @@ export function batchAt(
   return bytes;
 }
 
-export function runAt(baseOffset: number, options: Parameters<typeof batchAt>[1] = {}): AppendRun {
+export function runAt(baseOffset: number, options: Parameters<typeof batchAt>[1] = {}): RecordSet {
   const bytes = batchAt(baseOffset, options);
   return { bytes, baseOffset, nextOffset: nextOffsetAt(bytes, 0) };
 }

@@ -38,7 +38,9 @@ export class FreeSpaceMonitor {
   }
 
   async #check(): Promise<void> {
-    const answers = await Promise.all(this.#exhausted().map((directory) => directory.hasRoom()));
+    const answers = await Promise.all(
+      this.#exhausted().map((directory) => directory.hasFreeSpace()),
+    );
     this.#timer = undefined;
     if (this.#stopped || answers.length === 0) return; // failed for good meanwhile
     if (!answers.every(Boolean)) {

@@ -135,7 +135,7 @@ export class PartitionManager {
     if (this.#stopped || this.#strays !== "due" || !this.#isRegistered) return;
     if (this.#scheduler.hasQueued("role")) return;
     this.#strays = "done";
-    void logs.foundTrack();
+    void logs.clearInventoryLoss();
     const isStray = ({ id }: { readonly id: LogId }) => partitions.get(id) === undefined;
     const healthy = [...logs.all()].filter(isStray);
     const damaged = [...logs.damaged()].map((each) => each.log).filter(isStray);
@@ -144,7 +144,7 @@ export class PartitionManager {
       ...damaged.map(({ id }) => ({ id, endOffset: -1 })),
     ];
     for (const { id, endOffset } of strays) {
-      logs.setAside(id, "stray").then(
+      logs.quarantine(id, "stray").then(
         (path) => log.warn("moved a stray log aside", { ...id, endOffset, path }),
         (error: unknown) => {
           const { message } = storageErrorOr(error);
@@ -372,7 +372,7 @@ export class PartitionManager {
       return;
     }
     const isNew = state.partitionEpoch === 0 && state.leaderEpoch === 0;
-    const noted = isNew || !state.isr.includes(nodeId) ? null : logs.noteMissing(partition.ref);
+    const noted = isNew || !state.isr.includes(nodeId) ? null : logs.markMissing(partition.ref);
     if (noted !== null) {
       partition.exclusively(async () => {
         const failed = await noted;
@@ -414,7 +414,7 @@ export class PartitionManager {
     }
     log.warn("replaces a damaged replica from its leader", fields);
     partition.close();
-    const quarantining = logs.setAside(partition.ref, "damaged");
+    const quarantining = logs.quarantine(partition.ref, "damaged");
     partition.exclusively(async () => {
       const path = await quarantining;
       log.warn("moved a damaged log aside", { partition: partition.name, path });

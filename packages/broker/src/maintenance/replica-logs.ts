@@ -8,8 +8,8 @@ import {
   isFailure,
 } from "@sordini/base";
 import {
-  type AsideReason,
-  type DamagedLog,
+  type QuarantineReason,
+  type CorruptLog,
   type LogConfig,
   type LogDirectory,
   type LogDirectoryEvents,
@@ -131,17 +131,17 @@ export class ReplicaLogs {
     const directory = this.#directoryOf(id) ?? this.#directories[0];
     const kind = directory?.outage ?? null;
     if (directory === undefined || kind === null) return undefined;
-    const wanted = `${Math.ceil(directory.roomBytesWanted / 2 ** 20)} MiB`;
+    const wanted = `${Math.ceil(directory.requiredFreeBytes / 2 ** 20)} MiB`;
     const full = `its disk is full, it wants ${wanted} free`;
     return { kind, reason: kind === "exhausted" ? full : "its disk failed" };
   }
 
   /** Of directories that work: in one that failed nothing can be mended. */
-  *damaged(): Generator<{ readonly log: DamagedLog; readonly directoryId: DirectoryId }, void> {
+  *damaged(): Generator<{ readonly log: CorruptLog; readonly directoryId: DirectoryId }, void> {
     for (const directory of this.#directories) {
       const { directoryId, online } = directory;
       if (!online) continue;
-      for (const log of directory.damaged()) yield { log, directoryId };
+      for (const log of directory.corruptLogs()) yield { log, directoryId };
     }
   }
 
@@ -168,19 +168,19 @@ export class ReplicaLogs {
    * The metadata says that this log was here, and it is not. Counts as damaged from now on where a
    * directory cannot tell any more what it held; null where all can, so that it never was there.
    */
-  noteMissing(id: LogId): Promise<Failure | null> | null {
-    const directory = this.#directories.find(({ lostTrack }) => lostTrack !== null);
+  markMissing(id: LogId): Promise<Failure | null> | null {
+    const directory = this.#directories.find(({ inventoryLoss }) => inventoryLoss !== null);
     if (directory === undefined) return null;
-    const noted = this.#operations.run(id, () => directory.noteMissing(id));
+    const noted = this.#operations.run(id, () => directory.markMissing(id));
     this.#noted.push(noted);
     return noted;
   }
 
   /** The metadata has named every log that was here: those that come later are new. */
-  async foundTrack(): Promise<void> {
+  async clearInventoryLoss(): Promise<void> {
     const outcomes = await Promise.all(this.#noted);
     if (outcomes.some((failed) => failed !== null)) return;
-    for (const directory of this.#directories) directory.foundTrack();
+    for (const directory of this.#directories) directory.clearInventoryLoss();
   }
 
   /** Closes the log, which waits for its jobs, and deletes it. `find` no longer returns it. */
@@ -193,10 +193,10 @@ export class ReplicaLogs {
   }
 
   /** As `delete`, but its files are kept: the path of the folder that holds them, null for none. */
-  setAside(id: LogId, why: AsideReason): Promise<string | null> {
+  quarantine(id: LogId, why: QuarantineReason): Promise<string | null> {
     return this.#operations.run(id, async () => {
       const directory = this.#directoryOf(id) ?? this.#directoryOfDamaged(id);
-      return directory?.online === true ? directory.setAside(id, why) : null;
+      return directory?.online === true ? directory.quarantine(id, why) : null;
     });
   }
 
@@ -206,7 +206,9 @@ export class ReplicaLogs {
 
   #directoryOfDamaged({ topicId, partition }: LogId): LogDirectory | undefined {
     return this.#directories.find((directory) =>
-      directory.damaged().some(({ id }) => id.topicId === topicId && id.partition === partition),
+      directory
+        .corruptLogs()
+        .some(({ id }) => id.topicId === topicId && id.partition === partition),
     );
   }
 

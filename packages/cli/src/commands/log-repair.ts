@@ -57,7 +57,7 @@ async function repairAll(
   { logs, isDone }: { readonly logs: readonly string[]; readonly isDone: boolean },
 ): Promise<void> {
   const { logDirectoryName, parseLogDirectoryName } = await import("@sordini/storage");
-  const damaged = directory.damaged();
+  const damaged = directory.corruptLogs();
   const named = logs.map((name) => {
     const id = parseLogDirectoryName(basename(name));
     if (id !== undefined) return id;
@@ -83,7 +83,7 @@ async function repairAll(
 }
 
 async function surveyed(directory: LogDirectory, id: LogId): Promise<string> {
-  const report = await directory.survey(id);
+  const report = await directory.previewRepair(id);
   if ("error" in report) throw new UserError(report.message);
   return wordsOf(report);
 }
@@ -91,12 +91,12 @@ async function surveyed(directory: LogDirectory, id: LogId): Promise<string> {
 async function repaired(directory: LogDirectory, id: LogId): Promise<string> {
   const done = await directory.repair(id);
   if ("error" in done) throw new UserError(done.message);
-  return `${wordsOf(done.report)}  repaired; the old files are in ${done.aside}\n`;
+  return `${wordsOf(done.report)}  repaired; the old files are in ${done.quarantinePath}\n`;
 }
 
 /** What is kept, and what is gone. */
 export function wordsOf(report: RepairReport): string {
-  const { logStart, endOffset, gone, keptBatches, keptBytes } = report;
+  const { logStart, endOffset, lostRanges: gone, keptBatches, keptBytes } = report;
   const batches = counted(keptBatches, "batch", "batches");
   const size = inBytes(keptBytes);
   const kept = `  kept: ${batches} (${size}), offsets ${logStart} to ${endOffset - 1}`;

@@ -1,6 +1,6 @@
 import { type Crc32c, type DirectoryId, MalformedError, type Uuid } from "@sordini/base";
 import type { Entry, Index, LogId, Term } from "@sordini/raft";
-import type { KeyValueStore, KeyValueStorePlace } from "@sordini/storage";
+import type { KeyValueStore, KeyValueStoreLocation } from "@sordini/storage";
 import { Chain } from "../raft-store/chain.ts";
 import { stateKey } from "../raft-store/keys.ts";
 import { proofOfDamage } from "../raft-store/opening-store.ts";
@@ -32,7 +32,7 @@ export interface Remains {
 
 export interface RemainsOptions {
   /** Of a copy, since opening a store writes into it. Null: there is none. */
-  readonly place: KeyValueStorePlace | null;
+  readonly place: KeyValueStoreLocation | null;
   /** Is only read. */
   readonly files: RaftFiles;
   readonly crc32c: Crc32c;
@@ -97,7 +97,7 @@ function emptyLog(state: StoreState): ProvenLog {
 }
 
 async function openStore(
-  place: KeyValueStorePlace,
+  place: KeyValueStoreLocation,
   damage: string[],
 ): Promise<KeyValueStore | null> {
   try {
@@ -133,7 +133,7 @@ function readOnly(files: RaftFiles): RaftFiles {
     read: (name) => files.read(name),
     write: async () => undefined,
     remove: async () => undefined,
-    setAside: async (name) => name,
+    quarantine: async (name) => name,
     close: async () => undefined,
   };
 }

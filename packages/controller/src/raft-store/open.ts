@@ -9,7 +9,7 @@ import {
   type Uuid,
 } from "@sordini/base";
 import type { Entry, Index, Recovered } from "@sordini/raft";
-import type { KeyValueStore, KeyValueStorePlace } from "@sordini/storage";
+import type { KeyValueStore, KeyValueStoreLocation } from "@sordini/storage";
 import { encodeEntry } from "./entry-codec.ts";
 import { stateKey } from "./keys.ts";
 import { OpeningStore, proofOfDamage } from "./opening-store.ts";
@@ -22,7 +22,7 @@ import { readSlots, type SlotsFound, writeSlot } from "./slots.ts";
 import { decodeState, type StoreState } from "./store-state.ts";
 
 export interface RaftStoreOptions {
-  readonly place: KeyValueStorePlace;
+  readonly place: KeyValueStoreLocation;
   readonly files: RaftFiles;
   readonly crc32c: Crc32c;
   /** For the id of a new directory. */

@@ -1,5 +1,9 @@
 import { assert } from "@sordini/base";
-import { type KeyValueStore, KeyValueStoreError, type KeyValueStorePlace } from "@sordini/storage";
+import {
+  type KeyValueStore,
+  KeyValueStoreError,
+  type KeyValueStoreLocation,
+} from "@sordini/storage";
 import { allEntries } from "./keys.ts";
 import type { RaftFiles } from "./raft-files.ts";
 import { snapshotIdOf } from "./snapshot-file.ts";
@@ -22,11 +26,11 @@ export function proofOfDamage(error: unknown): KeyValueStoreError {
  */
 export class OpeningStore {
   readonly keptAside: string[] = [];
-  readonly #place: KeyValueStorePlace;
+  readonly #place: KeyValueStoreLocation;
   readonly #files: RaftFiles;
   #open: KeyValueStore | null = null;
 
-  constructor(place: KeyValueStorePlace, files: RaftFiles) {
+  constructor(place: KeyValueStoreLocation, files: RaftFiles) {
     this.#place = place;
     this.#files = files;
   }
@@ -47,7 +51,7 @@ export class OpeningStore {
   /** An empty store in the place of the damaged one, or of none. */
   async replace(): Promise<KeyValueStore> {
     await this.close();
-    const aside = await this.#place.setAside();
+    const aside = await this.#place.quarantine();
     if (aside !== null) this.keptAside.push(aside);
     this.#open = await this.#place.open({ createIfMissing: true });
     assert(this.#open !== null, "a store that is asked for is created");
@@ -73,7 +77,7 @@ export class OpeningStore {
 
   async setSnapshotsAside(): Promise<void> {
     for (const name of await this.snapshots()) {
-      this.keptAside.push(await this.#files.setAside(name));
+      this.keptAside.push(await this.#files.quarantine(name));
     }
   }
 

@@ -13,7 +13,7 @@ export interface RaftFiles {
   /** Of a file that may not exist. */
   remove(name: string): Promise<void>;
   /** Renames a file that is damaged, so that a person still has it. What it is called now. */
-  setAside(name: string): Promise<string>;
+  quarantine(name: string): Promise<string>;
   close(): Promise<void>;
 }
 
@@ -69,7 +69,7 @@ export class DirectoryRaftFiles implements RaftFiles {
     await this.#files.syncDirectory(this.#directory);
   }
 
-  async setAside(name: string): Promise<string> {
+  async quarantine(name: string): Promise<string> {
     await this.#close(name);
     const taken = new Set((await this.#files.list(this.#directory)).map((entry) => entry.name));
     let number = 1;

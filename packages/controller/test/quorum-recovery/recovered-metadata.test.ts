@@ -6,7 +6,7 @@ import {
   encodeRecords,
   NewerRecordError,
 } from "@sordini/metadata";
-import { MemoryKeyValueStorePlace } from "@sordini/storage/testing";
+import { MemoryKeyValueStoreLocation } from "@sordini/storage/testing";
 import { expect, test } from "vitest";
 import { readMetadata, recoveredRecords } from "../../src/quorum-recovery/recovered-metadata.ts";
 import { readRemains } from "../../src/quorum-recovery/remains.ts";
@@ -107,7 +107,7 @@ test("a recovered folder votes, and everything goes on behind a gap", async () =
   const records = recoveredRecords(image, { brokerEpoch: 40, topics: [lost] });
   const rng = new Prng(3);
   const options = {
-    place: new MemoryKeyValueStorePlace({ rng }),
+    place: new MemoryKeyValueStoreLocation({ rng }),
     files: new MemoryRaftFiles(rng),
     ...{ crc32c, rng, clusterId },
   };

@@ -1,6 +1,6 @@
 import { crc32c, isFailure, Prng, utf8Decode, utf8Encode } from "@sordini/base";
 import { assert, asyncProperty, integer, nat } from "fast-check";
-import { MemoryFiles, MemoryKeyValueStorePlace } from "@sordini/storage/testing";
+import { MemoryFiles, MemoryKeyValueStoreLocation } from "@sordini/storage/testing";
 import { describe, expect, inject, test, vi } from "vitest";
 import { entryKey, stateKey } from "../../src/raft-store/keys.ts";
 import { type OpenedRaftStore, openRaftStore } from "../../src/raft-store/open.ts";
@@ -129,7 +129,7 @@ describe("a sound store", () => {
   test("a snapshot whose writer was killed becomes durable before it is relied on", async () => {
     for (let seed = 1; seed <= 20; seed++) {
       const rng = new Prng(seed);
-      const place = new MemoryKeyValueStorePlace({ rng });
+      const place = new MemoryKeyValueStoreLocation({ rng });
       let disk = new MemoryFiles();
       const open = async () => {
         const files = new DirectoryRaftFiles(disk, "/raft");

@@ -1,6 +1,6 @@
 import { crc32c, isFailure, Prng } from "@sordini/base";
 import { type KeyValueStoreErrorCode, KeyValueStoreError } from "@sordini/storage";
-import { MemoryKeyValueStorePlace } from "@sordini/storage/testing";
+import { MemoryKeyValueStoreLocation } from "@sordini/storage/testing";
 import { describe, expect, test } from "vitest";
 import { type OpenedRaftStore, openRaftStore } from "../../src/raft-store/open.ts";
 import { MemoryRaftFiles } from "../memory-raft-files.ts";
@@ -14,7 +14,7 @@ function newDisk() {
   const disk = {
     refusal: null as KeyValueStoreErrorCode | null,
     files: new MemoryRaftFiles(rng),
-    place: new MemoryKeyValueStorePlace({
+    place: new MemoryKeyValueStoreLocation({
       rng,
       onOpen: () => {
         if (disk.refusal !== null) throw new KeyValueStoreError(disk.refusal, "refused");

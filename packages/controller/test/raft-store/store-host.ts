@@ -1,7 +1,7 @@
 import { assert, crc32c, isFailure, Prng, type Rng, utf8Decode, utf8Encode } from "@sordini/base";
 import type { Entry, Persist } from "@sordini/raft";
-import type { KeyValueStorePlace } from "@sordini/storage";
-import { MemoryKeyValueStorePlace } from "@sordini/storage/testing";
+import type { KeyValueStoreLocation } from "@sordini/storage";
+import { MemoryKeyValueStoreLocation } from "@sordini/storage/testing";
 import { type OpenedRaftStore, openRaftStore } from "../../src/raft-store/open.ts";
 import { MemoryRaftFiles } from "../memory-raft-files.ts";
 
@@ -9,17 +9,17 @@ export const clusterId = "AAAAAAAAAAAAAAAAAAAAAA";
 
 /** A directory in memory, with its two halves. */
 export interface Disk {
-  readonly place: MemoryKeyValueStorePlace;
+  readonly place: MemoryKeyValueStoreLocation;
   readonly files: MemoryRaftFiles;
 }
 
 export function newDisk(seed = 1): Disk {
   const rng = new Prng(seed);
-  return { place: new MemoryKeyValueStorePlace({ rng }), files: new MemoryRaftFiles(rng) };
+  return { place: new MemoryKeyValueStoreLocation({ rng }), files: new MemoryRaftFiles(rng) };
 }
 
 export async function openDisk(disk: {
-  place: KeyValueStorePlace;
+  place: KeyValueStoreLocation;
   files: MemoryRaftFiles;
 }): Promise<OpenedRaftStore> {
   const opened = await openRaftStore({ ...disk, crc32c, rng: new Prng(9), clusterId });
@@ -67,7 +67,7 @@ export function crashingDisk(rng: Rng, steps: { left: number }): Disk {
     steps.left -= 1;
   };
   return {
-    place: new MemoryKeyValueStorePlace({ rng, sync }),
+    place: new MemoryKeyValueStoreLocation({ rng, sync }),
     files: new MemoryRaftFiles(rng, sync),
   };
 }

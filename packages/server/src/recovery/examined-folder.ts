@@ -4,7 +4,7 @@ import { join, resolve } from "node:path";
 import { isFailure } from "@sordini/base";
 import { compareLast, DirectoryRaftFiles, type Remains, readRemains } from "@sordini/controller";
 import {
-  adviceOn,
+  adviceFor,
   FileError,
   type FileLock,
   KeyValueStoreError,
@@ -57,7 +57,7 @@ export async function examineFolders(paths: readonly string[]): Promise<LockedFo
   } catch (error) {
     await release();
     if (!(error instanceof FileError) && !(error instanceof KeyValueStoreError)) throw error;
-    throw new ServerError(`${error.message}${adviceOn(error)}`);
+    throw new ServerError(`${error.message}${adviceFor(error)}`);
   }
 }
 

@@ -65,7 +65,7 @@ test("what the file system refuses is said in a sentence, with what to do", asyn
   expect(await refusalOf([file])).toMatch(/^\S+file: .*expected a directory but found a file/);
   expect(await refusalOf([join(root, "none")])).toMatch(/holds no metadata log: name/);
   vi.stubEnv("TMPDIR", join(root, "nowhere"));
-  expect(await refusalOf([folder])).toMatch(/nowhere.*is missing.*look at what is there/);
+  expect(await refusalOf([folder])).toMatch(/nowhere.*is missing.*check the path/);
   vi.unstubAllEnvs();
   fs.rmSync(join(folder, ".lock"));
   fs.mkdirSync(join(folder, ".lock"));

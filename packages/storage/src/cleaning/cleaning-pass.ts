@@ -13,7 +13,7 @@ import {
   withoutProducer,
 } from "@sordini/records";
 import type { SegmentState } from "../journal/log-state.ts";
-import { cleaningReadBytes, cleaningRoomBytesMin, segmentOffsetsLimit } from "../limits.ts";
+import { cleaningReadBytes, cleaningFreeBytesMin, segmentOffsetsLimit } from "../limits.ts";
 import { yieldToEventLoop } from "../ports/event-loop.ts";
 import { FileError } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
@@ -27,13 +27,18 @@ import type {
 import { type CleanedSegment, groupedSegments } from "./dirty-part.ts";
 import { KeyMap } from "./key-map.ts";
 import { SegmentWriter } from "./segment-writer.ts";
-import { type CleaningRules, mergeTombstones, noTombstones, survivorsOf } from "./retained-records.ts";
+import {
+  type CleaningRules,
+  mergeTombstones,
+  noTombstones,
+  retainedRecordsOf,
+} from "./retained-records.ts";
 
 /** The properties of a segment that a pass uses. */
-export type PassedSegment = CleanedSegment & Pick<SegmentState, "generation">;
+export type PassSegment = CleanedSegment & Pick<SegmentState, "generation">;
 
 /** The cleaner's view of a log. */
-export interface CleanedLog<Segment extends PassedSegment> extends Pick<PartitionLog, "read"> {
+export interface CleanedLog<Segment extends PassSegment> extends Pick<PartitionLog, "read"> {
   readonly config: LogConfig;
   readonly logStart: Offset;
   /** False once the log must not be changed, for example because its disk has failed. */
@@ -52,7 +57,7 @@ export interface CleanedLog<Segment extends PassedSegment> extends Pick<Partitio
 const cleanerName = "cleaner";
 
 /** Inspection errors that are a property of the batch, so that a retry cannot succeed. */
-const lastingFaults: ReadonlySet<string> = new Set(["INVALID_RECORD", "MESSAGE_TOO_LARGE"]);
+const permanentErrors: ReadonlySet<string> = new Set(["INVALID_RECORD", "MESSAGE_TOO_LARGE"]);
 
 interface FoundBatch {
   readonly bytes: Uint8Array;
@@ -64,7 +69,7 @@ interface FoundBatch {
  * key, until the key map is full. It then rewrites the log up to that point without the superseded
  * records. Each group of segments is swapped in atomically, so a pass may safely stop at any time.
  */
-export class CleaningPass<Segment extends PassedSegment> {
+export class CleaningPass<Segment extends PassSegment> {
   readonly #ports: StoragePorts;
   readonly #log: CleanedLog<Segment>;
   readonly #options: CleaningOptions;
@@ -87,7 +92,7 @@ export class CleaningPass<Segment extends PassedSegment> {
     this.#interrupt?.();
   }
 
-  /** Resolves to null if the pass was stopped. Rejects with FileError or LogDamagedError. */
+  /** Resolves to null if the pass was stopped. Rejects with FileError or LogCorruptError. */
   async run(part: DirtyPart): Promise<CleaningReport | null> {
     const { mapBytesMax: bytesMax, tombstoneRemovalEnd } = this.#options;
     // This is read now, because compaction may be turned off while the keys are being read.
@@ -125,8 +130,8 @@ export class CleaningPass<Segment extends PassedSegment> {
       const keys = await this.#keysOf(found);
       for (let i = 0; i < (keys?.count ?? 0); i++) {
         const offset = header.baseOffset + (keys?.offsetDeltas[i] as number);
-        const isAsked = offset >= from && keys?.kinds[i] !== recordKinds.keyless;
-        if (isAsked && !latest.put(keys as RecordKeys, i, offset)) return offset;
+        const isDirty = offset >= from && keys?.kinds[i] !== recordKinds.keyless;
+        if (isDirty && !latest.put(keys as RecordKeys, i, offset)) return offset;
       }
     }
     return to;
@@ -140,7 +145,7 @@ export class CleaningPass<Segment extends PassedSegment> {
     const generation = Math.max(...group.map((segment) => segment.generation)) + 1;
     const path = this.#log.pathOf({ baseOffset, generation });
     const segment = { path, baseOffset, createdMs, generation };
-    await this.#checkRoom(group);
+    await this.#checkFreeSpace(group);
     const writer = await SegmentWriter.begin(this.#ports.files, segment);
     let mayBeInJournal = false;
     try {
@@ -161,8 +166,8 @@ export class CleaningPass<Segment extends PassedSegment> {
   }
 
   /** Throws ENOSPC unless the disk can hold the cleaned segment in addition to its sources. */
-  async #checkRoom(group: readonly Segment[]): Promise<void> {
-    const wanted = group.reduce((sum, { sizeBytes }) => sum + sizeBytes, cleaningRoomBytesMin);
+  async #checkFreeSpace(group: readonly Segment[]): Promise<void> {
+    const wanted = group.reduce((sum, { sizeBytes }) => sum + sizeBytes, cleaningFreeBytesMin);
     const free = await this.#ports.files.freeBytes(this.#log.path);
     if (free >= wanted) return;
     throw new FileError("ENOSPC", `Cleaning ${this.#log.path} requires ${wanted} free bytes`);
@@ -220,17 +225,17 @@ export class CleaningPass<Segment extends PassedSegment> {
     if (header.recordCount === 0) return isKnown ? whole : null;
     const keys = await this.#keysOf(found);
     if (keys === null) return whole;
-    const { isKept, count, deleteHorizonMs, tombstones } = survivorsOf(header, keys, rules);
+    const { isKept, count, deleteHorizonMs, tombstones } = retainedRecordsOf(header, keys, rules);
     this.#tombstones = mergeTombstones(this.#tombstones, tombstones);
     if (count === keys.count && deleteHorizonMs === null) return whole;
     if (count === 0) return isKnown ? withoutRecords(bytes, batch, crc32c) : null;
-    const question = { kind: "keep", isKept, deleteHorizonMs } as const;
-    const kept = await this.#ask(found, question);
+    const query = { kind: "keep", isKept, deleteHorizonMs } as const;
+    const kept = await this.#inspect(found, query);
     return kept === null ? whole : withKeptRecords(bytes, batch, { ...kept, crc32c });
   }
 
   #keysOf(found: FoundBatch): Promise<RecordKeys | null> {
-    return this.#ask(found, { kind: "keys", secret: this.#options.secret });
+    return this.#inspect(found, { kind: "keys", secret: this.#options.secret });
   }
 
   /**
@@ -238,14 +243,14 @@ export class CleaningPass<Segment extends PassedSegment> {
    * since no consumer can read it either. Any other error stops the pass, because a record that the
    * pass overlooked would reappear once a later tombstone for its key is removed.
    */
-  async #ask<Q extends KeysQuery | KeepQuery>(
+  async #inspect<Q extends KeysQuery | KeepQuery>(
     { bytes, batch }: FoundBatch,
-    question: Q,
+    query: Q,
   ): Promise<Exclude<RecordsQueryResult<Q>, Failure> | null> {
-    const asked = this.#ports.inspector.inspect(opaqueBatch(bytes, batch), question, cleanerName);
-    const answer = asked instanceof Promise ? await asked : asked;
-    if (!isFailure(answer)) return answer as Exclude<RecordsQueryResult<Q>, Failure>;
-    this.#isStopped ||= !lastingFaults.has(answer.error);
+    const pending = this.#ports.inspector.inspect(opaqueBatch(bytes, batch), query, cleanerName);
+    const result = pending instanceof Promise ? await pending : pending;
+    if (!isFailure(result)) return result as Exclude<RecordsQueryResult<Q>, Failure>;
+    this.#isStopped ||= !permanentErrors.has(result.error);
     return null;
   }
 

@@ -17,7 +17,7 @@ export interface CleaningRules {
   readonly deleteRetentionMs: Millis;
 }
 
-export interface Survivors {
+export interface RetainedRecords {
   /** Has one element per record: 1 if it is kept, and 0 if it is removed. */
   readonly isKept: Uint8Array;
   readonly count: number;
@@ -37,11 +37,11 @@ export const noTombstones: TombstoneSummary = { held: null, expiresAtMs: null };
  * replica may still serve the value that it deletes, and a consumer that reads that value must get
  * the full retention time to reach the tombstone.
  */
-export function survivorsOf(
+export function retainedRecordsOf(
   header: BatchHeader,
   keys: RecordKeys,
   rules: CleaningRules,
-): Survivors {
+): RetainedRecords {
   const horizonMs = deleteHorizonOf(header);
   const isCleaned = header.nextOffset <= rules.end;
   const isReleased = isCleaned && header.nextOffset <= rules.tombstoneRemovalEnd;

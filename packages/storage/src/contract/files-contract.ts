@@ -2,7 +2,7 @@ import { assert } from "@sordini/base";
 import { FileError, type Files, readWhole, replaceFile, withFile } from "../ports/files.ts";
 
 /** One contract test. `run` rejects if the implementation violates the contract. */
-export interface ExamCase {
+export interface ContractTest {
   readonly name: string;
   readonly run: () => Promise<void>;
 }
@@ -11,7 +11,9 @@ export interface ExamCase {
  * Returns the tests that every implementation of the `Files` port must pass, whether real or
  * simulated. `make` must return a fresh implementation and an empty directory.
  */
-export function filesExam(make: () => Promise<{ files: Files; directory: string }>): ExamCase[] {
+export function filesContractTests(
+  make: () => Promise<{ files: Files; directory: string }>,
+): ContractTest[] {
   return Object.entries({ ...contentTests, ...directoryTests }).map(([name, test]) => ({
     name,
     run: async () => {
@@ -58,7 +60,7 @@ const contentTests: TestsByName = {
   },
 
   "truncate shortens a file, or extends it with zeros": async (files, directory) => {
-    await withFile(files, { path: `${directory}/cut`, mode: "create" }, async (file) => {
+    await withFile(files, { path: `${directory}/truncation`, mode: "create" }, async (file) => {
       await file.write([bytesOf(1, 2, 3, 4)], 0);
       await file.truncate(2);
       await file.truncate(4);
@@ -110,7 +112,10 @@ const directoryTests: TestsByName = {
     assert((await files.list(`${directory}/none`)).length === 0, "a missing directory has entries");
   },
 
-  "rename replaces the target, and an open file survives rename and removal": async (files, directory) => {
+  "rename replaces the target, and an open file survives rename and removal": async (
+    files,
+    directory,
+  ) => {
     const path = `${directory}/kept`;
     await replaceFile(files, { directory, name: "kept", bytes: bytesOf(1) });
     const open = await files.open(path, "read");
@@ -140,7 +145,10 @@ const directoryTests: TestsByName = {
     await fails("ENOENT", () => files.syncDirectory(`${directory}/tree`));
   },
 
-  "freeBytes and totalBytes return sizes, and fail for a missing directory": async (files, directory) => {
+  "freeBytes and totalBytes return sizes, and fail for a missing directory": async (
+    files,
+    directory,
+  ) => {
     const free = await files.freeBytes(directory);
     assert(Number.isSafeInteger(free) && free >= 0, `${free} bytes are free`);
     await fails("ENOENT", () => files.freeBytes(`${directory}/none`));

@@ -6,20 +6,20 @@ import {
   type KeyValueStore,
   KeyValueStoreError,
   type KeyValueStoreErrorCode,
-  type KeyValueStorePlace,
+  type KeyValueStoreLocation,
 } from "../ports/key-value.ts";
 
 /** One contract test. `run` receives an empty location and rejects if the contract is violated. */
-export interface KeyValueStoreQuestion {
+export interface KeyValueContractTest {
   readonly name: string;
-  readonly run: (location: KeyValueStorePlace) => Promise<void>;
+  readonly run: (location: KeyValueStoreLocation) => Promise<void>;
 }
 
 /**
  * The tests that every implementation of the key-value port must pass, in addition to
  * `runRandomKeyValueOperations`. They do not depend on a test framework.
  */
-export const keyValueStoreExam: readonly KeyValueStoreQuestion[] = [
+export const keyValueStoreContractTests: readonly KeyValueContractTest[] = [
   { name: "a missing store is created only on request", run: missingStore },
   { name: "a store can be opened only once at a time", run: openedTwice },
   { name: "a closed store rejects everything except close", run: closedStore },
@@ -30,7 +30,7 @@ export const keyValueStoreExam: readonly KeyValueStoreQuestion[] = [
   { name: "a range is a snapshot taken at the time of the call", run: iterateSnapshot },
 ];
 
-async function missingStore(location: KeyValueStorePlace): Promise<void> {
+async function missingStore(location: KeyValueStoreLocation): Promise<void> {
   assert((await location.open({ createIfMissing: false })) === null, "opened a missing store");
   await (await mustOpen(location)).close();
   const store = await location.open({ createIfMissing: false });
@@ -38,7 +38,7 @@ async function missingStore(location: KeyValueStorePlace): Promise<void> {
   await store.close();
 }
 
-async function openedTwice(location: KeyValueStorePlace): Promise<void> {
+async function openedTwice(location: KeyValueStoreLocation): Promise<void> {
   const store = await mustOpen(location);
   await mustFail("a second open", "LOCKED", () => location.open({ createIfMissing: false }));
   await store.batch([{ kind: "put", key: bytes(1), value: bytes(2) }]);
@@ -46,7 +46,7 @@ async function openedTwice(location: KeyValueStorePlace): Promise<void> {
   await store.close();
 }
 
-async function closedStore(location: KeyValueStorePlace): Promise<void> {
+async function closedStore(location: KeyValueStoreLocation): Promise<void> {
   const store = await mustOpen(location);
   await store.close();
   await store.close();
@@ -55,22 +55,22 @@ async function closedStore(location: KeyValueStorePlace): Promise<void> {
   await mustFail("iterate", "CLOSED", () => collect(store, everything));
 }
 
-async function quarantinedStore(location: KeyValueStorePlace): Promise<void> {
-  assert((await location.setAside()) === null, "quarantined a missing store");
+async function quarantinedStore(location: KeyValueStoreLocation): Promise<void> {
+  assert((await location.quarantine()) === null, "quarantined a missing store");
   const names = new Set<string>();
   for (const value of [2, 3]) {
     const store = await mustOpen(location);
     await store.batch([{ kind: "put", key: bytes(1), value: bytes(value) }]);
     await store.close();
-    const name = await location.setAside();
+    const name = await location.quarantine();
     assert(name !== null && !names.has(name), `${name} is not a new name`);
     names.add(name);
     assert((await location.open({ createIfMissing: false })) === null, "the store is still there");
   }
-  assert((await location.setAside()) === null, "quarantined the store twice");
+  assert((await location.quarantine()) === null, "quarantined the store twice");
 }
 
-async function copiedBytes(location: KeyValueStorePlace): Promise<void> {
+async function copiedBytes(location: KeyValueStoreLocation): Promise<void> {
   const store = await mustOpen(location);
   const key = bytes(1, 2, 3);
   const value = bytes(7, 0, 255);
@@ -87,7 +87,7 @@ async function copiedBytes(location: KeyValueStorePlace): Promise<void> {
   await store.close();
 }
 
-async function orderOfBatches(location: KeyValueStorePlace): Promise<void> {
+async function orderOfBatches(location: KeyValueStoreLocation): Promise<void> {
   const store = await mustOpen(location);
   for (let round = 0; round < 100; round++) {
     const values = [1, 2, 3, 4].map((n) => bytes(round, n));
@@ -103,7 +103,7 @@ async function orderOfBatches(location: KeyValueStorePlace): Promise<void> {
   await reopened.close();
 }
 
-async function byteOrder(location: KeyValueStorePlace): Promise<void> {
+async function byteOrder(location: KeyValueStoreLocation): Promise<void> {
   const store = await mustOpen(location);
   const keys = [bytes(255), bytes(1, 0), bytes(128), bytes(1), bytes(2), bytes(0)];
   await store.batch(keys.map((key) => ({ kind: "put", key, value: key })));
@@ -117,7 +117,7 @@ async function byteOrder(location: KeyValueStorePlace): Promise<void> {
   await store.close();
 }
 
-async function iterateSnapshot(location: KeyValueStorePlace): Promise<void> {
+async function iterateSnapshot(location: KeyValueStoreLocation): Promise<void> {
   const store = await mustOpen(location);
   const pairs = [1, 2, 3].map((n) => ({ key: bytes(n), value: bytes(n) }));
   await store.batch(pairs.map((pair) => ({ kind: "put", ...pair })));
@@ -141,7 +141,7 @@ function bytes(...values: number[]): Uint8Array {
   return Uint8Array.from(values);
 }
 
-async function mustOpen(location: KeyValueStorePlace): Promise<KeyValueStore> {
+async function mustOpen(location: KeyValueStoreLocation): Promise<KeyValueStore> {
   const store = await location.open({ createIfMissing: true });
   assert(store !== null, "open with createIfMissing returned no store");
   return store;

@@ -12,7 +12,7 @@ export interface FilesCandidate {
   kill(): Promise<Files>;
 }
 
-export interface RandomExam {
+export interface RandomTestOptions {
   readonly seed: number;
   readonly steps: number;
 }
@@ -24,9 +24,29 @@ const slotCount = 3;
 const sizeMax = 1_600;
 
 const kinds = [
-  "open", "open", "open", "write", "write", "write", "write", "read", "read", "truncate",
-  "sync", "close", "readWhole", "readWhole", "list", "list", "makeDirectory", "makeDirectory",
-  "rename", "rename", "remove", "syncDirectory", "kill",
+  "open",
+  "open",
+  "open",
+  "write",
+  "write",
+  "write",
+  "write",
+  "read",
+  "read",
+  "truncate",
+  "sync",
+  "close",
+  "readWhole",
+  "readWhole",
+  "list",
+  "list",
+  "makeDirectory",
+  "makeDirectory",
+  "rename",
+  "rename",
+  "remove",
+  "syncDirectory",
+  "kill",
 ] as const;
 
 /**
@@ -34,9 +54,9 @@ const kinds = [
  * return the same list. No operation depends on an earlier result, so two lists stay comparable
  * after a difference, and fewer steps produce a prefix of the same sequence.
  */
-export async function filesAnswers(
+export async function runRandomFileOperations(
   candidate: FilesCandidate,
-  { seed, steps }: RandomExam,
+  { seed, steps }: RandomTestOptions,
 ): Promise<string[]> {
   const history = new FilesHistory(candidate, seed);
   const results: string[] = [];
@@ -74,7 +94,9 @@ class FilesHistory {
         case "write":
           return withOpen(file, async (opened) => opened.write(buffers, position));
         case "read":
-          return withOpen(file, async (opened) => formatBytes(await opened.read({ position, length })));
+          return withOpen(file, async (opened) =>
+            formatBytes(await opened.read({ position, length })),
+          );
         case "truncate":
           return withOpen(file, (opened) => opened.truncate(position));
         case "sync":

@@ -4,21 +4,31 @@ import {
   type KeyValue,
   type KeyValueOperation,
   type KeyValueStore,
-  type KeyValueStorePlace,
+  type KeyValueStoreLocation,
 } from "../ports/key-value.ts";
-import type { RandomExam } from "./random-files.ts";
+import type { RandomTestOptions } from "./random-files.ts";
 
 /** An implementation of the key-value port under test. */
 export interface KeyValueCandidate {
   /** A location without a store. */
-  readonly place: KeyValueStorePlace;
+  readonly location: KeyValueStoreLocation;
   /** Simulates SIGKILL with an open store. Returns the location as the next process finds it. */
-  kill(): Promise<KeyValueStorePlace>;
+  kill(): Promise<KeyValueStoreLocation>;
 }
 
 const kinds = [
-  "batch", "batch", "batch", "batch", "get", "get", "iterate", "iterate",
-  "reopen", "kill", "kill in the middle", "quarantine",
+  "batch",
+  "batch",
+  "batch",
+  "batch",
+  "get",
+  "get",
+  "iterate",
+  "iterate",
+  "reopen",
+  "kill",
+  "kill in the middle",
+  "quarantine",
 ] as const;
 
 /**
@@ -26,9 +36,9 @@ const kinds = [
  * difference. After a kill, the store must contain every acknowledged batch and a prefix of the
  * in-flight batches, each of them complete.
  */
-export async function keyValueHistory(
+export async function runRandomKeyValueOperations(
   candidate: KeyValueCandidate,
-  { seed, steps }: RandomExam,
+  { seed, steps }: RandomTestOptions,
 ): Promise<void> {
   const history = new KeyValueHistory(candidate, seed);
   await history.open();
@@ -42,13 +52,13 @@ type Content = readonly KeyValue[];
 class KeyValueHistory {
   readonly #candidate: KeyValueCandidate;
   readonly #rng: Prng;
-  #place: KeyValueStorePlace;
+  #place: KeyValueStoreLocation;
   #store: KeyValueStore | null = null;
   #content: Content = [];
 
   constructor(candidate: KeyValueCandidate, seed: number) {
     this.#candidate = candidate;
-    this.#place = candidate.place;
+    this.#place = candidate.location;
     this.#rng = new Prng(seed);
   }
 
@@ -77,7 +87,7 @@ class KeyValueHistory {
       case "quarantine":
         if (this.#below(4) > 0) return;
         await this.close();
-        await this.#place.setAside();
+        await this.#place.quarantine();
         this.#content = [];
         return this.open();
     }
@@ -102,7 +112,9 @@ class KeyValueHistory {
   async #iterate(from: Uint8Array, end: Uint8Array): Promise<void> {
     const isWithin = ({ key }: KeyValue) =>
       compareKeys(key, from) >= 0 && compareKeys(key, end) < 0;
-    mustBeOneOf(formatPairs(await this.#read(from, end)), [formatPairs(this.#content.filter(isWithin))]);
+    mustBeOneOf(formatPairs(await this.#read(from, end)), [
+      formatPairs(this.#content.filter(isWithin)),
+    ]);
   }
 
   async #kill(inFlight: readonly (readonly KeyValueOperation[])[]): Promise<void> {

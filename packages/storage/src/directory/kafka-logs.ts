@@ -15,18 +15,19 @@ const kafkaFiles: ReadonlySet<string> = new Set([
  * Returns a path that identifies `directory` as Apache Kafka's, or null. Kafka's meta.properties
  * looks like Sordini's, but the data is incompatible, and writing there would break it for Kafka.
  */
-export async function findKafkasLogs(files: Files, directory: string): Promise<string | null> {
+export async function findKafkaLogs(files: Files, directory: string): Promise<string | null> {
   for (const { name, isDirectory } of await files.list(directory)) {
     const path = `${directory}/${name}`;
     if (kafkaFiles.has(name)) return path;
-    const isKafkaPartition = isDirectory && /-\d+$/.test(name) && parseLogDirectoryName(name) === undefined;
+    const isKafkaPartition =
+      isDirectory && /-\d+$/.test(name) && parseLogDirectoryName(name) === undefined;
     if (isKafkaPartition && (await holdsSegments(files, path))) return path;
   }
   return null;
 }
 
-/** Returns the error message for a directory in which `findKafkasLogs` has found `found`. */
-export function refuseKafkasLogs(directory: string, found: string): string {
+/** Returns the error message for a directory in which `findKafkaLogs` has found `found`. */
+export function kafkaLogsMessage(directory: string, found: string): string {
   const problem = `${directory} contains Apache Kafka's logs (${found}), which Sordini cannot read`;
   return `${problem}: use an empty directory`;
 }

@@ -20,15 +20,20 @@ import { emptyLogState, type LogState } from "../journal/log-state.ts";
 import { concurrentLogJobsMax, lastCheckpointSyncsMax, sealedIndexesMax } from "../limits.ts";
 import type { LogContents } from "../log/log-contents.ts";
 import { logDirectoryName } from "../log/names.ts";
-import { asideName, deletedName, moveAside, removeContent } from "../log/removed-logs.ts";
+import {
+  quarantineName,
+  deletedName,
+  renameLogDirectory,
+  removeContent,
+} from "../log/removed-logs.ts";
 import { SealedIndexes } from "../log/sealed-indexes.ts";
 import { SegmentedLog, type SharedByLogs } from "../log/segmented-log.ts";
 import { TailCache } from "../log/tail-cache.ts";
 import { FileError, type FileLock } from "../ports/files.ts";
 import type { RecoveredLog } from "../recovery/log-recovery.ts";
 import type {
-  AsideReason,
-  DamagedLog,
+  QuarantineReason,
+  CorruptLog,
   DiskSpace,
   LogConfig,
   LogDirectory,
@@ -40,7 +45,7 @@ import type {
 } from "../types.ts";
 import { LogOperations } from "./log-operations.ts";
 import { diskSpaceOf } from "./disk-space.ts";
-import { formatVoters, MetaKeeper } from "./meta-properties.ts";
+import { formatVoters, MetaPropertiesWriter } from "./meta-properties.ts";
 import type { Reserve } from "./reserve.ts";
 import type { StartOptions } from "./start-options.ts";
 import { runWithin } from "../ports/run-within.ts";
@@ -67,12 +72,12 @@ export class DiskLogDirectory implements LogDirectory {
   /** The default for logs that have not been configured yet. */
   readonly #config: LogConfig;
   readonly #logs = new Map<PartitionKey, SegmentedLog>();
-  readonly #damaged = new Map<PartitionKey, DamagedLog>();
+  readonly #corrupt = new Map<PartitionKey, CorruptLog>();
   /** The logs that became corrupt while open. They serve reads until they are removed. */
-  readonly #corruptLogs = new Map<PartitionKey, SegmentedLog>();
+  readonly #openCorruptLogs = new Map<PartitionKey, SegmentedLog>();
   readonly #operations = new LogOperations();
   readonly #removalLimiter = new Budget<null>({ total: concurrentLogJobsMax });
-  readonly #meta: MetaKeeper;
+  readonly #meta: MetaPropertiesWriter;
   #entrySync: Promise<void> = Promise.resolve();
   /** The directory sync that starts when the current one ends. */
   #nextEntrySync: Promise<void> | undefined;
@@ -117,7 +122,7 @@ export class DiskLogDirectory implements LogDirectory {
       noteDirty: (contents) => this.#checkpointer.noteDirty(contents),
       noteCorrupt: (log, reason) => this.#takeOutOfService(log, reason),
     };
-    this.#meta = new MetaKeeper(this.#shared, options.meta);
+    this.#meta = new MetaPropertiesWriter(this.#shared, options.meta);
     for (const log of logs) this.#adopt(log, options.config);
   }
 
@@ -161,16 +166,16 @@ export class DiskLogDirectory implements LogDirectory {
     return this.outage === "failed" ? null : diskSpaceOf(this.#shared.files, this.path);
   }
 
-  get roomBytesWanted(): number {
+  get requiredFreeBytes(): number {
     return this.#reserve.wantedBytes;
   }
 
-  async hasRoom(): Promise<boolean> {
-    const room = await this.#reserve.room();
-    if (room === undefined) return false;
-    const { isEnough, freeBytes } = room;
+  async hasFreeSpace(): Promise<boolean> {
+    const space = await this.#reserve.checkFreeSpace();
+    if (space === undefined) return false;
+    const { isEnough, freeBytes } = space;
     const { directory } = this.#shared;
-    const fields = { directory, freeBytes, wantedBytes: this.roomBytesWanted };
+    const fields = { directory, freeBytes, wantedBytes: this.requiredFreeBytes };
     this.#diskFullLogger.update(
       isEnough ? null : { logMessage: "Waiting for free disk space", fields },
     );
@@ -210,21 +215,21 @@ export class DiskLogDirectory implements LogDirectory {
     return this.#logs.get(keyOf(id));
   }
 
-  damaged(): readonly DamagedLog[] {
-    return [...this.#damaged.values()];
+  corruptLogs(): readonly CorruptLog[] {
+    return [...this.#corrupt.values()];
   }
 
-  get lostTrack(): string | null {
-    return this.#meta.current.lostTrack;
+  get inventoryLoss(): string | null {
+    return this.#meta.current.inventoryLoss;
   }
 
-  async noteMissing(id: LogId): Promise<Failure | null> {
+  async markMissing(id: LogId): Promise<Failure | null> {
     const { directory, commits } = this.#shared;
-    const damage = `the log is not in ${directory}, and the list of logs there was lost: `;
-    const state = { ...emptyLogState(id, 0), damage: damage + this.lostTrack };
+    const corruption = `the log is not in ${directory}, and the list of logs there was lost: `;
+    const state = { ...emptyLogState(id, 0), corruption: corruption + this.inventoryLoss };
     try {
       await commits.commit({ kind: "synced", id, state }, () => {
-        this.#damaged.set(keyOf(id), { id, reason: state.damage });
+        this.#corrupt.set(keyOf(id), { id, reason: state.corruption });
         this.#checkpointer.setState(state);
       });
       return null;
@@ -234,16 +239,17 @@ export class DiskLogDirectory implements LogDirectory {
     }
   }
 
-  foundTrack(): void {
-    if (this.lostTrack !== null) this.#meta.change({ lostTrack: null });
+  clearInventoryLoss(): void {
+    if (this.inventoryLoss !== null) this.#meta.change({ inventoryLoss: null });
   }
 
   create(id: LogId, config: LogConfig): Promise<PartitionLog | Failure> {
     assert(isUuid(id.topicId), `a topic id has 22 base64url characters: ${id.topicId}`);
     return this.#operations.run(id, async () => {
       const name = logDirectoryName(id);
-      const damage = this.#damaged.get(keyOf(id));
-      if (damage !== undefined) return storageFailure(`Log ${name} is corrupt: ${damage.reason}`);
+      const corruption = this.#corrupt.get(keyOf(id));
+      if (corruption !== undefined)
+        return storageFailure(`Log ${name} is corrupt: ${corruption.reason}`);
       if (this.#logs.has(keyOf(id))) {
         return storageFailure(`Log ${name} already exists in ${this.path}`);
       }
@@ -265,35 +271,35 @@ export class DiskLogDirectory implements LogDirectory {
         if (!isFull) throw error;
         return this.#deleteFromFullDisk(id);
       }
-      return this.#removeFolder(id);
+      return this.#removeLogDirectory(id);
     });
   }
 
-  async setAside(id: LogId, why: AsideReason): Promise<string> {
-    const name = asideName(id, { why, atMs: this.#shared.clock.wallMs() });
+  async quarantine(id: LogId, reason: QuarantineReason): Promise<string> {
+    const name = quarantineName(id, { reason, atMs: this.#shared.clock.wallMs() });
     await this.#remove(id, async () => {
       // The journal will not be replayed into these files, so they must be complete.
       if (this.online) await this.#openLog(id)?.contents.sync();
       await this.#journalRemoval(id, "quarantine");
-      await moveAside(this.#shared, { id, name });
+      await renameLogDirectory(this.#shared, { id, name });
     });
     return `${this.path}/${name}`;
   }
 
-  async survey(id: LogId): Promise<RepairReport | Failure> {
+  async previewRepair(id: LogId): Promise<RepairReport | Failure> {
     const state = this.#stateOf(id);
     if (isFailure<LogState>(state)) return state;
-    const { surveyLog } = await import("../repair/repair-log.ts");
-    return surveyLog(this.#shared, state);
+    const { previewLogRepair } = await import("../repair/repair-log.ts");
+    return previewLogRepair(this.#shared, state);
   }
 
-  async repair(id: LogId): Promise<{ report: RepairReport; aside: string } | Failure> {
+  async repair(id: LogId): Promise<{ report: RepairReport; quarantinePath: string } | Failure> {
     const known = this.#stateOf(id);
     if (isFailure<LogState>(known)) return known;
     const { repairLog } = await import("../repair/repair-log.ts");
     const key = keyOf(id);
     return repairLog(this.#shared, known, {
-      letGo: async () => {
+      closeLog: async () => {
         const log = this.#openLog(id);
         if (log === undefined) return;
         await log.close();
@@ -302,7 +308,7 @@ export class DiskLogDirectory implements LogDirectory {
       },
       adopt: (state) =>
         this.#shared.commits.commit({ kind: "synced", id, state }, () => {
-          this.#damaged.delete(key);
+          this.#corrupt.delete(key);
           this.#checkpointer.setState(state);
           this.#logs.set(key, this.#newLog(state, this.#config));
         }),
@@ -317,7 +323,7 @@ export class DiskLogDirectory implements LogDirectory {
 
   /** Returns the log of this partition, even if it has become corrupt since it was opened. */
   #openLog(id: LogId): SegmentedLog | undefined {
-    return this.#logs.get(keyOf(id)) ?? this.#corruptLogs.get(keyOf(id));
+    return this.#logs.get(keyOf(id)) ?? this.#openCorruptLogs.get(keyOf(id));
   }
 
   /**
@@ -327,7 +333,7 @@ export class DiskLogDirectory implements LogDirectory {
   #remove(id: LogId, dispose: () => Promise<void>): Promise<void> {
     return this.#operations.run(id, async () => {
       const log = this.#openLog(id);
-      if (log === undefined && !this.#damaged.has(keyOf(id))) return;
+      if (log === undefined && !this.#corrupt.has(keyOf(id))) return;
       await log?.close();
       try {
         await dispose();
@@ -344,7 +350,7 @@ export class DiskLogDirectory implements LogDirectory {
     const log = this.#openLog(id);
     await this.#shared.commits.commit({ kind, id }, () => {
       if (log !== undefined) this.#detach(log);
-      this.#damaged.delete(keyOf(id));
+      this.#corrupt.delete(keyOf(id));
       this.#checkpointer.forget(id);
     });
     await log?.contents.segments.closeFiles();
@@ -353,11 +359,11 @@ export class DiskLogDirectory implements LogDirectory {
   /** Drops the directory's references to a closed log. */
   #detach(log: SegmentedLog): void {
     this.#logs.delete(keyOf(log.id));
-    this.#corruptLogs.delete(keyOf(log.id));
+    this.#openCorruptLogs.delete(keyOf(log.id));
     this.#checkpointer.forgetChanges(log.contents);
   }
 
-  #removeFolder(id: LogId): Promise<void> {
+  #removeLogDirectory(id: LogId): Promise<void> {
     const { files, directory } = this.#shared;
     return runWithin(this.#removalLimiter, async () => {
       // If the disk failed while this job was queued, recovery finishes the removal (I26).
@@ -376,9 +382,9 @@ export class DiskLogDirectory implements LogDirectory {
     await this.#shared.commits.drain(); // A checkpoint may still be syncing the log.
     await log?.contents.segments.closeFiles();
     const name = deletedName(id);
-    await moveAside(this.#shared, { id, name });
+    await renameLogDirectory(this.#shared, { id, name });
     if (log !== undefined) this.#detach(log);
-    this.#damaged.delete(keyOf(id));
+    this.#corrupt.delete(keyOf(id));
     await removeContent(this.#shared.files, `${this.path}/${name}`);
   }
 
@@ -395,7 +401,7 @@ export class DiskLogDirectory implements LogDirectory {
     try {
       await this.#meta.written;
       await this.#operations.allEnded();
-      const logs = [...this.#logs.values(), ...this.#corruptLogs.values()];
+      const logs = [...this.#logs.values(), ...this.#openCorruptLogs.values()];
       await Promise.all(logs.map((log) => log.close()));
       if (this.online) await this.#closeCleanly();
     } finally {
@@ -458,10 +464,10 @@ export class DiskLogDirectory implements LogDirectory {
     return this.#nextEntrySync;
   }
 
-  #adopt({ state, synced }: Omit<RecoveredLog, "rest">, config: LogConfig): void {
+  #adopt({ state, synced }: Omit<RecoveredLog, "unsyncedTail">, config: LogConfig): void {
     const key = keyOf(state.id);
-    if (state.damage !== null) {
-      this.#damaged.set(key, { id: state.id, reason: state.damage });
+    if (state.corruption !== null) {
+      this.#corrupt.set(key, { id: state.id, reason: state.corruption });
       return;
     }
     const log = this.#newLog(state, config, synced);
@@ -476,8 +482,8 @@ export class DiskLogDirectory implements LogDirectory {
   #takeOutOfService(log: SegmentedLog, reason: string): void {
     const { id } = log;
     this.#logs.delete(keyOf(id));
-    this.#corruptLogs.set(keyOf(id), log);
-    this.#damaged.set(keyOf(id), { id, reason });
+    this.#openCorruptLogs.set(keyOf(id), log);
+    this.#corrupt.set(keyOf(id), { id, reason });
     this.#shared.log.error("Log is corrupt", { log: logDirectoryName(id), reason });
     this.#onProgress(new Set([log]));
   }

@@ -23,8 +23,8 @@ export interface MetaProperties {
   readonly directoryId: Uuid;
   /** The latest epoch with which the broker registered, or 0 if it never has (B25). */
   readonly brokerEpoch: BrokerEpoch;
-  /** See `LogDirectory.lostTrack`. */
-  readonly lostTrack: string | null;
+  /** See `LogDirectory.inventoryLoss`. */
+  readonly inventoryLoss: string | null;
   /** The latest voters that the broker has received. Its settings may list older ones. */
   readonly voters: readonly ControllerAddress[];
 }
@@ -57,7 +57,7 @@ export async function createMetaProperties(
 ): Promise<MetaProperties> {
   const { clusterId, nodeId } = owner;
   const identity = { clusterId, nodeId, directoryId: randomUuid(rng) };
-  const created = { ...identity, brokerEpoch: 0, lostTrack: null, voters: [] };
+  const created = { ...identity, brokerEpoch: 0, inventoryLoss: null, voters: [] };
   await writeMetaProperties({ files, directory }, created);
   return created;
 }
@@ -65,7 +65,7 @@ export async function createMetaProperties(
 /** Replaces the file atomically and durably. Rejects with FileError. */
 export async function writeMetaProperties(
   { files, directory }: { readonly files: Files; readonly directory: string },
-  { clusterId, nodeId, directoryId, brokerEpoch, lostTrack, voters }: MetaProperties,
+  { clusterId, nodeId, directoryId, brokerEpoch, inventoryLoss, voters }: MetaProperties,
 ): Promise<void> {
   const lines = [
     "version=1",
@@ -73,7 +73,7 @@ export async function writeMetaProperties(
     `node.id=${nodeId}`,
     `directory.id=${directoryId}`,
     `broker.epoch=${brokerEpoch}`,
-    ...(lostTrack === null ? [] : [`lost.track=${lostTrack}`]),
+    ...(inventoryLoss === null ? [] : [`lost.track=${inventoryLoss}`]),
     ...(voters.length === 0 ? [] : [`quorum.voters=${formatVoters(voters)}`]),
   ];
   const bytes = utf8Encode(`${lines.join("\n")}\n`);
@@ -88,7 +88,7 @@ interface MetaOwner {
 }
 
 /** Updates the meta.properties of an open directory in the background, one write at a time. */
-export class MetaKeeper {
+export class MetaPropertiesWriter {
   readonly #owner: MetaOwner;
   #current: MetaProperties;
   #written: Promise<void> = Promise.resolve();
@@ -108,7 +108,7 @@ export class MetaKeeper {
   }
 
   /** Applies the change in memory immediately. A failed write takes the directory offline (I26). */
-  change(change: Partial<Pick<MetaProperties, "brokerEpoch" | "lostTrack" | "voters">>): void {
+  change(change: Partial<Pick<MetaProperties, "brokerEpoch" | "inventoryLoss" | "voters">>): void {
     const meta = { ...this.#current, ...change };
     this.#current = meta;
     this.#written = this.#written.then(() => this.#write(meta));
@@ -160,10 +160,10 @@ function parse(text: string): MetaProperties | undefined {
   const brokerEpoch = values.get("broker.epoch") ?? "0"; // Kafka does not write this key.
   const isValid = values.get("version") === "1" && clusterId !== "" && isUuid(directoryId);
   if (!isValid || !/^\d+$/.test(nodeId) || !/^\d+$/.test(brokerEpoch)) return undefined;
-  const lostTrack = values.get("lost.track") ?? null;
+  const inventoryLoss = values.get("lost.track") ?? null;
   const owner = { clusterId, nodeId: Number(nodeId), directoryId };
   const voters = parseVoters(values.get("quorum.voters") ?? "");
-  return { ...owner, brokerEpoch: Number(brokerEpoch), lostTrack, voters };
+  return { ...owner, brokerEpoch: Number(brokerEpoch), inventoryLoss, voters };
 }
 
 /** Formats voters as `id@host:port,...`, as in `controller.quorum.voters`. */

@@ -3,12 +3,12 @@ import { checkpointFileName, readCheckpoint, writeCheckpoint } from "../journal/
 import { inParallel } from "../journal/concurrency.ts";
 import { createJournalFiles, isJournalFileName } from "../journal/journal.ts";
 import type { Salt } from "../journal/journal-format.ts";
-import { scanJournal, secureLastGroup } from "../journal/journal-scan.ts";
+import { scanJournal, syncLastGroup } from "../journal/journal-scan.ts";
 import { emptyLogState, encodeLogState, type LogState } from "../journal/log-state.ts";
 import { defaultLimits, concurrentLogJobsMax, type StorageLimits } from "../limits.ts";
 import { logDirectoryName, parseLogDirectoryName, segmentPath } from "../log/names.ts";
 import { clearLeftovers, deletedWhileExhausted } from "../log/removed-logs.ts";
-import { adviceOn } from "../ports/advice.ts";
+import { adviceFor } from "../ports/advice.ts";
 import { FileCache } from "../ports/file-cache.ts";
 import {
   type DirectoryEntry,
@@ -22,12 +22,12 @@ import {
   type RecoveredLog,
   type RecoveryContext,
   recoverLog,
-  wholly,
+  fullySynced,
 } from "../recovery/log-recovery.ts";
 import { planRecovery } from "../recovery/recovery-plan.ts";
-import { journalRests, removeOldRests } from "../recovery/unsynced-tails.ts";
+import { journalUnsyncedTails, removeOldTailJournals } from "../recovery/unsynced-tails.ts";
 import type { LogConfig, LogDirectory, LogDirectoryEvents, LogId } from "../types.ts";
-import { findKafkasLogs, refuseKafkasLogs } from "./kafka-logs.ts";
+import { findKafkaLogs, kafkaLogsMessage } from "./kafka-logs.ts";
 import { DiskLogDirectory } from "./log-directory.ts";
 import {
   checkOwner,
@@ -68,9 +68,9 @@ export async function openLogDirectory(
   const { files } = options.ports;
   let lock: FileLock | undefined;
   try {
-    const kafkaPath = await findKafkasLogs(files, options.directory);
+    const kafkaPath = await findKafkaLogs(files, options.directory);
     if (kafkaPath !== null) {
-      return failure("KAFKA_STORAGE_ERROR", refuseKafkasLogs(options.directory, kafkaPath));
+      return failure("KAFKA_STORAGE_ERROR", kafkaLogsMessage(options.directory, kafkaPath));
     }
     await files.makeDirectory(options.directory);
     const locked = options.lock ?? (await files.lock(options.directory));
@@ -96,7 +96,7 @@ type CheckedDirectory = Pick<LogDirectoryOptions, "directory" | "clusterId" | "n
  * Checks, without changing anything, whether a directory is likely to open. A caller uses this
  * before an irreversible step that precedes opening. Returns null if no problem was found.
  */
-export async function refuseLogDirectory(options: CheckedDirectory): Promise<Failure | null> {
+export async function checkLogDirectory(options: CheckedDirectory): Promise<Failure | null> {
   const { files, directory } = options;
   try {
     const entries = await files.list(directory);
@@ -115,7 +115,7 @@ export async function refuseLogDirectory(options: CheckedDirectory): Promise<Fai
 /** Converts a FileError into a Failure, and rethrows any other error. */
 function openFailure(directory: string, error: unknown): Failure {
   if (!(error instanceof FileError)) throw error;
-  const message = `Cannot open ${directory}: ${error.message}${adviceOn(error)}`;
+  const message = `Cannot open ${directory}: ${error.message}${adviceFor(error)}`;
   return failure("KAFKA_STORAGE_ERROR", message);
 }
 
@@ -131,19 +131,24 @@ async function openLocked(
 
   const cache = new FileCache(ports.files, limits.openFilesMax);
   const fileCount = limits.journalFileCount;
-  const folders = new Set(entries.filter((each) => each.isDirectory).map(({ name }) => name));
-  const context = { ...ports, directory, cache, folders };
+  const subdirectories = new Set(
+    entries.filter((each) => each.isDirectory).map(({ name }) => name),
+  );
+  const context = { ...ports, directory, cache, subdirectories };
   const recovered = await recoverLogs({ context, limits }, entries);
   const { logs, wasClean } = recovered;
-  const meta = { ...owner, lostTrack: recovered.damage ?? owner.lostTrack };
+  const meta = { ...owner, inventoryLoss: recovered.corruption ?? owner.inventoryLoss };
   // The loss must be recorded first, because the new checkpoint will look like a complete list.
-  if (recovered.damage !== null) await writeMetaProperties({ ...ports, directory }, meta);
+  if (recovered.corruption !== null) await writeMetaProperties({ ...ports, directory }, meta);
   // After a crash, a missing journal file is the only evidence of the loss (F16). It is recreated
   // only after the checkpoint has marked the logs corrupt, or a second crash would hide it (I13).
   const journalFiles = { files: ports.files, directory, fileCount };
   if (wasClean) await createJournalFiles(journalFiles);
   const salt = newSalt(options.rng);
-  const { restsName, ...bounds } = await journalRests(journalFiles, { ...recovered, salt });
+  const { tailJournalName, ...bounds } = await journalUnsyncedTails(journalFiles, {
+    ...recovered,
+    salt,
+  });
   await ports.files.syncDirectory(directory);
   const found = {
     ...bounds,
@@ -152,15 +157,18 @@ async function openLocked(
   };
   await writeCheckpoint({ ...ports, directory }, found);
   if (!wasClean) await createJournalFiles(journalFiles);
-  await removeOldRests(journalFiles, restsName);
+  await removeOldTailJournals(journalFiles, tailJournalName);
 
   const known = new Set(logs.map(({ state }) => logDirectoryName(state.id)));
   const unknownLogs = logIdsOf(entries).filter((id) => !known.has(logDirectoryName(id)));
   await clearLeftovers({ ...ports, directory }, unknownLogs, {
     deleted: recovered.deleted,
     wallMs: ports.clock.wallMs(),
-    onAside: (id, path) =>
-      ports.log.warn("Quarantined a log that is in neither checkpoint nor journal", { path, ...id }),
+    onQuarantined: (id, path) =>
+      ports.log.warn("Quarantined a log that is in neither checkpoint nor journal", {
+        path,
+        ...id,
+      }),
   });
   const reserve = await allocateReserve(options, limits);
   return DiskLogDirectory.start({
@@ -182,12 +190,12 @@ async function openLocked(
 /** Allocates the reserve if possible. The directory also works without one. */
 async function allocateReserve(
   { ports, directory }: LogDirectoryOptions,
-  { reserveBytes, roomBytesMin }: StorageLimits,
+  { reserveBytes, reopenFreeBytesMin }: StorageLimits,
 ): Promise<Reserve> {
   const { files, log } = ports;
-  const reserve = new Reserve({ files, directory, sizeBytes: reserveBytes, roomBytesMin });
+  const reserve = new Reserve({ files, directory, sizeBytes: reserveBytes, reopenFreeBytesMin });
   try {
-    await reserve.keep();
+    await reserve.allocate();
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     log.warn("Cannot allocate the disk space reserve", { directory, reason: error.message });
@@ -240,7 +248,7 @@ interface RecoveredLogs {
   /** The logs that the journal records as deleted. */
   readonly deleted: readonly LogId[];
   /** The reason why `logs` may be incomplete, or null if it is complete. */
-  readonly damage: string | null;
+  readonly corruption: string | null;
 }
 
 async function recoverLogs(
@@ -248,45 +256,45 @@ async function recoverLogs(
   entries: readonly DirectoryEntry[],
 ): Promise<RecoveredLogs> {
   const { files, directory, log } = context;
-  const nothing = { deleted: [], damage: null };
+  const nothing = { deleted: [], corruption: null };
   const checkpoint = await readCheckpoint(files, directory);
-  if ("damage" in checkpoint) {
-    const { damage } = checkpoint;
-    const reason = `${damage}, so it is unknown which records were durable`;
-    return { ...nothing, logs: damagedLogs(entries, reason), wasClean: false, damage };
+  if ("corruption" in checkpoint) {
+    const { corruption } = checkpoint;
+    const reason = `${corruption}, so it is unknown which records were durable`;
+    return { ...nothing, logs: allLogsCorrupt(entries, reason), wasClean: false, corruption };
   }
   const removed = new Set(deletedWhileExhausted(entries).map(logDirectoryName));
   if (checkpoint.isClean) {
     const logs: RecoveredLog[] = [];
     for (const state of checkpoint.logs) {
       if (!removed.has(logDirectoryName(state.id)))
-        logs.push(wholly(await checkSizes(context, state)));
+        logs.push(fullySynced(await checkSizes(context, state)));
     }
     return { ...nothing, logs, wasClean: true };
   }
   const journalFiles = { files, directory, fileCount: limits.journalFileCount };
-  const { groups, damage } = await scanJournal(journalFiles, checkpoint);
+  const { groups, corruption } = await scanJournal(journalFiles, checkpoint);
   const planned = planRecovery(checkpoint, groups);
   const { deleted } = planned;
   const plans = planned.logs.filter(({ id }) => !removed.has(logDirectoryName(id)));
   log.info("Recovering logs", { logs: plans.length, groups: groups.length });
-  if (damage !== null) {
-    return { ...nothing, logs: damagedLogs(entries, damage), wasClean: false, damage };
+  if (corruption !== null) {
+    return { ...nothing, logs: allLogsCorrupt(entries, corruption), wasClean: false, corruption };
   }
-  await secureLastGroup(files, groups);
+  await syncLastGroup(files, groups);
   const logs: RecoveredLog[] = [];
   // On a nearly full disk, logs are synced instead of journaled again, which needs no extra space.
   const spareBytes = (await files.freeBytes(directory)) / 4;
-  const budget = { bytesLeft: Math.min(limits.restsBytesMax, spareBytes) };
+  const budget = { bytesLeft: Math.min(limits.unsyncedTailsTotalBytesMax, spareBytes) };
   await inParallel(plans.values(), concurrentLogJobsMax, async (plan) => {
     logs.push(await recoverLog(context, plan, budget));
   });
-  return { logs, wasClean: false, deleted, damage };
+  return { logs, wasClean: false, deleted, corruption };
 }
 
 /** Marks every log that has a directory as corrupt, for when no log's state can be trusted. */
-function damagedLogs(entries: readonly DirectoryEntry[], damage: string): RecoveredLog[] {
-  return logIdsOf(entries).map((id) => wholly({ ...emptyLogState(id, 0), damage }));
+function allLogsCorrupt(entries: readonly DirectoryEntry[], corruption: string): RecoveredLog[] {
+  return logIdsOf(entries).map((id) => fullySynced({ ...emptyLogState(id, 0), corruption }));
 }
 
 function logIdsOf(entries: readonly DirectoryEntry[]): LogId[] {
@@ -297,7 +305,7 @@ function logIdsOf(entries: readonly DirectoryEntry[]): LogId[] {
 
 /** Detects missing or truncated segments after a clean shutdown, when nothing is scanned (F16). */
 async function checkSizes(context: RecoveryContext, state: LogState): Promise<LogState> {
-  if (state.damage !== null || state.segments.length === 0) return state;
+  if (state.corruption !== null || state.segments.length === 0) return state;
   const path = `${context.directory}/${logDirectoryName(state.id)}`;
   const sizes = new Map<string, number>();
   for (const { name, sizeBytes } of await context.files.list(path)) {
@@ -308,7 +316,7 @@ async function checkSizes(context: RecoveryContext, state: LogState): Promise<Lo
     const actual = sizes.get(segment);
     if (actual === sizeBytes) continue;
     const found = actual === undefined ? "is missing" : `has ${actual} bytes`;
-    return { ...state, damage: `${segment} ${found}, but had ${sizeBytes} at shutdown` };
+    return { ...state, corruption: `${segment} ${found}, but had ${sizeBytes} at shutdown` };
   }
   return state;
 }

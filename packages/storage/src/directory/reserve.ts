@@ -20,7 +20,7 @@ export class Reserve {
   readonly #files: Files;
   readonly #directory: string;
   readonly #sizeBytes: number;
-  readonly #roomBytesMin: number;
+  readonly #reopenFreeBytesMin: number;
   /** Serializes the operations on the file. */
   #work: Promise<unknown> = Promise.resolve();
   #isClosed = false;
@@ -30,21 +30,21 @@ export class Reserve {
     readonly directory: string;
     readonly sizeBytes: number;
     /** The free space, in addition to the reserve, that is required to reopen the directory. */
-    readonly roomBytesMin: number;
+    readonly reopenFreeBytesMin: number;
   }) {
     this.#files = options.files;
     this.#directory = options.directory;
     this.#sizeBytes = options.sizeBytes;
-    this.#roomBytesMin = options.roomBytesMin;
+    this.#reopenFreeBytesMin = options.reopenFreeBytesMin;
   }
 
   /** The free space that a full directory needs in order to resume. */
   get wantedBytes(): number {
-    return this.#roomBytesMin + this.#sizeBytes;
+    return this.#reopenFreeBytesMin + this.#sizeBytes;
   }
 
   /** Creates the file, or extends it to its full size. Rejects with FileError. */
-  async keep({ isSynced = false } = {}): Promise<void> {
+  async allocate({ isSynced = false } = {}): Promise<void> {
     const path = `${this.#directory}/${fileName}`;
     const entries = await this.#files.list(this.#directory);
     const sizeBytes = entries.find(({ name }) => name === fileName)?.sizeBytes;
@@ -69,8 +69,8 @@ export class Reserve {
    * consumes no space. That count ignores quotas, so it then reallocates the reserve as a proof.
    * Returns undefined after `close`.
    */
-  room(): Promise<FreeSpace | undefined> {
-    return this.#enqueue(() => this.#room());
+  checkFreeSpace(): Promise<FreeSpace | undefined> {
+    return this.#enqueue(() => this.#space());
   }
 
   /** Refuses further operations, and resolves when the running ones have ended. */
@@ -95,12 +95,12 @@ export class Reserve {
     }
   }
 
-  async #room(): Promise<FreeSpace> {
+  async #space(): Promise<FreeSpace> {
     let freeBytes: number | null = null;
     try {
       freeBytes = await this.#files.freeBytes(this.#directory);
       if (freeBytes < this.wantedBytes) return { isEnough: false, freeBytes };
-      await this.keep({ isSynced: true });
+      await this.allocate({ isSynced: true });
       return { isEnough: true, freeBytes };
     } catch (error) {
       if (!(error instanceof FileError)) throw error;

@@ -20,7 +20,7 @@ export interface StartOptions {
   readonly lock: FileLock;
   readonly wasClean: boolean;
   /** The recovered logs. Each is synced and checkpointed, except for a journaled tail. */
-  readonly logs: readonly Omit<RecoveredLog, "rest">[];
+  readonly logs: readonly Omit<RecoveredLog, "unsyncedTail">[];
   readonly config: LogConfig;
   readonly events: LogDirectoryEvents;
   readonly reserve: Reserve;

@@ -25,15 +25,15 @@ const magic = 0x53_52_43_31;
 export async function readCheckpoint(
   files: Files,
   directory: string,
-): Promise<Checkpoint | { readonly damage: string }> {
+): Promise<Checkpoint | { readonly corruption: string }> {
   const path = `${directory}/${checkpointFileName}`;
   try {
     const bytes = await readWhole(files, path);
-    if (!hasValidCrc(bytes)) return { damage: `${path} is corrupt: its checksum is wrong` };
+    if (!hasValidCrc(bytes)) return { corruption: `${path} is corrupt: its checksum is wrong` };
     return decode(bytes, path);
   } catch (error) {
     if (error instanceof FileError && error.code === "ENOENT") {
-      return { damage: `${path} is missing` };
+      return { corruption: `${path} is missing` };
     }
     throw error;
   }
@@ -62,14 +62,14 @@ export async function writeCheckpoint(
   writer.uint32(logs.length);
   for (const [index, bytes] of logs.entries()) {
     writer.raw(bytes);
-    if (isTurnOver(index)) await yieldToEventLoop(timers);
+    if (shouldYield(index)) await yieldToEventLoop(timers);
   }
   writer.uint32(crc32c(writer.written));
   await replaceFile(files, { directory, name: checkpointFileName, bytes: writer.written });
 }
 
 /** Returns true if a loop over all logs should yield to the event loop after this index. */
-export function isTurnOver(index: number): boolean {
+export function shouldYield(index: number): boolean {
   return index % logsPerTickMax === logsPerTickMax - 1;
 }
 

@@ -4,7 +4,7 @@ import { yieldToEventLoop } from "../ports/event-loop.ts";
 import { FileError } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import type { LogId } from "../types.ts";
-import { isTurnOver, writeCheckpoint } from "./checkpoint.ts";
+import { shouldYield, writeCheckpoint } from "./checkpoint.ts";
 import { inParallel } from "./concurrency.ts";
 import type { Journal } from "./journal.ts";
 import type { Salt } from "./journal-format.ts";
@@ -115,7 +115,7 @@ export class Checkpointer {
       let index = 0;
       for (const state of captured.values()) {
         this.setState(state);
-        if (isTurnOver(index++)) await yieldToEventLoop(this.#ports.timers);
+        if (shouldYield(index++)) await yieldToEventLoop(this.#ports.timers);
       }
       captured.clear();
       const bounds = { salt: this.#salt, firstGroup, durableGroup: this.#journal.lastNumber };

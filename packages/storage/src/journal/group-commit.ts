@@ -9,7 +9,7 @@ import type { Checkpointer } from "./checkpointer.ts";
 import { allEndedOrThrow } from "./concurrency.ts";
 import type { Journal } from "./journal.ts";
 import type { ControlEntry, JournalEntry } from "./journal-format.ts";
-import type { CommittedLog, CommittedSegment, PlacedRun } from "./queued-append.ts";
+import type { CommittedLog, CommittedSegment, QueuedAppend } from "./queued-append.ts";
 
 // All appended bytes are written here. The appends that arrive while one group is being synced form
 // the next group. A worker thread writes and syncs the journal while the event loop writes the same
@@ -31,10 +31,10 @@ interface ControlOperation {
 type Path = "journal" | "direct" | "page-cache";
 
 interface Group<Log extends CommittedLog> {
-  readonly runs: PlacedRun<Log>[];
+  readonly appends: QueuedAppend<Log>[];
   readonly journaled: JournalEntry[];
   readonly controls: ControlOperation[];
-  readonly byLog: Map<Log, PlacedRun<Log>[]>;
+  readonly byLog: Map<Log, QueuedAppend<Log>[]>;
   /** Each log's path is chosen once per group, because its configuration may change meanwhile. */
   readonly paths: Map<Log, Path>;
 }
@@ -75,7 +75,7 @@ export class GroupCommit<Log extends CommittedLog> {
   readonly #groupBytesMax: number;
   readonly #checkpointBytes: number;
   readonly #checkpointBytesPerLog: number;
-  readonly #queue = new Fifo<PlacedRun<Log> | ControlOperation>();
+  readonly #queue = new Fifo<QueuedAppend<Log> | ControlOperation>();
   #journal: Journal | undefined;
   #checkpointer: Checkpointer | undefined;
   #queuedBytes = 0;
@@ -117,9 +117,9 @@ export class GroupCommit<Log extends CommittedLog> {
     return this.#queuedBytes;
   }
 
-  append(run: PlacedRun<Log>): void {
-    this.#queuedBytes += run.bytes.length;
-    this.#queue.push(run);
+  append(append: QueuedAppend<Log>): void {
+    this.#queuedBytes += append.bytes.length;
+    this.#queue.push(append);
     this.#schedule();
   }
 
@@ -232,10 +232,10 @@ export class GroupCommit<Log extends CommittedLog> {
   }
 
   #take(): Group<Log> {
-    const runs: PlacedRun<Log>[] = [];
+    const appends: QueuedAppend<Log>[] = [];
     const controls: ControlOperation[] = [];
-    const operations: (PlacedRun | ControlOperation)[] = [];
-    const byLog = new Map<Log, PlacedRun<Log>[]>();
+    const operations: (QueuedAppend | ControlOperation)[] = [];
+    const byLog = new Map<Log, QueuedAppend<Log>[]>();
     let sizeBytes = 0;
     for (let next = this.#queue.first; next !== undefined; next = this.#queue.first) {
       const isFull = next.kind === "append" && sizeBytes + next.bytes.length > this.#groupBytesMax;
@@ -247,28 +247,31 @@ export class GroupCommit<Log extends CommittedLog> {
         continue;
       }
       sizeBytes += next.bytes.length;
-      runs.push(next);
+      appends.push(next);
       const sameLog = byLog.get(next.log);
       if (sameLog === undefined) byLog.set(next.log, [next]);
       else sameLog.push(next);
     }
     const paths = this.#choosePaths(byLog);
     const journaled = operations.flatMap((operation) => entryOf(operation, paths));
-    return { runs, journaled, controls, byLog, paths };
+    return { appends, journaled, controls, byLog, paths };
   }
 
-  #choosePaths(byLog: ReadonlyMap<Log, readonly PlacedRun[]>): Map<Log, Path> {
-    const runBytesMax = this.#journalOrFail.runBytesMax;
+  #choosePaths(byLog: ReadonlyMap<Log, readonly QueuedAppend[]>): Map<Log, Path> {
+    const journaledAppendBytesMax = this.#journalOrFail.journaledAppendBytesMax;
     const paths = new Map<Log, Path>();
     let fileCount = 0;
     let sizeBytes = 0;
-    for (const [log, runs] of byLog) {
-      if (log.config.durability === "page-cache" && !runs.some((run) => run.needsWitness)) {
+    for (const [log, appends] of byLog) {
+      if (
+        log.config.durability === "page-cache" &&
+        !appends.some((append) => append.requiresSync)
+      ) {
         paths.set(log, "page-cache");
         continue;
       }
-      const logBytes = runs.reduce((sum, run) => sum + run.bytes.length, 0);
-      paths.set(log, !log.isJournaled || logBytes > runBytesMax ? "direct" : "journal");
+      const logBytes = appends.reduce((sum, append) => sum + append.bytes.length, 0);
+      paths.set(log, !log.isJournaled || logBytes > journaledAppendBytesMax ? "direct" : "journal");
       fileCount += 1;
       sizeBytes += logBytes;
     }
@@ -286,7 +289,7 @@ export class GroupCommit<Log extends CommittedLog> {
     for (const control of group.controls) if (control.entry !== null) control.onDurable();
     const direct = durable.filter((log) => group.paths.get(log) === "direct");
     if (direct.length > 0) await this.#syncDirectly(direct);
-    for (const log of durable) log.noteDurable((group.byLog.get(log) as PlacedRun[]).at(-1));
+    for (const log of durable) log.noteDurable((group.byLog.get(log) as QueuedAppend[]).at(-1));
     for (const control of group.controls) if (control.entry === null) control.onDurable();
     if (durable.length > 0) this.#events.onProgress(durable);
   }
@@ -294,7 +297,7 @@ export class GroupCommit<Log extends CommittedLog> {
   /** Waits for journal space. This happens between groups, so that a checkpoint is consistent. */
   async #reserve(entries: readonly JournalEntry[]): Promise<void> {
     if (entries.length === 0) return;
-    while (!this.#journalOrFail.hasRoom(entries)) {
+    while (!this.#journalOrFail.hasCapacityFor(entries)) {
       this.#noteCheckpoint();
       await this.#checkpointerOrFail.run();
       if (this.#refusal !== undefined) throw this.#refusal;
@@ -307,29 +310,28 @@ export class GroupCommit<Log extends CommittedLog> {
   }
 
   async #writeSegments(group: Group<Log>): Promise<void> {
-    if (group.runs.length === 0) return;
+    if (group.appends.length === 0) return;
     const writes: Promise<void>[] = [];
     let synchronousWrites = 0;
     try {
-      for (const [segment, runs] of bySegment(group.runs)) {
-        const buffers = runs.map((run) => run.bytes);
-        const pending = segment.write(buffers, (runs[0] as PlacedRun).position);
+      for (const [segment, appends] of bySegment(group.appends)) {
+        const buffers = appends.map((append) => append.bytes);
+        const pending = segment.write(buffers, (appends[0] as QueuedAppend).position);
         if (pending instanceof Promise) {
           pending.catch(() => undefined); // The error is thrown below, perhaps some ticks later.
           writes.push(pending);
         } else {
           synchronousWrites += 1;
-          if (synchronousWrites % logsPerTickMax === 0)
-            await yieldToEventLoop(this.#ports.timers);
+          if (synchronousWrites % logsPerTickMax === 0) await yieldToEventLoop(this.#ports.timers);
         }
       }
     } finally {
       await allEndedOrThrow(writes);
     }
-    for (const run of group.runs) {
-      run.log.noteWritten(run, { isCached: group.paths.get(run.log) === "page-cache" });
-      this.#queuedBytes -= run.bytes.length;
-      this.#bytesSinceCheckpoint += run.bytes.length;
+    for (const append of group.appends) {
+      append.log.noteWritten(append, { isCached: group.paths.get(append.log) === "page-cache" });
+      this.#queuedBytes -= append.bytes.length;
+      this.#bytesSinceCheckpoint += append.bytes.length;
     }
     this.#tail.evict();
     this.#events.onProgress(group.byLog.keys());
@@ -374,19 +376,19 @@ function outageOf(error: FileError): Outage {
 }
 
 function entryOf(
-  operation: PlacedRun | ControlOperation,
+  operation: QueuedAppend | ControlOperation,
   paths: ReadonlyMap<CommittedLog, Path>,
 ): JournalEntry[] {
   if (operation.kind === "control") return operation.entry === null ? [] : [operation.entry];
   return paths.get(operation.log) === "journal" ? [operation] : [];
 }
 
-function bySegment(runs: readonly PlacedRun[]): Map<CommittedSegment, PlacedRun[]> {
-  const grouped = new Map<CommittedSegment, PlacedRun[]>();
-  for (const run of runs) {
-    const same = grouped.get(run.segment);
-    if (same === undefined) grouped.set(run.segment, [run]);
-    else same.push(run);
+function bySegment(appends: readonly QueuedAppend[]): Map<CommittedSegment, QueuedAppend[]> {
+  const grouped = new Map<CommittedSegment, QueuedAppend[]>();
+  for (const append of appends) {
+    const same = grouped.get(append.segment);
+    if (same === undefined) grouped.set(append.segment, [append]);
+    else same.push(append);
   }
   return grouped;
 }

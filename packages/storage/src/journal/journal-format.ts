@@ -37,8 +37,8 @@ export interface AppendEntry {
   readonly position: number;
   readonly nextOffset: Offset;
   readonly bytes: Uint8Array;
-  /** See headsCheckOf. */
-  readonly headsCheck: number;
+  /** See prefixCrcOf. */
+  readonly prefixCrc: number;
 }
 
 export type ControlEntry =
@@ -142,7 +142,7 @@ function writeEntry(writer: ByteWriter, entry: JournalEntry): void {
   switch (entry.kind) {
     case "append":
       writer.int64(entry.segmentBase).uint32(entry.position).int64(entry.nextOffset);
-      writer.uint32(entry.bytes.length).uint32(entry.headsCheck);
+      writer.uint32(entry.bytes.length).uint32(entry.prefixCrc);
       return;
     case "create":
     case "delete":
@@ -224,7 +224,7 @@ function readEntry(reader: ByteReader, payloadAt: number): ReadEntry {
         position: reader.uint32(),
         nextOffset: reader.int64(),
         length: reader.uint32(),
-        headsCheck: reader.uint32(),
+        prefixCrc: reader.uint32(),
         payloadAt,
       };
     case "create":
@@ -249,29 +249,33 @@ function readEntry(reader: ByteReader, payloadAt: number): ReadEntry {
  * Returns a CRC of the first 21 bytes of each batch, which the batch's own CRC does not cover.
  * Throws MalformedError at an invalid batch length.
  */
-export function headsCheckOf(run: Uint8Array): number {
+export function prefixCrcOf(recordSet: Uint8Array): number {
   let check = 0;
-  for (let position = 0; position < run.length; position += batchSizeAt(run, position)) {
-    check = portableCrc32c(run.subarray(position, position + attributesAtByte), check);
+  for (
+    let position = 0;
+    position < recordSet.length;
+    position += batchSizeAt(recordSet, position)
+  ) {
+    check = portableCrc32c(recordSet.subarray(position, position + attributesAtByte), check);
   }
   return check;
 }
 
 /** Returns true if all batch CRCs are valid and the batch prefixes match the journaled CRC. */
-export function isRunIntact(
-  run: Uint8Array,
-  { headsCheck, crc32c }: { readonly headsCheck: number; readonly crc32c: Crc32c },
+export function isRecordSetIntact(
+  recordSet: Uint8Array,
+  { prefixCrc, crc32c }: { readonly prefixCrc: number; readonly crc32c: Crc32c },
 ): boolean {
   let check = 0;
   let position = 0;
-  while (position < run.length) {
-    if (run.length - position < attributesAtByte) return false;
-    check = portableCrc32c(run.subarray(position, position + attributesAtByte), check);
-    const size = sizeOfPossibleBatch(run, position);
-    if (size === undefined || !isBatchIntact(run, position, crc32c)) return false;
+  while (position < recordSet.length) {
+    if (recordSet.length - position < attributesAtByte) return false;
+    check = portableCrc32c(recordSet.subarray(position, position + attributesAtByte), check);
+    const size = sizeOfPossibleBatch(recordSet, position);
+    if (size === undefined || !isBatchIntact(recordSet, position, crc32c)) return false;
     position += size;
   }
-  return check === headsCheck;
+  return check === prefixCrc;
 }
 
 /** Returns the size of the batch at `position` in untrusted bytes, if it is plausible and fits. */

@@ -7,7 +7,7 @@ import {
   type AppendEntry,
   type ControlEntry,
   groupHeaderBytes,
-  isRunIntact,
+  isRecordSetIntact,
   type ReadEntry,
   readGroupHeader,
   readGroupTable,
@@ -19,7 +19,7 @@ export interface JournalScan {
   /** Consecutive groups in order, starting with the first one that recovery needs. */
   readonly groups: readonly ScannedGroup[];
   /** Set if durable groups are missing, in which case the contents of the logs are unknown. */
-  readonly damage: string | null;
+  readonly corruption: string | null;
 }
 
 export interface ScannedGroup {
@@ -59,12 +59,16 @@ export async function scanJournal(
   const entries = await files.list(directory);
   const names = new Set(entries.map(({ name }) => name));
   const missing = journalFileNames(fileCount).find((name) => !names.has(name));
-  if (missing !== undefined) return { groups: [], damage: `${directory}/${missing} is missing` };
+  if (missing !== undefined)
+    return { groups: [], corruption: `${directory}/${missing} is missing` };
   for (const { name, sizeBytes } of entries) {
     if (!isJournalFileName(name)) continue;
     const path = `${directory}/${name}`;
     await withFile(files, { path, mode: "read" }, async (file) => {
-      await scanFile({ reader: new ReadAheadBuffer(file), path, sizeBytes }, { bounds, found, budget });
+      await scanFile(
+        { reader: new ReadAheadBuffer(file), path, sizeBytes },
+        { bounds, found, budget },
+      );
     });
   }
   found.sort((a, b) => a.number - b.number);
@@ -77,7 +81,7 @@ export async function scanJournal(
  * first, because a sync after a failed sync would find no dirty pages (I26). Rejects with
  * FileError.
  */
-export async function secureLastGroup(files: Files, groups: JournalScan["groups"]): Promise<void> {
+export async function syncLastGroup(files: Files, groups: JournalScan["groups"]): Promise<void> {
   const last = groups.at(-1);
   if (last === undefined || last.entries.every(({ kind }) => kind === "append")) return;
   const { path, position, payloadPosition } = last;
@@ -97,8 +101,8 @@ function chainOf(found: readonly ScannedGroup[], bounds: JournalBounds): Journal
   const groups = found.slice(0, expected - bounds.firstGroup);
   const newest = Math.max(bounds.durableGroup, found.at(-1)?.number ?? 0);
   const isComplete = newest < expected;
-  const damage = `journal group ${expected} is missing, but group ${newest} was written`;
-  return { groups, damage: isComplete ? null : damage };
+  const corruption = `journal group ${expected} is missing, but group ${newest} was written`;
+  return { groups, corruption: isComplete ? null : corruption };
 }
 
 async function scanFile(
@@ -160,7 +164,7 @@ class ReadAheadBuffer {
 type AppendedEntry = Exclude<ReadEntry, ControlEntry>;
 
 /** Reads the batches of an append entry from the journal. Returns null if they are corrupt. */
-export async function readRun(
+export async function readJournaledAppend(
   { cache, crc32c }: { readonly cache: FileCache; readonly crc32c: Crc32c },
   group: ScannedGroup,
   entry: AppendedEntry,
@@ -172,7 +176,7 @@ export async function readRun(
     group.payload?.subarray(payloadAt, payloadAt + length) ??
     (await cache.use(group.path, (file) => file.read({ position, length })));
   if (bytes.length < entry.length) return null;
-  if (!isRunIntact(bytes, { headsCheck: entry.headsCheck, crc32c })) return null;
-  const { kind, id, segmentBase, position: inSegment, nextOffset, headsCheck } = entry;
-  return { kind, id, segmentBase, position: inSegment, nextOffset, headsCheck, bytes };
+  if (!isRecordSetIntact(bytes, { prefixCrc: entry.prefixCrc, crc32c })) return null;
+  const { kind, id, segmentBase, position: inSegment, nextOffset, prefixCrc } = entry;
+  return { kind, id, segmentBase, position: inSegment, nextOffset, prefixCrc, bytes };
 }

@@ -107,12 +107,12 @@ export class Journal {
   }
 
   /** The largest append that is journaled. A larger one is synced in its segment instead. */
-  get runBytesMax(): number {
+  get journaledAppendBytesMax(): number {
     return Math.floor(this.#options.fileBytes / 2);
   }
 
   /** Returns false if the group would overwrite groups that no checkpoint covers yet. */
-  hasRoom(entries: readonly JournalEntry[]): boolean {
+  hasCapacityFor(entries: readonly JournalEntry[]): boolean {
     return this.#fits(groupBytesAtMost(entries)) || this.#next.lastGroup === 0;
   }
 

@@ -45,11 +45,11 @@ export interface LogState {
    */
   readonly segments: readonly SegmentState[];
   /** A truncation that was journaled and may be incomplete. Recovery finishes it. */
-  readonly cut: LogCut | null;
+  readonly truncation: PendingTruncation | null;
   /**
    * The reason why the log is corrupt, or null. It stays set until the log is removed or repaired.
    */
-  readonly damage: string | null;
+  readonly corruption: string | null;
   /** The log is compacted below this offset. Losing the value only causes repeated work. */
   readonly cleanedEnd: Offset;
 }
@@ -57,7 +57,7 @@ export interface LogState {
 /**
  * A truncation to `offset`, which is a batch boundary. With `isReset` the log also starts there.
  */
-export interface LogCut {
+export interface PendingTruncation {
   readonly offset: Offset;
   readonly isReset: boolean;
 }
@@ -69,8 +69,8 @@ export function emptyLogState(id: LogId, start: Offset): LogState {
     endOffset: start,
     epochs: EpochHistory.empty,
     segments: [],
-    cut: null,
-    damage: null,
+    truncation: null,
+    corruption: null,
     cleanedEnd: 0,
   };
 }
@@ -95,10 +95,10 @@ export function writeLogState(writer: ByteWriter, state: LogState): void {
     writer.int64(segment.maxTimestamp).int64(segment.createdMs).int64(segment.identity);
   }
   const wasCleaned = state.cleanedEnd > 0 || state.segments.some((each) => each.generation > 0);
-  const truncationKind = state.cut === null ? 0 : state.cut.isReset ? 2 : 1;
-  writer.int8(truncationKind | (wasCleaned ? cleanedBit : 0)).int64(state.cut?.offset ?? 0);
-  const damage = utf8Encode(state.damage ?? "");
-  writer.uvarint(damage.length).raw(damage);
+  const truncationKind = state.truncation === null ? 0 : state.truncation.isReset ? 2 : 1;
+  writer.int8(truncationKind | (wasCleaned ? cleanedBit : 0)).int64(state.truncation?.offset ?? 0);
+  const corruption = utf8Encode(state.corruption ?? "");
+  writer.uvarint(corruption.length).raw(corruption);
   if (!wasCleaned) return;
   writer.int64(state.cleanedEnd);
   for (const { generation } of state.segments) writer.uvarint(generation);
@@ -133,7 +133,7 @@ export function readLogState(reader: ByteReader): LogState {
   const flags = reader.int8();
   const truncationKind = flags & ~cleanedBit;
   const truncationOffset = reader.int64();
-  const damage = reader.string(reader.uvarint());
+  const corruption = reader.string(reader.uvarint());
   const wasCleaned = (flags & cleanedBit) !== 0;
   const cleanedEnd = wasCleaned ? reader.int64() : 0;
   return {
@@ -145,8 +145,9 @@ export function readLogState(reader: ByteReader): LogState {
       ...segment,
       generation: wasCleaned ? reader.uvarint() : 0,
     })),
-    cut: truncationKind === 0 ? null : { offset: truncationOffset, isReset: truncationKind === 2 },
-    damage: damage === "" ? null : damage,
+    truncation:
+      truncationKind === 0 ? null : { offset: truncationOffset, isReset: truncationKind === 2 },
+    corruption: corruption === "" ? null : corruption,
     cleanedEnd,
   };
 }

@@ -13,9 +13,9 @@ export interface CommittedLog {
    */
   isJournaled: boolean;
   /** Reports that the append was written to its segment. With `isCached` it will not be synced. */
-  noteWritten(run: PlacedRun, how: { readonly isCached: boolean }): void;
+  noteWritten(append: QueuedAppend, how: { readonly isCached: boolean }): void;
   /** Reports that everything up to and including this append is durable. */
-  noteDurable(run: PlacedRun | undefined): void;
+  noteDurable(append: QueuedAppend | undefined): void;
   /** Syncs everything that has been written to the segment files. */
   sync(): Promise<void>;
   /** Returns the state of what has been written, which is durable after the next `sync`. */
@@ -38,7 +38,7 @@ export interface CommittedSegment {
  * An appended record set with its position in a segment. The same object serves as the item in the
  * commit queue, the journal entry, the segment write and the item in the tail cache.
  */
-export class PlacedRun<Log extends CommittedLog = CommittedLog> implements AppendEntry {
+export class QueuedAppend<Log extends CommittedLog = CommittedLog> implements AppendEntry {
   readonly kind = "append";
   readonly log: Log;
   readonly segment: CommittedSegment;
@@ -46,12 +46,12 @@ export class PlacedRun<Log extends CommittedLog = CommittedLog> implements Appen
   readonly bytes: Uint8Array;
   readonly baseOffset: Offset;
   readonly nextOffset: Offset;
-  readonly headsCheck: number;
+  readonly prefixCrc: number;
   /**
    * True if the append starts a leader epoch or skips offsets. It is then synced even in page-cache
    * mode, because no CRC covers epochs and base offsets, so recovery would not trust the segment.
    */
-  needsWitness = false;
+  requiresSync = false;
   /** True once the append has been written to its segment file. */
   isWritten = false;
   /** True once the append has been removed from its log's tail. */
@@ -65,7 +65,7 @@ export class PlacedRun<Log extends CommittedLog = CommittedLog> implements Appen
     readonly bytes: Uint8Array;
     readonly baseOffset: Offset;
     readonly nextOffset: Offset;
-    readonly headsCheck: number;
+    readonly prefixCrc: number;
   }) {
     this.log = fields.log;
     this.segment = fields.segment;
@@ -73,7 +73,7 @@ export class PlacedRun<Log extends CommittedLog = CommittedLog> implements Appen
     this.bytes = fields.bytes;
     this.baseOffset = fields.baseOffset;
     this.nextOffset = fields.nextOffset;
-    this.headsCheck = fields.headsCheck;
+    this.prefixCrc = fields.prefixCrc;
   }
 
   get id(): LogId {

@@ -1,9 +1,9 @@
 import { assert, type Epoch, type EpochHistory, Fifo, type Offset } from "@sordini/base";
 import type { GroupCommit } from "../journal/group-commit.ts";
-import { type ControlEntry, headsCheckOf } from "../journal/journal-format.ts";
-import type { LogCut, LogState } from "../journal/log-state.ts";
-import { PlacedRun } from "../journal/queued-append.ts";
-import type { AppendRun, LogConfig, LogId, PartitionLog } from "../types.ts";
+import { type ControlEntry, prefixCrcOf } from "../journal/journal-format.ts";
+import type { PendingTruncation, LogState } from "../journal/log-state.ts";
+import { QueuedAppend } from "../journal/queued-append.ts";
+import type { RecordSet, LogConfig, LogId, PartitionLog } from "../types.ts";
 import { continuesLog, epochsAfter } from "./epochs-after.ts";
 import type { LogLifecycle } from "./log-lifecycle.ts";
 import { LogSegments } from "./log-segments.ts";
@@ -42,7 +42,7 @@ export class LogContents implements TailedLog {
   /** The log that progress is reported for. */
   readonly owner: PartitionLog;
   readonly segments: LogSegments;
-  readonly tail = new Fifo<PlacedRun>();
+  readonly tail = new Fifo<QueuedAppend>();
   readonly #shared: SharedByWriters;
   readonly #lifecycle: LogContentsOptions["lifecycle"];
   config: LogConfig;
@@ -54,7 +54,7 @@ export class LogContents implements TailedLog {
   epochs: EpochHistory;
   isJournaled = true;
   /** A truncation that the journal has announced and that is not finished yet. */
-  pendingTruncation: LogCut | null = null;
+  pendingTruncation: PendingTruncation | null = null;
 
   constructor(shared: SharedByWriters, options: LogContentsOptions) {
     const { path, state, synced } = options;
@@ -73,20 +73,30 @@ export class LogContents implements TailedLog {
   }
 
   /** Makes the batches readable from memory and queues them for the next group commit. */
-  append(run: AppendRun): void {
-    assert(run.baseOffset === this.logEnd, `append at ${run.baseOffset}, log end ${this.logEnd}`);
-    const needsWitness = !continuesLog(this.epochs, run);
-    this.epochs = epochsAfter(this.epochs, run);
-    const bytes = this.#shared.tail.compacted(run.bytes);
-    const segment = this.segments.segmentFor(run);
-    const headsCheck = headsCheckOf(bytes);
-    const { baseOffset, nextOffset } = run;
-    const placed = new PlacedRun({ log: this, segment, bytes, baseOffset, nextOffset, headsCheck });
-    placed.needsWitness = needsWitness;
-    segment.place({ bytes, baseOffset });
+  append(recordSet: RecordSet): void {
+    assert(
+      recordSet.baseOffset === this.logEnd,
+      `append at ${recordSet.baseOffset}, log end ${this.logEnd}`,
+    );
+    const requiresSync = !continuesLog(this.epochs, recordSet);
+    this.epochs = epochsAfter(this.epochs, recordSet);
+    const bytes = this.#shared.tail.compacted(recordSet.bytes);
+    const segment = this.segments.segmentFor(recordSet);
+    const prefixCrc = prefixCrcOf(bytes);
+    const { baseOffset, nextOffset } = recordSet;
+    const queued = new QueuedAppend({
+      log: this,
+      segment,
+      bytes,
+      baseOffset,
+      nextOffset,
+      prefixCrc,
+    });
+    queued.requiresSync = requiresSync;
+    segment.reserve({ bytes, baseOffset });
     this.logEnd = nextOffset;
-    this.#shared.tail.add(placed);
-    this.#shared.commits.append(placed);
+    this.#shared.tail.add(queued);
+    this.#shared.commits.append(queued);
   }
 
   /** Starts `epoch` at the log end and queues the journal entry that records it. */
@@ -110,19 +120,19 @@ export class LogContents implements TailedLog {
     this.#shared.noteDirty(this);
   }
 
-  noteWritten(run: PlacedRun, { isCached }: { readonly isCached: boolean }): void {
-    run.isWritten = true;
-    run.segment.noteWritten(run.position + run.bytes.length);
-    if (run.position === 0) this.segments.noteFileCreated();
-    this.writtenEnd = run.nextOffset;
+  noteWritten(recordSet: QueuedAppend, { isCached }: { readonly isCached: boolean }): void {
+    recordSet.isWritten = true;
+    recordSet.segment.noteWritten(recordSet.position + recordSet.bytes.length);
+    if (recordSet.position === 0) this.segments.noteFileCreated();
+    this.writtenEnd = recordSet.nextOffset;
     this.#shared.noteDirty(this);
     if (!isCached) return;
     this.isJournaled = false;
-    this.durableEnd = run.nextOffset;
+    this.durableEnd = recordSet.nextOffset;
   }
 
-  noteDurable(run: PlacedRun | undefined): void {
-    this.durableEnd = Math.max(this.durableEnd, run?.nextOffset ?? 0);
+  noteDurable(recordSet: QueuedAppend | undefined): void {
+    this.durableEnd = Math.max(this.durableEnd, recordSet?.nextOffset ?? 0);
   }
 
   sync(): Promise<void> {
@@ -140,8 +150,8 @@ export class LogContents implements TailedLog {
       endOffset: this.writtenEnd,
       epochs: this.epochs.truncateTo(this.writtenEnd + 1), // No epoch begins beyond the end (I21).
       segments: segments.map((segment) => segment.writtenState),
-      cut: this.pendingTruncation,
-      damage: this.#lifecycle.corruption,
+      truncation: this.pendingTruncation,
+      corruption: this.#lifecycle.corruption,
       cleanedEnd: Math.min(this.cleanedEnd, this.writtenEnd),
     };
   }

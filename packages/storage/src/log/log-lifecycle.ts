@@ -1,4 +1,4 @@
-import { LogClosedError, LogDamagedError } from "../errors.ts";
+import { LogClosedError, LogCorruptError } from "../errors.ts";
 import { FileError } from "../ports/files.ts";
 import { JobSet } from "./job-set.ts";
 
@@ -71,7 +71,7 @@ export class LogLifecycle {
 
   /**
    * Applies changes one at a time, in the order of the calls. Rejects with LogClosedError after
-   * `close`, and with LogDamagedError if the log is corrupt by the time the change is due.
+   * `close`, and with LogCorruptError if the log is corrupt by the time the change is due.
    */
   change(change: Change): Promise<void> {
     return this.run(() => this.changeWithinJob(change));
@@ -110,7 +110,7 @@ export class LogLifecycle {
 
   #checkIntact(): void {
     if (this.#corruption === null) return;
-    throw new LogDamagedError(`The log ${this.#name} is corrupt: ${this.#corruption}`);
+    throw new LogCorruptError(`The log ${this.#name} is corrupt: ${this.#corruption}`);
   }
 
   #enqueue(step: () => Promise<void>): Promise<void> {

@@ -9,9 +9,9 @@ import {
   magicAt,
   nextOffsetAt,
 } from "@sordini/records";
-import { LogDamagedError } from "../errors.ts";
+import { LogCorruptError } from "../errors.ts";
 import { ioBytesMax, ioBytesMin, readEndsMax } from "../limits.ts";
-import type { AppendRun, ReadRequest, ReadResult } from "../types.ts";
+import type { RecordSet, ReadRequest, ReadResult } from "../types.ts";
 import { batchAt, claimedSize, type ScannedBatch, scanBatches } from "./batch-scan.ts";
 import type { LogContents } from "./log-contents.ts";
 import type { LogView } from "./log-views.ts";
@@ -31,24 +31,24 @@ export function readTail(
   const runs: Uint8Array[] = [];
   let sizeBytes = 0;
   let nextOffset = offset;
-  const firstIndex = log.tail.partitionPoint((run) => run.nextOffset > offset);
+  const firstIndex = log.tail.partitionPoint((recordSet) => recordSet.nextOffset > offset);
   for (let index = firstIndex; index < log.tail.length; index++) {
-    const run = log.tail.at(index);
+    const recordSet = log.tail.at(index);
     // The first batch is returned even if it exceeds the limit (KIP-74).
     const isStrict = sizeBytes > 0 || request.isStrict === true;
     const rest = { offset: nextOffset, end, bytesMax: bytesMax - sizeBytes, isStrict };
-    const taken = takeBatches(run, rest);
+    const taken = takeBatches(recordSet, rest);
     if (taken.bytes.length > 0) runs.push(taken.bytes);
     sizeBytes += taken.bytes.length;
     nextOffset = taken.nextOffset;
     if (taken.isLimited) return { runs, sizeBytes, nextOffset, isLimited: true };
-    if (nextOffset < run.nextOffset) break;
+    if (nextOffset < recordSet.nextOffset) break;
   }
   return { runs, sizeBytes, nextOffset };
 }
 
 /** Consecutive batches, of which the first starts at or after `baseOffset`. */
-type FoundRun = Pick<AppendRun, "bytes" | "baseOffset" | "nextOffset">;
+type ReadRecordSet = Pick<RecordSet, "bytes" | "baseOffset" | "nextOffset">;
 
 interface Taken {
   readonly bytes: Uint8Array;
@@ -61,11 +61,11 @@ interface Taken {
  * Returns the batches from the one that contains `offset`, up to the request's limits. Unless the
  * request is strict, it returns at least one batch, provided that it starts below `end`.
  */
-function takeBatches(run: FoundRun, request: ReadRequest): Taken {
+function takeBatches(recordSet: ReadRecordSet, request: ReadRequest): Taken {
   const { offset, end, bytesMax, isStrict = false } = request;
-  const { bytes } = run;
-  if (offset <= run.baseOffset && run.nextOffset <= end && bytes.length <= bytesMax) {
-    return { bytes, nextOffset: run.nextOffset, isLimited: false };
+  const { bytes } = recordSet;
+  if (offset <= recordSet.baseOffset && recordSet.nextOffset <= end && bytes.length <= bytesMax) {
+    return { bytes, nextOffset: recordSet.nextOffset, isLimited: false };
   }
   let start = 0;
   while (start < bytes.length && nextOffsetAt(bytes, start) <= offset) {
@@ -92,7 +92,7 @@ export interface BatchLocation {
 }
 
 /** An index point in the segment with base offset `segmentBase`. */
-export interface FarPoint extends IndexPoint {
+export interface SegmentIndexPoint extends IndexPoint {
   readonly segmentBase: Offset;
 }
 
@@ -130,7 +130,7 @@ export class LogReader {
   /**
    * Returns where to start searching for `offset`. A snapshot stores this for use after a restart.
    */
-  pointBefore(offset: Offset): FarPoint {
+  pointBefore(offset: Offset): SegmentIndexPoint {
     const segment = segmentOf(this.#contents.segments.all, offset);
     return { segmentBase: segment.baseOffset, ...segment.pointBefore(offset) };
   }
@@ -140,7 +140,7 @@ export class LogReader {
    * segment that was active when the process died. The point is ignored if a truncation has since
    * put the offset into another segment, or if the cleaner has rewritten the segment.
    */
-  expect(offset: Offset, { segmentBase, ...point }: FarPoint): void {
+  hintPosition(offset: Offset, { segmentBase, ...point }: SegmentIndexPoint): void {
     const segment = segmentOf(this.#contents.segments.all, offset);
     if (segment.generation > 0) return;
     const start = { offset: segment.baseOffset, position: 0 };
@@ -184,17 +184,17 @@ export class LogReader {
   }
 
   /**
-   * Runs `read`, and marks the log as corrupt if it rejects with LogDamagedError. Every segment
+   * Runs `read`, and marks the log as corrupt if it rejects with LogCorruptError. Every segment
    * read goes through here, because corruption that is thrown but not reported would never be
    * repaired.
    */
   async #detectingCorruption<T>(segment: Segment, read: () => Promise<T>): Promise<T> {
-    let corruption: LogDamagedError | undefined;
+    let corruption: LogCorruptError | undefined;
     for (;;) {
       try {
         return await read();
       } catch (error) {
-        if (!(error instanceof LogDamagedError)) throw error;
+        if (!(error instanceof LogCorruptError)) throw error;
         corruption ??= error;
       }
       // An index is only a hint (I45), so it is rebuilt once before the segment is blamed.
@@ -222,7 +222,7 @@ export class LogReader {
       await this.#checkOrder(view, { segment, position, offset: batch.nextOffset });
       return { segment, ...batch };
     }
-    throw new LogDamagedError(`${segment.path} does not contain the expected offset ${offset}`);
+    throw new LogCorruptError(`${segment.path} lacks the expected offset ${offset}`);
   }
 
   async #readFrom(
@@ -240,17 +240,21 @@ export class LogReader {
     // If the first batch is larger than the request, exactly that batch is read again.
     const isPartial = sizeBytes > bytes.length && sizeBytes <= ioBytesMax;
     if (isPartial) bytes = await bytesAt(location, sizeBytes + offsetBytes);
-    const run = wholeBatches(bytes, location.offset);
-    if (run === undefined || run.nextOffset <= request.offset) {
+    const recordSet = wholeBatches(bytes, location.offset);
+    if (recordSet === undefined || recordSet.nextOffset <= request.offset) {
       return this.#readFurtherOn(view, location, request);
     }
-    const end = locationAfter(location, run);
-    const following = bytes.subarray(run.bytes.length);
+    const end = locationAfter(location, recordSet);
+    const following = bytes.subarray(recordSet.bytes.length);
     await this.#checkOrder(view, end, following);
-    const taken = takeBatches(run, request);
-    const hasNext = taken.nextOffset === run.nextOffset && run.nextOffset < request.end;
-    const isNextTooLarge = hasNext && taken.bytes.length + claimedSize(following) > request.bytesMax;
-    return this.#resultOf({ ...taken, isLimited: taken.isLimited || isNextTooLarge }, { run, end });
+    const taken = takeBatches(recordSet, request);
+    const hasNext = taken.nextOffset === recordSet.nextOffset && recordSet.nextOffset < request.end;
+    const isNextTooLarge =
+      hasNext && taken.bytes.length + claimedSize(following) > request.bytesMax;
+    return this.#resultOf(
+      { ...taken, isLimited: taken.isLimited || isNextTooLarge },
+      { recordSet, end },
+    );
   }
 
   /** Handles a batch that is larger than one read, or lies beyond the range of one. */
@@ -261,14 +265,14 @@ export class LogReader {
   ): Promise<ReadResult> {
     for await (const batch of this.#scan(location)) {
       if (batch.nextOffset <= request.offset) continue;
-      const run = { ...batch, baseOffset: batch.offset };
-      const end = locationAfter({ ...location, position: batch.position }, run);
+      const recordSet = { ...batch, baseOffset: batch.offset };
+      const end = locationAfter({ ...location, position: batch.position }, recordSet);
       await this.#checkOrder(view, end);
-      return this.#resultOf(takeBatches(run, request), { run, end });
+      return this.#resultOf(takeBatches(recordSet, request), { recordSet, end });
     }
     const { segment, position } = location;
-    throw new LogDamagedError(
-      `${segment.path} does not contain the expected offset ${request.offset} after byte ${position}`,
+    throw new LogCorruptError(
+      `${segment.path} lacks the expected offset ${request.offset} after byte ${position}`,
     );
   }
 
@@ -277,11 +281,12 @@ export class LogReader {
    */
   #resultOf(
     { bytes, nextOffset, isLimited }: Taken,
-    { run, end }: { readonly run: FoundRun; readonly end: BatchLocation },
+    { recordSet, end }: { readonly recordSet: ReadRecordSet; readonly end: BatchLocation },
   ): ReadResult {
     const limited = isLimited ? { isLimited } : {};
     if (bytes.length === 0) return { runs: [], sizeBytes: 0, nextOffset, ...limited };
-    const left = run.bytes.byteOffset + run.bytes.length - (bytes.byteOffset + bytes.length);
+    const left =
+      recordSet.bytes.byteOffset + recordSet.bytes.length - (bytes.byteOffset + bytes.length);
     this.#remember({ ...end, position: end.position - left, offset: nextOffset });
     return { runs: [bytes], sizeBytes: bytes.length, nextOffset, ...limited };
   }
@@ -305,7 +310,7 @@ export class LogReader {
     }
     if (next >= offset) return;
     const problem = `ends at offset ${offset}, but the next starts at ${next}`;
-    throw new LogDamagedError(`${segment.path}: the batch before byte ${position} ${problem}`);
+    throw new LogCorruptError(`${segment.path}: the batch before byte ${position} ${problem}`);
   }
 
   /** Returns the offset after the last batch that was written to `segment`. */
@@ -323,21 +328,21 @@ export class LogReader {
    * the magic byte nor the leader epoch, so they are compared with 2 and with the epoch history.
    */
   #checkIntact({ epochs }: LogView, { runs }: ReadResult): void {
-    for (const run of runs) {
-      for (let at = 0; at < run.length; at += batchSizeAt(run, at)) {
-        const base = baseOffsetAt(run, at);
-        if (!isBatchIntact(run, at, this.#ports.crc32c)) {
-          throw new LogDamagedError(`the CRC-32C of the batch at offset ${base} does not match`);
+    for (const recordSet of runs) {
+      for (let at = 0; at < recordSet.length; at += batchSizeAt(recordSet, at)) {
+        const base = baseOffsetAt(recordSet, at);
+        if (!isBatchIntact(recordSet, at, this.#ports.crc32c)) {
+          throw new LogCorruptError(`the CRC-32C of the batch at offset ${base} does not match`);
         }
-        const format = magicAt(run, at);
+        const format = magicAt(recordSet, at);
         if (format !== 2) {
-          throw new LogDamagedError(`the batch at offset ${base} has magic ${format}, not 2`);
+          throw new LogCorruptError(`the batch at offset ${base} has magic ${format}, not 2`);
         }
-        const epoch = leaderEpochAt(run, at);
-        const expected = epochs.epochOf(nextOffsetAt(run, at) - 1);
+        const epoch = leaderEpochAt(recordSet, at);
+        const expected = epochs.epochOf(nextOffsetAt(recordSet, at) - 1);
         if (epoch === expected) continue;
         const problem = `has leader epoch ${epoch} instead of ${expected}`;
-        throw new LogDamagedError(`the batch at offset ${base} ${problem}`);
+        throw new LogCorruptError(`the batch at offset ${base} ${problem}`);
       }
     }
   }
@@ -374,13 +379,13 @@ function bytesAt({ segment, position }: BatchLocation, lengthMax: number): Promi
 
 function locationAfter(
   { segment, position }: BatchLocation,
-  { bytes, nextOffset }: FoundRun,
+  { bytes, nextOffset }: ReadRecordSet,
 ): BatchLocation {
   return { segment, position: position + bytes.length, offset: nextOffset };
 }
 
 /** Returns the complete batches at the start of `bytes`, or undefined if there is none. */
-function wholeBatches(bytes: Uint8Array, baseOffset: Offset): FoundRun | undefined {
+function wholeBatches(bytes: Uint8Array, baseOffset: Offset): ReadRecordSet | undefined {
   let end = 0;
   let nextOffset = baseOffset;
   for (;;) {

@@ -2,7 +2,7 @@ import { assert, type Offset } from "@sordini/base";
 import { allEndedOrThrow } from "../journal/concurrency.ts";
 import type { LogState, SegmentState } from "../journal/log-state.ts";
 import { segmentOffsetsLimit } from "../limits.ts";
-import type { AppendRun, LogConfig } from "../types.ts";
+import type { RecordSet, LogConfig } from "../types.ts";
 import { JobSet } from "./job-set.ts";
 import { Segment, type SharedBySegments } from "./segment.ts";
 
@@ -68,14 +68,14 @@ export class LogSegments {
   }
 
   /** Returns the segment for the next append, and rolls first if the active one is full or old. */
-  segmentFor(run: AppendRun): Segment {
+  segmentFor(recordSet: RecordSet): Segment {
     const { active } = this;
     if (active.sizeBytes === 0) return active;
     const { segmentBytesMax, segmentAgeMsMax } = this.#owner.config;
-    const size = active.sizeBytes + run.bytes.length;
+    const size = active.sizeBytes + recordSet.bytes.length;
     const isFull =
       size > segmentBytesMax ||
-      run.nextOffset - active.baseOffset > segmentOffsetsLimit ||
+      recordSet.nextOffset - active.baseOffset > segmentOffsetsLimit ||
       this.#shared.clock.wallMs() - active.createdMs > segmentAgeMsMax;
     return isFull ? this.roll() : active;
   }

@@ -4,7 +4,7 @@ import { yieldToEventLoop } from "../ports/event-loop.ts";
 import { readWhole, withFile } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import type { LogSnapshot } from "../types.ts";
-import type { FarPoint, LogReader } from "./log-reader.ts";
+import type { SegmentIndexPoint, LogReader } from "./log-reader.ts";
 
 /** The properties of a log that a snapshot is validated against. */
 interface SnapshottedLog {
@@ -57,7 +57,7 @@ export class LogSnapshots {
   /**
    * Stores a snapshot from the leader. Until the log reaches it, only `load({ ahead })` finds it.
    */
-  async expect({ end, epoch, content }: LogSnapshot): Promise<void> {
+  async storeAhead({ end, epoch, content }: LogSnapshot): Promise<void> {
     const noPosition = { segmentBase: -1, offset: 0, position: 0 };
     await this.#write(encodeHeader({ end, epoch }, noPosition), end, [content]);
   }
@@ -124,7 +124,7 @@ export class LogSnapshots {
     if (isInLog && epochs.epochOf(end - 1) !== epoch) return null;
     // Epochs only increase, so this snapshot covers truncated records and can never match again.
     if (end > logEnd && epochs.epochOf(logEnd - 1) > epoch) return null;
-    if (end < writtenEnd) this.#reader.expect(end, { segmentBase, offset, position });
+    if (end < writtenEnd) this.#reader.hintPosition(end, { segmentBase, offset, position });
     return { end, epoch, content: body.subarray(reader.position) };
   }
 
@@ -163,7 +163,7 @@ const headerBytes = 36;
  */
 function encodeHeader(
   { end, epoch }: Pick<LogSnapshot, "end" | "epoch">,
-  { segmentBase, offset, position }: FarPoint,
+  { segmentBase, offset, position }: SegmentIndexPoint,
 ): Uint8Array {
   const writer = new ByteWriter(headerBytes).uint32(magic).int64(end).int32(epoch);
   return writer.int64(segmentBase).int64(offset).uint32(position).written;

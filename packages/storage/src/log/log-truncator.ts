@@ -57,7 +57,7 @@ export class LogTruncator {
       // A snapshot beyond the log end came from the leader, and its records are still to be copied.
       if (offset < contents.logEnd) await snapshots.removeAbove(offset, { upTo: contents.logEnd });
       // The snapshot is stored first: after a crash in between, the leader would not send it again.
-      if (snapshot !== null) await snapshots.expect(snapshot);
+      if (snapshot !== null) await snapshots.storeAhead(snapshot);
       await this.#reset(offset);
     });
   }

@@ -1,7 +1,7 @@
 import type { Millis, PartitionKey } from "@sordini/base";
 import { partitionKey } from "@sordini/base";
 import { type DirectoryEntry, FileError, type Files } from "../ports/files.ts";
-import type { AsideReason, LogId } from "../types.ts";
+import type { QuarantineReason, LogId } from "../types.ts";
 import { logDirectoryName, parseLogDirectoryName } from "./names.ts";
 
 // Handles the directories of logs that leave service. Only an explicit deletion removes records. A
@@ -16,18 +16,21 @@ export function deletedName(id: LogId): string {
 }
 
 /** Returns a timestamped directory name for a quarantined log, which is never parsed as a log. */
-export function asideName(id: LogId, { why, atMs }: { why: AsideReason; atMs: Millis }): string {
-  return `${logDirectoryName(id)}.${atMs}-${why}`;
+export function quarantineName(
+  id: LogId,
+  { reason, atMs }: { reason: QuarantineReason; atMs: Millis },
+): string {
+  return `${logDirectoryName(id)}.${atMs}-${reason}`;
 }
 
 /** Returns true if `name` is a directory in which this log was quarantined as corrupt. */
-export function isAsideOf(id: LogId, name: string): boolean {
+export function isQuarantinedCopyOf(id: LogId, name: string): boolean {
   const prefix = `${logDirectoryName(id)}.`;
   return name.startsWith(prefix) && /^\d+-damaged$/.test(name.slice(prefix.length));
 }
 
 /** Returns the directory in which a repair builds a log's new files from copies of its batches. */
-export function mendedName(id: LogId): string {
+export function repairDirectoryName(id: LogId): string {
   return `${logDirectoryName(id)}.mended`;
 }
 
@@ -42,7 +45,7 @@ export function deletedWhileExhausted(entries: readonly DirectoryEntry[]): LogId
 /**
  * Durably renames a log's directory. If that is missing, it creates an empty one with the new name.
  */
-export async function moveAside(
+export async function renameLogDirectory(
   { files, directory }: { readonly files: Files; readonly directory: string },
   { id, name }: { readonly id: LogId; readonly name: string },
 ): Promise<void> {
@@ -68,7 +71,7 @@ export interface Leftovers {
   readonly deleted: readonly LogId[];
   readonly wallMs: Millis;
   /** Called for each unknown log directory after it has been quarantined. */
-  readonly onAside: (id: LogId, path: string) => void;
+  readonly onQuarantined: (id: LogId, path: string) => void;
 }
 
 /**
@@ -79,7 +82,7 @@ export interface Leftovers {
 export async function clearLeftovers(
   { files, directory }: { readonly files: Files; readonly directory: string },
   unknownLogs: readonly LogId[],
-  { deleted, wallMs, onAside }: Leftovers,
+  { deleted, wallMs, onQuarantined }: Leftovers,
 ): Promise<void> {
   const deletedKeys = new Set<PartitionKey>(deleted.map(keyOf));
   for (const id of deletedWhileExhausted(await files.list(directory))) {
@@ -90,9 +93,9 @@ export async function clearLeftovers(
     const isEmpty = (await files.list(path)).length === 0;
     if (isEmpty || deletedKeys.has(keyOf(id))) await files.remove(path);
     else {
-      const name = asideName(id, { why: "stray", atMs: wallMs });
-      await moveAside({ files, directory }, { id, name });
-      onAside(id, `${directory}/${name}`);
+      const name = quarantineName(id, { reason: "stray", atMs: wallMs });
+      await renameLogDirectory({ files, directory }, { id, name });
+      onQuarantined(id, `${directory}/${name}`);
     }
   }
   await files.syncDirectory(directory);

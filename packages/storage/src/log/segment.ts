@@ -1,12 +1,12 @@
 import type { Millis, Offset } from "@sordini/base";
 import { batchSizeAt, maxTimestampAt, nextOffsetAt } from "@sordini/records";
-import { LogDamagedError } from "../errors.ts";
+import { LogCorruptError } from "../errors.ts";
 import type { SegmentState } from "../journal/log-state.ts";
 import type { CommittedSegment } from "../journal/queued-append.ts";
 import type { FileCache } from "../ports/file-cache.ts";
 import { FileError, readWhole, withFile } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
-import type { AppendRun } from "../types.ts";
+import type { RecordSet } from "../types.ts";
 import { scanBatches } from "./batch-scan.ts";
 import { type SegmentFileKind, segmentPath } from "./names.ts";
 import type { SealedIndexes } from "./sealed-indexes.ts";
@@ -89,15 +89,15 @@ export class Segment implements CommittedSegment {
   }
 
   /** Reserves space for an append at the end of the segment, and adds its batches to the index. */
-  place({ bytes: run, baseOffset }: Pick<AppendRun, "bytes" | "baseOffset">): void {
+  reserve({ bytes: recordSet, baseOffset }: Pick<RecordSet, "bytes" | "baseOffset">): void {
     let offset = baseOffset;
-    for (let at = 0; at < run.length; at += batchSizeAt(run, at)) {
-      const maxTimestamp = maxTimestampAt(run, at);
-      this.#index.add({ offset, sizeBytes: batchSizeAt(run, at), maxTimestamp });
+    for (let at = 0; at < recordSet.length; at += batchSizeAt(recordSet, at)) {
+      const maxTimestamp = maxTimestampAt(recordSet, at);
+      this.#index.add({ offset, sizeBytes: batchSizeAt(recordSet, at), maxTimestamp });
       this.maxTimestamp = Math.max(this.maxTimestamp, maxTimestamp);
-      offset = nextOffsetAt(run, at);
+      offset = nextOffsetAt(recordSet, at);
     }
-    this.sizeBytes += run.length;
+    this.sizeBytes += recordSet.length;
     this.appendedMs = this.#shared.clock.wallMs();
   }
 
@@ -177,7 +177,10 @@ export class Segment implements CommittedSegment {
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       // The index can be rebuilt (I45). A full or failing disk is detected by the next append.
-      this.#shared.log.warn("Cannot write a segment's index", { path: this.path, reason: error.message });
+      this.#shared.log.warn("Cannot write a segment's index", {
+        path: this.path,
+        reason: error.message,
+      });
     }
   }
 
@@ -251,7 +254,7 @@ export class Segment implements CommittedSegment {
       index.add(batch);
     }
     if (index.coveredTo === sizeBytes) return index;
-    throw new LogDamagedError(
+    throw new LogCorruptError(
       `${this.path} has no valid batch at byte ${index.coveredTo} of ${sizeBytes}`,
     );
   }

@@ -9,7 +9,7 @@ import {
 import { limitedConfig, type StorageLimits } from "../limits.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import type {
-  AppendRun,
+  RecordSet,
   CleaningOptions,
   CleaningReport,
   DirtyPart,
@@ -130,10 +130,10 @@ export class SegmentedLog implements PartitionLog {
     this.contents.config = limitedConfig(config, this.#shared.limits);
   }
 
-  append(run: AppendRun): void {
+  append(recordSet: RecordSet): void {
     assert(this.online, "append to a log that is closed, corrupt or offline (I26)");
     assert(!this.#truncator.isTruncating, "append to a log that is being truncated");
-    this.contents.append(run);
+    this.contents.append(recordSet);
   }
 
   beginEpoch(epoch: Epoch): void {

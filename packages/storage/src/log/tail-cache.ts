@@ -1,10 +1,10 @@
 import { assert, Fifo } from "@sordini/base";
-import type { CommittedLog, PlacedRun } from "../journal/queued-append.ts";
+import type { CommittedLog, QueuedAppend } from "../journal/queued-append.ts";
 
 /** A log whose latest appends are cached in memory. */
 export interface TailedLog extends CommittedLog {
   /** The cached appends, oldest first. Only the directory's TailCache modifies this queue. */
-  readonly tail: Fifo<PlacedRun>;
+  readonly tail: Fifo<QueuedAppend>;
 }
 
 /**
@@ -15,7 +15,7 @@ export interface TailedLog extends CommittedLog {
 export class TailCache {
   readonly #bytesMax: number;
   /** The appends of all logs, oldest first. A truncated one stays here until it is the oldest. */
-  readonly #runs = new Fifo<PlacedRun<TailedLog>>();
+  readonly #appends = new Fifo<QueuedAppend<TailedLog>>();
   #usedBytes = 0;
   #slab = new Uint8Array(0);
   #slabUsed = 0;
@@ -43,23 +43,23 @@ export class TailCache {
     return copy;
   }
 
-  add(run: PlacedRun<TailedLog>): void {
+  add(append: QueuedAppend<TailedLog>): void {
     // Appends that share a buffer are consecutive, so the first is charged for the whole buffer.
-    const isSameBuffer = this.#runs.last?.bytes.buffer === run.bytes.buffer;
-    run.tailCharge = isSameBuffer ? 0 : run.bytes.buffer.byteLength;
-    this.#usedBytes += run.tailCharge;
-    this.#runs.push(run);
-    run.log.tail.push(run);
+    const isSameBuffer = this.#appends.last?.bytes.buffer === append.bytes.buffer;
+    append.tailCharge = isSameBuffer ? 0 : append.bytes.buffer.byteLength;
+    this.#usedBytes += append.tailCharge;
+    this.#appends.push(append);
+    append.log.tail.push(append);
     this.evict();
   }
 
   /** Evicts the oldest appends until the cache is within its budget or the oldest is unwritten. */
   evict(): void {
     while (this.#usedBytes > this.#bytesMax) {
-      const oldest = this.#runs.first;
+      const oldest = this.#appends.first;
       if (oldest === undefined) return;
       if (!oldest.isWritten && !oldest.isDropped) return;
-      this.#runs.shift();
+      this.#appends.shift();
       this.#usedBytes -= oldest.tailCharge;
       if (oldest.isDropped) continue;
       const shifted = oldest.log.tail.shift();
@@ -68,9 +68,13 @@ export class TailCache {
   }
 
   /** Removes a log's appends below `end`. They count against the budget until they are evicted. */
-  drop(tail: Fifo<PlacedRun>, end = Number.POSITIVE_INFINITY): void {
-    for (let run = tail.first; run !== undefined && run.baseOffset < end; run = tail.first) {
-      run.isDropped = true;
+  drop(tail: Fifo<QueuedAppend>, end = Number.POSITIVE_INFINITY): void {
+    for (
+      let append = tail.first;
+      append !== undefined && append.baseOffset < end;
+      append = tail.first
+    ) {
+      append.isDropped = true;
       tail.shift();
     }
   }

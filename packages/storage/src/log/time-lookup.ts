@@ -119,8 +119,8 @@ export class TimeLookup {
       if (offset >= Math.min(end, this.#log.logEnd)) return null;
       const request = { offset, bytesMax: ioBytesMin, end: this.#log.logEnd };
       const result = await this.#reader.read(this.#log, request);
-      for (const run of result.runs) {
-        const found = firstBatchOf(run, timestampMs);
+      for (const recordSet of result.runs) {
+        const found = firstBatchOf(recordSet, timestampMs);
         if (found !== null) return found.baseOffset < end ? found : null;
       }
       assert(result.nextOffset > offset, "a read below the log end makes progress");
@@ -132,8 +132,8 @@ export class TimeLookup {
     try {
       const header = readBatchHeader(bytes, 0);
       const batch = opaqueBatch(bytes, { position: 0, header });
-      const question = { kind: "find", timestampMs, offsetMin: this.#log.logStart } as const;
-      return this.#inspector.inspect(batch, question, lookupCaller);
+      const query = { kind: "find", timestampMs, offsetMin: this.#log.logStart } as const;
+      return this.#inspector.inspect(batch, query, lookupCaller);
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error;
       return { error: "INVALID_RECORD", message: error.message } as const;
@@ -145,12 +145,12 @@ export class TimeLookup {
   }
 }
 
-function firstBatchOf(run: Uint8Array, timestampMs: number): TimedBatch | null {
-  for (let at = 0; at < run.length; ) {
-    const sizeBytes = batchSizeAt(run, at);
-    const maxTimestamp = maxTimestampAt(run, at);
+function firstBatchOf(recordSet: Uint8Array, timestampMs: number): TimedBatch | null {
+  for (let at = 0; at < recordSet.length; ) {
+    const sizeBytes = batchSizeAt(recordSet, at);
+    const maxTimestamp = maxTimestampAt(recordSet, at);
     if (maxTimestamp >= timestampMs) {
-      const bytes = run.subarray(at, at + sizeBytes);
+      const bytes = recordSet.subarray(at, at + sizeBytes);
       const baseOffset = baseOffsetAt(bytes, 0);
       return { baseOffset, nextOffset: nextOffsetAt(bytes, 0), maxTimestamp, bytes };
     }

@@ -6,7 +6,7 @@ import {
   type KeyValueOperation,
   type KeyValueStore,
   KeyValueStoreError,
-  type KeyValueStorePlace,
+  type KeyValueStoreLocation,
 } from "../ports/key-value.ts";
 
 export interface MemoryKeyValueOptions {
@@ -23,7 +23,7 @@ export interface MemoryKeyValueOptions {
  * lose unsynced batches. The `lose...` methods reproduce how LevelDB was observed to handle corrupt
  * files: it drops data and opens without an error.
  */
-export class MemoryKeyValueStorePlace implements KeyValueStorePlace {
+export class MemoryKeyValueStoreLocation implements KeyValueStoreLocation {
   readonly #options: MemoryKeyValueOptions;
   /** The pairs sorted by key, or null if there is no store. */
   #pairs: readonly KeyValue[] | null = null;
@@ -54,7 +54,7 @@ export class MemoryKeyValueStorePlace implements KeyValueStorePlace {
     return this.#open;
   }
 
-  async setAside(): Promise<string | null> {
+  async quarantine(): Promise<string | null> {
     if (this.#open !== null) throw new KeyValueStoreError("LOCKED", "the store is still open");
     if (this.#pairs === null && this.#failure === null) return null;
     this.#pairs = null;

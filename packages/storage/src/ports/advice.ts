@@ -5,7 +5,7 @@ import type { KeyValueStoreError, KeyValueStoreErrorCode } from "./key-value.ts"
  * Returns advice for the operator, to be appended to the error's message, or an empty string. A
  * failed start or repair has not discarded any data, so it can always be retried.
  */
-export function adviceOn({ code }: FileError | KeyValueStoreError): string {
+export function adviceFor({ code }: FileError | KeyValueStoreError): string {
   return advice[code] ?? "";
 }
 

@@ -39,7 +39,8 @@ export class KeyValueStoreError extends Error {
 
 /**
  * An open store. It may have silently lost keys since it was last open, as LevelDB was observed to
- * do, so callers must verify its contents themselves. See `keyValueStoreExam` for the contract.
+ * do, so callers must verify its contents themselves. See `keyValueStoreContractTests` for the
+ * contract.
  */
 export interface KeyValueStore {
   /** Returns the value, or undefined if the key is missing. Rejects with KeyValueStoreError. */
@@ -60,7 +61,7 @@ export interface KeyValueStore {
 }
 
 /** A location, such as a directory, that may contain a store. */
-export interface KeyValueStorePlace {
+export interface KeyValueStoreLocation {
   /**
    * Opens the store. Returns null if there is none and `createIfMissing` is false, because a
    * missing store after the first start is a fault that the caller must report. Rejects with
@@ -71,7 +72,7 @@ export interface KeyValueStorePlace {
    * Moves the closed store away, even if it is corrupt, so that a new one can be created while an
    * operator can still examine the old one. Returns its new path, or null if there was no store.
    */
-  setAside(): Promise<string | null>;
+  quarantine(): Promise<string | null>;
 }
 
 /** Compares keys lexicographically as unsigned bytes. A prefix sorts before its extensions. */

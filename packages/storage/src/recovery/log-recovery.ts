@@ -6,16 +6,16 @@ import {
   magicAtByte,
   nextOffsetAt,
 } from "@sordini/records";
-import { LogDamagedError } from "../errors.ts";
-import { headsCheckOf, isRunIntact, type JournalEntry } from "../journal/journal-format.ts";
-import { readRun } from "../journal/journal-scan.ts";
+import { LogCorruptError } from "../errors.ts";
+import { prefixCrcOf, isRecordSetIntact, type JournalEntry } from "../journal/journal-format.ts";
+import { readJournaledAppend } from "../journal/journal-scan.ts";
 import { emptyLogState, type LogState, type SegmentState } from "../journal/log-state.ts";
-import { restBytesMax } from "../limits.ts";
+import { unsyncedTailBytesMax } from "../limits.ts";
 import { type ScannedBatch, scanBatches } from "../log/batch-scan.ts";
 import { logDirectoryName } from "../log/names.ts";
 import type { FileCache } from "../ports/file-cache.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
-import type { LogPlan, PlannedRun } from "./recovery-plan.ts";
+import type { LogPlan, PlannedAppend } from "./recovery-plan.ts";
 import { SegmentFiles } from "./segment-files.ts";
 
 /** The dependencies of log recovery. */
@@ -23,7 +23,7 @@ export interface RecoveryContext extends StoragePorts {
   readonly directory: string;
   readonly cache: FileCache;
   /** The names of the subdirectories of the data directory. */
-  readonly folders: ReadonlySet<string>;
+  readonly subdirectories: ReadonlySet<string>;
 }
 
 /** The result of recovering one log. */
@@ -34,16 +34,16 @@ export interface RecoveredLog {
    */
   readonly synced: LogState;
   /** The journal entries that lead from `synced` to `state`. The segments hold them, unsynced. */
-  readonly rest: readonly JournalEntry[];
+  readonly unsyncedTail: readonly JournalEntry[];
 }
 
 /** Returns a recovered log that has no unsynced tail. */
-export function wholly(state: LogState): RecoveredLog {
-  return { state, synced: state, rest: [] };
+export function fullySynced(state: LogState): RecoveredLog {
+  return { state, synced: state, unsyncedTail: [] };
 }
 
 /** The bytes that recovery may still journal instead of syncing, for all logs together. */
-export interface RestBudget {
+export interface TailBudget {
   bytesLeft: number;
 }
 
@@ -60,18 +60,19 @@ export interface RestBudget {
 export async function recoverLog(
   context: RecoveryContext,
   plan: LogPlan,
-  budget: RestBudget,
+  budget: TailBudget,
 ): Promise<RecoveredLog> {
-  if (plan.state.damage !== null) return wholly(plan.state);
+  if (plan.state.corruption !== null) return fullySynced(plan.state);
   const name = logDirectoryName(plan.id);
   const path = `${context.directory}/${name}`;
-  if (!context.folders.has(name)) await context.files.makeDirectory(path);
+  if (!context.subdirectories.has(name)) await context.files.makeDirectory(path);
   const segments = await SegmentFiles.find(context, path, plan.state);
   const recovery = new LogRecovery(context, { plan, segments, budget });
   try {
     return await recovery.run();
   } catch (error) {
-    if (error instanceof LogDamagedError) return wholly(await recovery.damaged(error.message));
+    if (error instanceof LogCorruptError)
+      return fullySynced(await recovery.markCorrupt(error.message));
     throw error;
   }
 }
@@ -86,7 +87,7 @@ interface LogEnd {
 class LogRecovery {
   readonly #context: RecoveryContext;
   readonly #plan: LogPlan;
-  readonly #budget: RestBudget;
+  readonly #budget: TailBudget;
   readonly #segments: SegmentFiles;
   readonly #scanned = new Map<Offset, SegmentState>();
   readonly #epochs: EpochStart[];
@@ -100,7 +101,7 @@ class LogRecovery {
     options: {
       readonly plan: LogPlan;
       readonly segments: SegmentFiles;
-      readonly budget: RestBudget;
+      readonly budget: TailBudget;
     },
   ) {
     const { plan, segments, budget } = options;
@@ -113,16 +114,17 @@ class LogRecovery {
   }
 
   async run(): Promise<RecoveredLog> {
-    if (this.#plan.cut?.isReset === true) return wholly(await this.#reset(this.#plan.cut.offset));
+    if (this.#plan.truncation?.isReset === true)
+      return fullySynced(await this.#reset(this.#plan.truncation.offset));
     this.#firstBase = this.#findFirstBase();
-    if (this.#isAllBelowStart()) return wholly(await this.#startEmpty());
+    if (this.#isAllBelowStart()) return fullySynced(await this.#startEmpty());
     this.#checkSynced();
     await this.#replay();
     await this.#removeBelowStart();
     await this.#segments.removeLeftovers();
     const end = await this.#scan();
     this.#checkEnd(end);
-    if (this.#plan.logStart > end.offset) return wholly(await this.#startEmpty());
+    if (this.#plan.logStart > end.offset) return fullySynced(await this.#startEmpty());
     return this.#finish(end);
   }
 
@@ -132,51 +134,53 @@ class LogRecovery {
    * intact appends are written to their segments first, because the journal may hold their only
    * copy.
    */
-  async damaged(damage: string): Promise<LogState> {
-    const { state, runs, epochs, logStart } = this.#plan;
+  async markCorrupt(corruption: string): Promise<LogState> {
+    const { state, appends, epochs, logStart } = this.#plan;
     const known = [...epochs];
     let { endOffset } = state;
-    for (const { group, entry, isSurelyDurable } of runs) {
-      const run = await readRun(this.#context, group, entry);
-      if (run === null && !isSurelyDurable) break;
-      if (run !== null) known.push(...epochsIn(run.bytes, endOffset));
-      if (run !== null && this.#canReplay(entry))
-        await this.#segments.write(run.segmentBase, run);
+    for (const { group, entry, isSurelyDurable } of appends) {
+      const recordSet = await readJournaledAppend(this.#context, group, entry);
+      if (recordSet === null && !isSurelyDurable) break;
+      if (recordSet !== null) known.push(...epochsIn(recordSet.bytes, endOffset));
+      if (recordSet !== null && this.#canReplay(entry))
+        await this.#segments.write(recordSet.segmentBase, recordSet);
       endOffset = entry.nextOffset;
     }
     await this.#segments.sync({ hasNewNames: false });
     endOffset = Math.max(endOffset, logStart);
     const history = extended(state.epochs, known, endOffset);
-    return { ...state, logStart, endOffset, epochs: history, damage };
+    return { ...state, logStart, endOffset, epochs: history, corruption };
   }
 
   /** The offset of the pending truncation, or the largest possible offset if there is none. */
   get #truncationOffset(): Offset {
-    return this.#plan.cut?.offset ?? Number.MAX_SAFE_INTEGER;
+    return this.#plan.truncation?.offset ?? Number.MAX_SAFE_INTEGER;
   }
 
   /**
    * An append is never written after a gap, because a short file may be the only sign of
    * corruption.
    */
-  #canReplay({ segmentBase, position }: PlannedRun["entry"]): boolean {
+  #canReplay({ segmentBase, position }: PlannedAppend["entry"]): boolean {
     const isWithin = segmentBase >= this.#firstBase && segmentBase < this.#truncationOffset;
     return isWithin && position <= (this.#segments.sizeOf(segmentBase) ?? 0);
   }
 
   /** Rewrites the journaled appends to their segments. Any that are already there stay the same. */
   async #replay(): Promise<void> {
-    for (const { group, entry, isSurelyDurable } of this.#plan.runs) {
+    for (const { group, entry, isSurelyDurable } of this.#plan.appends) {
       // Segments outside the log's new bounds may already have been removed.
       if (entry.segmentBase >= this.#truncationOffset) continue;
-      const run = await readRun(this.#context, group, entry);
+      const recordSet = await readJournaledAppend(this.#context, group, entry);
       if (entry.segmentBase < this.#firstBase) {
         // This append may be the only record of the epoch in which the log continues.
-        if (run !== null) this.#epochs.push(...epochsIn(run.bytes, baseOffsetAt(run.bytes, 0)));
+        if (recordSet !== null)
+          this.#epochs.push(...epochsIn(recordSet.bytes, baseOffsetAt(recordSet.bytes, 0)));
         continue;
       }
-      if (run === null && !isSurelyDurable) return; // The torn last group was never acknowledged.
-      if (run !== null) await this.#segments.write(run.segmentBase, run);
+      // The torn last group was never acknowledged.
+      if (recordSet === null && !isSurelyDurable) return;
+      if (recordSet !== null) await this.#segments.write(recordSet.segmentBase, recordSet);
       else if (!(await this.#isInSegment(entry))) {
         const start = Math.max(this.#durableEnd, entry.segmentBase);
         this.#intactEnd = Math.min(this.#intactEnd, start);
@@ -189,19 +193,19 @@ class LogRecovery {
    * Returns true if an append that is corrupt in the journal is intact in its segment. It is
    * checked against the journal entry, because no batch CRC covers the leader epoch.
    */
-  async #isInSegment(entry: PlannedRun["entry"]): Promise<boolean> {
-    const { segmentBase, position, length, headsCheck } = entry;
+  async #isInSegment(entry: PlannedAppend["entry"]): Promise<boolean> {
+    const { segmentBase, position, length, prefixCrc } = entry;
     if (!this.#segments.has(segmentBase)) return false;
     const bytes = await this.#segments.read(segmentBase, { position, length });
     const { crc32c } = this.#context;
-    return bytes.length === length && isRunIntact(bytes, { headsCheck, crc32c });
+    return bytes.length === length && isRecordSetIntact(bytes, { prefixCrc, crc32c });
   }
 
   /** Returns the base offset of the first retained segment. Earlier files may still exist. */
   #findFirstBase(): Offset {
-    const { state, runs, logStart } = this.#plan;
+    const { state, appends, logStart } = this.#plan;
     const known = state.segments.map(({ baseOffset }) => baseOffset);
-    const journaled = runs.map(({ entry }) => entry.segmentBase);
+    const journaled = appends.map(({ entry }) => entry.segmentBase);
     const found = this.#segments.found.map(({ baseOffset }) => baseOffset);
     const below = [...known, ...journaled, ...found].filter((base) => base <= logStart);
     return Math.max(known[0] ?? state.endOffset, ...below);
@@ -212,8 +216,8 @@ class LogRecovery {
    * That file was either never created, or was removed by an earlier recovery that crashed.
    */
   #isAllBelowStart(): boolean {
-    const { state, runs, logStart } = this.#plan;
-    const lastEnd = runs.at(-1)?.entry.nextOffset ?? state.endOffset;
+    const { state, appends, logStart } = this.#plan;
+    const lastEnd = appends.at(-1)?.entry.nextOffset ?? state.endOffset;
     return lastEnd <= logStart && !this.#segments.has(this.#firstBase);
   }
 
@@ -236,11 +240,12 @@ class LogRecovery {
   /** Verifies the sizes of the synced segments, before a replay can hide a gap (F15, F16). */
   #checkSynced(): void {
     const { segments, endOffset } = this.#plan.state;
-    const { cut } = this.#plan;
-    const isTruncatedBelow = cut !== null && cut.offset <= endOffset;
+    const { truncation } = this.#plan;
+    const isTruncatedBelow = truncation !== null && truncation.offset <= endOffset;
     for (const [index, { baseOffset, sizeBytes }] of segments.entries()) {
       if (baseOffset < this.#firstBase) continue;
-      if (isTruncatedBelow && baseOffset >= this.#scanStart.segmentBase) return; // It may be truncated.
+      // It may be truncated.
+      if (isTruncatedBelow && baseOffset >= this.#scanStart.segmentBase) return;
       this.#expectSize(baseOffset, { sizeBytes, isExact: index < segments.length - 1 });
     }
   }
@@ -251,20 +256,20 @@ class LogRecovery {
   ): void {
     const path = this.#segments.pathOf(baseOffset);
     const actual = this.#segments.sizeOf(baseOffset);
-    if (actual === undefined) throw new LogDamagedError(`${path} is missing`);
+    if (actual === undefined) throw new LogCorruptError(`${path} is missing`);
     if (actual === sizeBytes || (!isExact && actual > sizeBytes)) return;
-    throw new LogDamagedError(`${path} has ${actual} bytes instead of ${sizeBytes}`);
+    throw new LogCorruptError(`${path} has ${actual} bytes instead of ${sizeBytes}`);
   }
 
   /** The last synced point or, if a truncation goes below it, the start of the affected segment. */
   get #scanStart(): LogEnd {
-    const { state, cut } = this.#plan;
+    const { state, truncation } = this.#plan;
     const active = state.segments.at(-1);
     if (active === undefined || active.baseOffset < this.#firstBase) {
       return { offset: this.#firstBase, segmentBase: this.#firstBase, position: 0 };
     }
-    if (cut !== null && cut.offset <= state.endOffset) {
-      const holder = state.segments.findLast((segment) => segment.baseOffset <= cut.offset);
+    if (truncation !== null && truncation.offset <= state.endOffset) {
+      const holder = state.segments.findLast((segment) => segment.baseOffset <= truncation.offset);
       const segmentBase = holder?.baseOffset ?? active.baseOffset;
       return { offset: segmentBase, segmentBase, position: 0 };
     }
@@ -296,7 +301,9 @@ class LogRecovery {
     };
     const end = this.#segments.sizeOf(segmentBase) ?? 0;
     let epoch: Epoch | undefined;
-    const started = new Set([...this.#plan.state.epochs.entries, ...this.#plan.epochs].map(startOf));
+    const started = new Set(
+      [...this.#plan.state.epochs.entries, ...this.#plan.epochs].map(startOf),
+    );
     const scan = { segment, position, offset, end };
     for await (const batch of scanBatches(this.#context, scan)) {
       if (batch.nextOffset > endMax) break;
@@ -337,7 +344,7 @@ class LogRecovery {
   /**
    * No CRC covers a batch's base offset, epoch and magic. A batch that is known only from its
    * segment must therefore continue the log without a gap or a new epoch. Any other batch was never
-   * acknowledged, because it would have been synced (`PlacedRun.needsWitness`).
+   * acknowledged, because it would have been synced (`QueuedAppend.requiresSync`).
    */
   #continuesLog({ bytes, offset }: ScannedBatch, epochBefore: Epoch | undefined): boolean {
     if (baseOffsetAt(bytes, 0) !== offset || bytes[magicAtByte] !== 2) return false;
@@ -348,11 +355,11 @@ class LogRecovery {
   }
 
   #checkEnd(end: LogEnd): void {
-    const expected = Math.min(this.#durableEnd, this.#plan.cut?.offset ?? this.#durableEnd);
+    const expected = Math.min(this.#durableEnd, this.#plan.truncation?.offset ?? this.#durableEnd);
     if (end.offset >= expected) return;
     const location = `${this.#segments.pathOf(end.segmentBase)} at byte ${end.position}`;
     const lost = `records from offset ${end.offset} to ${expected} were durable`;
-    throw new LogDamagedError(`no valid batch in ${location}, although ${lost}`);
+    throw new LogCorruptError(`no valid batch in ${location}, although ${lost}`);
   }
 
   async #finish(end: LogEnd): Promise<RecoveredLog> {
@@ -367,11 +374,11 @@ class LogRecovery {
     const epochs = this.#historyUpTo(end.offset).startFrom(logStart);
     // Records that are appended after a truncation have not been cleaned.
     const ends = { endOffset: end.offset, cleanedEnd: Math.min(state.cleanedEnd, end.offset) };
-    const recovered = { ...state, logStart, ...ends, epochs, segments, cut: null };
-    const rest = await this.#takeUnsyncedTail(recovered);
-    if (rest !== null) return { state: recovered, synced: state, rest };
+    const recovered = { ...state, logStart, ...ends, epochs, segments, truncation: null };
+    const unsyncedTail = await this.#takeUnsyncedTail(recovered);
+    if (unsyncedTail !== null) return { state: recovered, synced: state, unsyncedTail };
     await this.#sync();
-    return wholly(recovered);
+    return fullySynced(recovered);
   }
 
   /**
@@ -379,22 +386,23 @@ class LogRecovery {
    * point is a few batches at the end of one segment. Returns null if its files must be synced.
    */
   async #takeUnsyncedTail({ id, endOffset, epochs }: LogState): Promise<JournalEntry[] | null> {
-    const { cut, logStart, state } = this.#plan;
-    if (cut !== null || logStart !== state.logStart) return null;
+    const { truncation, logStart, state } = this.#plan;
+    if (truncation !== null || logStart !== state.logStart) return null;
     const [grown, ...others] = this.#unsynced();
     if (grown === undefined || others.length > 0) return null;
     const { baseOffset: segmentBase, from: position, to } = grown;
     const length = to - position;
     if (!this.#segments.isOnlyChange(segmentBase)) return null;
-    if (length <= 0 || length > restBytesMax || length > this.#budget.bytesLeft) return null;
+    if (length <= 0 || length > unsyncedTailBytesMax || length > this.#budget.bytesLeft)
+      return null;
     this.#budget.bytesLeft -= length;
     await this.#segments.writeAgain(segmentBase, { position, length });
     const bytes = await this.#segments.read(segmentBase, { position, length });
     const started = epochs.entries.filter(({ start }) => start >= state.endOffset);
-    const headsCheck = headsCheckOf(bytes);
+    const prefixCrc = prefixCrcOf(bytes);
     return [
       ...started.map((each) => ({ kind: "begin-epoch", id, ...each }) as const),
-      { kind: "append", id, segmentBase, position, nextOffset: endOffset, bytes, headsCheck },
+      { kind: "append", id, segmentBase, position, nextOffset: endOffset, bytes, prefixCrc },
     ];
   }
 
@@ -419,7 +427,7 @@ class LogRecovery {
   async #reset(offset: Offset): Promise<LogState> {
     for (const { baseOffset } of this.#segments.found) await this.#segments.remove(baseOffset);
     await this.#segments.removeLeftovers();
-    await this.#segments.syncFolder();
+    await this.#segments.syncDirectory();
     return emptyLogState(this.#plan.id, offset);
   }
 
@@ -441,10 +449,10 @@ class LogRecovery {
    * Returns the epoch history without epochs that start beyond `end` (I21) or in a truncated range.
    */
   #historyUpTo(end: Offset): EpochHistory {
-    const { cut, state } = this.#plan;
-    if (cut === null) return extended(state.epochs, this.#epochs, end);
+    const { truncation, state } = this.#plan;
+    if (truncation === null) return extended(state.epochs, this.#epochs, end);
     const within = this.#epochs.filter(({ start }) => start < end);
-    return extended(state.epochs.truncateTo(cut.offset), within, end);
+    return extended(state.epochs.truncateTo(truncation.offset), within, end);
   }
 }
 
@@ -467,13 +475,13 @@ function extended(synced: EpochHistory, later: readonly EpochStart[], end: Offse
 }
 
 /** Returns the epochs of a record set that follows the offset `start`. */
-function epochsIn(run: Uint8Array, start: Offset): EpochStart[] {
+function epochsIn(recordSet: Uint8Array, start: Offset): EpochStart[] {
   const found: EpochStart[] = [];
   let offset = start;
-  for (let at = 0; at < run.length; at += batchSizeAt(run, at)) {
-    const epoch = leaderEpochAt(run, at);
+  for (let at = 0; at < recordSet.length; at += batchSizeAt(recordSet, at)) {
+    const epoch = leaderEpochAt(recordSet, at);
     if (epoch !== found.at(-1)?.epoch) found.push({ epoch, start: offset });
-    offset = nextOffsetAt(run, at);
+    offset = nextOffsetAt(recordSet, at);
   }
   return found;
 }

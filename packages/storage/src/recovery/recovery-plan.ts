@@ -3,7 +3,7 @@ import { type Offset, type PartitionKey, partitionKey, unreachable } from "@sord
 import type { Checkpoint } from "../journal/checkpoint.ts";
 import type { ReadEntry } from "../journal/journal-format.ts";
 import type { ScannedGroup } from "../journal/journal-scan.ts";
-import { emptyLogState, type LogCut, type LogState } from "../journal/log-state.ts";
+import { emptyLogState, type PendingTruncation, type LogState } from "../journal/log-state.ts";
 import type { LogId } from "../types.ts";
 
 // Combines the checkpoint and the journal into a plan for each log, which log-recovery.ts carries
@@ -12,7 +12,7 @@ import type { LogId } from "../types.ts";
 type AppendedEntry = Extract<ReadEntry, { kind: "append" }>;
 
 /** A journaled append that recovery rewrites to its segment. */
-export interface PlannedRun {
+export interface PlannedAppend {
   readonly group: ScannedGroup;
   readonly entry: AppendedEntry;
   /**
@@ -26,16 +26,16 @@ export interface LogPlan {
   readonly id: LogId;
   /** The state that the segment files durably hold. */
   readonly state: LogState;
-  readonly runs: readonly PlannedRun[];
+  readonly appends: readonly PlannedAppend[];
   readonly logStart: Offset;
   /** The epochs that began after `state`, in journal order. */
   readonly epochs: readonly EpochStart[];
   /** A truncation to apply after the appends. It is always the log's last journaled operation. */
-  readonly cut: LogCut | null;
+  readonly truncation: PendingTruncation | null;
 }
 
 type Draft = { -readonly [K in keyof LogPlan]: LogPlan[K] } & {
-  runs: PlannedRun[];
+  appends: PlannedAppend[];
   epochs: EpochStart[];
 };
 
@@ -77,13 +77,13 @@ function keyOf(id: LogId): PartitionKey {
 }
 
 function draftFrom(state: LogState): Draft {
-  const { id, logStart, cut } = state;
-  return { id, state, runs: [], logStart, epochs: [], cut };
+  const { id, logStart, truncation } = state;
+  return { id, state, appends: [], logStart, epochs: [], truncation };
 }
 
 function apply(
   drafts: Map<PartitionKey, Draft>,
-  { group, entry, isSurelyDurable }: Omit<PlannedRun, "entry"> & { entry: ReadEntry },
+  { group, entry, isSurelyDurable }: Omit<PlannedAppend, "entry"> & { entry: ReadEntry },
 ): void {
   const key = keyOf(entry.id);
   const draft = drafts.get(key);
@@ -102,7 +102,7 @@ function apply(
       if (draft !== undefined) replaceBelow(draft, entry.state);
       return;
     case "append":
-      draft?.runs.push({ group, entry, isSurelyDurable });
+      draft?.appends.push({ group, entry, isSurelyDurable });
       return;
     case "begin-epoch":
       draft?.epochs.push({ epoch: entry.epoch, start: entry.start });
@@ -113,7 +113,7 @@ function apply(
     case "truncate":
     case "reset":
       if (draft !== undefined) {
-        draft.cut = { offset: entry.offset, isReset: entry.kind === "reset" };
+        draft.truncation = { offset: entry.offset, isReset: entry.kind === "reset" };
       }
       return;
     default:
@@ -124,13 +124,13 @@ function apply(
 /** Applies a "cleaned" entry. The new files already include the earlier appends below its end. */
 function replaceBelow(draft: Draft, cleaned: LogState): void {
   const { state } = draft;
-  if (state.damage !== null) return;
+  if (state.corruption !== null) return;
   const end = cleaned.endOffset;
   const isAfterCleaned = ({ baseOffset }: { readonly baseOffset: Offset }) => baseOffset >= end;
   const [endOffset, epochs] =
     state.endOffset > end ? [state.endOffset, state.epochs] : [end, cleaned.epochs];
   const segments = [...cleaned.segments, ...state.segments.filter(isAfterCleaned)];
   draft.state = { ...state, endOffset, epochs, segments };
-  draft.runs = draft.runs.filter(({ entry }) => entry.segmentBase >= end);
+  draft.appends = draft.appends.filter(({ entry }) => entry.segmentBase >= end);
   draft.epochs = draft.epochs.filter(({ start }) => start >= end);
 }

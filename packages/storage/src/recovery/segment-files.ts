@@ -1,6 +1,6 @@
 import { joinBytes, type Offset } from "@sordini/base";
 import type { LogState } from "../journal/log-state.ts";
-import { ioBytesMax, restBytesMax } from "../limits.ts";
+import { ioBytesMax, unsyncedTailBytesMax } from "../limits.ts";
 import { parseSegmentName, segmentPath } from "../log/names.ts";
 import type { FileCache } from "../ports/file-cache.ts";
 import type { File, Files } from "../ports/files.ts";
@@ -163,10 +163,10 @@ export class SegmentFiles {
    */
   async sync({ hasNewNames }: { readonly hasNewNames: boolean }): Promise<void> {
     for (const baseOffset of this.#touched) await this.#use(baseOffset, (file) => file.sync());
-    if (hasNewNames || this.#touched.size > 0) await this.syncFolder();
+    if (hasNewNames || this.#touched.size > 0) await this.syncDirectory();
   }
 
-  syncFolder(): Promise<void> {
+  syncDirectory(): Promise<void> {
     return this.#context.files.syncDirectory(this.#path);
   }
 
@@ -186,7 +186,7 @@ export class SegmentFiles {
     const piece = isNext
       ? { position: before.position, bytes: joinBytes([before.bytes, bytes]) }
       : { position, bytes };
-    if (piece.bytes.length <= restBytesMax) this.#written.set(baseOffset, piece);
+    if (piece.bytes.length <= unsyncedTailBytesMax) this.#written.set(baseOffset, piece);
     else this.#written.delete(baseOffset);
   }
 

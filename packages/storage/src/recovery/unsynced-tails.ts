@@ -20,21 +20,25 @@ interface JournalFiles {
  * sync the directory. No existing file is changed, because another recovery may need it until the
  * new checkpoint is durable, for example after a power loss restores the old checkpoint.
  */
-export async function journalRests(
+export async function journalUnsyncedTails(
   { files, directory, fileCount }: JournalFiles,
   { salt, logs }: TailsToJournal,
-): Promise<JournalBounds & { readonly restsName: string | null }> {
-  const entries = logs.flatMap(({ rest }) => rest);
-  if (entries.length === 0) return { salt, firstGroup: 1, durableGroup: 0, restsName: null };
+): Promise<JournalBounds & { readonly tailJournalName: string | null }> {
+  const entries = logs.flatMap(({ unsyncedTail }) => unsyncedTail);
+  if (entries.length === 0) return { salt, firstGroup: 1, durableGroup: 0, tailJournalName: null };
   const taken = new Set((await files.list(directory)).map(({ name }) => name));
   let index = fileCount;
   while (taken.has(journalFileName(index))) index += 1;
-  const restsName = journalFileName(index);
-  await withFile(files, { path: `${directory}/${restsName}`, mode: "create" }, async (file) => {
-    await file.write(encodeGroup({ salt, number: 1 }, entries).buffers, 0);
-    await file.sync();
-  });
-  return { salt, firstGroup: 1, durableGroup: 1, restsName };
+  const tailJournalName = journalFileName(index);
+  await withFile(
+    files,
+    { path: `${directory}/${tailJournalName}`, mode: "create" },
+    async (file) => {
+      await file.write(encodeGroup({ salt, number: 1 }, entries).buffers, 0);
+      await file.sync();
+    },
+  );
+  return { salt, firstGroup: 1, durableGroup: 1, tailJournalName };
 }
 
 interface TailsToJournal {
@@ -43,11 +47,11 @@ interface TailsToJournal {
 }
 
 /** Removes the tail journals of earlier recoveries, which the new checkpoint no longer needs. */
-export async function removeOldRests(
+export async function removeOldTailJournals(
   { files, directory, fileCount }: JournalFiles,
-  restsName: string | null,
+  tailJournalName: string | null,
 ): Promise<void> {
-  const kept = new Set([...journalFileNames(fileCount), restsName]);
+  const kept = new Set([...journalFileNames(fileCount), tailJournalName]);
   for (const { name } of await files.list(directory)) {
     if (isJournalFileName(name) && !kept.has(name)) await files.remove(`${directory}/${name}`);
   }

@@ -2,8 +2,13 @@ import type { Clock, Crc32c, Failure } from "@sordini/base";
 import { DirectoryOfflineError, storageFailure } from "../errors.ts";
 import { type LogState } from "../journal/log-state.ts";
 import { logDirectoryName } from "../log/names.ts";
-import { asideName, isAsideOf, mendedName, moveAside } from "../log/removed-logs.ts";
-import { adviceOn } from "../ports/advice.ts";
+import {
+  quarantineName,
+  isQuarantinedCopyOf,
+  repairDirectoryName,
+  renameLogDirectory,
+} from "../log/removed-logs.ts";
+import { adviceFor } from "../ports/advice.ts";
 import { FileError, type Files } from "../ports/files.ts";
 import type { LogId, RepairReport } from "../types.ts";
 import { salvageLog } from "./salvage-log.ts";
@@ -19,7 +24,10 @@ export interface RepairContext {
 }
 
 /** Reports what a repair would keep, without changing anything. `state` is the last known state. */
-export function surveyLog(context: RepairContext, state: LogState): Promise<RepairReport | Failure> {
+export function previewLogRepair(
+  context: RepairContext,
+  state: LogState,
+): Promise<RepairReport | Failure> {
   const options = { ...context, from: logPathOf(context, state.id), to: null, state };
   return repairOrFailure(state.id, async () => (await salvageLog(options)).report);
 }
@@ -27,7 +35,7 @@ export function surveyLog(context: RepairContext, state: LogState): Promise<Repa
 /** The callbacks through which the log directory takes part in a repair. */
 export interface RepairSteps {
   /** Closes the log, so that its old files are no longer in use. */
-  readonly letGo: () => Promise<void>;
+  readonly closeLog: () => Promise<void>;
   /** Durably records the state of the repaired log, once its new files are in context. */
   readonly adopt: (state: LogState) => Promise<void>;
 }
@@ -41,20 +49,20 @@ export function repairLog(
   context: RepairContext,
   state: LogState,
   steps: RepairSteps,
-): Promise<{ readonly report: RepairReport; readonly aside: string } | Failure> {
+): Promise<{ readonly report: RepairReport; readonly quarantinePath: string } | Failure> {
   return repairOrFailure(state.id, () => repair(context, state, steps));
 }
 
 async function repair(
   context: RepairContext,
   known: LogState,
-  { letGo, adopt }: RepairSteps,
-): Promise<{ report: RepairReport; aside: string } | Failure> {
+  { closeLog: letGo, adopt }: RepairSteps,
+): Promise<{ report: RepairReport; quarantinePath: string } | Failure> {
   const { files, directory, clock } = context;
   const { id } = known;
   const from = logPathOf(context, id);
   if ((await files.list(from)).length === 0) return nothingToRepair(context, id);
-  const repairPath = `${directory}/${mendedName(id)}`;
+  const repairPath = `${directory}/${repairDirectoryName(id)}`;
   await files.remove(repairPath); // An interrupted repair leaves only copies here.
   const options = { ...context, from, to: repairPath, state: known };
   const { report, state } = await salvageLog(options).catch(async (error: unknown) => {
@@ -62,19 +70,21 @@ async function repair(
     throw error;
   });
   await letGo();
-  const name = asideName(id, { why: "damaged", atMs: clock.wallMs() });
-  await moveAside(context, { id, name });
+  const name = quarantineName(id, { reason: "damaged", atMs: clock.wallMs() });
+  await renameLogDirectory(context, { id, name });
   await files.rename({ from: repairPath, to: from });
   await files.syncDirectory(directory);
   await adopt(state);
-  return { report, aside: `${directory}/${name}` };
+  return { report, quarantinePath: `${directory}/${name}` };
 }
 
 /** Explains an empty log directory, which an operator or an interrupted repair has caused. */
 async function nothingToRepair(context: RepairContext, id: LogId): Promise<Failure> {
   const { files, directory } = context;
   const path = logPathOf(context, id);
-  const quarantined = (await files.list(directory)).filter(({ name }) => isAsideOf(id, name));
+  const quarantined = (await files.list(directory)).filter(({ name }) =>
+    isQuarantinedCopyOf(id, name),
+  );
   const newest = quarantined
     .map(({ name }) => name)
     .toSorted()
@@ -96,7 +106,7 @@ async function repairOrFailure<T>(id: LogId, action: () => Promise<T>): Promise<
     return await action();
   } catch (error) {
     if (!(error instanceof FileError || error instanceof DirectoryOfflineError)) throw error;
-    const advice = error instanceof FileError ? adviceOn(error) : "";
+    const advice = error instanceof FileError ? adviceFor(error) : "";
     return storageFailure(`Cannot repair ${logDirectoryName(id)}: ${error.message}${advice}`);
   }
 }

@@ -28,7 +28,7 @@ export interface SalvagedBatch {
   /**
    * True if unreadable bytes precede it. Otherwise an offset gap is due to compaction, not loss.
    */
-  readonly isAfterDamage: boolean;
+  readonly isAfterCorruption: boolean;
   readonly bytes: Uint8Array;
   readonly baseOffset: Offset;
   readonly nextOffset: Offset;
@@ -45,18 +45,18 @@ export async function* salvageBatches(
     readonly from: Offset;
     readonly to: Offset;
     readonly epochBefore: Epoch;
-    readonly epochBehind: Epoch;
+    readonly epochAfter: Epoch;
   },
 ): AsyncGenerator<SalvagedBatch, void> {
   const reader = new BatchReader(source);
   let next = range.from;
   let epoch = range.epochBefore;
   let position = 0;
-  let isAfterDamage = false;
+  let isAfterCorruption = false;
   while (position + batchOverheadBytes <= source.sizeBytes) {
     const bytes = await reader.intactBatchAt(position);
     if (bytes === undefined) {
-      isAfterDamage = true;
+      isAfterCorruption = true;
       position = await reader.skipCorruption(position, next);
       continue;
     }
@@ -64,18 +64,18 @@ export async function* salvageBatches(
     const baseOffset = await reader.baseOffsetOf(bytes, { end: position, expected: next });
     if (baseOffset === undefined) continue; // Its offsets have already been salvaged.
     if (leaderEpochAt(bytes, 0) > epoch) {
-      const after = (await reader.epochAt(position)) ?? range.epochBehind;
+      const after = (await reader.epochAt(position)) ?? range.epochAfter;
       epoch = epochBetween(epoch, leaderEpochAt(bytes, 0), after);
     }
     stampBatch(bytes, 0, { baseOffset, leaderEpoch: epoch });
     bytes[magicAtByte] = 2;
     if (nextOffsetAt(bytes, 0) > range.to) {
-      isAfterDamage = true;
+      isAfterCorruption = true;
       continue;
     }
     next = nextOffsetAt(bytes, 0);
-    yield { isAfterDamage, bytes, baseOffset, nextOffset: next };
-    isAfterDamage = false;
+    yield { isAfterCorruption, bytes, baseOffset, nextOffset: next };
+    isAfterCorruption = false;
   }
 }
 
@@ -138,7 +138,8 @@ class BatchReader {
     const size = await this.#claimedSize(position);
     if (size !== undefined) {
       const isEnd = position + size === this.#sizeBytes;
-      if (isEnd || (await this.intactBatchAt(position + size)) !== undefined) return position + size;
+      if (isEnd || (await this.intactBatchAt(position + size)) !== undefined)
+        return position + size;
     }
     for (let at = position + 1; at + batchOverheadBytes <= this.#sizeBytes; at++) {
       const head = await this.#bytes(at, batchOverheadBytes);

@@ -45,7 +45,7 @@ export async function salvageLog(
 class Salvage {
   readonly #options: RepairOptions;
   readonly #segments: SegmentState[] = [];
-  readonly #gone: OffsetRange[] = [];
+  readonly #lostRanges: OffsetRange[] = [];
   #epochs = EpochHistory.empty;
   #next: Offset = 0;
   #keptBatches = 0;
@@ -67,13 +67,26 @@ class Salvage {
     this.#beginLastEpoch();
     if (to !== null) await files.syncDirectory(to);
     const logStart = Math.max(state.logStart, first);
-    if (first > state.logStart) this.#gone.unshift({ from: state.logStart, to: first });
+    if (first > state.logStart) this.#lostRanges.unshift({ from: state.logStart, to: first });
     const { id } = state;
     const [epochs, segments, endOffset] = [this.#epochs, this.#segments, this.#next];
-    const [gone, keptBatches, keptBytes] = [this.#gone, this.#keptBatches, this.#keptBytes];
+    const [lostRanges, keptBatches, keptBytes] = [
+      this.#lostRanges,
+      this.#keptBatches,
+      this.#keptBytes,
+    ];
     return {
-      report: { logStart, endOffset, gone, keptBatches, keptBytes },
-      state: { id, logStart, endOffset, epochs, segments, cut: null, damage: null, cleanedEnd: 0 },
+      report: { logStart, endOffset, lostRanges, keptBatches, keptBytes },
+      state: {
+        id,
+        logStart,
+        endOffset,
+        epochs,
+        segments,
+        truncation: null,
+        corruption: null,
+        cleanedEnd: 0,
+      },
     };
   }
 
@@ -106,13 +119,13 @@ class Salvage {
       from: this.#next,
       to: nextBase ?? Number.MAX_SAFE_INTEGER,
       epochBefore: this.#epochs.lastEpoch,
-      epochBehind: next === undefined ? state.epochs.lastEpoch : await this.#firstEpoch(next.path),
+      epochAfter: next === undefined ? state.epochs.lastEpoch : await this.#firstEpoch(next.path),
     };
     const out = new RepairedSegment(baseOffset, clock.wallMs());
     const salvage = async (target: File | null): Promise<void> => {
       await withFile(files, { path, mode: "read" }, async (file) => {
         for await (const batch of salvageBatches({ file, sizeBytes, crc32c }, range)) {
-          if (batch.isAfterDamage) await this.#fillTo(batch.baseOffset, out, target);
+          if (batch.isAfterCorruption) await this.#fillTo(batch.baseOffset, out, target);
           await this.#keep(batch, out, target);
         }
       });
@@ -150,7 +163,7 @@ class Salvage {
       const epoch = Math.max(this.#epochs.lastEpoch, 0);
       const bytes = emptyBatch({ from, to, epoch }, this.#options.crc32c);
       await this.#write(bytes, { from, to }, { out, target });
-      this.#gone.push({ from, to });
+      this.#lostRanges.push({ from, to });
     }
   }
 
@@ -165,7 +178,7 @@ class Salvage {
     const range = { from: baseOffset, to: nextOffset };
     await this.#write(bytes, range, { out, target });
     if (viewOf(bytes).getInt32(recordCountAtByte) === 0) {
-      this.#gone.push(range);
+      this.#lostRanges.push(range);
       return;
     }
     this.#keptBatches += 1;

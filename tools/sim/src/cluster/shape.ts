@@ -338,7 +338,7 @@ function drawStorage(chance: Chance): Partial<StorageLimits> {
     openFilesMax: chance.pick([2, 8, 100]),
     indexedBytesMin: chance.pick([0, 1 << 10]),
     reserveBytes: 4 << 10,
-    roomBytesMin: 16 << 10,
+    reopenFreeBytesMin: 16 << 10,
   };
 }
 

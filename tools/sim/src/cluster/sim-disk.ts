@@ -8,7 +8,7 @@ import {
 import {
   type FileOperation,
   MemoryFiles,
-  MemoryKeyValueStorePlace,
+  MemoryKeyValueStoreLocation,
 } from "@sordini/storage/testing";
 import type { Chance } from "../chance.ts";
 import { LogDirectoryUsers } from "../checkers/log-directory-users.ts";
@@ -76,7 +76,7 @@ const slow: ReadonlySet<FileOperation["kind"]> = new Set([
  */
 export class SimDisk {
   files = new MemoryFiles();
-  store: MemoryKeyValueStorePlace;
+  store: MemoryKeyValueStoreLocation;
   readonly #chance: Chance;
   #syncMs: SyncMs;
   #ioMs: IoMs;
@@ -247,8 +247,8 @@ export class SimDisk {
     return stalled + this.#chance.within(min, max);
   }
 
-  #newPlace(): MemoryKeyValueStorePlace {
-    return new MemoryKeyValueStorePlace({
+  #newPlace(): MemoryKeyValueStoreLocation {
+    return new MemoryKeyValueStoreLocation({
       rng: this.#chance.rng,
       sync: () => this.#syncStore(),
       onOpen: () => this.#checkRefusal(),

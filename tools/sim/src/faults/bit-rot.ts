@@ -144,7 +144,7 @@ async function flipInJournal(
 ): Promise<void> {
   const { chance, fileCount = defaultLimits.journalFileCount } = of;
   const checkpoint = await readCheckpoint(files, logDirectory);
-  if ("damage" in checkpoint || checkpoint.isClean) return;
+  if ("corruption" in checkpoint || checkpoint.isClean) return;
   const journal = { files, directory: logDirectory, fileCount };
   const { groups } = await scanJournal(journal, checkpoint);
   if (groups.length < 2) return;

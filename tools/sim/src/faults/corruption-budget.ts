@@ -128,7 +128,7 @@ export class CorruptionBudget {
 
   /** Returns true if the node has detected the flipped byte and taken the log offline. */
   #hasDetectedCorruption(nodeId: NodeId, { topicId, partition }: PartitionState): boolean {
-    const corrupt = this.#cluster.node(nodeId).logDirectory?.damaged() ?? [];
+    const corrupt = this.#cluster.node(nodeId).logDirectory?.corruptLogs() ?? [];
     const isKnown = corrupt.some(({ id }) => id.topicId === topicId && id.partition === partition);
     return isKnown && this.#hasFlippedByte(nodeId);
   }
@@ -142,7 +142,7 @@ export class CorruptionBudget {
     if (flipped === undefined) return false;
     const { disk, logDirectory } = this.#cluster.node(nodeId);
     const paths = disk.files.paths();
-    const corruptLogs = logDirectory?.damaged() ?? [];
+    const corruptLogs = logDirectory?.corruptLogs() ?? [];
     return flipped.some(({ path, at, wrong }) => {
       if (paths.includes(path) && disk.files.bytesOf(path)[at] === wrong) return true;
       return corruptLogs.some(({ id }) => path.includes(`/${id.topicId}-${id.partition}/`));

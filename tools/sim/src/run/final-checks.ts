@@ -5,7 +5,7 @@ import {
   topicByName,
   topicsOf,
 } from "@sordini/metadata";
-import { LogDamagedError } from "@sordini/storage";
+import { LogCorruptError } from "@sordini/storage";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { checkLogsAgree, findDivergence } from "../checkers/convergence.ts";
 import { checkHistory } from "../checkers/log-history.ts";
@@ -67,7 +67,7 @@ export class FinalChecks {
     void Promise.all([checkLogsAgree(cluster), checkProducerState(cluster, cluster.shape)]).then(
       () => (outcome = "equal"),
       (error: unknown) => {
-        if (error instanceof LogDamagedError && mayFlipBits) outcome = "corrupt";
+        if (error instanceof LogCorruptError && mayFlipBits) outcome = "corrupt";
         else world.fail(error);
       },
     );

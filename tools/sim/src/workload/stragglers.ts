@@ -1,6 +1,6 @@
 import type { Offset } from "@sordini/base";
 import { baseOffsetAt } from "@sordini/records";
-import { LogDamagedError, type PartitionLog, storageErrorOr } from "@sordini/storage";
+import { LogCorruptError, type PartitionLog, storageErrorOr } from "@sordini/storage";
 import { Chance } from "../chance.ts";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
@@ -62,14 +62,18 @@ export class Stragglers extends LoadLoop {
   async #readBatch(log: PartitionLog, offset: Offset): Promise<Offset> {
     if (offset < log.logStart || offset >= log.logEnd) return offset;
     try {
-      const { runs, nextOffset } = await log.read({ offset, bytesMax: 1, end: log.logEnd });
+      const { runs, nextOffset } = await log.read({
+        offset,
+        bytesMax: 1,
+        end: log.logEnd,
+      });
       const first = runs[0] === undefined ? offset : baseOffsetAt(runs[0], 0);
       // Only the cleaner leaves gaps, here or on the replica that this one was copied from.
       if (first <= offset || this.#cluster.shape.cleanerBackoffMs > 0) return nextOffset;
       throw new InvariantViolation("I45", `a read at offset ${offset} began at ${first}`);
     } catch (error) {
       const storageError = storageErrorOr(error);
-      if (this.#mayFlipBits || !(storageError instanceof LogDamagedError)) return offset;
+      if (this.#mayFlipBits || !(storageError instanceof LogCorruptError)) return offset;
       throw new InvariantViolation(
         "I45",
         `corruption without a disk fault: ${storageError.message}`,

@@ -7,7 +7,7 @@ export default {
   edits: [
     {
       file: "packages/storage/src/recovery/recovery-plan.ts",
-      fragment: "draft.runs = draft.runs.filter(({ entry }) => entry.segmentBase >= end);",
+      fragment: "draft.appends = draft.appends.filter(({ entry }) => entry.segmentBase >= end);",
       replacement: "",
     },
   ],
