@@ -22,7 +22,7 @@ import {
 } from "@sordini/rpc";
 import { type Budgets, createBudgets } from "./connections/budgets.ts";
 import { type Accepted, Connection } from "./connections/connection.ts";
-import { compressionRefused, StreamGuard } from "./connections/stream-guard.ts";
+import { compressionUnsupported, StreamGuard } from "./connections/stream-guard.ts";
 import { DataPath, silentLog } from "./data-path.ts";
 import {
   consumeMessageBytesMax,
@@ -37,21 +37,22 @@ import {
   streamsPerConnectionMax,
   streamsPerPeerMax,
 } from "./limits.ts";
+import { installHttp2Hooks } from "./connections/internals.ts";
 
-// Errors reach us as values; grpc-js would print them a second time.
+// The server logs errors itself, so grpc-js must not print them a second time.
 setLogVerbosity(logVerbosity.NONE);
 
-/** Who may send long messages, by path; `controlMessageBytesMax` is for all others. */
-const longMessages: ReadonlyMap<string, number> = new Map([
+/** The message size limits by method path. All other methods have `controlMessageBytesMax`. */
+const messageLimits: ReadonlyMap<string, number> = new Map([
   [clientService.produce.path, messageBytesMax],
   [clientService.consume.path, consumeMessageBytesMax],
   [raftService.deliver.path, messageBytesMax],
 ]);
 
 /**
- * Commands, by path. They wait for other nodes, and until then take next to nothing here, where
- * `admitCommand` bounds them, and the core bounds deletions: a few at a time would make two
- * hundred wait for a dozen commits one after the other.
+ * The unary methods that are exempt from `unaryCallsPerConnectionMax`. They mostly wait for other
+ * nodes, and the broker has its own budgets for them. Under that limit, 200 concurrent calls would
+ * wait for a dozen commits in a row.
  */
 const commandPaths: ReadonlySet<string> = new Set(
   [
@@ -68,35 +69,33 @@ const commandPaths: ReadonlySet<string> = new Set(
 );
 
 export interface GrpcServerOptions {
-  /** Told what arrives and makes no sense. */
+  /** Receives warnings about malformed requests. */
   readonly log?: LogSink;
   /** Shared by all servers of a process. */
   readonly budgets?: Budgets;
   /** A connection without a call is closed after this long. Default: never. */
   readonly idleMsMax?: number;
-  /** Peers, whose messages never wait for those of clients. Default: false. */
+  /** Whether only other nodes connect. Their messages are never queued. Default: false. */
   readonly isForPeers?: boolean;
 }
 
-/**
- * gRPC over connections that somebody else accepts. Services may be added until the first call.
- */
+/** Serves gRPC over any Duplex stream. Services must be added before the first call. */
 export class GrpcServer {
   readonly #server: Server;
   readonly #dataPath: DataPath;
   readonly #budgets: Budgets;
   readonly #isForPeers: boolean;
   readonly #connections = new Map<ServerHttp2Session, Connection>();
-  /** The same by the name that grpc-js gives a call's other end. */
+  /** The connections by the address that `getPeer` of grpc-js returns. */
   readonly #byPeer = new Map<string, Connection>();
   readonly #unaryPaths = new Set<string>();
   /** The methods that other nodes call on a server that also serves clients. */
   readonly #peerPaths = new Set<string>();
   /** Connections that were admitted as those of other nodes, and may call only `#peerPaths`. */
   readonly #peerConnections = new WeakSet<Connection>();
-  /** The guard of the stream that is just being handed to grpc-js. */
-  #entering: StreamGuard | null = null;
-  /** The connection that is just being handed to grpc-js. */
+  /** The guard of the stream that is currently being handed to grpc-js. */
+  #currentGuard: StreamGuard | null = null;
+  /** The connection that is currently being handed to grpc-js. */
   #accepted: (Accepted & { readonly isPeer: boolean }) | null = null;
   readonly #injector: ConnectionInjector;
 
@@ -109,24 +108,29 @@ export class GrpcServer {
       "grpc.max_receive_message_length": messageBytesMax,
       "grpc.max_send_message_length": -1,
       "grpc.max_concurrent_streams": isForPeers ? streamsPerPeerMax : streamsPerConnectionMax,
-      "grpc.enable_channelz": 0, // it would keep a trace of each connection and call
+      "grpc.enable_channelz": 0, // Channelz keeps a trace of every connection and call.
       "grpc.keepalive_time_ms": keepaliveTimeMs,
       "grpc.keepalive_timeout_ms": keepaliveTimeoutMs,
       ...(idleMsMax === undefined ? {} : { "grpc.max_connection_idle_ms": idleMsMax }),
       interceptors: [this.#interceptor],
     });
-    reachInto(this.#server, {
+    const hasHooks = installHttp2Hooks(this.#server, {
+      options: { streamResetBurst: streamResetsMax, streamResetRate: streamResetsPerSecondMax },
+      settings: { initialWindowSize: receiveWindowBytes, maxHeaderListSize: headerBytesMax },
       onSession: (session) => this.#onSession(session),
       onStream: (stream, headers, serve) => this.#onStream(stream, headers, serve),
     });
+    if (!hasHooks)
+      log.error("Unsupported version of @grpc/grpc-js: per-stream limits are disabled");
     this.#injector = this.#server.createConnectionInjector(ServerCredentials.createInsecure());
   }
 
+  /** Adds a service for clients. */
   add<Service extends Record<string, Method>>(service: Service, handlers: Handlers<Service>): void {
     for (const { path, requestStream, responseStream } of Object.values(service)) {
       if (!requestStream && !responseStream) this.#unaryPaths.add(path);
     }
-    const guarded = this.#dataPath.guard(service, this.#closing(service, handlers));
+    const guarded = this.#dataPath.guard(service, this.#closeOnError(service, handlers));
     const served = implementation(service, guarded, (peer, work) =>
       this.#budgets.unaryCalls.enqueue(this.#byPeer.get(peer) ?? this, work),
     );
@@ -142,7 +146,7 @@ export class GrpcServer {
     this.add(service, handlers);
   }
 
-  /** Lets tools such as grpcurl ask what this server offers. Loads its library only when called. */
+  /** Adds server reflection for tools such as grpcurl. Its libraries are loaded on demand. */
   async addReflection(): Promise<void> {
     const [{ ReflectionService }, { loadFileDescriptorSetFromBuffer }] = await Promise.all([
       import("@grpc/reflection"),
@@ -153,50 +157,50 @@ export class GrpcServer {
   }
 
   /**
-   * Serves a connection that was accepted, from its first byte. `onIdle` hears when it has no call
-   * any more (true) or has one again; it has none at first.
+   * Serves a connection, starting with its first byte. `onIdle` is called when the connection has
+   * no call in flight (true) or has one again. It starts idle.
    */
-  serve(socket: Duplex, onIdle: (isIdle: boolean) => void = () => undefined): void {
-    this.#accepted = { socket, onIdle, isPeer: false };
-    this.#injector.injectConnection(socket);
+  serve(stream: Duplex, onIdle: (isIdle: boolean) => void = () => undefined): void {
+    this.#accepted = { stream, onIdle, isPeer: false };
+    this.#injector.injectConnection(stream);
   }
 
   /**
    * Like `serve`, for a connection that counts against the limit for other nodes. On a server that
    * also serves clients, it is closed when it calls a service that `addForPeers` did not add.
    */
-  servePeer(socket: Duplex, onIdle: (isIdle: boolean) => void = () => undefined): void {
-    this.#accepted = { socket, onIdle, isPeer: true };
-    this.#injector.injectConnection(socket);
+  servePeer(stream: Duplex, onIdle: (isIdle: boolean) => void = () => undefined): void {
+    this.#accepted = { stream, onIdle, isPeer: true };
+    this.#injector.injectConnection(stream);
   }
 
-  /** Ends every connection at once. */
+  /** Closes all connections immediately. */
   close(): void {
     this.#server.forceShutdown();
     for (const session of this.#connections.keys()) session.destroy();
   }
 
-  /** The same handlers; what they refuse is closed also when its client reads no refusal. */
-  #closing<Service extends Record<string, Method>>(
+  /** Wraps streaming handlers so that a failed stream closes even if its client does not read. */
+  #closeOnError<Service extends Record<string, Method>>(
     service: Service,
     handlers: Handlers<Service>,
   ): Handlers<Service> {
-    const closing = Object.entries(service).map(([name, { requestStream }]) => {
+    const wrapped = Object.entries(service).map(([name, { requestStream }]) => {
       const handler = handlers[name] as unknown;
       if (!requestStream) return [name, handler];
       const serve = (stream: ServerStream<Method>): void => {
-        const guard = this.#entering;
+        const guard = this.#currentGuard;
         stream.on("error", () => guard?.endSoon());
         (handler as typeof serve)(stream);
       };
       return [name, serve];
     });
-    return Object.fromEntries(closing) as Handlers<Service>;
+    return Object.fromEntries(wrapped) as Handlers<Service>;
   }
 
   #onSession(session: ServerHttp2Session): void {
     const accepted = this.#accepted;
-    assert(accepted !== null, "every session is of a connection that was just handed over");
+    assert(accepted !== null, "grpc-js creates each session synchronously in injectConnection");
     const connection = new Connection(this.#budgets, accepted);
     if (accepted.isPeer) this.#peerConnections.add(connection);
     const { remoteAddress, remotePort } = session.socket;
@@ -213,48 +217,51 @@ export class GrpcServer {
   #onStream(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, serve: () => void): void {
     const connection = stream.session && this.#connections.get(stream.session as never);
     if (!connection) return stream.close();
-    stream.on("error", () => undefined); // it closes as well, which is what matters
+    stream.on("error", () => undefined); // A "close" event follows.
     const path = String(headers[":path"]);
-    const isOfPeer = this.#isForPeers || this.#peerPaths.has(path);
-    if (!isOfPeer && this.#peerConnections.has(connection)) return stream.session?.destroy();
-    connection.callBegins();
-    stream.once("close", () => connection.callEnds());
+    const isPeerCall = this.#isForPeers || this.#peerPaths.has(path);
+    if (!isPeerCall && this.#peerConnections.has(connection)) return stream.session?.destroy();
+    connection.onCallOpened();
+    stream.once("close", () => connection.onCallClosed());
     const { received, unread } = this.#budgets;
-    const now = (_bytes: number, deliver: () => boolean): boolean => deliver();
-    const inTurn: typeof now = (bytes, deliver) => connection.schedule(bytes, deliver);
-    const pass = isOfPeer ? now : inTurn;
+    const scheduleInput = (bytes: number, deliver: () => boolean): boolean =>
+      isPeerCall ? deliver() : connection.scheduleInput(bytes, deliver);
     const guard = new StreamGuard(stream, connection, {
-      messageBytesMax: longMessages.get(path) ?? controlMessageBytesMax,
-      ...{ received, unread, pass },
+      messageBytesMax: messageLimits.get(path) ?? controlMessageBytesMax,
+      received,
+      unread,
+      scheduleInput,
     });
     const encoding = headers["grpc-encoding"] ?? "identity";
-    if (encoding !== "identity") return guard.refuse(compressionRefused);
-    dropEndlessTimeout(headers);
-    const enter = (): void => {
-      if (guard.isOver) return; // it was refused while it waited
-      this.#entering = guard;
-      guard.follow();
+    if (encoding !== "identity") return guard.reject(compressionUnsupported);
+    dropOverflowingTimeout(headers);
+    const handOver = (): void => {
+      if (guard.isEnded) return; // The stream was rejected or closed while it was queued.
+      this.#currentGuard = guard;
+      guard.startTracking();
       serve();
-      this.#entering = null;
+      this.#currentGuard = null;
     };
-    // A peer's own questions do not wait behind the commands that it forwards for its clients.
-    const isAsked = this.#unaryPaths.has(path) && !commandPaths.has(path) && !isOfPeer;
-    const begin = isAsked ? () => void stream.once("close", connection.beginUnary(enter)) : enter;
-    pass(openedStreamBytes, () => {
-      if (!guard.isOver) begin();
+    // A peer's own requests must not wait behind the commands that it forwards for clients.
+    const isLimited = this.#unaryPaths.has(path) && !commandPaths.has(path) && !isPeerCall;
+    const start = isLimited
+      ? () => void stream.once("close", connection.scheduleUnaryCall(handOver))
+      : handOver;
+    scheduleInput(openedStreamBytes, () => {
+      if (!guard.isEnded) start();
       return true;
     });
   }
 
-  /** grpc-js calls it in the turn in which a stream is handed to it. */
+  /** grpc-js calls this synchronously when a stream is handed to it. */
   readonly #interceptor: ServerInterceptor = (_method, call) => {
-    const ended = call as ServerInterceptingCall;
-    this.#entering?.bind(({ code, details }) => ended.sendStatus({ code, details }));
-    return ended;
+    const intercepted = call as ServerInterceptingCall;
+    this.#currentGuard?.bind(({ code, details }) => intercepted.sendStatus({ code, details }));
+    return intercepted;
   };
 }
 
-/** The units of a call's time in which it may be too long for a timer. */
+/** The units of `grpc-timeout` in which a value can overflow a timer. */
 const longUnitsMs = new Map([
   ["S", 1_000],
   ["M", 60_000],
@@ -262,57 +269,10 @@ const longUnitsMs = new Map([
 ]);
 
 /**
- * grpc-js takes a time that is too long for one timer for a time that is over. The client keeps the
- * time as well.
+ * grpc-js treats a timeout that overflows a timer as already expired. Dropping it is safe, because
+ * the client enforces its deadline too.
  */
-function dropEndlessTimeout(headers: IncomingHttpHeaders): void {
+function dropOverflowingTimeout(headers: IncomingHttpHeaders): void {
   const [, amount, unit = ""] = /^(\d{1,8})(\w)$/.exec(String(headers["grpc-timeout"])) ?? [];
   if (Number(amount) * (longUnitsMs.get(unit) ?? 0) >= 2 ** 31) delete headers["grpc-timeout"];
-}
-
-interface ServerInternals {
-  commonServerOptions?: Record<string, unknown> & { settings?: Record<string, unknown> };
-  _setupHandlers?: (http2Server: NodeJS.EventEmitter, ...rest: unknown[]) => void;
-}
-
-interface Watcher {
-  readonly onSession: (session: ServerHttp2Session) => void;
-  readonly onStream: (
-    stream: ServerHttp2Stream,
-    headers: IncomingHttpHeaders,
-    serve: () => void,
-  ) => void;
-}
-
-type StreamListener = (stream: ServerHttp2Stream, headers: IncomingHttpHeaders) => void;
-
-/**
- * grpc-js has no option for a server's receive window (at 64 KiB produce streams run at about a
- * third of the speed), nor a place between HTTP/2 and itself, where what arrives can be counted
- * before it is kept. So this reaches into it, at two places; test/server.test.ts notices when they
- * are no longer as expected.
- */
-function reachInto(server: Server, { onSession, onStream }: Watcher): void {
-  const internals = server as unknown as ServerInternals;
-  const common = internals.commonServerOptions;
-  if (common !== undefined) {
-    common.streamResetBurst = streamResetsMax;
-    common.streamResetRate = streamResetsPerSecondMax;
-    common.settings = {
-      ...common.settings,
-      initialWindowSize: receiveWindowBytes,
-      maxHeaderListSize: headerBytesMax,
-    };
-  }
-  const setUp = internals._setupHandlers;
-  if (setUp === undefined) return;
-  internals._setupHandlers = function patched(http2Server, ...rest) {
-    http2Server.on("session", onSession);
-    setUp.call(this, http2Server, ...rest);
-    const [serve] = http2Server.listeners("stream") as StreamListener[];
-    if (serve === undefined) return;
-    http2Server.removeListener("stream", serve);
-    http2Server.on("stream", ((stream, headers) =>
-      onStream(stream, headers, () => serve(stream, headers))) satisfies StreamListener);
-  };
 }

@@ -10,14 +10,13 @@ import { receiveWindowBytes } from "../src/limits.ts";
 import { GrpcServer } from "../src/server.ts";
 import { serving } from "./serving.ts";
 
-const half = "cut here: \ud83d";
+const loneSurrogate = "truncated: \ud83d";
 
-// Guards the reach into grpc-js's internals: without it produce streams run at a third of the
-// speed.
-test("a listener announces the wide receive window", async () => {
+// With the default window, produce streams are three times slower.
+test("a listener announces a large receive window", async () => {
   const server = new GrpcServer();
-  using place = await serving(server);
-  const { port } = place;
+  using listener = await serving(server);
+  const { port } = listener;
   const session = connect(`http://127.0.0.1:${port}`);
   try {
     const [settings] = (await once(session, "remoteSettings")) as [{ initialWindowSize: number }];
@@ -28,16 +27,16 @@ test("a listener announces the wide receive window", async () => {
   }
 });
 
-test("random bytes on the port leave it serving", async () => {
+test("the server survives random bytes", async () => {
   const server = new GrpcServer();
   server.add({ describeCluster: adminService.describeCluster }, { describeCluster: () => ({}) });
-  using place = await serving(server);
-  const { port } = place;
+  using listener = await serving(server);
+  const { port } = listener;
   try {
     const socket = connectTcp(port, "127.0.0.1");
-    socket.on("error", () => undefined); // the server may reset the connection while we write
+    socket.on("error", () => undefined); // The server may reset the connection early.
     const closed = once(socket, "close");
-    socket.resume(); // a socket that is not read is not seen to close
+    socket.resume(); // A paused socket never emits "close".
     socket.write(new Uint8Array(1 << 20).map((_, index) => (index * 131) % 251));
     await closed;
     const session = connect(`http://127.0.0.1:${port}`);
@@ -48,52 +47,55 @@ test("random bytes on the port leave it serving", async () => {
   }
 });
 
-// grpc-js percent-encodes the text and throws at half a character, where nobody can catch it.
+// grpc-js percent-encodes the text and throws an uncatchable error on a lone surrogate.
 test.each([
-  ["said by a handler", toServiceError({ errorCode: 42, message: half, controllerId: -1 })],
-  ["in gRPC's own terms", toStatusError("NOT_FOUND", half)],
-  ["of what made no sense", new MalformedError(half)],
-])("an error with half a character ends its call and nothing else: %s", async (_, error) => {
+  ["a Kafka error", toServiceError({ errorCode: 42, message: loneSurrogate, controllerId: -1 })],
+  ["a gRPC status", toStatusError("NOT_FOUND", loneSurrogate)],
+  ["a MalformedError", new MalformedError(loneSurrogate)],
+])("an error with a lone surrogate fails only its own call: %s", async (_, error) => {
   const server = new GrpcServer();
   const describeCluster = () => Promise.reject(error);
   server.add({ describeCluster: adminService.describeCluster }, { describeCluster });
-  using place = await serving(server);
-  const client = new Client(`127.0.0.1:${place.port}`, credentials.createInsecure());
+  using listener = await serving(server);
+  const client = new Client(`127.0.0.1:${listener.port}`, credentials.createInsecure());
   const options = { deadline: Date.now() + 2_000 };
   const call = callUnary(client, { method: adminService.describeCluster, request: {}, options });
-  await expect(call).rejects.toThrow("cut here: \ufffd");
+  await expect(call).rejects.toThrow("truncated: \ufffd");
   client.close();
 });
 
-// "For ever" is 292 years for a client in Go, and grpc-js took that for a time that was over.
-test.each(["2592000S", "2562047H", "99999999M"])("a call has all its time: %s", async (time) => {
-  const server = new GrpcServer();
-  const describeCluster = () => sleep(20, { clusterId: "answered" });
-  server.add({ describeCluster: adminService.describeCluster }, { describeCluster });
-  using place = await serving(server);
-  const session = connect(`http://127.0.0.1:${place.port}`);
-  try {
-    const call = session.request({
-      ":method": "POST",
-      ":path": adminService.describeCluster.path,
-      "content-type": "application/grpc",
-      "grpc-timeout": time,
-      te: "trailers",
-    });
-    call.end(Buffer.alloc(5));
-    const [answer] = (await once(call, "data")) as [Buffer];
-    expect(answer.toString("latin1")).toContain("answered");
-  } finally {
-    session.destroy();
-    server.close();
-  }
-});
+// A Go client sends 292 years for "no timeout", which grpc-js treated as already expired.
+test.each(["2592000S", "2562047H", "99999999M"])(
+  "a timeout of %s does not expire early",
+  async (time) => {
+    const server = new GrpcServer();
+    const describeCluster = () => sleep(20, { clusterId: "completed" });
+    server.add({ describeCluster: adminService.describeCluster }, { describeCluster });
+    using listener = await serving(server);
+    const session = connect(`http://127.0.0.1:${listener.port}`);
+    try {
+      const call = session.request({
+        ":method": "POST",
+        ":path": adminService.describeCluster.path,
+        "content-type": "application/grpc",
+        "grpc-timeout": time,
+        te: "trailers",
+      });
+      call.end(Buffer.alloc(5));
+      const [response] = (await once(call, "data")) as [Buffer];
+      expect(response.toString("latin1")).toContain("completed");
+    } finally {
+      session.destroy();
+      server.close();
+    }
+  },
+);
 
 test("reflection lists the services", async () => {
   const server = new GrpcServer();
   await server.addReflection();
-  using place = await serving(server);
-  const { port } = place;
+  using listener = await serving(server);
+  const { port } = listener;
   const client = new Client(`127.0.0.1:${port}`, credentials.createInsecure());
   try {
     const stream = client.makeBidiStreamRequest<Buffer, Buffer>(
@@ -103,8 +105,8 @@ test("reflection lists the services", async () => {
     );
     const listServices = Buffer.from([0x3a, 0]); // field 7, list_services: ""
     stream.write(listServices);
-    const [answer] = (await once(stream, "data")) as [Buffer];
-    expect(answer.toString("latin1")).toContain("sordini.client.v1.ClientService");
+    const [response] = (await once(stream, "data")) as [Buffer];
+    expect(response.toString("latin1")).toContain("sordini.client.v1.ClientService");
     stream.end();
     await once(stream, "end");
   } finally {

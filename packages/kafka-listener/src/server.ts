@@ -23,7 +23,7 @@ import * as limits from "./limits.ts";
 import { TopicCreator } from "./topic-creator.ts";
 
 export interface KafkaServerOptions {
-  /** The name under which clients find leaders: that of the listener by which they came. */
+  /** The listener's name. Clients are given the endpoints of the listener that they use. */
   readonly listener: string;
   readonly log: LogSink;
   /** Shared by all listeners of a process. */
@@ -36,7 +36,7 @@ export interface KafkaServerOptions {
   readonly idleMsMax: number;
 }
 
-/** Creates `Budgets.atWork`. All listeners of a process share one, as they share its memory. */
+/** Creates `Budgets.inFlight`, which all listeners of a process share. */
 export function createRequestBudget(): Budget<object> {
   return new Budget({
     total: limits.atWorkRoomBytes,
@@ -57,19 +57,19 @@ interface Core {
   readonly commands: CommandLimits;
 }
 
-/** A connection that somebody else has accepted. */
+/** A connection that the server's acceptor has handed over. */
 export interface Accepted {
   readonly transport: Transport;
-  /** `host:port` of its other end. */
+  /** The client's `host:port`. */
   readonly address: string;
-  /** Hears when it has no request any more (true) or has one again; it has none at first. */
+  /** Called when the connection has no request in flight (true) or has one. It starts idle. */
   readonly onIdle: (isIdle: boolean) => void;
 }
 
-/** Kafka's protocol over connections that somebody else accepts. */
+/** Serves the Kafka protocol over any transport. */
 export class KafkaServer {
   readonly #options: KafkaServerOptions;
-  readonly #lines: RateLimitedLogger;
+  readonly #warnings: RateLimitedLogger;
   readonly #fetchSessionCache = new FetchSessionCache();
   readonly #connections = new Set<Served>();
   #sweep: Timer;
@@ -78,11 +78,15 @@ export class KafkaServer {
   constructor(options: KafkaServerOptions) {
     this.#options = options;
     const now = () => options.clock.monotonicMs();
-    this.#lines = new RateLimitedLogger({ log: options.log, now, pauseMs: limits.closingLogMsMin });
+    this.#warnings = new RateLimitedLogger({
+      log: options.log,
+      now,
+      pauseMs: limits.closingLogMsMin,
+    });
     this.#sweep = this.#scheduleSweep();
   }
 
-  /** Connections are served from now on; earlier ones are closed, and come back. */
+  /** Starts serving. Connections that arrive earlier are closed, and their clients reconnect. */
   open(broker: BrokerApi): void {
     this.#core = {
       broker,
@@ -91,7 +95,7 @@ export class KafkaServer {
     };
   }
 
-  /** Serves a connection from its first byte: hand over what comes by `receive`. */
+  /** Serves a connection. The caller passes all input to `receive` and reports `closed`. */
   serve({ transport, address, onIdle }: Accepted): Pick<Connection, "receive" | "closed"> {
     const core = this.#core;
     if (core === null) {
@@ -107,7 +111,9 @@ export class KafkaServer {
     const isClosed = (): boolean => !this.#connections.has(served);
     const surroundings = { ...core, fetchSessions, groupCalls, callerOf, timers, isClosed };
     const connection = new Connection({
-      ...{ transport, budgets, requestBytesMax },
+      transport,
+      budgets,
+      requestBytesMax,
       serve: (frame, pipelining) => dispatch(frame, surroundings, pipelining),
       isProduce,
       canAccept: () => broker.canAccept(caller),
@@ -116,9 +122,9 @@ export class KafkaServer {
         served.idleSinceMs = isIdle ? clock.monotonicMs() : Number.POSITIVE_INFINITY;
         onIdle(isIdle);
       },
-      onRefused: (reason) => {
-        const logMessage = "closed a connection of a Kafka client";
-        this.#lines.report("closed", { logMessage, fields: { listener, address, reason } });
+      onRejected: (reason) => {
+        const logMessage = "Closed the connection of a Kafka client";
+        this.#warnings.report("closed", { logMessage, fields: { listener, address, reason } });
       },
       onClosed: () => {
         fetchSessions.close();
@@ -131,7 +137,7 @@ export class KafkaServer {
     return connection;
   }
 
-  /** Ends every connection at once. */
+  /** Closes all connections immediately. */
   close(): void {
     this.#sweep.cancel();
     for (const { transport } of this.#connections) transport.destroy();
@@ -156,11 +162,11 @@ export class KafkaServer {
 interface Served {
   readonly connection: Connection;
   readonly transport: Transport;
-  /** Infinity while it has a request. */
+  /** Infinity while a request is in flight. */
   idleSinceMs: number;
 }
 
-/** The same value until the client calls itself otherwise. */
+/** Returns a function that reuses one `Caller` until the client id changes. */
 function callersAt(address: string, listener: string): (clientId: string) => Caller {
   let caller: Caller = { address, listener, clientId: "", principal: anonymousPrincipal };
   return (clientId) => {

@@ -99,7 +99,7 @@ test.each([
   [
     "noise behind a good request",
     Buffer.concat([question, Buffer.alloc(10_000_000, 0xa7)]),
-    "closed a connection of a Kafka client",
+    "Closed the connection of a Kafka client",
   ],
   ["an API that nobody has", Buffer.from("0000000a7fff0000000000010000", "hex"), "no API 32767"],
 ])("%s is closed and told once, and nobody else notices", async (_, bytes, told) => {

@@ -10,13 +10,13 @@ const idleMsMax = 10_000;
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-function ledger(): Budget<object> {
+function newBudget(): Budget<object> {
   return new Budget({ total: 9_000 });
 }
 
 function startServer(): KafkaServer {
   const inbound = new FairScheduler<object>({ timers: { soon: () => undefined } });
-  const budgets = { received: ledger(), unread: ledger(), atWork: ledger(), inbound };
+  const budgets = { received: newBudget(), unread: newBudget(), inFlight: newBudget(), inbound };
   const clock = { monotonicMs: () => performance.now(), wallMs: () => Date.now() };
   const timers: Timers = {
     after: (delayMs, callback) => {
@@ -32,27 +32,30 @@ function startServer(): KafkaServer {
   return server;
 }
 
-/** What sends these bytes each second; `isOpen` until it is closed. */
-function connectTo(server: KafkaServer, bytesASecond: Uint8Array) {
+/** Connects a client that sends the same bytes every second. */
+function connectTo(server: KafkaServer, bytes: Uint8Array) {
   const client = { isOpen: true };
   const transport = {
     write: (_: Uint8Array, sent: () => void) => sent(),
-    ...{ cork: silent, uncork: silent, pause: silent, resume: silent },
+    cork: silent,
+    uncork: silent,
+    pause: silent,
+    resume: silent,
     destroy: () => (client.isOpen = false),
   };
   const connection = server.serve({ transport, address: "a:1", onIdle: silent });
-  setInterval(() => connection.receive(bytesASecond), 1_000);
+  setInterval(() => connection.receive(bytes), 1_000);
   return client;
 }
 
-/** ApiVersions v0, of a client without a name. */
-const question = Buffer.from("0000000a00120000000000010000", "hex");
+/** An ApiVersions v0 request with an empty client id. */
+const apiVersions = Buffer.from("0000000a00120000000000010000", "hex");
 
-test("connections.max.idle.ms ends who has no request, or never comes to the end of one", () => {
+test("connections.max.idle.ms closes connections that send no complete request", () => {
   const server = startServer();
   const idle = connectTo(server, Buffer.alloc(0));
   const slow = connectTo(server, Buffer.of(1));
-  const active = connectTo(server, question);
+  const active = connectTo(server, apiVersions);
   vi.advanceTimersByTime(idleMsMax / 2);
   expect([idle, slow, active].map(({ isOpen }) => isOpen)).toEqual([true, true, true]);
   vi.advanceTimersByTime(idleMsMax);

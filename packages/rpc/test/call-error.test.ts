@@ -4,7 +4,7 @@ import { toCallError } from "../src/call-error.ts";
 
 test.each([
   ["Bandwidth exhausted or memory limit exceeded", "broken"],
-  ["a message of 2000000 bytes; this method takes 1048576 at most", "failed"],
+  ["A message of 2000000 bytes exceeds this method's limit of 1048576", "failed"],
 ])('RESOURCE_EXHAUSTED with "%s" is a call that has %s', (details, kind) => {
   const error = Object.assign(new Error(details), { code: status.RESOURCE_EXHAUSTED, details });
   expect(toCallError(error).kind).toBe(kind);

@@ -30,7 +30,7 @@ import {
   openLogDirectory,
 } from "@sordini/storage";
 import type { ServerConfig } from "./config/server-config.ts";
-import { clientLimitsOf, type Reception } from "./connections/listener-context.ts";
+import { clientLimitsOf, type ListenerContext } from "./connections/listener-context.ts";
 import { NodeFiles } from "./files-node.ts";
 import {
   type Audience,
@@ -53,7 +53,7 @@ export interface BrokerNodeOptions {
   readonly clusterId: Uuid;
   readonly rng: Rng;
   readonly log: ServerLog;
-  readonly reception: Reception;
+  readonly listenerContext: ListenerContext;
   readonly onFailed: (reason: string) => void;
   /** Nothing is lost, but only a new start can go on. */
   readonly onWantsRestart: (reason: string) => void;
@@ -96,12 +96,12 @@ export class BrokerNode {
    * that is `ready`. Throws ServerError for what a user can mend.
    */
   static async start(options: BrokerNodeOptions): Promise<BrokerNode> {
-    const { config, log, reception } = options;
+    const { config, log, listenerContext } = options;
     // The broker learns its ports before it exists: services answer once it has started.
     const { brokerListeners, ownListener } = config;
     const opened = ownListener === null ? brokerListeners : [...brokerListeners, ownListener];
     const listeners = await openListeners(opened, {
-      reception,
+      listenerContext,
       audienceOf: ({ name }) => audienceOf(config, name),
     });
     warnOfOpenListeners(
@@ -185,7 +185,7 @@ function createBroker(
   options: BrokerNodeOptions,
   { peers, listeners, onFencing }: BrokerSurroundings,
 ): Broker {
-  const { config, clusterId, rng, log, reception } = options;
+  const { config, clusterId, rng, log, listenerContext } = options;
   const { onFailed, onWantsRestart } = options;
   const { replicationListener } = config;
   assert(replicationListener !== null, "a broker has a listener for replication");
@@ -221,7 +221,7 @@ function createBroker(
       log.setLevel(metadata.setting("sordini.log.level"));
       const connectionsMax = metadata.setting("max.connections");
       const perAddressMax = metadata.setting("max.connections.per.ip");
-      reception.clients.limit(clientLimitsOf({ connectionsMax, perAddressMax }));
+      listenerContext.clients.setLimits(clientLimitsOf({ connectionsMax, perAddressMax }));
     },
     onFencing,
   });

@@ -12,7 +12,7 @@ import { identify, nodeHandlers } from "@sordini/grpc-listener";
 import { nodeService, toCallError } from "@sordini/rpc";
 import type { Voter } from "@sordini/configs";
 import type { ServerConfig } from "./config/server-config.ts";
-import type { Reception } from "./connections/listener-context.ts";
+import type { ListenerContext } from "./connections/listener-context.ts";
 import { closeListeners, openListeners } from "./listen.ts";
 import { systemClock } from "./ports/time.ts";
 import { ServerError } from "./server-error.ts";
@@ -26,7 +26,7 @@ interface Surroundings {
   readonly config: ServerConfig;
   readonly rng: Rng;
   readonly log: LogSink;
-  readonly reception: Reception;
+  readonly listenerContext: ListenerContext;
   /** Ends the wait. */
   readonly stop: AbortSignal;
 }
@@ -48,11 +48,11 @@ export async function findClusterId(surroundings: Surroundings): Promise<Uuid | 
 
 /** Asks the other controllers, and answers them, until one of them or this node knows. */
 async function agree(surroundings: Surroundings): Promise<Uuid | null> {
-  const { config, rng, log, reception, stop } = surroundings;
+  const { config, rng, log, listenerContext, stop } = surroundings;
   const { nodeId } = config;
   const voters = config.voters.map((voter) => voter.nodeId);
   const needed = voters.length > 1 ? config.controllerListeners : [];
-  const listeners = await openListeners(needed, { reception, audienceOf: () => "peers" });
+  const listeners = await openListeners(needed, { listenerContext, audienceOf: () => "peers" });
   for (const { server } of listeners) {
     server.add(nodeService, nodeHandlers({ nodeId, clusterId: null, role: "controller" }));
   }

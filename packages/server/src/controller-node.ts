@@ -29,7 +29,7 @@ import {
 import { adviceFor, FileError, KeyValueStoreError } from "@sordini/storage";
 import { advertisedEndpoint } from "./config/controllers.ts";
 import type { ServerConfig } from "./config/server-config.ts";
-import type { Reception } from "./connections/listener-context.ts";
+import type { ListenerContext } from "./connections/listener-context.ts";
 import { LevelStorePlace } from "./level-store.ts";
 import { NodeFiles } from "./files-node.ts";
 import { connectionProbe } from "./ports/connection-probe.ts";
@@ -52,7 +52,7 @@ export interface ControllerNodeOptions {
   readonly directory: string;
   readonly rng: Rng;
   readonly log: LogSink;
-  readonly reception: Reception;
+  readonly listenerContext: ListenerContext;
   readonly onFailed: (reason: string) => void;
 }
 
@@ -76,7 +76,7 @@ export class ControllerNode {
 
   /** Opens the Raft log, listens, joins the quorum. Throws ServerError for what a user can mend. */
   static async start(options: ControllerNodeOptions): Promise<ControllerNode> {
-    const { config, clusterId, log, reception } = options;
+    const { config, clusterId, log, listenerContext } = options;
     const opened = await openStore(options);
     const { directoryId } = opened.store;
     tellOfDamage(options, opened);
@@ -91,7 +91,7 @@ export class ControllerNode {
     });
     const controller: Controller = createController(options, { opened, transport });
     const listeners = await openListeners(config.controllerListeners, {
-      reception,
+      listenerContext,
       audienceOf: () => "peers",
     }).catch(async (error: unknown) => {
       await opened.store.close();

@@ -3,25 +3,25 @@ import type { Listener } from "@sordini/configs";
 import type { Endpoint } from "@sordini/broker";
 import { GrpcServer } from "@sordini/grpc-listener";
 import { opennessOf } from "./config/peer-places.ts";
-import { serveBoth } from "./connections/both-protocols.ts";
-import { type ConnectionPool, FrontDoor } from "./connections/acceptor.ts";
-import { KafkaOnDemand } from "./connections/kafka-on-demand.ts";
-import type { Reception } from "./connections/listener-context.ts";
+import { serveBothProtocols } from "./connections/both-protocols.ts";
+import { type ConnectionPool, Acceptor } from "./connections/acceptor.ts";
+import { LazyKafkaServer } from "./connections/lazy-kafka-server.ts";
+import type { ListenerContext } from "./connections/listener-context.ts";
 import { ServerError } from "./server-error.ts";
 
 /** A listener that is open, and who serves what arrives there. */
 export interface OpenListener extends Listener {
   readonly server: GrpcServer;
   /** Null where no clients are expected. */
-  readonly kafka: KafkaOnDemand | null;
-  readonly door: FrontDoor;
+  readonly kafka: LazyKafkaServer | null;
+  readonly acceptor: Acceptor;
 }
 
 /** Which connections a listener serves: those of clients, those of other nodes, or both. */
 export type Audience = "clients" | "peers" | "both";
 
 export interface ListenOptions {
-  readonly reception: Reception;
+  readonly listenerContext: ListenerContext;
   readonly audienceOf: (listener: Listener) => Audience;
 }
 
@@ -45,23 +45,23 @@ export async function openListeners(
 
 async function open(listener: Listener, options: ListenOptions): Promise<OpenListener> {
   const { name, host, advertised } = listener;
-  const { reception, audienceOf } = options;
+  const { listenerContext, audienceOf } = options;
   const audience = audienceOf(listener);
   const areClients = audience !== "peers";
-  const { budgets, log, idleMsMax } = reception;
+  const { budgets, log, idleMsMax } = listenerContext;
   const server = new GrpcServer({
     log,
     budgets,
     ...(areClients ? { idleMsMax } : { isForPeers: true }),
   });
-  const kafka = areClients ? new KafkaOnDemand({ listener: name, ...reception }) : null;
-  const pools = poolsOf(audience, { server, kafka }, reception);
+  const kafka = areClients ? new LazyKafkaServer({ listener: name, ...listenerContext }) : null;
+  const pools = poolsOf(audience, { server, kafka }, listenerContext);
   try {
-    const door = await FrontDoor.open({ host, port: listener.port }, pools);
-    const { port } = door;
+    const acceptor = await Acceptor.open({ host, port: listener.port }, pools);
+    const { port } = acceptor;
     const told = advertised?.port === 0 ? { ...advertised, port } : advertised;
     log.info("listens", { listener: name, host, port, advertised: told });
-    return { ...listener, port, advertised: told, server, kafka, door };
+    return { ...listener, port, advertised: told, server, kafka, acceptor };
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     const place = `${name}://${host}:${listener.port}`;
@@ -72,15 +72,19 @@ async function open(listener: Listener, options: ListenOptions): Promise<OpenLis
 function poolsOf(
   audience: Audience,
   { server, kafka }: Pick<OpenListener, "server" | "kafka">,
-  shared: ListenOptions["reception"],
+  shared: ListenOptions["listenerContext"],
 ): ConnectionPool[] {
   const servePeer: GrpcServer["servePeer"] = (socket, onIdle) => server.servePeer(socket, onIdle);
-  if (audience === "peers") return [{ admission: shared.peers, serve: servePeer }];
-  const clients = { admission: shared.clients, serve: serveBoth({ grpc: server, kafka }, shared) };
+  if (audience === "peers")
+    return [{ quota: shared.peers, serve: ({ stream, onIdle }) => servePeer(stream, onIdle) }];
+  const clients = {
+    quota: shared.clients,
+    serve: serveBothProtocols({ grpc: server, kafka }, shared),
+  };
   if (audience === "clients") return [clients];
   // Followers still get in when clients have reached max.connections.
-  const serveOverflow = serveBoth({ grpc: { serve: servePeer }, kafka: null }, shared);
-  return [clients, { admission: shared.peers, serve: serveOverflow }];
+  const serveOverflow = serveBothProtocols({ grpc: { serve: servePeer }, kafka: null }, shared);
+  return [clients, { quota: shared.peers, serve: serveOverflow }];
 }
 
 function cureOf(code: string | undefined, host: string): string {
@@ -115,8 +119,8 @@ export function warnOfOpenListeners(listeners: readonly OpenListener[], log: Log
 
 /** Ends every connection at once. */
 export function closeListeners(listeners: readonly OpenListener[]): void {
-  for (const { server, kafka, door } of listeners) {
-    door.close();
+  for (const { server, kafka, acceptor } of listeners) {
+    acceptor.close();
     server.close();
     kafka?.close();
   }

@@ -11,7 +11,7 @@ import {
 import { BrokerNode } from "./broker-node.ts";
 import { findClusterId } from "./cluster-identity.ts";
 import type { ServerConfig } from "./config/server-config.ts";
-import { openReception } from "./connections/listener-context.ts";
+import { createListenerContext } from "./connections/listener-context.ts";
 import { ControllerNode } from "./controller-node.ts";
 import { discoverControllers } from "./discover-controllers.ts";
 import { NodeFiles } from "./files-node.ts";
@@ -69,11 +69,13 @@ async function startIn(
   const { promise: wantsRestart, resolve: onWantsRestart } = Promise.withResolvers<string>();
   spareDescriptors.fill();
   const rng = systemRng();
-  const reception = openReception(config, log);
-  const clusterId = await withoutStack(() => findClusterId({ config, rng, log, reception, stop }));
+  const listenerContext = createListenerContext(config, log);
+  const clusterId = await withoutStack(() =>
+    findClusterId({ config, rng, log, listenerContext, stop }),
+  );
   if (clusterId === null) return null;
   if (config.isBroker) await refuseLogs(config, clusterId);
-  const shared = { config, clusterId, rng, log, reception, onFailed };
+  const shared = { config, clusterId, rng, log, listenerContext, onFailed };
   const controller = config.isController
     ? await ControllerNode.start({ ...shared, directory: folders.metadata })
     : null;

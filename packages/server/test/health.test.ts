@@ -6,8 +6,8 @@ import { DirectoryRaftFiles, openRaftStore } from "@sordini/controller";
 import { GrpcServer, Health, nodeHandlers, type NodeIdentity } from "@sordini/grpc-listener";
 import { healthService, nodeService } from "@sordini/rpc";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { Admission } from "../src/connections/connection-quota.ts";
-import { FrontDoor } from "../src/connections/acceptor.ts";
+import { ConnectionQuota } from "../src/connections/connection-quota.ts";
+import { Acceptor } from "../src/connections/acceptor.ts";
 import { NodeFiles } from "../src/files-node.ts";
 import { askHealth } from "../src/health.ts";
 import { LevelStorePlace } from "../src/level-store.ts";
@@ -19,18 +19,18 @@ const say = (): void => undefined;
 const log = { debug: say, info: say, warn: say, error: say };
 
 let server: GrpcServer;
-let door: FrontDoor | null;
+let acceptor: Acceptor | null;
 let health: Health;
 let folder: string;
 
 beforeEach(() => {
   server = new GrpcServer();
-  door = null;
+  acceptor = null;
   health = new Health();
   folder = mkdtempSync(join(tmpdir(), "sordini-health-"));
 });
 afterEach(() => {
-  door?.close();
+  acceptor?.close();
   server.close();
   rmSync(folder, { recursive: true });
 });
@@ -40,11 +40,12 @@ async function startServer(given: Partial<NodeIdentity> = {}): Promise<number> {
   server.add(healthService, health.handlers());
   server.add(nodeService, nodeHandlers(identity));
   const limits = { connectionsMax: 9, connectionsPerAddressMax: 9 };
-  const admission = new Admission({ ...limits, whenFull: "", whenAddressIsFull: "" }, log);
-  door = await FrontDoor.open({ host: "127.0.0.1", port: 0 }, [
-    { admission, serve: (socket) => server.serve(socket) },
+  const limitNames = { connectionsMax: "", connectionsPerAddressMax: "" };
+  const quota = new ConnectionQuota({ ...limits, limitNames }, log);
+  acceptor = await Acceptor.open({ host: "127.0.0.1", port: 0 }, [
+    { quota, serve: ({ stream }) => server.serve(stream) },
   ]);
-  return door.port;
+  return acceptor.port;
 }
 
 function ask(listeners: string, more: readonly string[] = []): Promise<string | null> {
@@ -114,7 +115,7 @@ test("a lone controller, whose id was drawn, is known by its metadata log", asyn
 
 test("nobody there", async () => {
   const port = await startServer();
-  door?.close();
+  acceptor?.close();
   expect(await ask(`GRPC://127.0.0.1:${port}`)).toMatch(/does not answer: .*ECONNREFUSED/);
 });
 

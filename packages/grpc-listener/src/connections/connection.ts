@@ -1,115 +1,95 @@
 import type { Duplex } from "node:stream";
 import { unaryCallsPerConnectionMax } from "../limits.ts";
 import type { Budgets } from "./budgets.ts";
+import { pauseReading, resumeReading } from "./internals.ts";
 
-/** A connection that somebody else has accepted. */
+/** A connection that the server's acceptor has handed over. */
 export interface Accepted {
-  readonly socket: Duplex;
-  /** Hears when it has no call any more (true) or has one again; it has none at first. */
+  readonly stream: Duplex;
+  /** Called when the connection has no call in flight (true) or has one again. It starts idle. */
   readonly onIdle: (isIdle: boolean) => void;
 }
 
-/** One client's connection: what it holds, and which of its calls have begun. */
+/** One HTTP/2 connection. Decides when its input is processed and when its unary calls start. */
 export class Connection {
   readonly #budgets: Budgets;
-  /** Calls that wait for a place, in the order in which they came. */
-  readonly #waiting = new Set<() => void>();
-  #unaryCalls = 0;
-  #isAwaitingRoom = false;
+  readonly #accepted: Accepted;
+  /** The functions that start the queued unary calls, in the order of arrival. */
+  readonly #queuedUnaryCalls = new Set<() => void>();
+  #runningUnaryCalls = 0;
+  #openCalls = 0;
+  #isWaitingForCapacity = false;
 
-  readonly #socket: Duplex;
-  readonly #onIdle: (isIdle: boolean) => void;
-  #calls = 0;
-
-  constructor(budgets: Budgets, { socket, onIdle }: Accepted) {
+  constructor(budgets: Budgets, accepted: Accepted) {
     this.#budgets = budgets;
-    this.#socket = socket;
-    this.#onIdle = onIdle;
+    this.#accepted = accepted;
   }
 
-  // HTTP/2 has taken over what lies under the socket, and lets nobody pause the socket itself.
-  readonly stopReading = (): void => handleOf(this.#socket)?.readStop?.();
-
   /**
-   * While the client does not take what is written to it, Node does not read the connection either,
-   * and goes on by itself; against its will, it would gather all that comes.
+   * Calls `deliver` now and returns its result, or queues it for a later tick and returns false.
+   * The connection is not read while input is queued, so further input stays in the kernel. Buffers
+   * that waited here would be promoted to the old generation and be freed only much later.
    */
-  readonly startReading = (): void => {
-    const handle = handleOf(this.#socket);
-    if ((handle?.writeQueueSize ?? 0) === 0) handle?.readStart?.();
-  };
-
-  schedule(bytes: number, deliver: () => boolean): boolean {
+  scheduleInput(bytes: number, deliver: () => boolean): boolean {
     const { inbound } = this.#budgets;
+    const { stream } = this.#accepted;
     if (inbound.tryStart(this, bytes)) return deliver();
     inbound.enqueue(this, () => {
-      if (!inbound.hasQueued(this)) this.startReading();
+      if (!inbound.hasQueued(this)) resumeReading(stream);
       inbound.charge(bytes);
       deliver();
     });
-    this.stopReading();
+    pauseReading(stream); // This is repeated every time, because Node resumes after some writes.
     return false;
   }
 
-  callBegins(): void {
-    this.#calls += 1;
-    if (this.#calls === 1) this.#onIdle(false);
+  onCallOpened(): void {
+    this.#openCalls += 1;
+    if (this.#openCalls === 1) this.#accepted.onIdle(false);
   }
 
-  callEnds(): void {
-    this.#calls -= 1;
-    if (this.#calls === 0) this.#onIdle(true);
+  onCallClosed(): void {
+    this.#openCalls -= 1;
+    if (this.#openCalls === 0) this.#accepted.onIdle(true);
   }
 
   /**
-   * Begins a unary call now or when earlier ones have ended and their answers have been read, since
-   * an answer is written whether somebody reads it or not. Gives the function that ends it.
+   * Starts a unary call once few enough are running and the client has read earlier responses,
+   * because a unary response is written without backpressure. Returns a function that must be
+   * called when the call has closed.
    */
-  beginUnary(begin: () => void): () => void {
-    let hasBegun = false;
-    const start = (): void => {
-      hasBegun = true;
-      this.#unaryCalls += 1;
-      begin();
+  scheduleUnaryCall(start: () => void): () => void {
+    let isRunning = false;
+    const run = (): void => {
+      isRunning = true;
+      this.#runningUnaryCalls += 1;
+      start();
     };
-    this.#waiting.add(start);
-    this.#next();
+    this.#queuedUnaryCalls.add(run);
+    this.#startUnaryCalls();
     return () => {
-      this.#waiting.delete(start);
-      if (hasBegun) this.#unaryCalls -= 1;
-      hasBegun = false;
-      this.#next();
+      this.#queuedUnaryCalls.delete(run);
+      if (isRunning) this.#runningUnaryCalls -= 1;
+      isRunning = false;
+      this.#startUnaryCalls();
     };
   }
 
-  #next(): void {
-    while (this.#waiting.size > 0 && this.#unaryCalls < unaryCallsPerConnectionMax) {
-      if (!this.#budgets.unread.hasCapacity(this)) return this.#awaitRoom();
-      const [start] = this.#waiting as Set<() => void>;
-      if (start === undefined) return;
-      this.#waiting.delete(start);
-      start();
+  #startUnaryCalls(): void {
+    for (const run of this.#queuedUnaryCalls) {
+      if (this.#runningUnaryCalls >= unaryCallsPerConnectionMax) return;
+      if (!this.#budgets.unread.hasCapacity(this)) return this.#waitForCapacity();
+      this.#queuedUnaryCalls.delete(run);
+      run();
     }
   }
 
-  #awaitRoom(): void {
-    if (this.#isAwaitingRoom) return;
-    this.#isAwaitingRoom = true;
+  #waitForCapacity(): void {
+    if (this.#isWaitingForCapacity) return;
+    this.#isWaitingForCapacity = true;
     this.#budgets.unread.onceAvailable(this, () => {
-      this.#isAwaitingRoom = false;
-      this.#next();
+      this.#isWaitingForCapacity = false;
+      this.#startUnaryCalls();
     });
   }
-}
-
-interface ReadableHandle {
-  /** Bytes that the system has not taken yet. */
-  readonly writeQueueSize?: number;
-  readonly readStop?: () => void;
-  readonly readStart?: () => void;
-}
-
-/** Of a socket of Node's; no other stream has one, nor has a socket that is closed. */
-function handleOf(socket: Duplex): ReadableHandle | null | undefined {
-  return (socket as { readonly _handle?: ReadableHandle | null })._handle;
 }

@@ -1,56 +1,56 @@
-/** What a chunk of a gRPC stream completed or began. */
+/** The message boundaries that a `FrameTracker` reports. */
 export interface FrameEvents {
-  /** A message begins: its length, and whether it says that it is compressed. */
-  onMessage(bytes: number, isCompressed: boolean): void;
-  /** A message is whole; with its five bytes of head. */
-  onWhole(bytes: number): void;
+  /** Called when the header of a message has arrived, with the length and flag in it. */
+  onHeader(bytes: number, isCompressed: boolean): void;
+  /** Called when a message is complete. `bytes` includes its five-byte header. */
+  onComplete(bytes: number): void;
 }
 
 /**
- * Follows gRPC's frames (a flag, a length, the message) through the chunks of a stream without
- * keeping any of them: grpc-js puts the messages together, this one only knows where it stands.
+ * Finds the boundaries of gRPC messages (a flag, a length and the payload) in the chunks of a
+ * stream. It keeps no data, because grpc-js assembles the messages.
  */
-export class FrameFollower {
-  #headBytes = 0;
+export class FrameTracker {
+  #headerBytesRead = 0;
   #flag = 0;
   #length = 0;
-  #left = 0;
+  #remaining = 0;
   readonly #events: FrameEvents;
 
   constructor(events: FrameEvents) {
     this.#events = events;
   }
 
-  follow(chunk: Uint8Array): void {
-    let at = 0;
-    while (at < chunk.length) {
-      if (this.#headBytes === headBytesMax) {
-        const taken = Math.min(this.#left, chunk.length - at);
-        this.#left -= taken;
-        at += taken;
+  track(chunk: Uint8Array): void {
+    let position = 0;
+    while (position < chunk.length) {
+      if (this.#headerBytesRead === headerBytes) {
+        const skipped = Math.min(this.#remaining, chunk.length - position);
+        this.#remaining -= skipped;
+        position += skipped;
       } else {
-        this.#takeHead(chunk[at] as number);
-        at += 1;
-        if (this.#headBytes < headBytesMax) continue;
-        this.#events.onMessage(this.#length, this.#flag !== 0);
+        this.#readHeaderByte(chunk[position] as number);
+        position += 1;
+        if (this.#headerBytesRead < headerBytes) continue;
+        this.#events.onHeader(this.#length, this.#flag !== 0);
       }
-      if (this.#left === 0) this.#end();
+      if (this.#remaining === 0) this.#end();
     }
   }
 
-  #takeHead(byte: number): void {
-    if (this.#headBytes === 0) this.#flag = byte;
+  #readHeaderByte(byte: number): void {
+    if (this.#headerBytesRead === 0) this.#flag = byte;
     else this.#length = this.#length * 256 + byte;
-    this.#headBytes += 1;
-    this.#left = this.#length;
+    this.#headerBytesRead += 1;
+    this.#remaining = this.#length;
   }
 
   #end(): void {
-    const bytes = headBytesMax + this.#length;
-    this.#headBytes = 0;
+    const bytes = headerBytes + this.#length;
+    this.#headerBytesRead = 0;
     this.#length = 0;
-    this.#events.onWhole(bytes);
+    this.#events.onComplete(bytes);
   }
 }
 
-const headBytesMax = 5;
+const headerBytes = 5;

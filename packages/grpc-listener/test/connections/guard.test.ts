@@ -21,16 +21,16 @@ import {
 import { GrpcServer } from "../../src/server.ts";
 import { type Serving, serving } from "../serving.ts";
 
-// What a raw client gets to hear, over real sockets.
+// These tests use a raw HTTP/2 client over real sockets.
 
 const budgets = createBudgets();
-let place: Serving;
+let listener: Serving;
 let session: ClientHttp2Session;
-let answer: (names: readonly string[]) => object | Promise<object>;
+let respond: (names: readonly string[]) => object | Promise<object>;
 let produced = 0;
 
 beforeEach(async () => {
-  answer = () => ({});
+  respond = () => ({});
   produced = 0;
   await serve();
 });
@@ -55,24 +55,27 @@ async function serve({ isForPeers = false } = {}): Promise<void> {
         });
         stream.on("end", () => stream.end());
       },
-      getMetadata: ({ topics }) => answer(topics),
+      getMetadata: ({ topics }) => respond(topics),
     },
   );
   const { createTopics } = adminService;
-  server.add({ createTopics }, { createTopics: () => answer([]) });
-  place = await serving(server);
-  session = connect(`http://127.0.0.1:${place.port}`, { maxSessionMemory: 1000 });
+  server.add({ createTopics }, { createTopics: () => respond([]) });
+  listener = await serving(server);
+  session = connect(`http://127.0.0.1:${listener.port}`, { maxSessionMemory: 1000 });
   await once(session, "remoteSettings");
 }
 
 function endServing(): void {
   session.destroy();
-  place[Symbol.dispose]();
+  listener[Symbol.dispose]();
 }
 
 function call(path: string, headers: Record<string, string> = {}): ClientHttp2Stream {
   const stream = session.request({
-    ...{ ":method": "POST", ":path": path, "content-type": "application/grpc", te: "trailers" },
+    ":method": "POST",
+    ":path": path,
+    "content-type": "application/grpc",
+    te: "trailers",
     ...headers,
   });
   stream.on("error", () => undefined);
@@ -93,58 +96,58 @@ async function statusOf(stream: ClientHttp2Stream): Promise<string> {
   return found;
 }
 
-function head(bytes: number, flag = 0): Buffer {
+function header(bytes: number, flag = 0): Buffer {
   const buffer = Buffer.alloc(5);
   buffer.writeUInt8(flag, 0);
   buffer.writeUInt32BE(bytes, 1);
   return buffer;
 }
 
-test("a question that is too long is refused by its head, before any of it is kept", async () => {
+test("an oversized request is rejected by its header, before it is buffered", async () => {
   const stream = call(clientService.getMetadata.path);
-  stream.write(head(controlMessageBytesMax + 1));
+  stream.write(header(controlMessageBytesMax + 1));
   expect(await statusOf(stream)).toBe(
-    `8 a message of ${controlMessageBytesMax + 1} bytes; this method takes ` +
-      `${controlMessageBytesMax} at most`,
+    `8 A message of ${controlMessageBytesMax + 1} bytes exceeds this method's limit of ` +
+      `${controlMessageBytesMax}`,
   );
 });
 
-test("a batch as large as a topic may take fits into a message, in both directions", () => {
-  const envelopeBytes = 60_000; // names, ids and lengths around it: with one batch, a few hundred
+test("the largest allowed batch fits into a message, in both directions", () => {
+  const envelopeBytes = 60_000; // The other fields need only a few hundred bytes.
   const needed = recordBatchBytesMax + envelopeBytes;
   expect(messageBytesMax).toBeGreaterThan(needed);
   expect(channelOptions["grpc.max_receive_message_length"]).toBeGreaterThan(needed);
 });
 
-test("data may be long", async () => {
+test("a produce message may exceed the limit for control messages", async () => {
   const stream = call(clientService.produce.path);
   const bytes = 4 * controlMessageBytesMax;
-  const field = Buffer.of(0xa2, 0x06, 0xfa, 0xff, 0xff, 0x01); // an unknown field, the rest long
-  stream.end(Buffer.concat([head(bytes), field, Buffer.alloc(bytes - field.length)]));
+  const field = Buffer.of(0xa2, 0x06, 0xfa, 0xff, 0xff, 0x01); // An unknown field fills it.
+  stream.end(Buffer.concat([header(bytes), field, Buffer.alloc(bytes - field.length)]));
   expect(await statusOf(stream)).toBe("0 OK");
   expect(produced).toBe(1);
 });
 
-test("what claims to be compressed is refused before it is inflated", async () => {
-  const packed = gzipSync(Buffer.alloc(1 << 20));
+test("a compressed message is rejected without being decompressed", async () => {
+  const compressed = gzipSync(Buffer.alloc(1 << 20));
   const announced = call(clientService.getMetadata.path, { "grpc-encoding": "gzip" });
-  announced.end(Buffer.concat([head(packed.length, 1), packed]));
-  const why = "12 messages are taken as they are: grpc-encoding must be identity";
-  expect(await statusOf(announced)).toBe(why);
+  announced.end(Buffer.concat([header(compressed.length, 1), compressed]));
+  const expected = "12 Compressed messages are not supported: grpc-encoding must be identity";
+  expect(await statusOf(announced)).toBe(expected);
   const silent = call(clientService.produce.path);
-  silent.write(head(packed.length, 1));
-  expect(await statusOf(silent)).toBe(why);
+  silent.write(header(compressed.length, 1));
+  expect(await statusOf(silent)).toBe(expected);
 });
 
-test("half-sent messages of a connection are bounded, and the largest of them ends", async () => {
+test("a connection over its limit loses its largest incomplete message", async () => {
   const part = Buffer.alloc(80 << 20);
   const first = call(clientService.produce.path);
   const firstStatus = statusOf(first);
-  first.write(head(100 << 20));
+  first.write(header(100 << 20));
   first.write(part);
   await until(() => budgets.received.used > 79 << 20);
   const second = call(clientService.produce.path);
-  second.write(head(100 << 20));
+  second.write(header(100 << 20));
   second.write(part.subarray(0, receivedPerConnectionBytesMax - (70 << 20)));
   expect(await firstStatus).toBe(
     `8 Buffered requests exceed ${receivedPerConnectionBytesMax} bytes on this connection`,
@@ -153,45 +156,45 @@ test("half-sent messages of a connection are bounded, and the largest of them en
   await until(() => budgets.received.used === 0);
 });
 
-test("whole messages leave nothing in the ledger", async () => {
+test("complete messages are released from the budget", async () => {
   const stream = call(clientService.produce.path);
-  for (let index = 0; index < 100; index++) stream.write(Buffer.concat([head(0), head(0)]));
+  for (let index = 0; index < 100; index++) stream.write(Buffer.concat([header(0), header(0)]));
   await until(() => produced === 200);
   expect(budgets.received.used).toBe(0);
   stream.end();
   expect(await statusOf(stream)).toBe("0 OK");
 });
 
-test("no more calls of one connection are answered at once than may be, and all are", async () => {
+test("a connection runs a limited number of unary calls at a time, and all complete", async () => {
   const calls = { path: clientService.getMetadata.path, count: streamsPerConnectionMax };
   const most = unaryCallsPerConnectionMax;
-  expect(await mostAtOnce({ ...calls, heldUntil: most })).toBe(most);
+  expect(await peakConcurrency({ ...calls, heldUntil: most })).toBe(most);
 });
 
-// 200 topics that a program creates at once would else wait for a dozen commits in a row.
-test("commands, which another node answers, are all under way at once", async () => {
+// Otherwise 200 concurrent topic creations would wait for a dozen commits in a row.
+test("admin commands are exempt from the limit on unary calls", async () => {
   const count = streamsPerConnectionMax;
   const calls = { path: adminService.createTopics.path, count };
-  expect(await mostAtOnce({ ...calls, heldUntil: count })).toBe(count);
+  expect(await peakConcurrency({ ...calls, heldUntil: count })).toBe(count);
 });
 
-// A broker that forwards its clients' commands would else be late with its own ISR changes.
-test("what peers ask of each other is all under way at once", async () => {
+// Otherwise the commands that a broker forwards would delay its own ISR changes.
+test("calls from other nodes are exempt from the limit on unary calls", async () => {
   endServing();
   await serve({ isForPeers: true });
   const calls = { path: clientService.getMetadata.path, count: 500 };
-  expect(await mostAtOnce({ ...calls, heldUntil: 500 })).toBe(500);
+  expect(await peakConcurrency({ ...calls, heldUntil: 500 })).toBe(500);
 });
 
-/** None is answered before `heldUntil` are under way, and all are after that. */
-async function mostAtOnce(calls: {
+/** Returns the peak number of running calls. None completes until `heldUntil` are running. */
+async function peakConcurrency(calls: {
   readonly path: string;
   readonly count: number;
   readonly heldUntil: number;
 }): Promise<number> {
   const { promise: enough, resolve: onEnough } = Promise.withResolvers<void>();
   let [running, most] = [0, 0];
-  answer = async () => {
+  respond = async () => {
     running += 1;
     most = Math.max(most, running);
     if (running === calls.heldUntil) onEnough();
@@ -202,18 +205,18 @@ async function mostAtOnce(calls: {
   };
   const statuses = Array.from({ length: calls.count }, () => {
     const stream = call(calls.path);
-    stream.end(head(0));
+    stream.end(header(0));
     return statusOf(stream);
   });
   expect(new Set(await Promise.all(statuses))).toEqual(new Set(["0 OK"]));
   return most;
 }
 
-test("answers that nobody reads are counted until they are read or their stream ends", async () => {
-  answer = () => ({ clusterId: "x".repeat(1 << 20) });
+test("unread responses are charged until they are read or their stream ends", async () => {
+  respond = () => ({ clusterId: "x".repeat(1 << 20) });
   const streams = Array.from({ length: 40 }, () => {
     const stream = call(clientService.getMetadata.path);
-    stream.end(head(0));
+    stream.end(header(0));
     return stream;
   });
   await until(() => budgets.unread.used > 8 << 20);
@@ -223,18 +226,18 @@ test("answers that nobody reads are counted until they are read or their stream 
   expect(budgets.unread.used).toBe(0);
 });
 
-test("a refused stream is closed although its client reads neither answer nor status", async () => {
+test("a failed stream is closed even if its client does not read", async () => {
   const stream = call(clientService.produce.path);
   const closed = new Promise<void>((resolve) => stream.once("close", resolve));
-  stream.write(Buffer.concat([head(2), Buffer.of(0x08, 0x01)])); // request_id 1
+  stream.write(Buffer.concat([header(2), Buffer.of(0x08, 0x01)])); // request_id 1
   await closed;
   expect(stream.rstCode).toBe(constants.NGHTTP2_ENHANCE_YOUR_CALM);
   await until(() => budgets.received.used + budgets.unread.used === 0);
 });
 
-async function until(holds: () => boolean): Promise<void> {
-  for (let tries = 0; !holds(); tries++) {
-    if (tries === 1000) throw new Error("it is still not so after 10 s");
+async function until(condition: () => boolean): Promise<void> {
+  for (let tries = 0; !condition(); tries++) {
+    if (tries === 1000) throw new Error("The condition was not met within 10 s");
     await sleep(10);
   }
 }

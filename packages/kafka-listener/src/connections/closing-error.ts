@@ -1,4 +1,4 @@
-/** Ends the connection on which the request came: where Kafka's protocol has no other answer. */
+/** Closes the connection of a request, for errors that the Kafka protocol cannot report. */
 export class ClosingError extends Error {
   override readonly name = "ClosingError";
 }

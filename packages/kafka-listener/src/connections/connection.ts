@@ -10,7 +10,7 @@ import { requestsPerConnectionMax } from "../limits.ts";
 import { ClosingError } from "./closing-error.ts";
 import { FrameReader } from "./frames.ts";
 
-/** What goes out to the client. A socket of Node's is one. */
+/** The part of a Duplex stream that a connection uses. Input arrives through `receive`. */
 export interface Transport {
   write(bytes: Uint8Array, sent: () => void): unknown;
   cork(): void;
@@ -20,17 +20,17 @@ export interface Transport {
   destroy(): unknown;
 }
 
-/** An answer, ready to leave. */
+/** An encoded response. */
 export interface Answer {
   readonly parts: readonly Uint8Array[];
-  /** All of it has left the memory of this process. */
+  /** Called when the whole response has been handed to the kernel. */
   readonly onSent?: () => void;
 }
 
 /** Lets a running Produce request tell its connection that the next one may start. */
 export interface Pipelining {
   /**
-   * The core has all batches of this request and will append them before any that it is given
+   * The broker has all batches of this request and will append them before any that it is given
    * later. With `expectsResponse` false the request must end without a response.
    */
   releaseNext(options: { readonly expectsResponse: boolean }): void;
@@ -45,15 +45,15 @@ export type Serve = (
   pipelining: Pipelining,
 ) => Answer | null | Promise<Answer | null>;
 
-/** What all connections of a process share, whichever listener they came through. */
+/** The budgets that all listeners of a process share. Their clients are connections. */
 export interface Budgets {
-  /** Bytes of requests that have not begun, whole or not. */
+  /** Bytes of requests that are incomplete or have not started. */
   readonly received: Budget<object>;
-  /** Bytes of requests that are not answered yet, except Produce, which the core counts. */
-  readonly atWork: Budget<object>;
-  /** Bytes of answers that have not left yet. */
+  /** Bytes of running requests and queued responses. The broker counts Produce requests. */
+  readonly inFlight: Budget<object>;
+  /** Bytes of responses that have been written but not sent yet. */
   readonly unread: Budget<object>;
-  /** When clients' bytes are taken in. */
+  /** Decides in which event-loop tick a request may start. */
   readonly inbound: FairScheduler<object>;
 }
 
@@ -66,27 +66,27 @@ export interface ConnectionOptions {
   /** Calls back once the broker core accepts more requests from this client. */
   readonly onceAccepting: (callback: () => void) => void;
   readonly canAccept: () => boolean;
-  /** Hears when it has no request any more (true) or has one again; it has none at first. */
+  /** Called when the connection has no request in flight (true) or has one. It starts idle. */
   readonly onIdle: (isIdle: boolean) => void;
-  /** It was closed from here, for this reason. */
-  readonly onRefused: (why: string) => void;
-  /** It is closed, by whomever; said once. */
+  /** Called when the broker closes the connection, with the reason. */
+  readonly onRejected: (reason: string) => void;
+  /** Called once when the connection has closed, whichever side closed it. */
   readonly onClosed: () => void;
 }
 
 interface Request {
-  /** What of it counts as being at work. */
+  /** The bytes that are charged to `Budgets.inFlight` for this request. */
   weight: number;
   /** Undefined while the request runs. */
-  answer: Answer | null | undefined;
+  response: Answer | null | undefined;
 }
 
-const nothing = new Uint8Array(0);
+const noBytes = new Uint8Array(0);
 
 /**
  * One client's connection. Its requests take effect in the order in which they were sent
  * (docs/adr/0030): a request starts when all earlier ones have finished. The one exception is a
- * Produce request behind other Produce requests, which starts as soon as the core has their
+ * Produce request behind other Produce requests, which starts as soon as the broker has their
  * batches. Responses leave in the order of the requests.
  *
  * While a request cannot start, the socket is not read, and the bytes behind that request stay
@@ -96,14 +96,14 @@ export class Connection {
   readonly #options: ConnectionOptions;
   readonly #frames: FrameReader;
   readonly #received: Lease<object>;
-  readonly #atWork: Lease<object>;
+  readonly #inFlight: Lease<object>;
   readonly #unread: Lease<object>;
-  /** Whole, and not begun. */
+  /** The next request, if it is complete but has not started. */
   #next: Uint8Array | null = null;
-  /** Came behind it. */
-  #rest: Uint8Array = nothing;
-  /** Begun, and their answers have not left, oldest first. */
-  readonly #begun: Request[] = [];
+  /** Received bytes that have not been parsed yet. */
+  #unparsed: Uint8Array = noBytes;
+  /** The started requests whose responses have not been written, oldest first. */
+  readonly #started: Request[] = [];
   /** Requests that have started and not finished, with or without a response to come. */
   #runningCount = 0;
   /** The running request, if any, that no other request may overlap. */
@@ -112,38 +112,38 @@ export class Connection {
   #isProducing = true;
   /** The client is gone, but Produce requests that it sent before have yet to start. */
   #isDraining = false;
-  /** False: `#next` waits for others' bytes to be taken in. */
-  #isInTurn = true;
+  /** False while `#next` is queued in the scheduler. */
+  #isAdmitted = true;
   #isPaused = false;
-  #isGoingOn = false;
-  #isAwaitingRoom = false;
+  #isAdvancing = false;
+  #isWaitingForCapacity = false;
   #isOpen = true;
 
   constructor(options: ConnectionOptions) {
     this.#options = options;
     this.#frames = new FrameReader(options.requestBytesMax);
-    const giveUp = (why: string): void => this.refuse(why);
-    const holder = () => createLease(this, giveUp);
-    [this.#received, this.#atWork, this.#unread] = [holder(), holder(), holder()];
+    const evict = (reason: string): void => this.reject(reason);
+    const lease = () => createLease(this, evict);
+    [this.#received, this.#inFlight, this.#unread] = [lease(), lease(), lease()];
   }
 
   get isIdle(): boolean {
     return this.#runningCount === 0 && this.#next === null;
   }
 
-  /** What has come; the memory may be used again afterwards. */
+  /** Processes received bytes. The caller may reuse their memory afterwards. */
   receive(chunk: Uint8Array): void {
     if (!this.#isOpen) return;
-    this.#rest = this.#rest.length === 0 ? chunk : Buffer.concat([this.#rest, chunk]);
-    this.#goOn();
-    if (this.#rest.buffer === chunk.buffer) this.#rest = copyOf(this.#rest);
+    this.#unparsed = this.#unparsed.length === 0 ? chunk : Buffer.concat([this.#unparsed, chunk]);
+    this.#advance();
+    if (this.#unparsed.buffer === chunk.buffer) this.#unparsed = copyOf(this.#unparsed);
   }
 
-  /** Closes it from here; says so once. */
-  refuse(why: string): void {
+  /** Closes the connection and reports the reason, unless it is closed already. */
+  reject(reason: string): void {
     if (!this.#isOpen) return;
     this.#close();
-    this.#options.onRefused(why);
+    this.#options.onRejected(reason);
     this.#options.transport.destroy();
   }
 
@@ -154,179 +154,181 @@ export class Connection {
   closed(): void {
     if (!this.#isOpen) return;
     this.#isDraining = true;
-    this.#goOn();
+    this.#advance();
   }
 
   /** Draining stops at any other request, which might wait long and whose client is gone. */
   get #isDrained(): boolean {
     if (this.#exclusive !== null && !this.#isProducing) return true;
-    return this.#next === null ? this.#rest.length === 0 : !this.#options.isProduce(this.#next);
+    return this.#next === null ? this.#unparsed.length === 0 : !this.#options.isProduce(this.#next);
   }
 
   #close(): void {
     this.#isOpen = false;
     this.#next = null;
-    this.#rest = nothing;
-    this.#begun.length = 0;
-    const { received, atWork, unread } = this.#options.budgets;
+    this.#unparsed = noBytes;
+    this.#started.length = 0;
+    const { received, inFlight, unread } = this.#options.budgets;
     received.resize(this.#received, 0);
-    atWork.resize(this.#atWork, 0);
+    inFlight.resize(this.#inFlight, 0);
     unread.resize(this.#unread, 0);
     this.#options.onClosed();
   }
 
-  /** Begins what may begin, and reads what has come, as far as nothing has to wait. */
-  #goOn(): void {
-    if (this.#isGoingOn) return; // an answer that was there at once: the loop goes on
-    this.#isGoingOn = true;
+  /** Parses and starts requests until one has to wait or the input is used up. */
+  #advance(): void {
+    if (this.#isAdvancing) return; // A request finished synchronously; the loop below continues.
+    this.#isAdvancing = true;
     while (this.#isOpen) {
       if (this.#isDraining && this.#isDrained) this.#close();
-      else if (!(this.#next === null ? this.#readNext() : this.#beginNext())) break;
+      else if (!(this.#next === null ? this.#readNext() : this.#startNext())) break;
     }
-    this.#isGoingOn = false;
+    this.#isAdvancing = false;
     if (!this.#isOpen) return;
-    // Or little would keep the memory of much.
-    if (2 * this.#rest.length < this.#rest.buffer.byteLength) this.#rest = copyOf(this.#rest);
+    // A small remainder is copied so that it does not keep a large buffer alive.
+    if (2 * this.#unparsed.length < this.#unparsed.buffer.byteLength)
+      this.#unparsed = copyOf(this.#unparsed);
     this.#countReceived();
     this.#pauseOrResume();
   }
 
-  /** False: there is nothing more to read, or it has to wait. */
+  /** Returns false if there is no input, or if parsing has to wait. */
   #readNext(): boolean {
-    if (this.#rest.length === 0 || this.#isFull) return false;
-    this.#attempt(() => {
-      const taken = this.#frames.read(this.#rest);
-      this.#rest = taken < this.#rest.length ? this.#rest.subarray(taken) : nothing;
+    if (this.#unparsed.length === 0 || this.#isBlocked) return false;
+    this.#closeOnClientError(() => {
+      const taken = this.#frames.read(this.#unparsed);
+      this.#unparsed = taken < this.#unparsed.length ? this.#unparsed.subarray(taken) : noBytes;
     });
     const frame = this.#isOpen ? this.#frames.take() : null;
     if (frame === null) return this.#isOpen;
     if (this.isIdle) this.#options.onIdle(false);
     this.#next = frame;
     const { inbound } = this.#options.budgets;
-    this.#isInTurn = inbound.tryStart(this, frame.length);
-    if (this.#isInTurn) return true;
+    this.#isAdmitted = inbound.tryStart(this, frame.length);
+    if (this.#isAdmitted) return true;
     inbound.enqueue(this, () => {
       inbound.charge(frame.length);
-      this.#isInTurn = true;
-      this.#goOn();
+      this.#isAdmitted = true;
+      this.#advance();
     });
     return true;
   }
 
-  /** False: it has to wait. */
-  #beginNext(): boolean {
+  /** Returns false if the next request has to wait. */
+  #startNext(): boolean {
     const frame = this.#next as Uint8Array;
-    if (!this.#isInTurn) return false;
+    if (!this.#isAdmitted) return false;
     const isProduce = this.#options.isProduce(frame);
     if (isProduce ? this.#exclusive !== null : this.#runningCount > 0) return false;
     const weight = isProduce ? 0 : frame.length;
-    if (!this.#mayBegin(weight)) return false;
+    if (!this.#canStart(weight)) return false;
     this.#next = null;
     this.#isProducing = isProduce;
-    this.#begin(frame, weight);
+    this.#start(frame, weight);
     return true;
   }
 
-  /** A request that could not begin is not read either, unless a part of it is here. */
-  get #isFull(): boolean {
-    return this.#frames.isBetween && !this.#mayBegin(0);
+  /** No new request is read while none could start. A partly received one is read to its end. */
+  get #isBlocked(): boolean {
+    return this.#frames.isBetweenRequests && !this.#canStart(0);
   }
 
-  #mayBegin(weight: number): boolean {
+  #canStart(weight: number): boolean {
     const { budgets, canAccept, onceAccepting } = this.#options;
-    if (this.#begun.length >= requestsPerConnectionMax || this.#isAwaitingRoom) return false;
-    if (!this.#hasRoom(budgets.unread)) return false;
-    if (weight > 0 && !this.#hasRoom(budgets.atWork)) return false;
+    if (this.#started.length >= requestsPerConnectionMax || this.#isWaitingForCapacity)
+      return false;
+    if (!this.#hasCapacity(budgets.unread)) return false;
+    if (weight > 0 && !this.#hasCapacity(budgets.inFlight)) return false;
     if (canAccept()) return true;
-    this.#awaitRoom(onceAccepting);
+    this.#waitForCapacity(onceAccepting);
     return false;
   }
 
-  #hasRoom(ledger: Budget<object>): boolean {
-    if (ledger.hasCapacity(this)) return true;
-    this.#awaitRoom((callback) => ledger.onceAvailable(this, callback));
+  #hasCapacity(budget: Budget<object>): boolean {
+    if (budget.hasCapacity(this)) return true;
+    this.#waitForCapacity((callback) => budget.onceAvailable(this, callback));
     return false;
   }
 
-  #awaitRoom(onceRoom: (callback: () => void) => void): void {
-    this.#isAwaitingRoom = true;
-    onceRoom(() => {
-      this.#isAwaitingRoom = false;
-      this.#goOn();
+  #waitForCapacity(onceAvailable: (callback: () => void) => void): void {
+    this.#isWaitingForCapacity = true;
+    onceAvailable(() => {
+      this.#isWaitingForCapacity = false;
+      this.#advance();
     });
   }
 
-  #begin(frame: Uint8Array, weight: number): void {
-    const request: Request = { weight: 0, answer: undefined };
-    this.#begun.push(request);
+  #start(frame: Uint8Array, weight: number): void {
+    const request: Request = { weight: 0, response: undefined };
+    this.#started.push(request);
     this.#runningCount += 1;
     this.#exclusive = request;
-    this.#count(request, weight);
-    if (!this.#isOpen) return; // that was too much
-    this.#attempt(() => {
-      const answer = this.#options.serve(frame, {
+    this.#setWeight(request, weight);
+    if (!this.#isOpen) return; // The budget has evicted this connection.
+    this.#closeOnClientError(() => {
+      const response = this.#options.serve(frame, {
         releaseNext: ({ expectsResponse }) => this.#releaseNext(request, expectsResponse),
       });
-      if (answer instanceof Promise) void this.#awaitAnswer(request, answer);
-      else this.#answered(request, answer);
+      if (response instanceof Promise) void this.#awaitResponse(request, response);
+      else this.#onFinished(request, response);
     });
   }
 
-  /** A request without a response takes none of the slots for responses; the core bounds those. */
+  /** A request without a response takes no response slot; the broker bounds such requests. */
   #releaseNext(request: Request, expectsResponse: boolean): void {
     if (!this.#isOpen) return;
     assert(this.#exclusive === request, "a request releases the next one once, while it runs");
     this.#exclusive = null;
-    if (!expectsResponse) this.#begun.pop();
-    this.#goOn();
+    if (!expectsResponse) this.#started.pop();
+    this.#advance();
   }
 
-  async #awaitAnswer(request: Request, pending: Promise<Answer | null>): Promise<void> {
+  async #awaitResponse(request: Request, pending: Promise<Answer | null>): Promise<void> {
     try {
-      this.#answered(request, await pending);
+      this.#onFinished(request, await pending);
     } catch (error) {
-      this.#attempt(() => {
+      this.#closeOnClientError(() => {
         throw error;
       });
     }
   }
 
-  #answered(request: Request, answer: Answer | null): void {
+  #onFinished(request: Request, response: Answer | null): void {
     if (!this.#isOpen) return;
-    request.answer = answer;
+    request.response = response;
     this.#runningCount -= 1;
     if (this.#exclusive === request) this.#exclusive = null;
-    if (request === this.#begun[0]) this.#sendFinished();
-    else this.#count(request, heldBytesOf(answer));
+    if (request === this.#started[0]) this.#sendFinished();
+    else this.#setWeight(request, queuedBytesOf(response));
     if (this.#isOpen && this.isIdle) this.#options.onIdle(true);
-    this.#goOn();
+    this.#advance();
   }
 
   /** Sends the responses that no longer wait for an earlier one. */
   #sendFinished(): void {
     const { transport } = this.#options;
     transport.cork();
-    for (let first = this.#begun[0]; first?.answer !== undefined; first = this.#begun[0]) {
-      this.#begun.shift();
-      this.#count(first, 0);
-      if (first.answer !== null && !this.#isDraining) this.#send(first.answer);
+    for (let first = this.#started[0]; first?.response !== undefined; first = this.#started[0]) {
+      this.#started.shift();
+      this.#setWeight(first, 0);
+      if (first.response !== null && !this.#isDraining) this.#send(first.response);
     }
     transport.uncork();
   }
 
-  #count(request: Request, weight: number): void {
+  #setWeight(request: Request, weight: number): void {
     if (!this.#isOpen) return;
-    const { atWork } = this.#options.budgets;
+    const { inFlight } = this.#options.budgets;
     const change = weight - request.weight;
     request.weight = weight;
-    atWork.resize(this.#atWork, this.#atWork.bytes + change);
+    inFlight.resize(this.#inFlight, this.#inFlight.bytes + change);
   }
 
   #send({ parts, onSent }: Answer): void {
     const { transport, budgets } = this.#options;
     const bytes = bytesOf(parts);
     budgets.unread.resize(this.#unread, this.#unread.bytes + bytes);
-    if (!this.#isOpen) return; // that was too much
+    if (!this.#isOpen) return; // The budget has evicted this connection.
     const sent = (): void => {
       if (!this.#isOpen) return;
       budgets.unread.resize(this.#unread, this.#unread.bytes - bytes);
@@ -339,32 +341,32 @@ export class Connection {
 
   #countReceived(): void {
     const { received } = this.#options.budgets;
-    const bytes = this.#frames.heldBytes + this.#rest.length + (this.#next?.length ?? 0);
+    const bytes = this.#frames.allocatedBytes + this.#unparsed.length + (this.#next?.length ?? 0);
     received.resize(this.#received, bytes);
   }
 
   #pauseOrResume(): void {
-    const isPaused = this.#next !== null || this.#isFull;
+    const isPaused = this.#next !== null || this.#isBlocked;
     if (!this.#isOpen || isPaused === this.#isPaused) return;
     this.#isPaused = isPaused;
     if (isPaused) this.#options.transport.pause();
     else this.#options.transport.resume();
   }
 
-  /** Nonsense ends the connection; any other error is one of our own and ends the process. */
-  #attempt(work: () => void): void {
+  /** A client's error closes the connection. Any other error is a bug and ends the process. */
+  #closeOnClientError(work: () => void): void {
     try {
       work();
     } catch (error) {
       if (!(error instanceof MalformedError || error instanceof ClosingError)) throw error;
-      this.refuse(error.message);
+      this.reject(error.message);
     }
   }
 }
 
-/** Of an answer that waits for an earlier one. Who hears when it is sent counts it himself. */
-function heldBytesOf(answer: Answer | null): number {
-  return answer === null || answer.onSent !== undefined ? 0 : bytesOf(answer.parts);
+/** A response with `onSent` counts as 0, because its handler charges it to another budget. */
+function queuedBytesOf(response: Answer | null): number {
+  return response === null || response.onSent !== undefined ? 0 : bytesOf(response.parts);
 }
 
 function bytesOf(parts: readonly Uint8Array[]): number {
@@ -372,9 +374,9 @@ function bytesOf(parts: readonly Uint8Array[]): number {
 }
 
 function copyOf(bytes: Uint8Array): Uint8Array {
-  return bytes.length === 0 ? nothing : new Uint8Array(bytes);
+  return bytes.length === 0 ? noBytes : new Uint8Array(bytes);
 }
 
 function ignore(): void {
-  // Told of the last part only.
+  // Only the last part of a response needs a callback.
 }

@@ -1,20 +1,19 @@
 import { MalformedError } from "@sordini/base";
 import { frameBytesMin, frameGrowth } from "../limits.ts";
 
-/** Bytes of the length that stands before each request and each answer. */
+/** The size of the length prefix of each request and response. */
 export const lengthBytes = 4;
 
 /**
- * Puts requests together: a length, and so many bytes. Each gets memory of its own, since the core
- * keeps record batches as they came, and what it is read from is used again at once. Small ones
- * share Node's pool. Who only says that much will come is not given it: a request has at most four
- * times the memory of what has come of it.
+ * Assembles length-prefixed requests. Each request is copied into its own buffer, because the
+ * broker keeps record batches as they arrived and the socket's read buffer is reused. That buffer
+ * grows with the bytes received, so a client cannot reserve memory just by announcing a length.
  */
 export class FrameReader {
   readonly #bytesMax: number;
-  #headBytes = 0;
+  #prefixBytesRead = 0;
   #frame: Buffer | null = null;
-  /** Of the request, once all of its head has come. */
+  /** The request's length. It is valid once the whole prefix has been read. */
   #length = 0;
   #filled = 0;
 
@@ -22,68 +21,73 @@ export class FrameReader {
     this.#bytesMax = bytesMax;
   }
 
-  /** Nothing of a next request has come. */
-  get isBetween(): boolean {
-    return this.#headBytes === 0;
+  /** Whether no byte of the next request has arrived yet. */
+  get isBetweenRequests(): boolean {
+    return this.#prefixBytesRead === 0;
   }
 
-  /** Memory of the request that was not taken yet. */
-  get heldBytes(): number {
+  /** The memory allocated for the request that is being assembled. */
+  get allocatedBytes(): number {
     return this.#frame?.length ?? 0;
   }
 
   /**
-   * Reads up to the end of a request, which is to be taken then, and says how far that was. Keeps
-   * none of the chunk's memory. Throws MalformedError for a length that cannot be.
+   * Reads up to the end of one request and returns the number of bytes consumed. Call `take`
+   * before reading on. Keeps no reference to `chunk`. Throws MalformedError for an invalid length.
    */
   read(chunk: Uint8Array): number {
-    let at = 0;
-    if (this.#headBytes < lengthBytes) {
-      at = this.#readHead(chunk);
-      if (this.#headBytes < lengthBytes) return at;
+    let position = 0;
+    if (this.#prefixBytesRead < lengthBytes) {
+      position = this.#readPrefix(chunk);
+      if (this.#prefixBytesRead < lengthBytes) return position;
       this.#checkLength();
     }
-    return at + this.#fill(chunk, at);
+    return position + this.#fill(chunk, position);
   }
 
-  /** The request that was read, if it is whole. */
+  /** Returns the request and resets the reader, or returns null if the request is incomplete. */
   take(): Uint8Array | null {
     if (this.#frame === null || this.#filled < this.#length) return null;
     const frame = this.#frame;
     this.#frame = null;
-    this.#headBytes = 0;
+    this.#prefixBytesRead = 0;
     this.#length = 0;
     this.#filled = 0;
     return frame;
   }
 
-  #readHead(chunk: Uint8Array): number {
-    let at = 0;
-    for (; at < chunk.length && this.#headBytes < lengthBytes; at++, this.#headBytes++) {
-      this.#length = (this.#length << 8) | (chunk[at] as number);
+  #readPrefix(chunk: Uint8Array): number {
+    let position = 0;
+    for (
+      ;
+      position < chunk.length && this.#prefixBytesRead < lengthBytes;
+      position++, this.#prefixBytesRead++
+    ) {
+      this.#length = (this.#length << 8) | (chunk[position] as number);
     }
-    return at;
+    return position;
   }
 
   #checkLength(): void {
     if (this.#length > 0 && this.#length <= this.#bytesMax) return;
-    const what = `a request of ${this.#length} bytes, where ${this.#bytesMax} may be`;
-    throw new MalformedError(what);
+    throw new MalformedError(
+      `Invalid request size ${this.#length}: socket.request.max.bytes is ${this.#bytesMax}`,
+    );
   }
 
   #fill(chunk: Uint8Array, from: number): number {
-    const taken = Math.min(this.#length - this.#filled, chunk.length - from);
-    if (taken === 0) return 0;
-    const frame = this.#withRoom(this.#filled + taken);
-    frame.set(chunk.subarray(from, from + taken), this.#filled);
-    this.#filled += taken;
-    return taken;
+    const count = Math.min(this.#length - this.#filled, chunk.length - from);
+    if (count === 0) return 0;
+    const frame = this.#ensureCapacity(this.#filled + count);
+    frame.set(chunk.subarray(from, from + count), this.#filled);
+    this.#filled += count;
+    return count;
   }
 
-  #withRoom(bytes: number): Buffer {
+  #ensureCapacity(bytes: number): Buffer {
     if (this.#frame !== null && bytes <= this.#frame.length) return this.#frame;
-    const room = Math.min(this.#length, Math.max(frameBytesMin, bytes * frameGrowth));
-    const larger = Buffer.allocUnsafe(room);
+    const capacity = Math.min(this.#length, Math.max(frameBytesMin, bytes * frameGrowth));
+    const larger = Buffer.allocUnsafe(capacity);
     this.#frame?.copy(larger, 0, 0, this.#filled);
     this.#frame = larger;
     return larger;

@@ -3,17 +3,17 @@ import { expect, test } from "vitest";
 import { type Answer, Connection, type Pipelining } from "../../src/connections/connection.ts";
 import { requestsPerConnectionMax } from "../../src/limits.ts";
 
-/** A client that sends one letter a request, and a core that answers when it is told to. */
-class Talk {
+/** A connection whose requests are single letters, and whose handlers finish on demand. */
+class TestConnection {
   readonly written: string[] = [];
-  readonly begun: string[] = [];
-  readonly refused: string[] = [];
+  readonly started: string[] = [];
+  readonly rejections: string[] = [];
   readonly idle: boolean[] = [];
-  readonly #answers = new Map<string, (answer: Answer | null) => void>();
+  readonly #responders = new Map<string, (response: Answer | null) => void>();
   readonly #sent: (() => void)[] = [];
-  readonly unread = ledger();
-  readonly received = ledger();
-  readonly atWork = ledger();
+  readonly unread = newBudget();
+  readonly received = newBudget();
+  readonly inFlight = newBudget();
   isReading = true;
   isOpen = true;
   accepts = true;
@@ -35,7 +35,7 @@ class Talk {
         resume: () => (this.isReading = true),
         destroy: () => (this.isOpen = false),
       },
-      budgets: { received: this.received, atWork: this.atWork, unread: this.unread, inbound },
+      budgets: { received: this.received, inFlight: this.inFlight, unread: this.unread, inbound },
       requestBytesMax: 1_000,
       serve: (frame, pipelining) => this.#serve(Buffer.from(frame).toString(), pipelining),
       isProduce: (frame) => !otherRequests.includes(String.fromCharCode(frame[0] ?? 0)),
@@ -44,7 +44,7 @@ class Talk {
         this.onAccepting = callback;
       },
       onIdle: (isIdle) => this.idle.push(isIdle),
-      onRefused: (why) => this.refused.push(why),
+      onRejected: (reason) => this.rejections.push(reason),
       onClosed: () => undefined,
     });
   }
@@ -56,8 +56,8 @@ class Talk {
     this.connection.receive(Buffer.concat(frames));
   }
 
-  async answer(letters: string): Promise<void> {
-    for (const letter of letters) this.#answers.get(letter)?.(answerOf(letter));
+  async respond(letters: string): Promise<void> {
+    for (const letter of letters) this.#responders.get(letter)?.(responseOf(letter));
     await settled();
   }
 
@@ -65,17 +65,17 @@ class Talk {
     return this.#sent.length > 0;
   }
 
-  leave(): void {
+  flushWrites(): void {
     for (const sent of this.#sent.splice(0)) sent();
   }
 
   #serve(letter: string, pipelining: Pipelining): Answer | null | Promise<Answer | null> {
-    this.begun.push(letter);
-    if (letter === "!") throw new MalformedError("it makes no sense");
+    this.started.push(letter);
+    if (letter === "!") throw new MalformedError("Malformed request");
     if (letter === "0") return null;
-    if (letter === "1") return answerOf(letter);
+    if (letter === "1") return responseOf(letter);
     const { promise, resolve } = Promise.withResolvers<Answer | null>();
-    this.#answers.set(letter, letter === withoutAcks ? () => resolve(null) : resolve);
+    this.#responders.set(letter, letter === withoutAcks ? () => resolve(null) : resolve);
     const expectsResponse = letter !== withoutAcks;
     const release = () => pipelining.releaseNext({ expectsResponse });
     if (letter === waitingProduce) this.releaseWaiting = release;
@@ -90,11 +90,11 @@ const otherRequests = "WXYZ";
 const waitingProduce = "?";
 const withoutAcks = "-";
 
-function ledger(): Budget<object> {
+function newBudget(): Budget<object> {
   return new Budget({ total: 1_000, perClient: 3 });
 }
 
-function answerOf(letter: string): Answer {
+function responseOf(letter: string): Answer {
   return { parts: [Buffer.from(letter.toUpperCase())] };
 }
 
@@ -103,147 +103,147 @@ function settled(): Promise<void> {
 }
 
 test("consecutive Produce requests overlap, and their responses keep their order", async () => {
-  const talk = new Talk();
-  talk.send("a1b0c");
-  expect(talk.begun.join("")).toBe("a1b0c");
-  await talk.answer("cb");
-  expect(talk.written).toEqual([]);
-  await talk.answer("a");
-  expect(talk.written.join("")).toBe("A1BC");
-  expect(talk.idle).toEqual([false, true]);
+  const client = new TestConnection();
+  client.send("a1b0c");
+  expect(client.started.join("")).toBe("a1b0c");
+  await client.respond("cb");
+  expect(client.written).toEqual([]);
+  await client.respond("a");
+  expect(client.written.join("")).toBe("A1BC");
+  expect(client.idle).toEqual([false, true]);
 });
 
-test("while as many as may be are at work, nothing more is read", async () => {
-  const talk = new Talk();
+test("the socket is not read while the maximum number of requests is in flight", async () => {
+  const client = new TestConnection();
   const letters = Array.from({ length: requestsPerConnectionMax + 2 }, (_, i) =>
     String.fromCharCode(97 + i),
   ).join("");
-  talk.send(letters);
-  expect(talk.begun).toHaveLength(requestsPerConnectionMax);
-  expect(talk.isReading).toBe(false);
-  await talk.answer("ab");
-  expect(talk.begun).toHaveLength(requestsPerConnectionMax + 2);
-  await talk.answer("c");
-  talk.leave();
-  expect(talk.isReading).toBe(true);
+  client.send(letters);
+  expect(client.started).toHaveLength(requestsPerConnectionMax);
+  expect(client.isReading).toBe(false);
+  await client.respond("ab");
+  expect(client.started).toHaveLength(requestsPerConnectionMax + 2);
+  await client.respond("c");
+  client.flushWrites();
+  expect(client.isReading).toBe(true);
 });
 
-test("a client that does not read its answers is not read either", () => {
-  const talk = new Talk();
-  talk.send("11111");
-  expect(talk.written.join("")).toBe("111");
-  expect(talk.isReading).toBe(false);
-  talk.leave();
-  expect(talk.written.join("")).toBe("11111");
-  expect(talk.isReading).toBe(true);
+test("the socket is not read while the client does not read its responses", () => {
+  const client = new TestConnection();
+  client.send("11111");
+  expect(client.written.join("")).toBe("111");
+  expect(client.isReading).toBe(false);
+  client.flushWrites();
+  expect(client.written.join("")).toBe("11111");
+  expect(client.isReading).toBe(true);
 });
 
-test("nor one of which the core takes nothing more", () => {
-  const talk = new Talk();
-  talk.accepts = false;
-  talk.send("11");
-  expect([talk.begun, talk.isReading]).toEqual([[], false]);
-  talk.accepts = true;
-  talk.onAccepting?.();
-  expect([talk.begun, talk.isReading]).toEqual([["1", "1"], true]);
+test("the socket is not read while the broker accepts no more from the client", () => {
+  const client = new TestConnection();
+  client.accepts = false;
+  client.send("11");
+  expect([client.started, client.isReading]).toEqual([[], false]);
+  client.accepts = true;
+  client.onAccepting?.();
+  expect([client.started, client.isReading]).toEqual([["1", "1"], true]);
 });
 
 test("any other request runs alone, after the earlier ones and before the later ones", async () => {
-  const talk = new Talk();
-  talk.send("abWXc");
-  expect([talk.begun.join(""), talk.isReading]).toEqual(["ab", false]);
-  await talk.answer("b");
-  expect(talk.begun.join("")).toBe("ab");
-  await talk.answer("a");
-  expect(talk.begun.join("")).toBe("abW");
-  talk.leave();
-  await talk.answer("W");
-  expect(talk.begun.join("")).toBe("abWX");
-  await talk.answer("X");
-  expect([talk.begun.join(""), talk.isReading]).toEqual(["abWXc", true]);
+  const client = new TestConnection();
+  client.send("abWXc");
+  expect([client.started.join(""), client.isReading]).toEqual(["ab", false]);
+  await client.respond("b");
+  expect(client.started.join("")).toBe("ab");
+  await client.respond("a");
+  expect(client.started.join("")).toBe("abW");
+  client.flushWrites();
+  await client.respond("W");
+  expect(client.started.join("")).toBe("abWX");
+  await client.respond("X");
+  expect([client.started.join(""), client.isReading]).toEqual(["abWXc", true]);
 });
 
 test("a Produce request does not overtake one that waits for its leader", () => {
-  const talk = new Talk();
-  talk.send("a?b");
-  expect(talk.begun.join("")).toBe("a?");
-  talk.releaseWaiting?.();
-  expect(talk.begun.join("")).toBe("a?b");
+  const client = new TestConnection();
+  client.send("a?b");
+  expect(client.started.join("")).toBe("a?");
+  client.releaseWaiting?.();
+  expect(client.started.join("")).toBe("a?b");
 });
 
 test("acks=0 holds up no response, but the next request of another kind waits for it", async () => {
-  const talk = new Talk();
-  talk.send("-aW");
-  await talk.answer("a");
-  expect([talk.begun.join(""), talk.written.join("")]).toEqual(["-a", "A"]);
-  await talk.answer("-");
-  expect([talk.begun.join(""), talk.written.join("")]).toEqual(["-aW", "A"]);
+  const client = new TestConnection();
+  client.send("-aW");
+  await client.respond("a");
+  expect([client.started.join(""), client.written.join("")]).toEqual(["-a", "A"]);
+  await client.respond("-");
+  expect([client.started.join(""), client.written.join("")]).toEqual(["-aW", "A"]);
 });
 
 test("requests with acks=0 do not count against the limit on pending responses", () => {
-  const talk = new Talk();
-  talk.send("-".repeat(2 * requestsPerConnectionMax));
-  expect(talk.begun).toHaveLength(2 * requestsPerConnectionMax);
+  const client = new TestConnection();
+  client.send("-".repeat(2 * requestsPerConnectionMax));
+  expect(client.started).toHaveLength(2 * requestsPerConnectionMax);
 });
 
 test("Produce requests that arrived before the client closed are still served", async () => {
-  const talk = new Talk();
-  talk.send("?-aWb");
-  talk.connection.closed();
-  talk.releaseWaiting?.();
-  await talk.answer("?-a");
-  expect([talk.begun.join(""), talk.written]).toEqual(["?-a", []]);
-  expect([talk.received.used, talk.atWork.used]).toEqual([0, 0]);
+  const client = new TestConnection();
+  client.send("?-aWb");
+  client.connection.closed();
+  client.releaseWaiting?.();
+  await client.respond("?-a");
+  expect([client.started.join(""), client.written]).toEqual(["?-a", []]);
+  expect([client.received.used, client.inFlight.used]).toEqual([0, 0]);
 });
 
 test("a closed connection does not wait for a request of another kind", () => {
-  const talk = new Talk();
-  talk.send("Wa");
-  talk.connection.closed();
-  expect([talk.received.used, talk.atWork.used]).toEqual([0, 0]);
+  const client = new TestConnection();
+  client.send("Wa");
+  client.connection.closed();
+  expect([client.received.used, client.inFlight.used]).toEqual([0, 0]);
 });
 
-test("an answer that waits for an earlier one counts until it leaves", async () => {
-  const talk = new Talk();
-  talk.send("abcd");
-  await talk.answer("bcd");
-  expect(talk.atWork.used).toBe(3);
-  talk.send("Z");
-  expect(talk.begun.join("")).toBe("abcd");
-  await talk.answer("a");
-  expect(talk.written.join("")).toBe("ABCD");
-  talk.leave();
-  expect([talk.begun.join(""), talk.atWork.used]).toEqual(["abcdZ", 1]);
+test("a response that waits for an earlier one is charged until it is written", async () => {
+  const client = new TestConnection();
+  client.send("abcd");
+  await client.respond("bcd");
+  expect(client.inFlight.used).toBe(3);
+  client.send("Z");
+  expect(client.started.join("")).toBe("abcd");
+  await client.respond("a");
+  expect(client.written.join("")).toBe("ABCD");
+  client.flushWrites();
+  expect([client.started.join(""), client.inFlight.used]).toEqual(["abcdZ", 1]);
 });
 
-test("what may not begin is kept as it came, and counts as held", () => {
-  const talk = new Talk();
-  talk.connection.receive(Buffer.of(0, 0, 0));
-  talk.accepts = false;
-  talk.connection.receive(Buffer.from("\u00011"));
-  talk.send("1".repeat(100));
-  expect([talk.begun.length, talk.received.used]).toEqual([0, 1 + 100 * 5]);
-  talk.accepts = true;
-  talk.onAccepting?.();
-  while (talk.isWriting) talk.leave();
-  expect([talk.begun.length, talk.received.used]).toEqual([101, 0]);
+test("requests that cannot start stay unparsed and are charged as received", () => {
+  const client = new TestConnection();
+  client.connection.receive(Buffer.of(0, 0, 0));
+  client.accepts = false;
+  client.connection.receive(Buffer.from("\u00011"));
+  client.send("1".repeat(100));
+  expect([client.started.length, client.received.used]).toEqual([0, 1 + 100 * 5]);
+  client.accepts = true;
+  client.onAccepting?.();
+  while (client.isWriting) client.flushWrites();
+  expect([client.started.length, client.received.used]).toEqual([101, 0]);
 });
 
-test("nonsense closes the connection with one reason, and nothing behind it begins", async () => {
-  const talk = new Talk();
-  talk.send("a!b");
-  expect(talk.begun.join("")).toBe("a!");
-  expect([talk.isOpen, talk.refused]).toEqual([false, ["it makes no sense"]]);
-  await talk.answer("a");
-  expect(talk.written).toEqual([]);
-  talk.connection.receive(Buffer.from("more"));
-  expect(talk.refused).toHaveLength(1);
+test("a malformed request closes the connection once, and later requests never start", async () => {
+  const client = new TestConnection();
+  client.send("a!b");
+  expect(client.started.join("")).toBe("a!");
+  expect([client.isOpen, client.rejections]).toEqual([false, ["Malformed request"]]);
+  await client.respond("a");
+  expect(client.written).toEqual([]);
+  client.connection.receive(Buffer.from("more"));
+  expect(client.rejections).toHaveLength(1);
 });
 
-test("the memory of a request that is not whole counts as held until it is closed", () => {
-  const talk = new Talk();
-  talk.connection.receive(Buffer.from("\0\0\0\u0009half", "latin1"));
-  expect(talk.received.used).toBe(9);
-  talk.connection.closed();
-  expect(talk.received.used).toBe(0);
+test("an incomplete request is charged until the connection closes", () => {
+  const client = new TestConnection();
+  client.connection.receive(Buffer.from("\0\0\0\u0009half", "latin1"));
+  expect(client.received.used).toBe(9);
+  client.connection.closed();
+  expect(client.received.used).toBe(0);
 });

@@ -6,12 +6,12 @@ import { frameBytesMin, frameGrowth } from "../../src/limits.ts";
 const bytesMax = 4 << 20;
 
 function framed(body: Uint8Array): Buffer {
-  const head = Buffer.alloc(4);
-  head.writeInt32BE(body.length);
-  return Buffer.concat([head, body]);
+  const prefix = Buffer.alloc(4);
+  prefix.writeInt32BE(body.length);
+  return Buffer.concat([prefix, body]);
 }
 
-test("requests are put together wherever what arrives was cut", () => {
+test("requests are assembled regardless of chunk boundaries", () => {
   const prng = new Prng(7);
   const sizes = [1, 2, 70, 5_000, 200_001, 3];
   const sent = sizes.map((size, index) => Buffer.alloc(size, index + 1));
@@ -27,28 +27,28 @@ test("requests are put together wherever what arrives was cut", () => {
         const frame = reader.take();
         if (frame !== null) received.push(Buffer.from(frame));
       }
-      chunk.fill(0xff); // the memory is used again
+      chunk.fill(0xff); // The socket reuses its buffer.
       at = end;
     }
     expect(received.map((frame) => frame.length)).toEqual(sizes);
     expect(received.every((frame, index) => frame.equals(sent[index] as Buffer))).toBe(true);
-    expect(reader.heldBytes).toBe(0);
+    expect(reader.allocatedBytes).toBe(0);
   }
 });
 
-test.each([0, -1, bytesMax + 1, 0x7fff_ffff])("a length of %d is refused", (length) => {
-  const head = Buffer.alloc(4);
-  head.writeInt32BE(length);
-  expect(() => new FrameReader(bytesMax).read(head)).toThrow(MalformedError);
+test.each([0, -1, bytesMax + 1, 0x7fff_ffff])("a length of %d is rejected", (length) => {
+  const prefix = Buffer.alloc(4);
+  prefix.writeInt32BE(length);
+  expect(() => new FrameReader(bytesMax).read(prefix)).toThrow(MalformedError);
 });
 
-test("who only says that much will come gets little memory", () => {
+test("announcing a large request allocates little memory", () => {
   const reader = new FrameReader(bytesMax);
-  const head = Buffer.alloc(4);
-  head.writeInt32BE(bytesMax);
-  reader.read(Buffer.concat([head, Buffer.of(1)]));
-  expect(reader.heldBytes).toBe(frameBytesMin);
+  const prefix = Buffer.alloc(4);
+  prefix.writeInt32BE(bytesMax);
+  reader.read(Buffer.concat([prefix, Buffer.of(1)]));
+  expect(reader.allocatedBytes).toBe(frameBytesMin);
   reader.read(Buffer.alloc(50_000));
-  expect(reader.heldBytes).toBeLessThanOrEqual(frameGrowth * 50_001);
+  expect(reader.allocatedBytes).toBeLessThanOrEqual(frameGrowth * 50_001);
   expect(reader.take()).toBeNull();
 });

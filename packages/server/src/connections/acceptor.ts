@@ -1,27 +1,37 @@
 import { lookup } from "node:dns/promises";
 import { createServer, type ListenOptions, type Server, type Socket } from "node:net";
+import type { Duplex } from "node:stream";
 import type { Endpoint } from "@sordini/broker";
-import type { Admission } from "./connection-quota.ts";
+import type { ConnectionQuota, QuotaMember } from "./connection-quota.ts";
 import { backlogMax } from "./limits.ts";
 
 /**
- * Serves a connection from its first byte; is to say when it has no call any more, or has one, and
- * when another socket has taken it over, so that the first one is not kept.
+ * A connection that has been admitted. Everything that needs TCP is a field here, so that `stream`
+ * can be replaced with any Duplex, such as a TLSSocket around it.
  */
-export type Serve = (
-  socket: Socket,
-  onIdle: (isIdle: boolean) => void,
-  onTaken: (taken: Socket) => void,
-) => void;
+export interface AcceptedConnection {
+  readonly stream: Duplex;
+  /** The client's `host:port`. */
+  readonly address: string;
+  /** Reports that the connection has no request in flight (true) or has one. It starts idle. */
+  readonly onIdle: (isIdle: boolean) => void;
+  /** Closes the connection with a TCP reset. */
+  readonly reset: () => void;
+  /** Reports that another socket has taken over the connection. See `readIntoFixedBuffer`. */
+  readonly onSocketReplaced: (socket: Socket) => void;
+}
 
-/** A limit on connections, and what serves the connections that it admits. */
+/** Serves a connection, starting with its first byte. */
+export type Serve = (connection: AcceptedConnection) => void;
+
+/** A connection quota, and the function that serves the connections that it admits. */
 export interface ConnectionPool {
-  readonly admission: Admission;
+  readonly quota: ConnectionQuota;
   readonly serve: Serve;
 }
 
 /** A listening port. It hands each connection to the first pool that admits it. */
-export class FrontDoor {
+export class Acceptor {
   readonly port: number;
   readonly #servers: readonly Server[];
   readonly #sockets: ReadonlySet<Socket>;
@@ -34,33 +44,30 @@ export class FrontDoor {
 
   /**
    * Binds a host as Java does: a name means its IPv4 address if it has one, and 0.0.0.0 includes
-   * IPv6. Port 0 lets the kernel choose. Rejects when the port is taken.
+   * IPv6. Port 0 lets the kernel choose. Rejects if the port is in use.
    */
-  static async open(
-    { host, port }: Endpoint,
-    pools: readonly ConnectionPool[],
-  ): Promise<FrontDoor> {
+  static async open({ host, port }: Endpoint, pools: readonly ConnectionPool[]): Promise<Acceptor> {
     const sockets = new Set<Socket>();
-    const accept = (socket: Socket): void => receive(socket, sockets, pools);
+    const onSocket = (socket: Socket): void => accept(socket, sockets, pools);
     const { address } = await lookup(host, { order: "ipv4first" });
-    const server = await listen({ host: address, port }, accept);
-    if (address !== "0.0.0.0") return new FrontDoor([server], sockets);
+    const server = await listen({ host: address, port }, onSocket);
+    if (address !== "0.0.0.0") return new Acceptor([server], sockets);
     // A separate IPv6 socket keeps the addresses of IPv4 clients in their usual notation.
-    const ipv6 = await listen({ host: "::", port: portOf(server), ipv6Only: true }, accept).catch(
+    const ipv6 = await listen({ host: "::", port: portOf(server), ipv6Only: true }, onSocket).catch(
       () => null, // Many machines and most containers have no IPv6.
     );
-    return new FrontDoor(ipv6 === null ? [server] : [server, ipv6], sockets);
+    return new Acceptor(ipv6 === null ? [server] : [server, ipv6], sockets);
   }
 
-  /** Ends every connection at once. */
+  /** Stops listening and closes all connections immediately. */
   close(): void {
     for (const server of this.#servers) server.close();
     for (const socket of this.#sockets) socket.destroy();
   }
 }
 
-async function listen(options: ListenOptions, accept: (socket: Socket) => void): Promise<Server> {
-  const server = createServer({ noDelay: true }, accept);
+async function listen(options: ListenOptions, onSocket: (socket: Socket) => void): Promise<Server> {
+  const server = createServer({ noDelay: true }, onSocket);
   await new Promise<void>((resolve, reject) => {
     server.once("error", reject);
     server.listen({ ...options, backlog: backlogMax }, resolve);
@@ -73,40 +80,45 @@ function portOf(server: Server): number {
   return (server.address() as { readonly port: number }).port;
 }
 
-function admit(pools: readonly ConnectionPool[], connection: Parameters<Admission["admit"]>[0]) {
-  for (const { admission, serve } of pools) {
-    const admitted = admission.admit(connection);
-    if (admitted !== null) return { ...admitted, serve };
-  }
-  return null;
-}
-
-function receive(accepted: Socket, sockets: Set<Socket>, pools: readonly ConnectionPool[]): void {
+function accept(accepted: Socket, sockets: Set<Socket>, pools: readonly ConnectionPool[]): void {
+  // The closures capture only this variable, so that a replaced socket can be garbage collected.
   let socket = accepted;
-  socket.on("error", ignore); // it closes as well
-  const address = socket.remoteAddress ?? "";
-  const admitted = admit(pools, { address, sendAway: () => socket.destroy() });
+  socket.on("error", ignoreError);
+  const admitted = admit(pools, {
+    host: socket.remoteAddress ?? "",
+    close: () => socket.destroy(),
+  });
   if (admitted === null) {
     socket.resetAndDestroy();
     return;
   }
-  const { onIdle, onGone, serve } = admitted;
-  const left = (): void => {
+  const { slot, serve } = admitted;
+  const onClose = (): void => {
     sockets.delete(socket);
-    onGone();
+    slot.release();
   };
-  sockets.add(socket);
-  socket.on("close", left);
-  const onTaken = (taken: Socket): void => {
-    socket.off("close", left);
-    sockets.delete(socket);
-    socket = taken;
-    sockets.add(socket);
-    socket.on("close", left);
-  };
-  serve(socket, onIdle, onTaken);
+  sockets.add(socket.on("close", onClose));
+  serve({
+    stream: socket,
+    address: `${socket.remoteAddress}:${socket.remotePort}`,
+    onIdle: slot.onIdle,
+    reset: () => void socket.resetAndDestroy(),
+    onSocketReplaced: (replacement) => {
+      sockets.delete(socket.off("close", onClose));
+      socket = replacement;
+      sockets.add(socket.on("close", onClose).on("error", ignoreError));
+    },
+  });
 }
 
-function ignore(): void {
-  // Told otherwise.
+function admit(pools: readonly ConnectionPool[], connection: QuotaMember) {
+  for (const { quota, serve } of pools) {
+    const slot = quota.admit(connection);
+    if (slot !== null) return { slot, serve };
+  }
+  return null;
+}
+
+function ignoreError(): void {
+  // A "close" event follows every socket error.
 }

@@ -1,89 +1,103 @@
-import type { Socket } from "node:net";
+import type { Duplex } from "node:stream";
 import { RateLimitedLogger, type Timer } from "@sordini/base";
 import type { GrpcServer } from "@sordini/grpc-listener";
 import { systemTimers } from "../ports/time.ts";
-import { speechOf } from "./detect-protocol.ts";
-import { readIntoFixedBuffer } from "./socket-internals.ts";
-import type { Serve } from "./acceptor.ts";
-import type { KafkaOnDemand } from "./kafka-on-demand.ts";
+import type { AcceptedConnection, Serve } from "./acceptor.ts";
+import { detectProtocol } from "./detect-protocol.ts";
+import type { LazyKafkaServer } from "./lazy-kafka-server.ts";
 import { refusalLogMs } from "./limits.ts";
-import type { Reception } from "./listener-context.ts";
+import type { ListenerContext } from "./listener-context.ts";
+import { type Receive, readIntoFixedBuffer } from "./socket-internals.ts";
 
 export interface ClientServers {
   readonly grpc: Pick<GrpcServer, "serve">;
-  /** Null: a Kafka client's connection is reset, so that it tries another broker. */
-  readonly kafka: KafkaOnDemand | null;
+  /** If this is null, a Kafka client's connection is reset so that it tries another broker. */
+  readonly kafka: LazyKafkaServer | null;
 }
 
-/** Clients of both kinds on one port: each is served by whom its first bytes ask for. */
-export function serveBoth({ grpc, kafka }: ClientServers, reception: Reception): Serve {
-  const { log, requestBytesMax, idleMsMax } = reception;
-  const lines = new RateLimitedLogger({ log, now: () => performance.now(), pauseMs: refusalLogMs });
+/** Returns a function that serves gRPC or the Kafka protocol, depending on the first bytes. */
+export function serveBothProtocols(
+  { grpc, kafka }: ClientServers,
+  {
+    log,
+    requestBytesMax,
+    idleMsMax,
+  }: Pick<ListenerContext, "log" | "requestBytesMax" | "idleMsMax">,
+): Serve {
+  const warnings = new RateLimitedLogger({
+    log,
+    now: () => performance.now(),
+    pauseMs: refusalLogMs,
+  });
 
-  return (socket, onIdle, onTaken) => {
-    const address = `${socket.remoteAddress}:${socket.remotePort}`;
-    const silence = closeAfter(socket, idleMsMax);
-    let first = Buffer.alloc(0);
-    const look = (): void => {
-      const more = socket.read() as Buffer | null;
-      if (more !== null) first = Buffer.concat([first, more]);
-      const speech = speechOf(first, requestBytesMax);
-      if (speech === null) {
-        socket.once("readable", look);
+  return (connection) => {
+    const { stream, address, onIdle } = connection;
+    const idleTimer = closeAfter(stream, idleMsMax);
+    let firstBytes = Buffer.alloc(0);
+    const onReadable = (): void => {
+      const chunk = stream.read() as Buffer | null;
+      if (chunk !== null) firstBytes = Buffer.concat([firstBytes, chunk]);
+      const protocol = detectProtocol(firstBytes, requestBytesMax);
+      if (protocol === null) {
+        stream.once("readable", onReadable);
         return;
       }
-      silence.cancel();
-      if (speech === "http2") {
-        socket.unshift(first);
-        grpc.serve(socket, onIdle);
-      } else if (speech === "kafka") {
-        void serveKafka(kafka, socket, { first, address, onIdle, onTaken });
+      idleTimer.cancel();
+      if (protocol === "http2") {
+        stream.unshift(firstBytes);
+        grpc.serve(stream, onIdle);
+      } else if (protocol === "kafka") {
+        void serveKafka(kafka, connection, firstBytes);
       } else {
-        const reason = `it speaks ${speech.speaks}, ${speech.refused}`;
-        lines.report(speech.speaks, {
-          logMessage: "refused a connection",
-          fields: { address, reason },
+        warnings.report(protocol.name, {
+          logMessage: "Rejected a connection that uses an unsupported protocol",
+          fields: { address, reason: protocol.reason },
         });
-        socket.destroy();
+        stream.destroy();
       }
     };
-    socket.once("readable", look);
+    stream.once("readable", onReadable);
   };
 }
 
-function closeAfter(socket: Socket, idleMsMax: number): Timer {
-  const timer = systemTimers.after(idleMsMax, () => socket.destroy());
-  socket.once("close", () => timer.cancel());
+function closeAfter(stream: Duplex, delayMs: number): Timer {
+  const timer = systemTimers.after(delayMs, () => stream.destroy());
+  stream.once("close", () => timer.cancel());
   return timer;
 }
 
-interface Begun {
-  readonly first: Uint8Array;
-  readonly address: string;
-  readonly onIdle: (isIdle: boolean) => void;
-  readonly onTaken: (taken: Socket) => void;
-}
-
 async function serveKafka(
-  kafka: KafkaOnDemand | null,
-  socket: Socket,
-  { first, address, onIdle, onTaken }: Begun,
+  kafka: LazyKafkaServer | null,
+  accepted: AcceptedConnection,
+  firstBytes: Uint8Array,
 ): Promise<void> {
+  const { stream, address, onIdle } = accepted;
   const server = kafka === null ? null : await kafka.server();
-  const more = socket.read() as Buffer | null; // came while the server was loaded
+  const laterBytes = stream.read() as Buffer | null;
   if (server === null) {
-    // Only after a reset does kafkajs try its next address: after an orderly end, this one again.
-    if (!socket.destroyed) socket.resetAndDestroy();
+    // kafkajs tries its next address only after a reset. After a normal close it retries this one.
+    if (!stream.destroyed) accepted.reset();
     return;
   }
   // A producer with acks=0 may have sent its records and closed already. They are still appended.
-  const isClosed = socket.destroyed;
-  const receive = (bytes: Uint8Array): void => connection.receive(bytes);
-  const transport = isClosed ? socket : readIntoFixedBuffer(socket, receive);
-  if (!isClosed) onTaken(transport);
+  const isClosed = stream.destroyed;
+  const transport = isClosed
+    ? stream
+    : startReading(accepted, (bytes) => connection.receive(bytes));
   const connection = server.serve({ transport, address, onIdle });
   transport.once("close", () => connection.closed());
-  connection.receive(first);
-  if (more !== null) connection.receive(more);
+  connection.receive(firstBytes);
+  if (laterBytes !== null) connection.receive(laterBytes);
   if (isClosed) connection.closed();
+}
+
+/** Passes all further bytes to `receive`, and returns the stream to use from now on. */
+function startReading({ stream, onSocketReplaced }: AcceptedConnection, receive: Receive): Duplex {
+  const socket = readIntoFixedBuffer(stream, receive);
+  if (socket !== null) {
+    onSocketReplaced(socket);
+    return socket;
+  }
+  stream.allowHalfOpen = false;
+  return stream.on("data", receive).resume();
 }

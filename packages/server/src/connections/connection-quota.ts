@@ -1,116 +1,123 @@
-import type { LogSink } from "@sordini/base";
+import { type LogSink, RateLimitedLogger } from "@sordini/base";
 import { idleMsMin, refusalLogMs } from "./limits.ts";
 
-/** A connection, as far as it matters who may come in. */
-export interface Guest {
-  readonly address: string;
-  /** Ends it at once. */
-  readonly sendAway: () => void;
+/** A connection, as a quota sees it. */
+export interface QuotaMember {
+  /** The client's IP address. */
+  readonly host: string;
+  /** Closes the connection immediately. */
+  readonly close: () => void;
 }
 
-export interface AdmissionLimits {
-  /** Connections that may be open at once. */
+export interface ConnectionLimits {
   readonly connectionsMax: number;
   readonly connectionsPerAddressMax: number;
-  /** What a refusal says of the one and of the other. */
-  readonly whenFull: string;
-  readonly whenAddressIsFull: string;
+}
+
+export interface ConnectionQuotaOptions extends ConnectionLimits {
+  /** What the log calls each limit: the name of its setting, if it has one. */
+  readonly limitNames: Readonly<Record<keyof ConnectionLimits, string>>;
+}
+
+/** An admitted connection's part of the quota. */
+export interface ConnectionSlot {
+  /** Reports that the connection has no request in flight (true) or has one. It starts idle. */
+  readonly onIdle: (isIdle: boolean) => void;
+  /** Reports that the connection has closed. Further calls do nothing. */
+  readonly release: () => void;
 }
 
 interface Entry {
-  readonly guest: Guest;
+  readonly connection: QuotaMember;
   idleSinceMs: number;
-  isGone: boolean;
+  isReleased: boolean;
 }
 
 /**
- * Who may come in, of all listeners that share these limits. In a full house a newcomer takes the
- * place of whoever has gone longest without a call, if somebody has none: so idle connections,
- * however many, never keep anybody out who has work.
+ * Limits the open connections of a group of listeners. At a limit, a new connection replaces the
+ * one that has been idle the longest, so idle connections cannot lock out active clients.
  */
-export class Admission {
-  #limits: AdmissionLimits;
-  readonly #log: LogSink;
+export class ConnectionQuota {
+  #options: ConnectionQuotaOptions;
+  readonly #warnings: RateLimitedLogger;
   readonly #now: () => number;
-  readonly #countByAddress = new Map<string, number>();
-  /** Those without a call, the longest first. */
+  readonly #countByHost = new Map<string, number>();
+  /** The idle connections, in the order in which they became idle. */
   readonly #idle = new Set<Entry>();
   #count = 0;
-  #loggedMs = Number.NEGATIVE_INFINITY;
 
-  constructor(limits: AdmissionLimits, log: LogSink, now: () => number = () => performance.now()) {
-    this.#limits = limits;
-    this.#log = log;
+  constructor(options: ConnectionQuotaOptions, log: LogSink, now = () => performance.now()) {
+    this.#options = options;
+    this.#warnings = new RateLimitedLogger({ log, now, pauseMs: refusalLogMs });
     this.#now = now;
   }
 
-  /** From the next guest on: nobody is sent away who is in. */
-  limit(limits: Pick<AdmissionLimits, "connectionsMax" | "connectionsPerAddressMax">): void {
-    this.#limits = { ...this.#limits, ...limits };
+  /** Changes the limits for new connections. Open connections are not closed. */
+  setLimits(limits: ConnectionLimits): void {
+    this.#options = { ...this.#options, ...limits };
   }
 
+  /** The number of open connections. */
   get count(): number {
     return this.#count;
   }
 
-  /** Null: not admitted, and to be sent away. */
-  admit(guest: Guest): Admitted | null {
-    const { connectionsMax, connectionsPerAddressMax, ...said } = this.#limits;
-    const ofAddress = this.#countByAddress.get(guest.address) ?? 0;
-    if (ofAddress >= connectionsPerAddressMax && !this.#makeRoom(guest.address)) {
-      return this.#refuse(guest, said.whenAddressIsFull, connectionsPerAddressMax);
+  /** Returns the connection's slot, or null if the caller must reject the connection. */
+  admit(connection: QuotaMember): ConnectionSlot | null {
+    const { connectionsMax, connectionsPerAddressMax } = this.#options;
+    const { host } = connection;
+    if (this.#countOf(host) >= connectionsPerAddressMax && !this.#evictIdle(host)) {
+      return this.#reject(host, "connectionsPerAddressMax");
     }
-    if (this.#count >= connectionsMax && !this.#makeRoom(null)) {
-      return this.#refuse(guest, said.whenFull, connectionsMax);
+    if (this.#count >= connectionsMax && !this.#evictIdle(null)) {
+      return this.#reject(host, "connectionsMax");
     }
-    const entry = { guest, idleSinceMs: this.#now(), isGone: false };
+    const entry = { connection, idleSinceMs: this.#now(), isReleased: false };
     this.#count += 1;
-    this.#countByAddress.set(guest.address, (this.#countByAddress.get(guest.address) ?? 0) + 1);
+    this.#countByHost.set(host, this.#countOf(host) + 1);
     this.#idle.add(entry);
     return {
       onIdle: (isIdle) => {
         this.#idle.delete(entry);
         entry.idleSinceMs = this.#now();
-        if (isIdle && !entry.isGone) this.#idle.add(entry);
+        if (isIdle && !entry.isReleased) this.#idle.add(entry);
       },
-      onGone: () => this.#leave(entry),
+      release: () => this.#release(entry),
     };
   }
 
-  /** Sends away who has been idle for longest; of that address when only its places are taken. */
-  #makeRoom(address: string | null): boolean {
+  #countOf(host: string): number {
+    return this.#countByHost.get(host) ?? 0;
+  }
+
+  /** Closes the longest idle connection of `host`, or of any host. Returns false if none is. */
+  #evictIdle(host: string | null): boolean {
     for (const entry of this.#idle) {
       if (this.#now() - entry.idleSinceMs < idleMsMin) return false;
-      if (address !== null && entry.guest.address !== address) continue;
-      this.#leave(entry);
-      entry.guest.sendAway();
+      if (host !== null && entry.connection.host !== host) continue;
+      this.#release(entry);
+      entry.connection.close();
       return true;
     }
     return false;
   }
 
-  #leave(entry: Entry): void {
-    if (entry.isGone) return;
-    entry.isGone = true;
+  #release(entry: Entry): void {
+    if (entry.isReleased) return;
+    entry.isReleased = true;
     this.#idle.delete(entry);
     this.#count -= 1;
-    const { address } = entry.guest;
-    const left = (this.#countByAddress.get(address) ?? 0) - 1;
-    if (left > 0) this.#countByAddress.set(address, left);
-    else this.#countByAddress.delete(address);
+    const { host } = entry.connection;
+    const left = this.#countOf(host) - 1;
+    if (left > 0) this.#countByHost.set(host, left);
+    else this.#countByHost.delete(host);
   }
 
-  #refuse({ address }: Guest, why: string, limit: number): null {
-    if (this.#now() - this.#loggedMs < refusalLogMs) return null;
-    this.#loggedMs = this.#now();
-    this.#log.warn(`a connection was refused: ${why}`, { address, limit });
+  #reject(address: string, limit: keyof ConnectionLimits): null {
+    this.#warnings.report("limit", {
+      logMessage: "Rejected a connection because a connection limit was reached",
+      fields: { address, limit: this.#options.limitNames[limit], value: this.#options[limit] },
+    });
     return null;
   }
-}
-
-export interface Admitted {
-  /** Its last call has ended, or its first one has begun. */
-  readonly onIdle: (isIdle: boolean) => void;
-  /** It is closed, for whatever reason; may be said more than once. */
-  readonly onGone: () => void;
 }

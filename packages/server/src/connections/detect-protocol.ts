@@ -1,39 +1,41 @@
-/** What a client speaks, by its first bytes; null while there are too few of them. */
-export type Speech = "kafka" | "http2" | Stranger | null;
+export type DetectedProtocol = "kafka" | "http2" | UnsupportedProtocol;
 
-/** Somebody who has come to the wrong door. */
-export interface Stranger {
-  readonly speaks: "TLS" | "HTTP/1" | "nothing known";
-  /** The rest of a sentence that begins with what he speaks. */
-  readonly refused: string;
+export interface UnsupportedProtocol {
+  readonly name: "TLS" | "HTTP/1" | "unknown";
+  /** An explanation for the log. */
+  readonly reason: string;
 }
 
-const bytesNeeded = 4;
+const prefixBytes = 4;
 
-const strangers: readonly (Stranger & { readonly begins: readonly string[] })[] = [
+const unsupported: readonly (UnsupportedProtocol & { readonly prefixes: readonly string[] })[] = [
   {
-    begins: ["\u0016\u0003"],
-    speaks: "TLS",
-    refused: "which this listener does not: connect without it",
+    prefixes: ["\u0016\u0003"],
+    name: "TLS",
+    reason: "This listener does not support TLS. Disable TLS in the client.",
   },
   {
-    begins: ["GET ", "POST", "PUT ", "HEAD", "OPTI", "DELE", "PATC", "TRAC", "CONN"],
-    speaks: "HTTP/1",
-    refused: "which this listener does not: it is for Kafka's clients and for gRPC",
+    prefixes: ["GET ", "POST", "PUT ", "HEAD", "OPTI", "DELE", "PATC", "TRAC", "CONN"],
+    name: "HTTP/1",
+    reason: "This listener serves the Kafka protocol and gRPC, not HTTP/1.",
   },
 ];
 
 /**
- * Kafka's clients begin with the length of their first request, gRPC's with the preface of HTTP/2,
- * which as a length would be 1.3 GB. So one port serves both.
+ * Returns the protocol of a connection that starts with `firstBytes`, or null if more bytes are
+ * needed. A Kafka client starts with the length of its first request. A gRPC client starts with the
+ * HTTP/2 preface, which would be a length of 1.3 GB.
  */
-export function speechOf(first: Uint8Array, requestBytesMax: number): Speech {
-  if (first.length < bytesNeeded) return null;
-  const text = Buffer.from(first.subarray(0, bytesNeeded)).toString("latin1");
+export function detectProtocol(
+  firstBytes: Buffer,
+  requestBytesMax: number,
+): DetectedProtocol | null {
+  if (firstBytes.length < prefixBytes) return null;
+  const text = firstBytes.toString("latin1", 0, prefixBytes);
   if (text === "PRI ") return "http2";
-  const length = Buffer.from(text, "latin1").readInt32BE(0);
+  const length = firstBytes.readInt32BE(0);
   if (length > 0 && length <= requestBytesMax) return "kafka";
-  const stranger = strangers.find(({ begins }) => begins.some((word) => text.startsWith(word)));
-  const refused = `or a request of ${length} bytes: socket.request.max.bytes allows fewer`;
-  return stranger ?? { speaks: "nothing known", refused };
+  const known = unsupported.find(({ prefixes }) => prefixes.some((each) => text.startsWith(each)));
+  const reason = `Unknown protocol, or a request of ${length} bytes (see socket.request.max.bytes)`;
+  return known ?? { name: "unknown", reason };
 }

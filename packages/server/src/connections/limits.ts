@@ -1,16 +1,16 @@
-/** Share of all connections that one address may have, unless the settings say otherwise. */
-export const addressShareMax = 0.75;
-/** Share of the descriptors for sockets that peers have for themselves ... */
-export const peerShareMax = 0.25;
-/** ... and how many connections of peers there may be. */
+/**
+ * The share of connections that clients must leave to other nodes. By default, one address must
+ * leave the same share to other addresses.
+ */
+export const reservedConnectionShare = 0.25;
+/** The most connections that other nodes can have, however many file descriptors there are. */
 export const peerConnectionsMax = 2_048;
-/** A newcomer may take the place of a connection that has had no call for this long. */
+/** A new connection may replace one that has been idle for this long. */
 export const idleMsMin = 2_000;
-/** Refusals are told this often at most. */
+/** The minimum time between two log lines about rejected connections. */
 export const refusalLogMs = 10_000;
-/** Connections that the kernel keeps until they are accepted. */
+/** The length of the kernel's queue of connections that have not been accepted yet. */
 export const backlogMax = 512;
-/** A Kafka client waits so long for a broker that starts: some give up when all refuse them ... */
+/** How long a Kafka client waits for a starting broker. Some give up if all brokers reject them. */
 export const metadataWaitMsMax = 2_000;
-/** ... and it is looked this often whether the broker has heard of its cluster. */
 export const metadataLookMs = 20;

@@ -2,26 +2,27 @@ import type { LogSink } from "@sordini/base";
 import { type Budgets, createBudgets } from "@sordini/grpc-listener";
 import type { ServerConfig } from "../config/server-config.ts";
 import { descriptorShares } from "../ports/descriptors.ts";
-import { Admission } from "./connection-quota.ts";
-import { addressShareMax, peerConnectionsMax, peerShareMax } from "./limits.ts";
+import { type ConnectionLimits, ConnectionQuota } from "./connection-quota.ts";
+import { peerConnectionsMax, reservedConnectionShare } from "./limits.ts";
 
-/** What all listeners of one process share: how many may come in, and how much they may hold. */
-export interface Reception {
-  readonly clients: Admission;
-  /** Apart from clients, so that no crowd of them keeps a controller or a replica out. */
-  readonly peers: Admission;
+/** The quotas, budgets and settings that all listeners of a process share. */
+export interface ListenerContext {
+  readonly clients: ConnectionQuota;
+  /** Other nodes have their own quota, so that clients cannot lock out controllers or replicas. */
+  readonly peers: ConnectionQuota;
   readonly budgets: Budgets;
   readonly log: LogSink;
-  /** A client's connection without a call is closed after this long. */
+  /** `connections.max.idle.ms`, or Infinity if idle connections stay open. */
   readonly idleMsMax: number;
-  /** Longest request of a Kafka client. */
+  /** `socket.request.max.bytes`. */
   readonly requestBytesMax: number;
 }
 
-/** One for the whole process, whose memory it is, also where the server in it starts anew. */
+/** The budgets limit the memory of the process, so they outlive a restart of the server in it. */
 let budgets: Budgets | null = null;
 
-export function openReception(config: ServerConfig, log: LogSink): Reception {
+/** Creates the context from the static configuration. */
+export function createListenerContext(config: ServerConfig, log: LogSink): ListenerContext {
   const idleMs = config.number("connections.max.idle.ms");
   const perAddress = config.settings.get("max.connections.per.ip");
   const clientLimits = {
@@ -29,20 +30,24 @@ export function openReception(config: ServerConfig, log: LogSink): Reception {
       connectionsMax: config.number("max.connections"),
       perAddressMax: perAddress === undefined ? null : Number(perAddress),
     }),
-    whenFull: "max.connections are open",
-    whenAddressIsFull: "max.connections.per.ip are open",
+    limitNames: {
+      connectionsMax: "max.connections",
+      connectionsPerAddressMax: "max.connections.per.ip",
+    },
   };
-  // Nodes may share an address, and need a handful of connections each.
-  const { peersMax } = places();
+  // Several nodes may share an address, and each needs a handful of connections.
+  const { peersMax } = socketLimits();
   const peerLimits = {
     connectionsMax: peersMax,
-    connectionsPerAddressMax: Math.ceil(peersMax * addressShareMax),
-    whenFull: "all places for other nodes are taken",
-    whenAddressIsFull: "one address has its whole share of the places for other nodes",
+    connectionsPerAddressMax: defaultPerAddressMax(peersMax),
+    limitNames: {
+      connectionsMax: "connections from other nodes",
+      connectionsPerAddressMax: "connections from other nodes at one address",
+    },
   };
   return {
-    clients: new Admission(clientLimits, log),
-    peers: new Admission(peerLimits, log),
+    clients: new ConnectionQuota(clientLimits, log),
+    peers: new ConnectionQuota(peerLimits, log),
     budgets: (budgets ??= createBudgets()),
     log,
     requestBytesMax: config.number("socket.request.max.bytes"),
@@ -50,22 +55,23 @@ export function openReception(config: ServerConfig, log: LogSink): Reception {
   };
 }
 
-/** What the settings allow, as far as there are descriptors for it. */
-export function clientLimitsOf({
-  connectionsMax: asked,
-  perAddressMax,
-}: {
+/** Returns the configured limits for clients, reduced to the available file descriptors. */
+export function clientLimitsOf(configured: {
   readonly connectionsMax: number;
   readonly perAddressMax: number | null;
-}) {
-  const { descriptors, peersMax } = places();
-  const connectionsMax = Math.min(asked, descriptors - peersMax);
-  const connectionsPerAddressMax = perAddressMax ?? Math.ceil(connectionsMax * addressShareMax);
+}): ConnectionLimits {
+  const { socketsMax, peersMax } = socketLimits();
+  const connectionsMax = Math.min(configured.connectionsMax, socketsMax - peersMax);
+  const connectionsPerAddressMax = configured.perAddressMax ?? defaultPerAddressMax(connectionsMax);
   return { connectionsMax, connectionsPerAddressMax };
 }
 
-function places() {
-  const descriptors = descriptorShares().connectionsMax;
-  const peersMax = Math.min(peerConnectionsMax, Math.ceil(descriptors * peerShareMax));
-  return { descriptors, peersMax };
+function defaultPerAddressMax(connectionsMax: number): number {
+  return Math.ceil(connectionsMax * (1 - reservedConnectionShare));
+}
+
+function socketLimits() {
+  const socketsMax = descriptorShares().connectionsMax;
+  const peersMax = Math.min(peerConnectionsMax, Math.ceil(socketsMax * reservedConnectionShare));
+  return { socketsMax, peersMax };
 }

@@ -1,41 +1,45 @@
-import { Socket } from "node:net";
+// The only module of this package that uses private fields of Node's sockets (docs/adr/0035). It is
+// an optional fast path. test/connections/acceptor.test.ts fails when Node changes those fields.
 
-/** Called with what has come; the memory is used again after it returns. */
+import { Socket } from "node:net";
+import type { Duplex } from "node:stream";
+
+/** Receives the bytes of one read. Their memory is reused after it returns. */
 export type Receive = (bytes: Uint8Array) => void;
 
-/** Of one read. Larger ones bring nothing more. */
+/** The size of one read. Larger reads were no faster. */
 const bufferBytes = 256 << 10;
 
 /**
- * All sockets of a process read into the same memory, since what was read is taken before the next
- * one reads; not so on Windows, where reads begin before there is anything.
+ * All sockets can share one buffer, because each read is consumed before the next one starts. That
+ * is not true on Windows, where a read starts before data has arrived.
  */
-const shared = process.platform === "win32" ? null : Buffer.allocUnsafeSlow(bufferBytes);
+const sharedBuffer = process.platform === "win32" ? null : Buffer.allocUnsafeSlow(bufferBytes);
 
 interface SocketInternals {
-  _handle: unknown;
+  _handle?: { readonly useUserBuffer?: unknown } | null;
 }
 
 /**
- * Goes on with an accepted connection so that it reads into a fixed buffer: a fifth of the CPU time
- * of streams, and no memory while it is idle. Node offers that to sockets that connect, and to
- * accepted ones only by their handle, which the new socket takes over: `socket` is of no more use.
+ * Moves a TCP connection to a new socket that reads into a fixed buffer. Compared with "data"
+ * events, that takes a fifth of the CPU time and no memory while the connection is idle. Node
+ * offers its `onread` option only for new sockets, so the new socket takes over the native handle,
+ * and `stream` becomes unusable. The caller must handle the new socket's errors.
+ *
+ * Returns null, and leaves `stream` untouched, unless it is an open plaintext socket with the
+ * expected internals. A TLSSocket is excluded because the new socket would have no certificate.
  */
-export function readIntoFixedBuffer(socket: Socket, receive: Receive): Socket {
-  const internals = socket as unknown as SocketInternals;
+export function readIntoFixedBuffer(stream: Duplex, receive: Receive): Socket | null {
+  if (!(stream instanceof Socket) || "encrypted" in stream) return null;
+  const internals = stream as SocketInternals;
   const handle = internals._handle;
+  if (typeof handle?.useUserBuffer !== "function") return null;
   internals._handle = null;
-  const buffer = shared ?? Buffer.allocUnsafeSlow(bufferBytes);
+  const buffer = sharedBuffer ?? Buffer.allocUnsafeSlow(bufferBytes);
   const callback = (bytes: number): boolean => {
     receive(buffer.subarray(0, bytes));
     return true;
   };
   const options = { handle, noDelay: true, onread: { buffer, callback } };
-  const taken = new Socket(options as ConstructorParameters<typeof Socket>[0]);
-  taken.on("error", ignore); // it closes as well
-  return taken;
-}
-
-function ignore(): void {
-  // Told otherwise.
+  return new Socket(options as unknown as ConstructorParameters<typeof Socket>[0]);
 }

@@ -4,79 +4,83 @@ import { networkInterfaces } from "node:os";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { expect, onTestFinished, test } from "vitest";
-import { Admission } from "../../src/connections/connection-quota.ts";
+import { ConnectionQuota } from "../../src/connections/connection-quota.ts";
 import { readIntoFixedBuffer } from "../../src/connections/socket-internals.ts";
-import { FrontDoor, type Serve } from "../../src/connections/acceptor.ts";
+import { Acceptor, type Serve } from "../../src/connections/acceptor.ts";
+import type { Duplex } from "node:stream";
 
 const silent = (): void => undefined;
 const log = { debug: silent, info: silent, warn: silent, error: silent };
 
-/** Echoes what comes. Apart, so that nothing but a fault keeps the first socket. */
-function takeOver(socket: Socket): Socket {
-  const taken = readIntoFixedBuffer(socket, (bytes) => taken.write(Buffer.from(bytes)));
-  return taken;
+const limitNames = { connectionsMax: "", connectionsPerAddressMax: "" };
+
+/** Echoes all input. This is a separate function so that no closure captures the first socket. */
+function takeOver(stream: Duplex): Socket {
+  const socket = readIntoFixedBuffer(stream, (bytes) => socket?.write(Buffer.from(bytes)));
+  if (socket === null) throw new Error("Node's socket internals have changed");
+  return socket;
 }
 
-/** A door whose connections are taken over by another socket with their first bytes. */
-class House {
-  readonly admission = new Admission(
-    { connectionsMax: 9, connectionsPerAddressMax: 9, whenFull: "", whenAddressIsFull: "" },
+/** An acceptor that replaces each socket when its first bytes arrive. */
+class EchoServer {
+  readonly quota = new ConnectionQuota(
+    { connectionsMax: 9, connectionsPerAddressMax: 9, limitNames },
     log,
   );
-  readonly accepted: WeakRef<Socket>[] = [];
-  readonly #taken = Promise.withResolvers<void>();
+  readonly accepted: WeakRef<Duplex>[] = [];
+  readonly #replaced = Promise.withResolvers<void>();
 
-  async open(): Promise<FrontDoor> {
-    const place = { host: "127.0.0.1", port: 0 };
-    const serve: Serve = (socket, _, onTaken) => {
+  async open(): Promise<Acceptor> {
+    const endpoint = { host: "127.0.0.1", port: 0 };
+    const serve: Serve = ({ stream: socket, onSocketReplaced }) => {
       this.accepted.push(new WeakRef(socket));
       socket.once("readable", () => {
         const transport = takeOver(socket);
-        onTaken(transport);
-        this.#taken.resolve();
+        onSocketReplaced(transport);
+        this.#replaced.resolve();
       });
     };
-    const door = await FrontDoor.open(place, [{ admission: this.admission, serve }]);
-    onTestFinished(() => door.close());
-    return door;
+    const acceptor = await Acceptor.open(endpoint, [{ quota: this.quota, serve }]);
+    onTestFinished(() => acceptor.close());
+    return acceptor;
   }
 
-  async visit({ port }: FrontDoor): Promise<Socket> {
+  async connect({ port }: Acceptor): Promise<Socket> {
     const client = connect(port, "127.0.0.1");
     client.on("error", silent);
     client.write("first");
-    await this.#taken.promise;
+    await this.#replaced.promise;
     return client;
   }
 }
 
-test("a connection that another socket took over has its place until that one closes", async () => {
-  const house = new House();
-  const client = await house.visit(await house.open());
+test("a connection keeps its slot until its replacement socket closes", async () => {
+  const server = new EchoServer();
+  const client = await server.connect(await server.open());
   client.write("more");
   expect(String((await once(client, "data"))[0])).toBe("more");
-  expect(house.admission.count).toBe(1);
+  expect(server.quota.count).toBe(1);
   client.destroy();
-  await expect.poll(() => house.admission.count).toBe(0);
+  await expect.poll(() => server.quota.count).toBe(0);
 });
 
-test("it ends with the door", async () => {
-  const house = new House();
-  const door = await house.open();
-  const client = await house.visit(door);
+test("closing the acceptor closes a replacement socket", async () => {
+  const server = new EchoServer();
+  const acceptor = await server.open();
+  const client = await server.connect(acceptor);
   const closed = once(client, "close");
-  door.close();
+  acceptor.close();
   await closed;
 });
 
-test("the first socket's memory is free again", async () => {
+test("a replaced socket is garbage collected", async () => {
   setFlagsFromString("--expose-gc");
   const collect = runInNewContext("gc") as () => void;
-  const house = new House();
-  await house.visit(await house.open());
+  const server = new EchoServer();
+  await server.connect(await server.open());
   const isKept = (): boolean => {
     collect();
-    return house.accepted[0]?.deref() !== undefined;
+    return server.accepted[0]?.deref() !== undefined;
   };
   await expect.poll(isKept).toBe(false);
 });
@@ -85,15 +89,15 @@ const hasIpv6 = Object.values(networkInterfaces()).some((all) =>
   all?.some(({ address }) => address === "::1"),
 );
 
-test("a connection that the first pool refuses goes to the second, over IPv6 too", async () => {
+test("a connection that the first pool rejects goes to the second, over IPv6 too", async () => {
   const servedBy: string[] = [];
   const pool = (name: string, connectionsMax: number) => {
-    const limits = { connectionsPerAddressMax: 9, whenFull: "", whenAddressIsFull: "" };
-    const admission = new Admission({ ...limits, connectionsMax }, log, () => 0);
-    return { admission, serve: () => void servedBy.push(name) };
+    const limits = { connectionsPerAddressMax: 9, limitNames };
+    const quota = new ConnectionQuota({ ...limits, connectionsMax }, log, () => 0);
+    return { quota, serve: () => void servedBy.push(name) };
   };
   const pools = [pool("clients", 1), pool("peers", 1)];
-  const listener = await FrontDoor.open({ host: "0.0.0.0", port: 0 }, pools);
+  const listener = await Acceptor.open({ host: "0.0.0.0", port: 0 }, pools);
   onTestFinished(() => listener.close());
   for (const host of ["127.0.0.1", hasIpv6 ? "::1" : "127.0.0.1"]) {
     const socket = connect(listener.port, host).on("error", silent);

@@ -1,83 +1,86 @@
 import { expect, test } from "vitest";
-import { Admission, type Admitted } from "../../src/connections/connection-quota.ts";
+import { ConnectionQuota, type ConnectionSlot } from "../../src/connections/connection-quota.ts";
 
-// A house of four, three of one address.
-
-class House {
+/** A quota of four connections, three per address. */
+class TestQuota {
   nowMs = 0;
-  readonly sentAway: string[] = [];
-  readonly said: unknown[] = [];
-  readonly admission: Admission;
+  readonly evicted: string[] = [];
+  readonly warnings: unknown[] = [];
+  readonly quota: ConnectionQuota;
 
   constructor() {
     const silent = (): void => undefined;
-    const warn = (fact: string, fields: unknown): void => void this.said.push([fact, fields]);
+    const warn = (message: string, fields: unknown): void =>
+      void this.warnings.push([message, fields]);
     const log = { debug: silent, info: silent, warn, error: silent };
     const limits = {
-      ...{ connectionsMax: 4, connectionsPerAddressMax: 3 },
-      whenFull: "the house is full",
-      whenAddressIsFull: "three of one address",
+      connectionsMax: 4,
+      connectionsPerAddressMax: 3,
+      limitNames: { connectionsMax: "total", connectionsPerAddressMax: "per address" },
     };
-    this.admission = new Admission(limits, log, () => this.nowMs);
+    this.quota = new ConnectionQuota(limits, log, () => this.nowMs);
   }
 
-  enter(name: string, address: string): Admitted | null {
-    return this.admission.admit({ address, sendAway: () => this.sentAway.push(name) });
+  connect(name: string, address: string): ConnectionSlot | null {
+    return this.quota.admit({ host: address, close: () => this.evicted.push(name) });
   }
 }
 
-test("a full house refuses whoever comes while everybody has work, and says so once", () => {
-  const house = new House();
-  for (const name of ["a", "b", "c"]) house.enter(name, "stranger")?.onIdle(false);
-  const good = house.enter("good", "friend");
+test("a full quota without idle connections rejects new ones, and logs that once", () => {
+  const server = new TestQuota();
+  for (const name of ["a", "b", "c"]) server.connect(name, "greedy")?.onIdle(false);
+  const good = server.connect("good", "friend");
   good?.onIdle(false);
-  house.nowMs = 60_000;
-  expect(house.enter("d", "stranger")).toBeNull();
-  expect(house.enter("e", "another")).toBeNull();
-  expect(house.said).toEqual([
-    ["a connection was refused: three of one address", { address: "stranger", limit: 3 }],
+  server.nowMs = 60_000;
+  expect(server.connect("d", "greedy")).toBeNull();
+  expect(server.connect("e", "another")).toBeNull();
+  expect(server.warnings).toEqual([
+    [
+      "Rejected a connection because a connection limit was reached",
+      { address: "greedy", limit: "per address", value: 3 },
+    ],
   ]);
-  good?.onGone();
-  good?.onGone(); // said twice, counted once
-  expect(house.admission.count).toBe(3);
-  expect(house.enter("f", "another")).not.toBeNull();
+  good?.release();
+  good?.release(); // The second call does nothing.
+  expect(server.quota.count).toBe(3);
+  expect(server.connect("f", "another")).not.toBeNull();
 });
 
-test("a newcomer takes the place of whoever is idle for longest, and not of somebody new", () => {
-  const house = new House();
-  house.enter("a", "stranger");
-  house.nowMs = 1000;
-  house.enter("b", "stranger")?.onIdle(false);
-  const later = house.enter("c", "stranger");
-  house.enter("d", "another");
-  expect(house.enter("e", "friend")).toBeNull(); // nobody is idle for long enough
-  house.nowMs = 5000;
-  expect(house.enter("e", "friend")).not.toBeNull();
+test("a new connection replaces the longest idle one, but never a recent one", () => {
+  const server = new TestQuota();
+  server.connect("a", "greedy");
+  server.nowMs = 1000;
+  server.connect("b", "greedy")?.onIdle(false);
+  const later = server.connect("c", "greedy");
+  server.connect("d", "another");
+  expect(server.connect("e", "friend")).toBeNull(); // None has been idle long enough.
+  server.nowMs = 5000;
+  expect(server.connect("e", "friend")).not.toBeNull();
   later?.onIdle(false);
-  house.nowMs = 5100;
-  later?.onIdle(true); // begins anew
-  expect(house.enter("f", "friend")).not.toBeNull();
-  expect(house.sentAway).toEqual(["a", "d"]);
+  server.nowMs = 5100;
+  later?.onIdle(true); // Its idle time starts again.
+  expect(server.connect("f", "friend")).not.toBeNull();
+  expect(server.evicted).toEqual(["a", "d"]);
 });
 
-test("an address that has all its places gives one of its own", () => {
-  const house = new House();
-  house.enter("old", "friend");
-  house.nowMs = 10;
-  for (const name of ["a", "b", "c"]) house.enter(name, "stranger");
-  house.nowMs = 5000;
-  expect(house.enter("d", "stranger")).not.toBeNull();
-  expect(house.sentAway).toEqual(["a"]);
+test("an address at its limit loses one of its own idle connections", () => {
+  const server = new TestQuota();
+  server.connect("old", "friend");
+  server.nowMs = 10;
+  for (const name of ["a", "b", "c"]) server.connect(name, "greedy");
+  server.nowMs = 5000;
+  expect(server.connect("d", "greedy")).not.toBeNull();
+  expect(server.evicted).toEqual(["a"]);
 });
 
-test("other limits are for the next guest: nobody is sent away who has work", () => {
-  const house = new House();
-  for (const name of ["a", "b", "c", "d"]) house.enter(name, name)?.onIdle(false);
-  house.admission.limit({ connectionsMax: 5, connectionsPerAddressMax: 1 });
-  expect(house.enter("e", "a")).toBeNull();
-  expect(house.enter("e", "e")).not.toBeNull();
-  house.admission.limit({ connectionsMax: 2, connectionsPerAddressMax: 1 });
-  expect(house.enter("f", "f")).toBeNull();
-  expect(house.sentAway).toEqual([]);
-  expect(house.admission.count).toBe(5);
+test("changed limits apply only to new connections", () => {
+  const server = new TestQuota();
+  for (const name of ["a", "b", "c", "d"]) server.connect(name, name)?.onIdle(false);
+  server.quota.setLimits({ connectionsMax: 5, connectionsPerAddressMax: 1 });
+  expect(server.connect("e", "a")).toBeNull();
+  expect(server.connect("e", "e")).not.toBeNull();
+  server.quota.setLimits({ connectionsMax: 2, connectionsPerAddressMax: 1 });
+  expect(server.connect("f", "f")).toBeNull();
+  expect(server.evicted).toEqual([]);
+  expect(server.quota.count).toBe(5);
 });

@@ -1,19 +1,19 @@
 import { expect, test } from "vitest";
-import { speechOf, type Stranger } from "../../src/connections/detect-protocol.ts";
+import { detectProtocol, type UnsupportedProtocol } from "../../src/connections/detect-protocol.ts";
 
 const bytesMax = 1_000;
 
-function first(text: string): Buffer {
+function bytesOf(text: string): Buffer {
   return Buffer.from(text, "latin1");
 }
 
 test.each([
   ["a request of 17 bytes", "\0\0\0\u0011\0\u0012", "kafka"],
-  ["the longest request that may be", "\0\0\u0003\u00e8", "kafka"],
+  ["the largest allowed request", "\0\0\u0003\u00e8", "kafka"],
   ["HTTP/2", "PRI * HTTP/2.0\r\n", "http2"],
-  ["too little to tell", "PRI", null],
-])("%s", (_, text, speech) => {
-  expect(speechOf(first(text), bytesMax)).toBe(speech);
+  ["too few bytes", "PRI", null],
+])("detects %s", (_, text, protocol) => {
+  expect(detectProtocol(bytesOf(text), bytesMax)).toBe(protocol);
 });
 
 test.each([
@@ -23,7 +23,7 @@ test.each([
   ["1001 bytes", "\0\0\u0003\u00e9"],
   ["2147483647 bytes", "\u007f\u00ff\u00ff\u00ff"],
   ["0 bytes", "\0\0\0\0"],
-])("%s is refused by name", (name, text) => {
-  const { speaks, refused } = speechOf(first(text), bytesMax) as Stranger;
-  expect(`${speaks}, ${refused}`).toContain(name);
+])("%s is rejected with a reason that names it", (name, text) => {
+  const { reason } = detectProtocol(bytesOf(text), bytesMax) as UnsupportedProtocol;
+  expect(reason).toContain(name);
 });

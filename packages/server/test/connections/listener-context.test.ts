@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { openReception } from "../../src/connections/listener-context.ts";
+import { createListenerContext } from "../../src/connections/listener-context.ts";
 import { loadConfig } from "../../src/config/load.ts";
 import { parseProperties } from "../../src/config/properties.ts";
 
@@ -10,19 +10,26 @@ controller.quorum.voters=1@127.0.0.1:9093
 listeners=GRPC://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093
 `;
 
-test.each(["clients", "peers"] as const)("no address takes all places of %s", (visitors) => {
-  const said: string[] = [];
-  const silent = (): void => undefined;
-  const log = { debug: silent, info: silent, warn: (fact: string) => void said.push(fact) };
-  const { config } = loadConfig(parseProperties(settings, "server.properties"));
-  const admission = openReception(config, { ...log, error: silent })[visitors];
-  const enter = (address: string): boolean => {
-    const admitted = admission.admit({ address, sendAway: silent });
-    admitted?.onIdle(false); // it has a call that does not end
-    return admitted !== null;
-  };
-  while (enter("stranger"));
-  expect(enter("node")).toBe(true);
-  // A setting that does not concern other nodes is no advice about them.
-  expect(said.join().includes("max.connections")).toBe(visitors === "clients");
-});
+test.each(["clients", "peers"] as const)(
+  "one address cannot use the whole quota for %s",
+  (kind) => {
+    const warnings: string[] = [];
+    const silent = (): void => undefined;
+    const log = {
+      debug: silent,
+      info: silent,
+      warn: (_: string, fields: unknown) => void warnings.push(JSON.stringify(fields)),
+    };
+    const { config } = loadConfig(parseProperties(settings, "server.properties"));
+    const quota = createListenerContext(config, { ...log, error: silent })[kind];
+    const connect = (address: string): boolean => {
+      const admitted = quota.admit({ host: address, close: silent });
+      admitted?.onIdle(false); // The connection has a call that never ends.
+      return admitted !== null;
+    };
+    while (connect("greedy"));
+    expect(connect("node")).toBe(true);
+    // The warning names max.connections only where raising it would help.
+    expect(warnings.join().includes("max.connections")).toBe(kind === "clients");
+  },
+);

@@ -30,7 +30,7 @@ export function openKafkaListener(options: SimKafkaListenerOptions): KafkaServer
     budgets: {
       received: budget("Buffered requests"),
       unread: budget("Unread responses"),
-      atWork: createRequestBudget(),
+      inFlight: createRequestBudget(),
       inbound: new FairScheduler({
         timers: process,
         costPerTick: 400,

@@ -7,17 +7,17 @@ import { systemClock, systemTimers } from "../ports/time.ts";
 import { metadataLookMs, metadataWaitMsMax } from "./limits.ts";
 
 type KafkaOptions = Omit<KafkaServerOptions, "budgets" | "clock" | "timers"> & {
-  readonly budgets: Omit<KafkaServerOptions["budgets"], "atWork">;
+  readonly budgets: Omit<KafkaServerOptions["budgets"], "inFlight">;
 };
 
-/** All listeners of the process share it. It is created when the first one is loaded. */
+/** All listeners of the process share this budget. The first one to be loaded creates it. */
 let requestBudget: Budget<object> | undefined;
 
 /**
- * Kafka's protocol on one listener, loaded with its first client: its schemas and handlers are a
- * quarter of our modules, and every node would start later for them (docs/non-obvious.md).
+ * The Kafka server of one listener, loaded when its first client connects. Its schemas and handlers
+ * are a quarter of all modules and would slow down the start of every node (docs/non-obvious.md).
  */
-export class KafkaOnDemand {
+export class LazyKafkaServer {
   readonly #options: KafkaOptions;
   #broker: BrokerApi | null = null;
   #server: Promise<KafkaServer> | null = null;
@@ -26,12 +26,12 @@ export class KafkaOnDemand {
     this.#options = options;
   }
 
-  /** Connections are served from now on. */
+  /** Starts serving connections with this broker. */
   open(broker: BrokerApi): void {
     this.#broker = broker;
   }
 
-  /** Null: also after a while it is not open, or no controller has told its broker anything. */
+  /** Resolves to null if the broker is not open or has no metadata after a short wait. */
   async server(): Promise<KafkaServer | null> {
     for (let waitedMs = 0; waitedMs < metadataWaitMsMax; waitedMs += metadataLookMs) {
       if (this.#broker !== null && !this.#broker.metadata.isEmpty) {
@@ -43,7 +43,7 @@ export class KafkaOnDemand {
     return null;
   }
 
-  /** Ends every connection at once. */
+  /** Closes all connections immediately. */
   close(): void {
     this.#broker = null;
     void this.#server?.then((server) => server.close());
@@ -54,7 +54,7 @@ async function load(options: KafkaOptions, broker: BrokerApi): Promise<KafkaServ
   const { KafkaServer, createRequestBudget } = await import("@sordini/kafka-listener");
   keepCompiled();
   requestBudget ??= createRequestBudget();
-  const budgets = { ...options.budgets, atWork: requestBudget };
+  const budgets = { ...options.budgets, inFlight: requestBudget };
   const server = new KafkaServer({ ...options, budgets, clock: systemClock, timers: systemTimers });
   server.open(broker);
   return server;

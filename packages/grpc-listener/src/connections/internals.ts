@@ -1,0 +1,85 @@
+// The only module of this package that uses private fields of grpc-js and of Node's sockets
+// (docs/adr/0035). Each use has a fallback, and test/connections/internals.test.ts fails when an
+// upgrade changes the fields.
+
+import type { IncomingHttpHeaders, ServerHttp2Session, ServerHttp2Stream } from "node:http2";
+import type { Duplex } from "node:stream";
+import type { Server } from "@grpc/grpc-js";
+
+export interface Http2Hooks {
+  /** Options for Node's `http2.createServer`, for which grpc-js has no equivalent. */
+  readonly options: Readonly<Record<string, unknown>>;
+  readonly settings: Readonly<Record<string, unknown>>;
+  readonly onSession: (session: ServerHttp2Session) => void;
+  /** Receives each new stream. grpc-js does not see the stream until `serve` is called. */
+  readonly onStream: (
+    stream: ServerHttp2Stream,
+    headers: IncomingHttpHeaders,
+    serve: () => void,
+  ) => void;
+}
+
+interface ServerInternals {
+  commonServerOptions?: Record<string, unknown> & { settings?: Record<string, unknown> };
+  _setupHandlers?: (http2Server: NodeJS.EventEmitter, ...rest: unknown[]) => void;
+}
+
+type StreamListener = (stream: ServerHttp2Stream, headers: IncomingHttpHeaders) => void;
+
+/**
+ * Installs hooks on the HTTP/2 server that grpc-js will create. grpc-js has no option for the
+ * receive window (at the default of 64 KiB, produce streams are three times slower), and its
+ * interceptors see a message only after it has been buffered in full.
+ *
+ * Returns false, and changes nothing, if this version of grpc-js lacks the expected fields. The
+ * server then works with only the limits that grpc-js itself enforces.
+ */
+export function installHttp2Hooks(server: Server, hooks: Http2Hooks): boolean {
+  const internals = server as unknown as ServerInternals;
+  const { commonServerOptions: common, _setupHandlers: setUpHandlers } = internals;
+  if (common === undefined || setUpHandlers === undefined) return false;
+  Object.assign(common, hooks.options, { settings: { ...common.settings, ...hooks.settings } });
+  internals._setupHandlers = (http2Server, ...rest) => {
+    http2Server.on("session", hooks.onSession);
+    setUpHandlers.call(server, http2Server, ...rest);
+    const [serve] = http2Server.listeners("stream") as StreamListener[];
+    if (serve === undefined) return;
+    const onStream: StreamListener = (stream, headers) =>
+      hooks.onStream(stream, headers, () => serve(stream, headers));
+    http2Server.off("stream", serve).on("stream", onStream);
+  };
+  return true;
+}
+
+/**
+ * Stops reading from a stream that an HTTP/2 session uses. A session reads a TCP or TLS socket
+ * through its native handle, so `pause` has no effect there. Any other Duplex is simply paused.
+ */
+export function pauseReading(stream: Duplex): void {
+  const handle = handleOf(stream);
+  if (handle?.readStop === undefined) stream.pause();
+  else handle.readStop();
+}
+
+/**
+ * Undoes `pauseReading`, unless a write is pending. During a write the session itself stops
+ * reading, and resumes afterwards. Resuming earlier would make it buffer input without limit.
+ */
+export function resumeReading(stream: Duplex): void {
+  const handle = handleOf(stream);
+  if (handle?.readStart === undefined) {
+    if (stream.writableLength === 0) stream.resume();
+  } else if ((handle.writeQueueSize ?? 0) === 0) handle.readStart();
+}
+
+interface SocketHandle {
+  /** The bytes that the kernel has not accepted yet. */
+  readonly writeQueueSize?: number;
+  readonly readStop?: () => void;
+  readonly readStart?: () => void;
+}
+
+/** Only open sockets have a handle. */
+function handleOf(stream: Duplex): SocketHandle | null | undefined {
+  return (stream as { readonly _handle?: SocketHandle | null })._handle;
+}
