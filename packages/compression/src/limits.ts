@@ -1,48 +1,38 @@
-// Every bound of this package, with its unit in the name.
+// The limits of this package. Each name contains its unit.
 
 /**
- * Frames of one zstd payload. Each takes a new decoder, as much work as unpacking some kilobytes:
- * where no more than so many bytes may come out for each, fewer may be there.
+ * Each zstd frame needs a new decoder, which costs as much as decompressing `zstdFrameBytes`. A
+ * payload may have one frame per `zstdFrameBytes` of its size limit, within these two bounds.
  */
+export const zstdFramesMin = 8;
 export const zstdFramesMax = 2048;
 export const zstdFrameBytes = 8 << 10;
-/** So many may always be there. */
-export const zstdFramesMin = 8;
 
-/** Packed blocks up to this are tried on the event loop ... */
-export const inlineBlockBytesMax = 16 << 10;
-/** ... as long as they unpack to no more than this. What is larger goes to a thread. */
-export const inlineUnpackedBytesMax = 64 << 10;
-/** Records that are passed over on the event loop: some milliseconds. */
-export const inlineRecordsMax = 32 << 10;
+/** The inspection work of one event-loop tick, a few milliseconds. A record or header costs 1. */
+export const inlineCostPerTickMax = 256 << 10;
+/** A batch that costs more than this goes to a thread: 32,768 records or 16 KiB compressed. */
+export const inlineBatchCostMax = inlineCostPerTickMax / 8;
+/** A batch that decompresses to more than this goes to a thread. */
+export const inlineDecompressedBytesMax = 64 << 10;
 /**
- * What one turn of the event loop may hold of each: some milliseconds. Counted, not measured: on a
- * machine that has too much to do, a clock would count what others do.
+ * The largest batch that is recompressed (`compression.type`) on the event loop. That takes 0.05
+ * ms, or 1 to 2 ms at the highest levels of zstd.
  */
-export const inlineRecordsPerTurnMax = 256 << 10;
-export const inlineHeadersPerTurnMax = 256 << 10;
-export const inlineUnpacksPerTurnMax = 64;
-export const inlinePackedBytesPerTurnMax = 128 << 10;
-/**
- * Records up to this are packed on the event loop (`compression.type`), so many batches a turn:
- * each takes a twentieth of a millisecond, and with zstd's highest levels one to two.
- */
-export const inlinePackingBytesMax = 4 << 10;
-export const inlinePackingsPerTurnMax = 16;
+export const inlineCompressionBytesMax = 4 << 10;
 
-/** What unpacks to more than this has a thread of its own, and others do not wait for it. */
-export const quickUnpackedBytesMax = 4 << 20;
+/** Batches that decompress to more than this have their own thread, so that others do not wait. */
+export const quickDecompressedBytesMax = 4 << 20;
 /**
- * Batches that wait for a thread, of one kind of question: of all callers, and of one. Of usual
- * batches the latter is a quarter of a second's work, of the worst ones half a minute's.
+ * The batches that may wait for one thread, in total and per connection. The latter is 0.25 s of
+ * work for normal batches, and 30 s for the worst ones.
  */
-export const waitingCountMax = 8192;
-export const waitingCountPerCallerMax = 256;
-/** Their bytes as they are packed. */
-export const waitingBytesMax = 64 << 20;
-/** A block is copied to the thread in pieces of this size, a turn of the event loop apart. */
+export const queuedBatchesMax = 8192;
+export const queuedBatchesPerCallerMax = 256;
+/** The compressed size of the batches that may wait for one thread. */
+export const queuedBytesMax = 64 << 20;
+/** A batch is copied to a thread in pieces of this size, one per event-loop tick. */
 export const pieceBytesMax = 1 << 20;
-/** The largest batch takes a second; what takes this long is given up, and the thread with it. */
+/** A thread is terminated if one batch takes this long. The largest batch takes about a second. */
 export const inspectionMsMax = 30_000;
-/** A thread without work ends after this long, and gives its memory back. */
+/** An idle thread exits after this long, which frees its memory. */
 export const threadIdleMsMax = 10_000;

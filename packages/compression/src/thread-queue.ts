@@ -1,78 +1,74 @@
-import { type Failure, failure } from "@sordini/base";
-import type { RecordsQueryResult, OpaqueBatch, RecordsQuery } from "@sordini/records";
+import { Budget, type Failure, failure } from "@sordini/base";
+import type { OpaqueBatch, RecordsQuery, RecordsQueryResult } from "@sordini/records";
 import { InspectorThread } from "./inspector-thread.ts";
-import { type Job, Lane, type ServedJob } from "./lane.ts";
-
-/** Whose turn is next; a cleaner's two questions are one kind of work. */
-const laneNames = ["check", "find", "clean"] as const;
-type LaneName = (typeof laneNames)[number];
+import { queuedBatchesMax, queuedBatchesPerCallerMax, queuedBytesMax } from "./limits.ts";
+import { addJob, createTimeShare, takeJob } from "./time-shares.ts";
 
 /**
- * A thread, and what waits for it: one batch at a time, so that what is unpacked never takes more
- * memory than one batch may. Checks, look-ups and cleaners wait in lanes of their own and take
- * turns.
+ * A worker thread and its queue. The thread handles one batch at a time, which bounds the memory
+ * for decompressed records. Its time is shared between kinds of work, then between hosts, then
+ * between connections, so neither slow batches nor many connections can starve other clients.
  */
 export class ThreadQueue {
   readonly #thread: InspectorThread;
-  readonly #lanes = { check: new Lane(), find: new Lane(), clean: new Lane() };
+  readonly #jobs = createTimeShare<() => Promise<void>>();
+  readonly #batches = new Budget({ total: queuedBatchesMax, perClient: queuedBatchesPerCallerMax });
+  readonly #bytes = new Budget({ total: queuedBytesMax });
   #isBusy = false;
-  #last: LaneName = "clean";
 
-  /** MESSAGE_TOO_LARGE for what unpacks to more than `bytesMax`. */
+  /** Batches that decompress to more than `bytesMax` fail with MESSAGE_TOO_LARGE. */
   constructor(bytesMax: number) {
     this.#thread = new InspectorThread({ bytesMax });
   }
 
-  /** Not a promise: the caller asks too much at a time. */
-  ask<Q extends RecordsQuery>(
+  /**
+   * Queues a query. `caller` is the connection's `host:port`. Returns THROTTLING_QUOTA_EXCEEDED
+   * synchronously if too much is queued.
+   */
+  submit<Q extends RecordsQuery>(
     batch: OpaqueBatch,
-    question: Q,
+    query: Q,
     caller: string,
   ): Failure | Promise<RecordsQueryResult<Q>> {
-    const lane = this.#lanes[laneOf(question)];
-    if (!lane.hasRoom(caller)) return overrun();
+    const kind = workKindOf(query);
+    const client = `${kind} ${caller}`;
+    if (!this.#batches.hasCapacity(client) || !this.#bytes.hasCapacity(client)) {
+      const message = "Too many large batches are waiting to be inspected. Send fewer at a time.";
+      return failure("THROTTLING_QUOTA_EXCEEDED", message);
+    }
+    this.#batches.acquire(client, 1);
+    this.#bytes.acquire(client, batch.block.length);
     return new Promise((resolve) => {
-      lane.push(caller, { batch, question, answer: resolve as Job["answer"] });
-      this.#work();
+      addJob(this.#jobs, [kind, hostOf(caller), caller], async () => {
+        this.#batches.release(client, 1);
+        this.#bytes.release(client, batch.block.length);
+        resolve((await this.#thread.ask(batch, query)) as RecordsQueryResult<Q>);
+      });
+      if (!this.#isBusy) void this.#runJobs();
     });
   }
 
+  /** Stops the thread. A later query starts a new one. */
   close(): Promise<void> {
     return this.#thread.close();
   }
 
-  #work(): void {
-    if (this.#isBusy) return;
-    const job = this.#nextJob();
-    if (job === undefined) return;
+  async #runJobs(): Promise<void> {
     this.#isBusy = true;
-    this.#last = laneOf(job.question);
-    const startMs = performance.now();
-    void this.#thread.ask(job.batch, job.question).then((result) => {
-      this.#isBusy = false;
-      job.charge(performance.now() - startMs);
-      job.answer(result);
-      this.#work();
-    });
-  }
-
-  #nextJob(): ServedJob | undefined {
-    const last = laneNames.indexOf(this.#last);
-    for (let i = 1; i <= laneNames.length; i++) {
-      const name = laneNames[(last + i) % laneNames.length] as LaneName;
-      const job = this.#lanes[name].shift();
-      if (job !== undefined) return job;
+    for (let next = takeJob(this.#jobs); next !== null; next = takeJob(this.#jobs)) {
+      const startMs = performance.now();
+      await next.job();
+      next.charge(performance.now() - startMs);
     }
-    return undefined;
+    this.#isBusy = false;
   }
 }
 
-function laneOf({ kind }: RecordsQuery): LaneName {
+function workKindOf({ kind }: RecordsQuery): "check" | "find" | "clean" {
   if (kind === "content") return "check";
   return kind === "keys" || kind === "keep" ? "clean" : kind;
 }
 
-function overrun(): Failure {
-  const what = "too many large batches wait to be looked into; send less at a time";
-  return failure("THROTTLING_QUOTA_EXCEEDED", what);
+function hostOf(caller: string): string {
+  return caller.slice(0, Math.max(0, caller.lastIndexOf(":")));
 }

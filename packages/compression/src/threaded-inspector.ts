@@ -1,64 +1,95 @@
-import { type Failure, isFailure } from "@sordini/base";
+import { type Failure, FairScheduler, isFailure } from "@sordini/base";
 import {
-  type RecordsQueryResult,
-  type OpaqueBatch,
-  inspectRecords,
-  requiresCompression,
-  type RecordsQuery,
   decompressedBytesMax,
+  inspectRecords,
+  type OpaqueBatch,
+  recordBytesMin,
+  type RecordsQuery,
+  type RecordsQueryResult,
+  requiresCompression,
 } from "@sordini/records";
-import { inlinePackingBytesMax, inlineUnpackedBytesMax, quickUnpackedBytesMax } from "./limits.ts";
+import {
+  inlineBatchCostMax,
+  inlineCompressionBytesMax,
+  inlineCostPerTickMax,
+  inlineDecompressedBytesMax,
+  quickDecompressedBytesMax,
+} from "./limits.ts";
 import { nodeCompression } from "./node-compression.ts";
 import { ThreadQueue } from "./thread-queue.ts";
-import { TurnWork } from "./turn-work.ts";
 
 /**
- * Looks into small batches at once and into the others on a thread. How much one unpacks to is only
- * known by unpacking it: so each is tried with a small bound first, and what turns out to hold more
- * goes to a second thread. Two kilobytes may hold 64 MiB, and usual batches never wait for those.
+ * Inspects small batches on the event loop and all others on worker threads. The decompressed size
+ * is known only afterwards, and 2 kB can hold 64 MiB. So a batch is tried with a small size limit
+ * first and moves to a second thread if it exceeds that. Normal batches never wait for such ones.
  */
 export class ThreadedInspector {
-  readonly #turn = new TurnWork();
-  readonly #quick = new ThreadQueue(quickUnpackedBytesMax);
+  /** Work is counted rather than timed, because a clock also counts other processes. */
+  readonly #inline = new FairScheduler({
+    timers: { soon: (callback) => void setImmediate(callback) },
+    costPerTick: inlineCostPerTickMax,
+  });
+  readonly #quick = new ThreadQueue(quickDecompressedBytesMax);
   readonly #slow = new ThreadQueue(decompressedBytesMax);
 
+  /** Returns the result synchronously if it is cheap to compute. Never rejects. */
   inspect<Q extends RecordsQuery>(
     batch: OpaqueBatch,
-    question: Q,
+    query: Q,
     caller: string,
   ): RecordsQueryResult<Q> | Promise<RecordsQueryResult<Q>> {
-    const atOnce = this.#inspectSmall(batch, question);
-    if (atOnce !== null) return atOnce;
-    const asked = this.#quick.ask(batch, question, caller);
-    if (!(asked instanceof Promise)) return asked;
-    return asked.then((answer) =>
-      isTooLarge(answer) ? this.#slow.ask(batch, question, caller) : answer,
+    const inlineResult = this.#inspectInline(batch, query, caller);
+    if (inlineResult !== null) return inlineResult;
+    const pending = this.#quick.submit(batch, query, caller);
+    if (!(pending instanceof Promise)) return pending;
+    return pending.then((result) =>
+      isTooLarge(result) ? this.#slow.submit(batch, query, caller) : result,
     );
   }
 
-  /** For tests and for the end of a process. */
+  /** Stops the threads. */
   async close(): Promise<void> {
     await Promise.all([this.#quick.close(), this.#slow.close()]);
   }
 
-  /**
-   * Null for a batch that would hold up the event loop, alone or with those before it. To pack one
-   * costs several times of what unpacking does.
-   */
-  #inspectSmall<Q extends RecordsQuery>(
+  /** Returns null if the batch would block the event loop, alone or with others of this tick. */
+  #inspectInline<Q extends RecordsQuery>(
     batch: OpaqueBatch,
-    question: Q,
+    query: Q,
+    caller: string,
   ): RecordsQueryResult<Q> | null {
-    const isPacking = requiresCompression(batch, question);
-    if (isPacking && !this.#turn.takePacking(batch)) return null;
-    if (!this.#turn.take(batch)) return null;
-    const bytesMax = isPacking ? inlinePackingBytesMax : inlineUnpackedBytesMax;
-    const unpack = { compression: nodeCompression, bytesMax, headers: this.#turn.headers };
-    const answer = inspectRecords(batch, question, unpack);
-    return isTooLarge(answer) ? null : answer;
+    const isCompressing = requiresCompression(batch, query);
+    if (isCompressing && batch.block.length > inlineCompressionBytesMax) return null;
+    const cost = Math.max(readCostOf(batch), isCompressing ? compressionCost : 0);
+    // Headers can be counted only by reading them, so they are charged afterwards.
+    const headersMax = this.#inline.remainingCost;
+    if (cost > inlineBatchCostMax || !this.#inline.tryStart(caller, cost)) return null;
+    const headers = { left: headersMax };
+    const bytesMax = isCompressing ? inlineCompressionBytesMax : inlineDecompressedBytesMax;
+    const result = inspectRecords(batch, query, {
+      compression: nodeCompression,
+      bytesMax,
+      headers,
+    });
+    this.#inline.charge(headersMax - headers.left);
+    return isTooLarge(result) ? null : result;
   }
 }
 
-function isTooLarge(answer: RecordsQueryResult<RecordsQuery>): answer is Failure {
-  return isFailure(answer) && answer.error === "MESSAGE_TOO_LARGE";
+// Costs in units of one record. They allow 64 decompressions or 16 compressions per tick.
+const decompressionCostMin = 4 << 10;
+const costPerCompressedByte = 2;
+const compressionCost = 16 << 10;
+
+/** A header can claim any record count, but reading stops at the end of the bytes. */
+function readCostOf({ header, block }: OpaqueBatch): number {
+  const isCompressed = header.compression !== "none";
+  const bytes = isCompressed ? inlineDecompressedBytesMax : block.length;
+  const records = Math.min(header.recordCount, bytes / recordBytesMin);
+  if (!isCompressed) return records;
+  return Math.max(records, decompressionCostMin, costPerCompressedByte * block.length);
+}
+
+function isTooLarge(result: RecordsQueryResult<RecordsQuery>): result is Failure {
+  return isFailure(result) && result.error === "MESSAGE_TOO_LARGE";
 }

@@ -12,12 +12,7 @@ import {
   producedDecompressedBytesDefault,
 } from "@sordini/records";
 import { afterAll, describe, expect, test } from "vitest";
-import {
-  inlineHeadersPerTurnMax,
-  inlinePackingsPerTurnMax,
-  waitingCountPerCallerMax,
-  zstdFramesMin,
-} from "../src/limits.ts";
+import { inlineCostPerTickMax, queuedBatchesPerCallerMax, zstdFramesMin } from "../src/limits.ts";
 import { nodeCompression } from "../src/node-compression.ts";
 import { ThreadedInspector } from "../src/threaded-inspector.ts";
 
@@ -86,9 +81,7 @@ test("a small batch is packed at once, so many a turn; a larger one elsewhere", 
   const calm = new ThreadedInspector();
   const targetCompression = { codec: "gzip", batchBytesMax: 1 << 20 } as const;
   const pack = (asked: OpaqueBatch) => calm.inspect(asked, { ...check, targetCompression }, caller);
-  const turn = Array.from({ length: inlinePackingsPerTurnMax + 1 }, () =>
-    pack(batch("none", small)),
-  );
+  const turn = Array.from({ length: 16 + 1 }, () => pack(batch("none", small)));
   expect(turn[0]).toMatchObject({ maxTimestamp: 1009 });
   expect(turn.at(-2)).toEqual(turn[0]);
   expect(turn.at(-1)).toBeInstanceOf(Promise);
@@ -143,7 +136,7 @@ test("a small batch of many zstd frames is none for the event loop", async () =>
 test("headers are work as records are: a turn of the event loop passes over so many", async () => {
   const calm = new ThreadedInspector();
   const few = withHeaders(1000);
-  const turn = Array.from({ length: 2 + inlineHeadersPerTurnMax / 1000 }, () =>
+  const turn = Array.from({ length: 2 + inlineCostPerTickMax / 1000 }, () =>
     calm.inspect(few, check, caller),
   );
   expect(turn[0]).toEqual({ maxTimestamp: 1000 });
@@ -170,7 +163,7 @@ test("the event loop is free meanwhile", async () => {
 test("too many at a time are refused", async () => {
   const many = new ThreadedInspector();
   const asked = batch("zstd", { count: 70, valueBytes: 1000 });
-  const answers = Array.from({ length: waitingCountPerCallerMax + 2 }, () =>
+  const answers = Array.from({ length: queuedBatchesPerCallerMax + 2 }, () =>
     many.inspect(asked, check, caller),
   );
   const refused = answers.filter((each) => !(each instanceof Promise));
@@ -178,7 +171,7 @@ test("too many at a time are refused", async () => {
     "THROTTLING_QUOTA_EXCEEDED",
   ]);
   const sound = await Promise.all(answers.map(async (each) => each));
-  expect(sound.filter((each) => !isFailure(each))).toHaveLength(waitingCountPerCallerMax + 1);
+  expect(sound.filter((each) => !isFailure(each))).toHaveLength(queuedBatchesPerCallerMax + 1);
   await many.close();
 });
 
