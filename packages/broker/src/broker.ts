@@ -464,7 +464,7 @@ export class Broker implements BrokerApi {
           log.error("work on a log failed", fields);
         },
       },
-      led: {
+      leader: {
         clock,
         wheel: this.#wheel,
         produceBudget: this.#budget,
@@ -476,7 +476,7 @@ export class Broker implements BrokerApi {
         watchIsr: (led) => isr.watch(led),
         propose: (led, proposal) => isr.propose(led, proposal),
       },
-      followed: {
+      follower: {
         crc32c,
         log,
         follow: (followed) => receivers.follow(followed),

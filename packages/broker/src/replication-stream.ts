@@ -12,46 +12,52 @@ import type { CleaningProgress, TombstoneBounds } from "@sordini/replication";
 import type { LogSnapshot } from "@sordini/storage";
 import { pushOverheadBytes } from "./limits.ts";
 
-// A replication stream goes from a leader broker to a follower broker, for all partitions that the
-// one leads and the other follows. The leader's end is its sender, the follower's its receiver.
-// Down it go pushes: batches, or the answer to an attach. Up it go positions: where to begin, then
-// how far the log is durable, and with them credit for so many bytes of pushes more.
+// One replication stream connects a leader broker to a follower broker and carries all partitions
+// that the first leads and the second follows. The leader's end is the sender and the follower's
+// end is the receiver.
+//
+// The leader sends pushes, which contain batches or the response to an attach. The follower sends
+// positions: first to attach, then to report how far its log is durable. For flow control, the
+// follower also grants credit, the number of additional bytes that the leader may push.
 
-/** Who follows, and whom it means to follow: the first that a sender hears. */
+/** The first message of a stream. It identifies the follower and the leader that it expects. */
 export interface ReplicationHello {
   readonly clusterId: string;
   readonly followerId: NodeId;
   readonly brokerEpoch: BrokerEpoch;
   readonly leaderId: NodeId;
-  /** As the follower registered them in that epoch. */
+  /** The log directories that the follower registered with this broker epoch. */
   readonly directoryIds: readonly DirectoryId[];
 }
 
-/** One message up. */
+/** A message from the follower to the leader. */
 export interface ReplicationUpdate {
   readonly positions: readonly ReplicaPosition[];
   readonly detach: readonly PartitionRef[];
   readonly creditBytes: number;
 }
 
+/** The follower's progress in one partition. */
 export interface ReplicaPosition extends PartitionRef {
   readonly leaderEpoch: Epoch;
-  /** > 0: attach anew and push from `logEnd`; 0: an acknowledgement. */
+  /** A positive id requests a new attach at `logEnd`. 0 marks an acknowledgement. */
   readonly attachId: number;
   readonly logStart: Offset;
   readonly logEnd: Offset;
   readonly durableEnd: Offset;
-  /** -1: the log is empty. */
+  /** The epoch of the follower's last record, or -1 if its log is empty. */
   readonly lastEpoch: Epoch;
-  /** The latest `probeId` that the follower received in this attach. Absent or 0: none. */
+  /** The latest `probeId` that the follower received in this attach. Absent or 0 if none. */
   readonly probeId?: number;
   readonly cleaning: CleaningProgress;
 }
 
 /**
- * The response to an attach, record batches, or only new offsets (`runs` is then empty).
- * OFFSET_OUT_OF_RANGE: nothing of the follower's log is of use, start empty at `logStart`; then
- * `producers` says who wrote what the leader's log does not have any more, if anybody did.
+ * A message from the leader about one partition: the response to an attach, record batches, or only
+ * updated offsets.
+ *
+ * OFFSET_OUT_OF_RANGE tells the follower to discard its log and start again at `logStart`.
+ * `producers` then holds the leader's producer snapshot, if any, which covers the deleted records.
  */
 export interface ReplicaPush extends PartitionRef {
   readonly leaderEpoch: Epoch;
@@ -63,41 +69,41 @@ export interface ReplicaPush extends PartitionRef {
   readonly diverging: { readonly epoch: Epoch; readonly end: Offset } | null;
   readonly baseOffset: Offset;
   readonly producers: LogSnapshot | null;
-  /** The follower echoes a new value at once (replicas/leadership-probes.ts). Absent or 0: none. */
+  /** The follower echoes a new value immediately (see `LeadershipProbes`). Absent or 0 if none. */
   readonly probeId?: number;
   readonly runs: readonly Uint8Array[];
 }
 
-/** What a push takes of the follower's credit: both ends count with this function. */
+/** Returns the credit that a push consumes, in bytes. Both ends use this function. */
 export function pushSizeBytes(push: ReplicaPush): number {
   let size = pushOverheadBytes + (push.producers?.content.length ?? 0);
   for (const run of push.runs) size += run.length;
   return size;
 }
 
-/** What the leader's end has of the transport. */
+/** The transport as the leader uses it. */
 export interface SenderStream {
-  /** False: the transport's buffer is full, hold back until `onDrain`. */
+  /** Returns false if the transport's buffer is full. The sender must then wait for `onDrain`. */
   push(pushes: readonly ReplicaPush[]): boolean;
   close(failure: Failure): void;
 }
 
-/** What the transport tells the leader's end. */
+/** The events that the transport delivers to the leader. */
 export interface SenderEvents {
   onUpdate(update: ReplicationUpdate): void;
   onDrain(): void;
   onClosed(): void;
 }
 
-/** What the follower's end has of the transport. */
+/** The transport as the follower uses it. */
 export interface ReceiverStream {
   send(update: ReplicationUpdate): void;
   close(): void;
 }
 
-/** What the transport tells the follower's end. */
+/** The events that the transport delivers to the follower. */
 export interface ReceiverEvents {
   onPushes(pushes: readonly ReplicaPush[]): void;
-  /** The stream is gone, by either side's wish or by a fault; nothing follows. */
+  /** Either side closed the stream, or it failed. This is the last event. */
   onClosed(reason: string): void;
 }

@@ -87,6 +87,9 @@ describe("a command", () => {
     expect(reply).toMatchObject({ error: "REQUEST_TIMED_OUT" });
     expect(reply).toHaveProperty("message", expect.stringContaining("refused"));
     // Most often other controllers are down, and this one cannot lead alone.
-    expect(reply).toHaveProperty("message", expect.stringContaining("may lack a majority"));
+    expect(reply).toHaveProperty(
+      "message",
+      expect.stringContaining("may have lost their majority"),
+    );
   });
 });

@@ -36,17 +36,17 @@ describe("the session", () => {
     cluster.network.activeController = -1;
     const broker = await cluster.launch(1);
     const told = (fact: string) => cluster.facts.facts.filter((each) => each.fact === fact);
-    const waits = () => told("waits for a controller that takes this broker");
+    const waits = () => told("Waiting to register with the active controller");
     await cluster.time.advance(3_500);
     expect(waits()).toHaveLength(1);
-    const answers = ["101@controller:101: another one", "102@controller:102: another one"];
-    expect(waits()[0]?.fields).toMatchObject({ answers });
+    const errors = ["101@controller:101: another one", "102@controller:102: another one"];
+    expect(waits()[0]?.fields).toMatchObject({ errors });
     await cluster.time.advance(57_000);
     expect(waits().length).toBeLessThan(6);
     cluster.network.activeController = 101;
     await cluster.time.until(() => !broker.isFenced, 500);
     await cluster.time.advance(1_500);
-    expect(told("has found a controller")).toHaveLength(1);
+    expect(told("Registered with the active controller")).toHaveLength(1);
   });
 
   test("metadata that this broker cannot read is asked for again, and not at once", async () => {
@@ -56,7 +56,9 @@ describe("the session", () => {
     cluster.controller.entries.push({ offset, epoch: 1, records: encodeRecords([newer]) });
     cluster.network.moveController(102);
     await cluster.time.advance(10_000);
-    const read = cluster.facts.facts.filter(({ fact }) => fact === "unreadable metadata");
+    const read = cluster.facts.facts.filter(
+      ({ fact }) => fact === "Cannot decode the metadata from the controller",
+    );
     expect(read.length).toBeGreaterThan(10);
     expect(read.length).toBeLessThan(200);
   });
@@ -78,7 +80,9 @@ describe("the session", () => {
     const cluster = await TestCluster.start([1]);
     await cluster.time.standStill(60_000);
     await cluster.time.advance(5_000);
-    const broken = cluster.facts.facts.filter(({ fact }) => fact === "controller session broken");
+    const broken = cluster.facts.facts.filter(
+      ({ fact }) => fact === "Lost the session with the active controller",
+    );
     expect(broken).toEqual([]);
   });
 

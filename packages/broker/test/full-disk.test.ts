@@ -96,7 +96,7 @@ describe("a broker whose disk is full", () => {
     await cluster.topic("trains", { replicas: [1] });
     free(cluster);
     await cluster.time.until(() => cluster.withRoom.length > 0, 5_000);
-    const tries = () => cluster.facts.facts.filter(({ fact }) => fact === "cannot create a log");
+    const tries = () => cluster.facts.facts.filter(({ fact }) => fact === "Failed to create a log");
     expect(tries().length).toBeGreaterThan(0);
     await cluster.shutdown(1, 100);
     const before = tries().length;

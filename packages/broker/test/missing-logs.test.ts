@@ -21,7 +21,7 @@ async function written(brokers: readonly number[]) {
   return { cluster, flights };
 }
 
-const reason = /^flights-0 is out of service on broker 1: the log is not in .data, .* is missing;/;
+const reason = /^flights-0 is offline on broker 1: the log is not in .data, .* is missing\./;
 
 describe("a log directory that lost track of its logs", () => {
   test.each([

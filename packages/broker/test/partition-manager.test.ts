@@ -111,7 +111,7 @@ describe("topics come and go", () => {
     const left = dataFiles(cluster, 1, gone.topicId);
     expect(left).toEqual([expect.stringMatching(/-0\.\d+-stray\/0{20}\.log$/)]);
     expect(await cluster.at(1).read(kept)).toEqual(["a"]);
-    const fact = cluster.facts.facts.find((each) => each.fact === "moved a stray log aside");
+    const fact = cluster.facts.facts.find((each) => each.fact === "Quarantined a stray log");
     expect(fact?.fields).toMatchObject({ topicId: gone.topicId, endOffset: 1 });
   });
 
@@ -134,7 +134,9 @@ describe("topics come and go", () => {
     }
     expect(empty.image.brokers.has(1)).toBe(false);
     expect(dataFiles(cluster, 1, flights.topicId)).toEqual(held);
-    expect(cluster.facts.facts.map(({ fact }) => fact)).toContain("registration rejected");
+    expect(cluster.facts.facts.map(({ fact }) => fact)).toContain(
+      "The controller rejected this broker's registration",
+    );
     controllers(cluster.controller);
     await cluster.time.until(() => !cluster.broker(1).isFenced);
     expect(await cluster.at(1).read(flights)).toEqual(["a"]);
@@ -313,7 +315,9 @@ describe("a follower whose segment was emptied while it was down", () => {
       throw new FileError("ENOSPC", `${path}: no space left on device`);
     };
     await cluster.time.advance(5_000);
-    const attempts = cluster.facts.facts.filter(({ fact }) => fact.startsWith("replaces"));
+    const attempts = cluster.facts.facts.filter(({ fact }) =>
+      fact.startsWith("Replacing a corrupt"),
+    );
     expect(attempts).toHaveLength(1);
     expect(await cluster.at(1).read(flights)).toEqual(["a", "b"]);
   });
@@ -352,11 +356,11 @@ describe("a bit flip on one disk", () => {
     await cluster.time.advance(50);
     const said = [first, await cluster.at(1).produce(flights, ["d"])] as { message: string }[];
     expect(said.map((each) => each.message)).toEqual([
-      expect.stringMatching(/^flights-0 cannot be read: .* byte 69 /),
-      expect.stringMatching(/^flights-0 is out of service on broker 1: .* byte 69 /),
+      expect.stringMatching(/^Cannot read flights-0: .* byte 69 /),
+      expect.stringMatching(/^flights-0 is offline on broker 1: .* byte 69 /),
     ]);
     expect(said[1]?.message).toContain(
-      "there is no other replica: stop broker 1, and `sordini log repair` keeps what can be read",
+      "There is no other replica. Stop broker 1 and run `sordini log repair`",
     );
   });
 
@@ -370,7 +374,7 @@ describe("a bit flip on one disk", () => {
     await cluster.time.advance(50);
     expect(await cluster.at(1).fetch(flights)).toMatchObject({
       error: "KAFKA_STORAGE_ERROR",
-      message: expect.stringMatching(/^flights-0 is out of service on broker 1: .* byte 69 /),
+      message: expect.stringMatching(/^flights-0 is offline on broker 1: .* byte 69 /),
     });
   });
 

@@ -62,7 +62,9 @@ describe("three brokers", () => {
     await cluster.at(leader).produce(flights, ["b", "c"]);
     await cluster.startBroker(1);
     await cluster.time.until(() => cluster.state(flights).isr.includes(1));
-    expect(cluster.facts.facts.map(({ fact }) => fact)).toContain("truncates");
+    expect(cluster.facts.facts.map(({ fact }) => fact)).toContain(
+      "Truncating the log to match the leader",
+    );
     const back = { topic: "flights", partition: 0 };
     cluster.controller.run({ kind: "electLeaders", election: "preferred", partitions: [back] });
     await cluster.time.advance(100);

@@ -154,7 +154,7 @@ test("an idle log drops its tombstones after a restart, then is left alone", asy
   await rejoin(1);
   await cluster.time.advance(removalMs);
   expect(await contents(1)).toEqual(["other=1"]);
-  const passes = () => cluster.facts.facts.filter(({ fact }) => fact === "cleaned a log").length;
+  const passes = () => cluster.facts.facts.filter(({ fact }) => fact === "Cleaned a log").length;
   const before = passes();
   await cluster.time.advance(removalMs);
   expect(passes()).toBe(before);

@@ -26,7 +26,7 @@ test("Kafka's clients and our own read over what a cleaner has taken", async () 
   await using cluster = await startCluster({
     brokers: 1,
     settings: { "log.cleaner.backoff.ms": "50" },
-    onLogLine: (_, line) => void (cleanings += line.includes("cleaned a log") ? 1 : 0),
+    onLogLine: (_, line) => void (cleanings += line.includes("Cleaned a log") ? 1 : 0),
   });
   const brokers = cluster.bootstrap.split(",");
   await using client = new Client({ bootstrap: cluster.bootstrap });

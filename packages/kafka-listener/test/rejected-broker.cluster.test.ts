@@ -18,7 +18,9 @@ test("clients go on to the next broker where their first is not let into the clu
   await first.stop();
   rmSync(first.dataDirectory, { recursive: true });
   const neverServes = first.start().catch(String);
-  await expect.poll(() => readFileSync(first.logFile, "utf8")).toContain("registration rejected");
+  await expect
+    .poll(() => readFileSync(first.logFile, "utf8"))
+    .toContain("The controller rejected this broker's registration");
 
   const brokers = cluster.bootstrap.split(",");
   const producer = new Kafka({ brokers, logLevel: logLevel.NOTHING }).producer();

@@ -1,34 +1,46 @@
 import type { EpochEnd, Offset } from "@sordini/base";
 import type { AttachResult, LogView, Position } from "./types.ts";
 
-// Where two logs part, found by epochs and never by a high watermark (KIP-101, KIP-279; B26, B27).
-// One epoch has one leader, so two logs that both hold records of an epoch agree up to the shorter
-// end of it. Leader and follower narrow the largest common epoch down by turns: the leader names
-// the largest epoch of its own at or below the follower's, the follower truncates to where both
-// still agree and attaches again. Each round drops records, so that it ends.
+// The point where a follower's log diverges from the leader's is found by comparing leader epochs.
+// The high watermark is never used for this, because truncating to it can lose committed records
+// (KIP-101, KIP-279; B26, B27).
+//
+// Each epoch has one leader, so two logs that both contain an epoch agree up to the smaller of
+// their end offsets for it. The leader reports its largest epoch that does not exceed the
+// follower's last epoch. The follower truncates accordingly and attaches again. Every round removes
+// records, so the process terminates.
 
-/** The leader's half: may a follower at this position be fed from its log end on? */
+/**
+ * Runs on the leader. Decides whether the follower's log is a prefix of the leader's ("attached"),
+ * must be truncated ("diverging"), or must be discarded entirely ("restart").
+ */
 export function compareLogs(leaderLog: LogView, follower: Position): AttachResult {
   const { logStart, logEnd } = leaderLog;
   if (follower.logEnd < logStart) return { kind: "restart", at: logStart };
   if (follower.lastEpoch === -1) {
-    // An empty log has nothing to disagree on, but nothing to truncate either.
+    // An empty log cannot diverge. If it starts beyond the leader's log end, truncation cannot move
+    // it back, so it has to restart.
     return follower.logEnd <= logEnd ? { kind: "attached" } : { kind: "restart", at: logStart };
   }
   const agreed = leaderLog.epochs.endOf({ epoch: follower.lastEpoch, logEnd });
-  // All that we still have is younger than all that it has, so even below our start the logs may
-  // have parted, where we can no longer tell.
+  // Every epoch in the leader's log is newer than the follower's last epoch. The logs may have
+  // diverged below the leader's log start, where they can no longer be compared.
   if (agreed.epoch === -1) return { kind: "restart", at: logStart };
   const isSameEpoch = agreed.epoch === follower.lastEpoch;
   if (isSameEpoch && follower.logEnd <= agreed.end) return { kind: "attached" };
   return { kind: "diverging", epoch: agreed.epoch, end: agreed.end };
 }
 
-/** The follower's half: where to cut, given the largest epoch that the leader may share with us. */
+/**
+ * Runs on the follower. Returns the offset to truncate to, given the epoch and end offset in the
+ * leader's "diverging" response.
+ */
 export function truncationPoint(followerLog: LogView, leaderEnd: EpochEnd): Offset {
   const { logStart, logEnd } = followerLog;
   const ours = followerLog.epochs.endOf({ epoch: leaderEnd.epoch, logEnd });
-  // When we do not know that epoch either, the next lower one of ours is the next candidate.
+  // If the follower lacks that epoch, it truncates to the end of its next lower epoch, which the
+  // next attach then compares.
   const end = ours.epoch === leaderEnd.epoch ? Math.min(ours.end, leaderEnd.end) : ours.end;
-  return Math.max(end, logStart); // our start when none of ours is that low
+  // The end is -1 if the follower has no epoch that low. Then the whole log is truncated.
+  return Math.max(end, logStart);
 }

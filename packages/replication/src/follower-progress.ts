@@ -2,9 +2,10 @@ import type { Millis, NodeId, Offset } from "@sordini/base";
 import { noCleaningProgress, noTombstoneBounds } from "./tombstone-bounds.ts";
 import type { BrokerStatus, FollowerProgress } from "./types.ts";
 
-// The leader's record of one follower.
-
-/** B28: nothing that a follower said in an earlier epoch counts, so it starts unknown. */
+/**
+ * Creates the leader's state for one follower. Its position starts as unknown, because positions
+ * from an earlier leader epoch are not valid (B28).
+ */
 export function newProgress(of: {
   readonly nodeId: NodeId;
   readonly registered: BrokerStatus | null;
@@ -35,7 +36,10 @@ export function newProgress(of: {
   };
 }
 
-/** From here on the follower holds the high watermark back, until it attaches again. */
+/**
+ * Marks the follower's position as unknown. If the follower is in the maximal ISR, the high
+ * watermark cannot advance until it attaches again.
+ */
 export function resetPosition(follower: FollowerProgress): void {
   follower.attached = false;
   follower.logEnd = -1;
@@ -44,7 +48,9 @@ export function resetPosition(follower: FollowerProgress): void {
   follower.isAwaited = false;
 }
 
-/** At this moment the follower held, durably, the whole log, which ended at `offset`. */
+/**
+ * Records that at `now` the follower durably had the leader's whole log, which ended at `offset`.
+ */
 export function markCaughtUp(
   follower: FollowerProgress,
   { offset, now }: { readonly offset: Offset; readonly now: Millis },
@@ -55,10 +61,13 @@ export function markCaughtUp(
 }
 
 /**
- * Kafka's lastCaughtUpTime for pushes: a follower that holds what the log ended at when the mark
- * was set, had caught up as of then. Kafka moves the mark with every fetch, which is right when
- * only one is under way. Here positions arrive closer together than one takes to come back, and a
- * mark moved by each would never be reached under steady load, so it stands until it is reached.
+ * Updates `caughtUpAtMs`, the equivalent of Kafka's lastCaughtUpTime. `offset` is the leader's log
+ * end.
+ *
+ * The leader keeps a mark: its log end at some point in time. A follower that reaches the mark was
+ * caught up as of that time. Kafka moves the mark on every fetch, which works because only one
+ * fetch is in flight. Here many pushes are in flight, so under steady load a follower would never
+ * reach a mark that moved with every position. The mark therefore moves only once it is reached.
  */
 export function measureLag(
   follower: FollowerProgress,

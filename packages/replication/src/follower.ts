@@ -12,20 +12,20 @@ import type {
   PushAction,
 } from "./types.ts";
 
-// A follower first makes its log a prefix of its leader's, and only then takes records and the high
-// watermark (I20, B31). Every answer names the leader epoch and the attach that it belongs to; what
-// belongs to an earlier one of either is ignored (B30).
+// A follower first truncates its log to a prefix of the leader's. Only then does it accept records
+// and the high watermark (I20, B31). Every message from the leader carries a leader epoch and an
+// attach id, and the follower ignores the message unless both are current (B30).
 
 const ignore: FollowerAction = { kind: "ignore" };
 const replicate: FollowerAction = { kind: "replicate" };
 
-/** The state of a follower that has just learned of a leader epoch; detached, so attach next. */
+/** Creates the state of a follower for a new leader epoch. Call `beginAttach` next. */
 export function newFollower(
   assignment: PartitionAssignment & { readonly leader: NodeId },
   context: { readonly nodeId: NodeId; readonly log: LogView; readonly highWatermark: Offset },
 ): Follower {
   const { nodeId, log, highWatermark } = context;
-  assert(assignment.leader !== nodeId, "a leader does not follow itself");
+  assert(assignment.leader !== nodeId, "a leader cannot follow itself");
   return {
     role: "follower",
     nodeId,
@@ -43,13 +43,13 @@ export function newFollower(
   };
 }
 
-/** Begins a new attach, whatever became of the one before; send the position to the leader. */
+/** Starts a new attach, which supersedes any earlier one. Returns the position to send. */
 export function beginAttach(
   follower: Follower,
   { log, brokerEpoch }: { readonly log: LogView; readonly brokerEpoch: BrokerEpoch },
 ): Position {
-  assert(follower.phase !== "truncating", "attach while the log is being truncated");
-  // I20: replica.ts keeps a replica offline whose log is of a later epoch than its leader.
+  assert(follower.phase !== "truncating", "a follower cannot attach while its log is truncated");
+  // `applyAssignment` keeps a replica offline if its log has a newer epoch than the leader (I20).
   assert(log.epochs.lastEpoch <= follower.leaderEpoch, "I20: the log is newer than the leader");
   follower.phase = "attaching";
   follower.attachId++;
@@ -58,14 +58,15 @@ export function beginAttach(
   return positionOf(follower);
 }
 
-/** What to report to the leader: at attach, and whenever `followerDurable` says so. */
+/** Returns the position to send to the leader, on attach and after `followerDurable` is true. */
 export function positionOf(follower: Follower): Position {
   const { leaderEpoch, brokerEpoch, attachId, logEnd, durableEnd, lastEpoch } = follower;
   return { leaderEpoch, brokerEpoch, attachId, logEnd, durableEnd, lastEpoch };
 }
 
 /**
- * The leader's answer to an attach; `restart` may also come later, when its log start passed us.
+ * Handles the leader's response to an attach and returns what the broker must do. A "restart" can
+ * also arrive during replication, if the leader deletes records that the follower still needs.
  */
 export function attachResponseArrived(
   follower: Follower,
@@ -99,13 +100,14 @@ function restart(follower: Follower, at: Offset): FollowerAction {
   return { kind: "restart", at, belowHighWatermark: at < follower.highWatermark };
 }
 
-/** The truncation that an action asked for is done and durable; attach again. */
+/** Call this when the requested truncation is durable. The follower must then attach again. */
 export function truncated(follower: Follower, log: LogView): void {
-  assert(follower.phase === "truncating", "I20: only an attach makes a follower truncate");
+  assert(follower.phase === "truncating", "I20: a follower truncates only after an attach");
   follower.phase = "detached";
   readEnds(follower, log);
-  // Below our own high watermark only an unclean election makes us cut. After a restart the log may
-  // begin above it: then the leader dropped all below, which it does only below its high watermark.
+  // The high watermark must stay within the log. Only an unclean election truncates below it. After
+  // a "restart" the log may start above it; raising it is safe, because the leader deletes only
+  // committed records.
   follower.highWatermark = Math.max(log.logStart, Math.min(follower.highWatermark, log.logEnd));
 }
 
@@ -116,20 +118,24 @@ function readEnds(follower: Follower, log: LogView): void {
 }
 
 /**
- * Not the history's newest epoch: we may have begun to lead in that one and written nothing (B29).
- * By it the leader would take two equal logs for different ones, and a truncation to the log's end,
- * which drops no record, could never make them agree.
+ * The newest epoch in the epoch history is not necessarily that of the last record: this replica
+ * may have led an epoch without writing anything (B29). If it reported that epoch, the leader would
+ * treat two identical logs as diverged. The resulting truncation would remove nothing, so the
+ * follower could never attach.
  */
 function epochOfLastRecord({ epochs, logEnd }: LogView): Epoch {
   return epochs.epochOf(logEnd - 1);
 }
 
-/** The stream to the leader ended. A truncation that is under way still ends with `truncated`. */
+/** Handles the loss of the stream. A truncation in progress must still end with `truncated`. */
 export function streamLost(follower: Follower): void {
   if (follower.phase !== "truncating") follower.phase = "detached";
 }
 
-/** Judges a push; on `append` the run counts as written, so the broker writes it at once. */
+/**
+ * Validates a push and returns what to do with it. After "append" the follower's state already
+ * includes the batches, so the broker must append them immediately.
+ */
 export function pushArrived(follower: Follower, push: Push): PushAction {
   if (!isCurrent(follower, push) || follower.phase !== "replicating") return "ignore";
   if (push.baseOffset !== follower.logEnd || push.nextOffset < push.baseOffset) {
@@ -140,18 +146,22 @@ export function pushArrived(follower: Follower, push: Push): PushAction {
   follower.tombstoneBounds = push.tombstoneBounds;
   const highWatermark = Math.min(push.highWatermark, follower.logEnd);
   if (highWatermark > follower.highWatermark) follower.highWatermark = highWatermark;
-  assert(follower.highWatermark <= follower.logEnd, "I20: the high watermark lies within the log");
+  assert(
+    follower.highWatermark <= follower.logEnd,
+    "I20: the high watermark must be within the log",
+  );
   return push.nextOffset > push.baseOffset ? "append" : "offsetsOnly";
 }
 
 /**
- * Our own log became durable up to here. True: send `positionOf` by the end of this turn, also
- * while the attach is not answered yet: the stream keeps the order, and a refused attach ignores
- * it.
+ * Records that the follower's log is durable up to `durableEnd`. Returns true if the broker must
+ * send `positionOf` by the end of this event-loop tick. That is safe even before the attach
+ * response has arrived: the stream is ordered, and the leader ignores the position if it refused
+ * the attach.
  */
 export function followerDurable(follower: Follower, durableEnd: Offset): boolean {
   if (follower.phase === "truncating" || durableEnd <= follower.durableEnd) return false;
-  assert(durableEnd <= follower.logEnd, "I20: the durable end lies within the log");
+  assert(durableEnd <= follower.logEnd, "I20: the durable end must be within the log");
   follower.durableEnd = durableEnd;
   return follower.phase !== "detached";
 }

@@ -1,30 +1,35 @@
 import type { Leader } from "./types.ts";
 
-// The high watermark: the smallest durable end over the maximal ISR.
+// The high watermark is the smallest durable end offset in the maximal ISR.
 //
-// Durable ends, not log ends, on leader and followers alike, so that an acknowledged record
-// survives the loss of power everywhere. The *maximal* ISR, because until a proposal is answered
-// the controller may elect from either set (I17, B34): a record counts as committed only when every
-// replica that might be elected holds it.
+// It uses durable ends rather than log ends, on the leader too, so that an acknowledged record
+// survives a power loss on all brokers at once.
 //
-// It also waits for a follower that is close behind, as in Kafka's `maybeIncrementLeaderHW`: under
-// steady load one that is always a moment behind the leader's own end could never join.
+// The maximal ISR is the committed ISR plus every proposed member. While a proposal is pending, the
+// controller may elect a leader from the old set or the new one, and a record is committed only if
+// every electable replica has it (I17, B34).
+//
+// Like Kafka's `maybeIncrementLeaderHW`, it also waits for a follower outside the ISR that has
+// almost caught up. Otherwise, under steady load, that follower would always be just behind the
+// high watermark and could never join.
 
-/** `min.insync.replicas`, but never more than there are replicas (KIP-966). */
+/** Returns `min.insync.replicas`, capped at the replication factor (KIP-966). */
 export function effectiveMinIsr(leader: Leader): number {
   return Math.min(leader.config.minInSyncReplicas, leader.replicas.length);
 }
 
-/** Counts the committed ISR only: a member that is merely proposed guarantees nothing yet. */
+/** Checks the committed ISR only, because a proposed member may still be rejected. */
 export function isUnderMinIsr(leader: Leader): boolean {
   return leader.isr.length < effectiveMinIsr(leader);
 }
 
 /**
- * Raises the high watermark as far as the rules allow; true when it moved. It stands still while
- * the ISR is below `min.insync.replicas` (KIP-966, KAFKA-15583, B36), also for records of `acks=1`:
- * what counts as committed has been on that many disks, whichever of them is lost next. Invariant
- * I15: it never goes back.
+ * Advances the high watermark as far as possible, and returns true if it moved. It never decreases
+ * (I15).
+ *
+ * It does not advance while the ISR is smaller than `min.insync.replicas`, even for `acks=1`
+ * records. Every committed record has therefore been on at least that many disks (KIP-966,
+ * KAFKA-15583, B36).
  */
 export function advanceHighWatermark(leader: Leader): boolean {
   if (isUnderMinIsr(leader)) return false;

@@ -13,19 +13,20 @@ import type {
   ProposalOutcome,
 } from "./types.ts";
 
-// Who is in sync. The leader only proposes; the controller decides by compare-and-set on the
-// partition epoch, and the metadata log tells (KIP-497). Between the two, every set that may have
-// been committed counts (I17, I19).
+// ISR membership. The leader proposes a change, the controller commits it with a compare-and-set on
+// the partition epoch, and the leader learns the result from the metadata log (KIP-497). Until
+// then, the high watermark waits for the members of every set that might have been committed (I17,
+// I19).
 //
-// A lost answer is the hard part: the request may still be on its way and be committed much later.
-// Its members stay `doubtful`, thus in the maximal ISR, until any newer partition epoch makes all
-// earlier proposals void. Kafka keeps resending the same proposal and trusts a later rejection; but
-// a rejection of the second copy says nothing of the first one.
+// If the controller's response is lost, the request may still be in flight and commit much later.
+// The members that it adds stay in `uncertainMembers`, and so in the maximal ISR, until a newer
+// partition epoch invalidates all earlier proposals. Kafka instead resends the proposal and trusts
+// a later rejection, but a rejection of the second copy proves nothing about the first.
 
 const nothing: LeaderOutput = { highWatermarkMoved: false, propose: null };
 const moved: LeaderOutput = { highWatermarkMoved: true, propose: null };
 
-/** The output of an input: one of two constants unless there is something to propose. */
+/** Builds a `LeaderOutput`. It allocates only if there is a proposal. */
 export function leaderOutput(
   highWatermarkMoved: boolean,
   propose: IsrProposal | null = null,
@@ -35,21 +36,24 @@ export function leaderOutput(
 }
 
 /**
- * Looks for followers that fell behind or came back. The broker calls it now and then for every
- * leader that has such followers, rather than keep a timer for each of thousands of partitions.
+ * Proposes to remove lagging followers from the ISR and to add those that have caught up. The
+ * broker calls this periodically for the leaders that need it, which avoids a timer per partition.
  */
 export function checkIsr(leader: Leader, now: Millis): LeaderOutput {
   for (const follower of leader.followers) updateIsAwaited(leader, follower, now);
   return leaderOutput(advanceHighWatermark(leader), proposeIsr(leader, now));
 }
 
-/** Decides anew whether the high watermark waits for a follower that is not in the ISR. */
+/** Decides whether the high watermark waits for a follower that is outside the ISR. */
 export function updateIsAwaited(leader: Leader, follower: FollowerProgress, now: Millis): void {
   const isClose = now - follower.caughtUpAtMs <= awaitedLagMsMax;
   follower.isAwaited = isClose && !follower.inMaximalIsr && isEligible(leader, follower);
 }
 
-/** The proposal to send now, or null: the ISR is right, one is in flight, or it is too early. */
+/**
+ * Returns the proposal to send now. Returns null if the ISR needs no change, if another proposal is
+ * in flight, or during the backoff after a failed one.
+ */
 export function proposeIsr(leader: Leader, now: Millis): IsrProposal | null {
   if (leader.proposal !== null || now < leader.proposeNotBeforeMs) return null;
   const members = leader.followers.filter((follower) =>
@@ -69,8 +73,8 @@ export function proposeIsr(leader: Leader, now: Millis): IsrProposal | null {
 }
 
 /**
- * Kafka's rule with durable ends: a member whose disk hangs holds the high watermark back as much
- * as one that receives nothing, so it must leave as well.
+ * Applies Kafka's `replica.lag.time.max.ms` rule to the durable end. A follower with a stalled disk
+ * blocks the high watermark just like one that receives nothing, so it must also leave the ISR.
  */
 function isLagging(leader: Leader, follower: FollowerProgress, now: Millis): boolean {
   return (
@@ -80,9 +84,11 @@ function isLagging(leader: Leader, follower: FollowerProgress, now: Millis): boo
 }
 
 /**
- * Invariant I18 (KIP-841, KIP-903; B33): in this leader epoch the follower's very incarnation that
- * the controller knows holds all that is committed, and all that earlier epochs wrote. And nothing
- * that was deleted, or it would come back with the follower as leader (I43).
+ * Returns true if the follower may join the ISR (I18, B33; KIP-841, KIP-903). It must:
+ * - be attached in this leader epoch, with the broker epoch that the controller has registered;
+ * - be neither fenced nor shutting down;
+ * - durably have all committed records and all records of earlier leader epochs;
+ * - have no deleted records, which would reappear if it became the leader (I43).
  */
 export function mayJoin(leader: Leader, follower: FollowerProgress): boolean {
   const { durableEnd } = follower;
@@ -99,8 +105,8 @@ function isEligible(leader: Leader, follower: FollowerProgress): boolean {
 }
 
 /**
- * Errors by which the active controller refuses a change for good. After any other the change may
- * still be committed, for instance by a controller that had appended it and then lost its office.
+ * The errors that prove that the active controller rejected a proposal. After any other error the
+ * proposal may still commit, for example if the controller appended it and then lost leadership.
  */
 const definiteErrors: ReadonlySet<ErrorName | "lost"> = new Set<ErrorName>([
   "INVALID_UPDATE_VERSION",
@@ -113,10 +119,12 @@ const definiteErrors: ReadonlySet<ErrorName | "lost"> = new Set<ErrorName>([
 ]);
 
 /**
- * The proposal in flight ended without a commit that we know of. Never acts on a smaller ISR (I19):
- * after a definite error the proposal is void, after any other its members stay doubtful (B35).
- * Outcomes of proposals that the metadata log has overtaken are ignored. The broker calls
- * `checkIsr` again at `leader.proposeNotBeforeMs`: an idle partition has no other occasion.
+ * Handles a proposal that failed or timed out. After a definite error the proposal is dropped.
+ * After any other, the members that it adds remain in the maximal ISR (B35). The ISR never shrinks
+ * here (I19). The outcome is ignored if the metadata log has already superseded the proposal.
+ *
+ * The broker must call `checkIsr` again after `leader.proposeNotBeforeMs`, because nothing else
+ * triggers a retry on an idle partition.
  */
 export function proposalEnded(
   leader: Leader,
@@ -135,14 +143,17 @@ export function proposalEnded(
   return leaderOutput(advanceHighWatermark(leader));
 }
 
-/** The metadata log has a newer partition epoch of this same leader epoch (I19). */
+/** Applies a newer partition epoch of the current leader epoch from the metadata log (I19). */
 export function assignmentCommitted(
   leader: Leader,
   assignment: PartitionAssignment,
   { brokers, now }: { readonly brokers: BrokerTable; readonly now: Millis },
 ): LeaderOutput {
-  assert(assignment.leader === leader.nodeId, "one leader an epoch");
-  assert(assignment.isr.includes(leader.nodeId), "I19: a leader stays in the ISR of its epoch");
+  assert(assignment.leader === leader.nodeId, "the leader cannot change within a leader epoch");
+  assert(
+    assignment.isr.includes(leader.nodeId),
+    "I19: a leader must stay in the ISR during its epoch",
+  );
   leader.partitionEpoch = assignment.partitionEpoch;
   leader.isr = sorted(assignment.isr);
   leader.replicas = assignment.replicas;
@@ -153,13 +164,13 @@ export function assignmentCommitted(
         leader.followers.find((follower) => follower.nodeId === nodeId) ??
         newProgress({ nodeId, registered: brokers.get(nodeId) ?? null, inIsr: false, now }),
     );
-  // Every earlier proposal names an older partition epoch and can no longer be committed.
+  // Every earlier proposal has an older partition epoch and can no longer be committed.
   leader.proposal = null;
   leader.uncertainMembers = [];
   leader.proposeNotBeforeMs = now;
   for (const follower of leader.followers) {
     const joins = !follower.inIsr && leader.isr.includes(follower.nodeId);
-    // A new member may trail the log end as the high watermark does: give it a whole lag's time.
+    // A new member may still be behind the log end, so it gets a full `replica.lag.time.max.ms`.
     if (joins && follower.caughtUpAtMs < now) follower.caughtUpAtMs = now;
   }
   updateMembership(leader);
@@ -167,7 +178,7 @@ export function assignmentCommitted(
   return leaderOutput(highWatermarkMoved, proposeIsr(leader, now));
 }
 
-/** The metadata log registered, fenced or unfenced brokers. */
+/** Applies broker registrations and fencing changes from the metadata log. */
 export function brokersChanged(
   leader: Leader,
   { brokers, now }: { readonly brokers: BrokerTable; readonly now: Millis },
@@ -175,15 +186,15 @@ export function brokersChanged(
   for (const follower of leader.followers) {
     follower.registered = brokers.get(follower.nodeId) ?? null;
     const isReplaced = (follower.registered?.brokerEpoch ?? -1) > follower.brokerEpoch;
-    // I17: what an earlier incarnation held says nothing of what the new one found on its disk.
+    // A restarted broker may have lost records, so its earlier position is no longer valid (I17).
     if (isReplaced) resetPosition(follower);
   }
   return leaderOutput(false, proposeIsr(leader, now));
 }
 
 /**
- * Brings each follower's two flags in line with ISR, proposal and doubts: after each change of
- * them.
+ * Recomputes each follower's `inIsr` and `inMaximalIsr`. Call it whenever `isr`, `proposal` or
+ * `uncertainMembers` changes.
  */
 export function updateMembership(leader: Leader): void {
   const proposed = leader.proposal?.isr;
@@ -194,11 +205,13 @@ export function updateMembership(leader: Leader): void {
       follower.inIsr ||
       leader.uncertainMembers.includes(nodeId) ||
       (proposed?.some((member) => member.nodeId === nodeId) ?? false);
-    if (follower.inMaximalIsr) follower.isAwaited = false; // a refusal would leave it so
+    // Without this, the follower would still be awaited after its proposal was rejected.
+    if (follower.inMaximalIsr) follower.isAwaited = false;
   }
   checkLeader(leader);
 }
 
+/** Returns the node ids in ascending order. */
 export function sorted(nodes: Iterable<NodeId>): NodeId[] {
   return [...nodes].sort((a, b) => a - b);
 }

@@ -11,18 +11,18 @@ import type {
   RoleContext,
 } from "./types.ts";
 
-// A leader and the progress of its own log. Its followers are fed in feeding.ts, its clients served
-// in serving.ts, its ISR kept in isr.ts.
+// A leader's state and the progress of its own log. See push.ts for its followers, isr.ts for its
+// ISR and client-checks.ts for client requests.
 
-/** The state of a leader that was just elected; `highWatermark` is that of its role before. */
+/** Creates the state of a newly elected leader. `highWatermark` comes from its previous role. */
 export function newLeader(
   assignment: PartitionAssignment,
   context: RoleContext & { readonly highWatermark: Offset },
 ): Leader {
   const { log, highWatermark, brokers, now } = context;
-  // I21, and the assignment of leaders: an epoch is led once, by one replica.
-  assert(log.epochs.lastEpoch < assignment.leaderEpoch, "I21: the log already holds this epoch");
-  assert(assignment.isr.includes(context.nodeId), "I16: a leader is a member of its ISR");
+  // Leading an epoch twice could assign the same offsets to different records (I21).
+  assert(log.epochs.lastEpoch < assignment.leaderEpoch, "I21: the log already contains this epoch");
+  assert(assignment.isr.includes(context.nodeId), "I16: a leader must be in its ISR");
   const leader: Leader = {
     role: "leader",
     nodeId: context.nodeId,
@@ -52,47 +52,51 @@ export function newLeader(
   return leader;
 }
 
-/** The topic's configuration changed; a lower `min.insync.replicas` may free the high watermark. */
+/**
+ * Applies a new topic configuration. A lower `min.insync.replicas` may advance the high watermark.
+ */
 export function reconfigureLeader(leader: Leader, config: ReplicationConfig): LeaderOutput {
   leader.config = config;
   return leaderOutput(advanceHighWatermark(leader));
 }
 
-// The leader's own log.
-
-/** Batches stamped with `leaderEpoch`, from the old `logEnd` on, were queued for writing. */
+/** Records that the leader has appended batches up to `logEnd`. They need not be written yet. */
 export function appended(
   leader: Leader,
   { logEnd, now }: { readonly logEnd: Offset; readonly now: Millis },
 ): void {
-  assert(logEnd > leader.logEnd, "I24: an append raises the log end");
+  assert(logEnd > leader.logEnd, "I24: an append must advance the log end");
   for (const follower of leader.followers) {
-    // An idle partition sends no positions: until this append the follower lacked nothing.
+    // An idle follower sends no positions, but it was fully caught up until this append.
     const hadAll = follower.attached && follower.durableEnd === leader.logEnd;
     if (hadAll) markCaughtUp(follower, { offset: leader.logEnd, now });
   }
   leader.logEnd = logEnd;
 }
 
-/** Our own log became durable up to `durableEnd`. */
+/** Records that the leader's log is durable up to `durableEnd`, and advances the high watermark. */
 export function leaderDurable(leader: Leader, durableEnd: Offset): LeaderOutput {
-  assert(durableEnd >= leader.durableEnd, "I15: a leader's durable end never goes back");
-  assert(durableEnd <= leader.logEnd, "I15: the durable end lies within the log");
+  assert(durableEnd >= leader.durableEnd, "I15: a leader's durable end must not decrease");
+  assert(durableEnd <= leader.logEnd, "I15: the durable end must be within the log");
   leader.durableEnd = durableEnd;
   return leaderOutput(advanceHighWatermark(leader));
 }
 
-/** Retention or DeleteRecords raised the log start (I43: never above the high watermark). */
+/**
+ * Records the log start offset after retention or DeleteRecords, and returns true if it rose. It
+ * must not exceed the high watermark (I43).
+ */
 export function logStartRaised(leader: Leader, logStart: Offset): boolean {
-  assert(logStart <= leader.highWatermark, "I43: only what is committed is deleted");
+  assert(logStart <= leader.highWatermark, "I43: only committed records may be deleted");
   if (logStart <= leader.logStart) return false;
   leader.logStart = logStart;
   return true;
 }
 
 /**
- * No replica that may lead next has anything below it, so that what was deleted stays deleted.
- * Kafka counts all live replicas (KIP-107): one whose disk failed would hold up every deletion.
+ * Returns the smallest log start offset in the maximal ISR. No electable replica has records below
+ * it, so those records stay deleted after a leader change. Kafka uses all live replicas (KIP-107),
+ * but then one replica with a failed disk would block every deletion.
  */
 export function lowWatermark(leader: Leader): Offset {
   let start = leader.logStart;

@@ -1,9 +1,9 @@
 import type { Millis } from "@sordini/base";
 
-/** Pause after an ISR proposal that was rejected or lost, so that a busy controller gets air. */
+/** The backoff after a rejected or lost ISR proposal, which protects a busy controller. */
 export const proposalPauseMs: Millis = 100;
 
-/** A follower that may join the ISR is waited for when it is no further behind than this. */
+/** The high watermark waits for a follower outside the ISR if it lags by at most this much. */
 export const awaitedLagMsMax: Millis = 500;
 
 /** How many producers of a snapshot are encoded or restored in one event-loop tick. */

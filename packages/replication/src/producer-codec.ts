@@ -17,9 +17,8 @@ import type { ProducerSnapshot } from "./producer-state.ts";
 //   count times: producerId int64, epoch int16, end int64, batchCount int8, the batches
 //   count times: idleMs int64, lastTimestamp int64
 //
-// Sordini 0.2 neither writes nor reads the last section, so both versions can read each other's
-// snapshots. It holds how long each producer had been idle rather than a point in time, because a
-// duration means the same after a restart, after a jump of the wall clock and on another broker.
+// The last section holds how long each producer had been idle rather than a point in time, because
+// a duration means the same after a restart, after a jump of the wall clock and on another broker.
 
 const version = 2;
 const entryHeaderBytes = 19;
@@ -30,24 +29,24 @@ const timesBytes = 16;
 export const producerBytesMax = entryHeaderBytes + producerBatchesMax * batchBytes + timesBytes;
 
 /**
- * Encodes a snapshot lazily, in pieces that each fit into one event-loop tick. `nowMs` is the
- * monotonic clock from which the idle times are measured.
+ * Encodes a snapshot lazily, in chunks that each take one event-loop tick. `nowMs` is the time on
+ * the monotonic clock from which the idle times are measured.
  */
 export function* encodeProducers(snapshot: ProducerSnapshot, nowMs: Millis): Iterable<Uint8Array> {
   const times = new ByteWriter(timesBytes * snapshot.size + 1);
-  let piece = new ByteWriter().int8(version).uint32(snapshot.size);
+  let chunk = new ByteWriter().int8(version).uint32(snapshot.size);
   let count = 0;
   for (const entry of snapshot.entries()) {
-    piece.int64(entry.producerId).int16(entry.epoch).int64(entry.end).int8(entry.batches.length);
-    for (const batch of entry.batches) writeBatch(piece, batch);
+    chunk.int64(entry.producerId).int16(entry.epoch).int64(entry.end).int8(entry.batches.length);
+    for (const batch of entry.batches) writeBatch(chunk, batch);
     times.int64(Math.max(0, Math.floor(nowMs - entry.lastAppendMs))).int64(entry.lastTimestamp);
     count += 1;
     if (count % producersPerTickMax === 0) {
-      yield piece.written;
-      piece = new ByteWriter();
+      yield chunk.written;
+      chunk = new ByteWriter();
     }
   }
-  yield piece.raw(times.written).written;
+  yield chunk.raw(times.written).written;
 }
 
 /**
@@ -64,13 +63,14 @@ export function decodeProducers(
     const size = reader.uint32();
     const entriesAt = reader.position;
     for (let i = 0; i < size; i++) skipEntry(reader);
-    const timesAt = reader.remaining >= size * timesBytes ? reader.position : null;
+    const timesAt = reader.position;
+    reader.skip(size * timesBytes);
     return {
       end,
       size,
       *entries() {
         const entries = new ByteReader(content, entriesAt);
-        const times = timesAt === null ? null : new ByteReader(content, timesAt);
+        const times = new ByteReader(content, timesAt);
         for (let i = 0; i < size; i++) yield readEntry(entries, times, nowMs);
       },
     };
@@ -95,19 +95,19 @@ function skipEntry(reader: ByteReader): void {
   reader.skip(entryHeaderBytes - 1);
   const count = reader.int8();
   if (count < 0 || count > producerBatchesMax) {
-    throw new MalformedError(`a producer has ${count} batches, at most ${producerBatchesMax} fit`);
+    throw new MalformedError(`A producer has ${count} batches; the limit is ${producerBatchesMax}`);
   }
   reader.skip(count * batchBytes);
 }
 
-function readEntry(reader: ByteReader, times: ByteReader | null, nowMs: Millis): ProducerEntry {
+function readEntry(reader: ByteReader, times: ByteReader, nowMs: Millis): ProducerEntry {
   const producerId = reader.saturatedInt64();
   const epoch = reader.int16();
   const end = reader.saturatedInt64();
   const batches: RecentBatch[] = [];
   for (let count = reader.int8(); count > 0; count--) batches.push(readBatch(reader));
-  const idleMs = times?.saturatedInt64() ?? 0;
-  const lastTimestamp = times?.saturatedInt64() ?? -1;
+  const idleMs = times.saturatedInt64();
+  const lastTimestamp = times.saturatedInt64();
   return { producerId, epoch, end, lastAppendMs: nowMs - idleMs, lastTimestamp, batches };
 }
 

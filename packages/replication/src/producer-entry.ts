@@ -1,6 +1,6 @@
 import { type Millis, type Offset, producerBatchesMax, sequenceAfter } from "@sordini/base";
 
-/** One of a producer's last batches, with what is needed to recognize a retry of it. */
+/** One of a producer's five most recent batches, with the fields that identify a retry of it. */
 export interface RecentBatch {
   readonly firstSequence: number;
   readonly lastSequence: number;
@@ -14,13 +14,13 @@ export interface RecentBatch {
 export interface ProducerEntry {
   readonly producerId: number;
   readonly epoch: number;
-  /** The offset after its last batch of any kind. */
+  /** The offset after the producer's last batch, including control batches. */
   readonly end: Offset;
-  /** When this replica appended its last batch, on the broker's monotonic clock. */
+  /** When this replica appended the producer's last batch, on the broker's monotonic clock. */
   readonly lastAppendMs: Millis;
-  /** The largest record timestamp of its last batch, or -1. It is reported, but never trusted. */
+  /** The largest timestamp in the last batch, or -1. It is used only for DescribeProducers. */
   readonly lastTimestamp: Millis;
-  /** At most five, oldest first. Empty after a control batch raised the epoch. */
+  /** At most five batches, oldest first. Empty after a control batch has raised the epoch. */
   readonly batches: readonly RecentBatch[];
 }
 

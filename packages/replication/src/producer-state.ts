@@ -23,7 +23,7 @@ export interface ProducerBatch {
   /** -1 in control batches, which end transactions and carry no sequence. */
   readonly baseSequence: number;
   readonly lastOffsetDelta: number;
-  /** The number of the compression codec. */
+  /** The id of the compression codec. */
   readonly codec: number;
   /** The CRC-32C of the (compressed) records without the batch header. */
   readonly recordsCrc: number;
@@ -35,6 +35,7 @@ export interface LoggedBatch extends ProducerBatch {
   readonly maxTimestamp: Millis;
 }
 
+/** The result of `ProducerTable.check` for a batch that is accepted. */
 export type ProducerCheckResult = { readonly kind: "append" } | DuplicateBatch;
 
 /** The log already has a batch with these sequence numbers. */
@@ -49,7 +50,7 @@ export interface DuplicateBatch {
   readonly crcDiffers: boolean;
 }
 
-/** The producer state of the log below `end`. It does not change when the table does. */
+/** An immutable copy of the producer state of the log below `end`. */
 export interface ProducerSnapshot {
   readonly end: Offset;
   readonly size: number;
@@ -63,18 +64,19 @@ export interface ExpiryRule {
   readonly idleSinceMs: Millis;
   /** A producer with a batch at or above this offset still awaits its commit, and is kept. */
   readonly highWatermark: Offset;
+  /** The maximum number of producers to remove. */
   readonly countMax: number;
 }
 
 const append: ProducerCheckResult = { kind: "append" };
 
 /**
- * The epoch and the last five batches of each idempotent producer of one partition, so that a
- * retried batch gets the offset of its first copy (I27).
+ * Holds the epoch and the last five batches of each idempotent producer of one partition, so that
+ * the leader can acknowledge a retry with the original offset instead of storing it twice (I27).
  *
- * The table is a function of the log's batch headers (I28), so every replica computes the same one.
- * An entry leaves it only through `expire`. Record timestamps play no part in that, because a
- * producer may send records of any date (B47).
+ * The table is derived from the log's batch headers alone (I28), so every replica computes the same
+ * one. Only `expire` removes an entry. Expiry ignores record timestamps, because a producer may set
+ * them to any date (B47).
  */
 export class ProducerTable {
   /** Ordered by last batch, because an update deletes the key before it sets it. */
@@ -118,7 +120,7 @@ export class ProducerTable {
    */
   check(batch: ProducerBatch): ProducerCheckResult | Failure {
     const entry = this.get(batch.producerId);
-    // A producer that is new here, or has expired, may be anywhere in its sequence (KIP-360).
+    // A new or expired producer may start at any sequence number (KIP-360).
     if (entry === undefined) return append;
     if (batch.producerEpoch < entry.epoch) return fencedProducer(batch, entry);
     if (batch.baseSequence === -1) return append;
@@ -156,7 +158,7 @@ export class ProducerTable {
     });
   }
 
-  /** Removes idle producers, those that have been idle longest first, and returns their number. */
+  /** Removes idle producers, longest idle first, and returns how many it removed. */
   expire({ idleSinceMs, highWatermark, countMax }: ExpiryRule): number {
     let count = 0;
     for (const [producerId, packed] of this.#entries) {
@@ -168,7 +170,7 @@ export class ProducerTable {
     return count;
   }
 
-  /** Copies two references for each producer. The entries are unpacked as they are read. */
+  /** Returns a snapshot. This is cheap, because entries are shared and unpacked only when read. */
   snapshot(): ProducerSnapshot {
     const ids = [...this.#entries.keys()];
     const packed = [...this.#entries.values()];
@@ -203,8 +205,8 @@ function duplicateOf(batch: ProducerBatch, entry: ProducerEntry): RecentBatch | 
 }
 
 /**
- * The CRC of a batch that the broker has recompressed (`compression.type`) or compacted says
- * nothing about its retry. In that case the sequence numbers alone decide, as they always do in
+ * If the broker has recompressed (`compression.type`) or compacted the stored batch, its CRC cannot
+ * be compared with that of a retry. The sequence numbers alone then decide, as they always do in
  * Kafka.
  */
 function crcDiffers(batch: ProducerBatch, known: RecentBatch): boolean {
@@ -214,15 +216,15 @@ function crcDiffers(batch: ProducerBatch, known: RecentBatch): boolean {
 function fencedProducer(batch: ProducerBatch, entry: ProducerEntry): Failure {
   return failure(
     "INVALID_PRODUCER_EPOCH",
-    `producer ${batch.producerId} has epoch ${batch.producerEpoch}, but epoch ${entry.epoch} has ` +
-      "written since",
+    `Producer ${batch.producerId} with epoch ${batch.producerEpoch} is fenced: ` +
+      `the partition has records from its newer epoch ${entry.epoch}`,
   );
 }
 
 function outOfOrder(batch: ProducerBatch, expected: number): Failure {
   return failure(
     "OUT_OF_ORDER_SEQUENCE_NUMBER",
-    `producer ${batch.producerId} epoch ${batch.producerEpoch} sent sequence ` +
-      `${batch.baseSequence}, expected ${expected}`,
+    `Out of order sequence number for producer ${batch.producerId} with epoch ` +
+      `${batch.producerEpoch}: got ${batch.baseSequence}, expected ${expected}`,
   );
 }

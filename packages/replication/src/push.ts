@@ -18,45 +18,54 @@ import type {
   Push,
 } from "./types.ts";
 
-// The leader's side of replication: who may attach, what to push, what positions mean.
-// `followerPosition` and `makePush` run once a batch group and follower.
+// The leader's side of replication: it accepts attach requests, builds pushes and records the
+// positions that followers report. `followerPosition` and `makePush` are on the hot path.
 
+/** A position that the leader has received from a follower. */
 export interface FollowerPosition {
   readonly nodeId: NodeId;
   readonly position: Position;
-  /** Nothing below is left in the follower's log, durably. */
+  /** The follower's durable log start offset. */
   readonly logStart: Offset;
-  /** Absent if the follower has cleaned nothing. */
+  /** The follower's compaction progress. Absent if it has compacted nothing. */
   readonly cleaning?: CleaningProgress;
-  /** Monotonic clock. */
+  /** The time on the monotonic clock. */
   readonly now: Millis;
 }
 
 export interface Attached {
-  /** For the follower; after "attached", pushes begin at its log end. */
+  /** The response for the follower. After "attached", pushes start at the follower's log end. */
   readonly response: AttachResponse;
   readonly output: LeaderOutput;
 }
 
-const quiet = leaderOutput(false);
+const noOutput = leaderOutput(false);
 
-/** A follower asks to be fed. From now on it counts only if its log is a prefix of ours (B28). */
+/**
+ * Handles a follower's attach request. The follower's earlier position is discarded, and the new
+ * one counts towards the high watermark only if its log is a prefix of the leader's (B28).
+ */
 export function attachFollower(
   leader: Leader,
   event: FollowerPosition & { readonly log: LogView },
 ): Attached {
   const { position, now, log } = event;
-  assert(log.logEnd === leader.logEnd, "I24: `appended` tells of every append");
-  const follower = knownFollower(leader, event);
+  assert(log.logEnd === leader.logEnd, "I24: every append must be reported through `appended`");
+  const follower = validatePosition(leader, event);
   if ("error" in follower) {
-    return { response: answerTo(position, { kind: "refused", failure: follower }), output: quiet };
+    return {
+      response: responseTo(position, { kind: "refused", failure: follower }),
+      output: noOutput,
+    };
   }
   const result = compareLogs(log, position);
   resetPosition(follower);
   follower.brokerEpoch = position.brokerEpoch;
   follower.attachId = position.attachId;
   follower.lastEpoch = position.lastEpoch;
-  if (result.kind !== "attached") return { response: answerTo(position, result), output: quiet };
+  if (result.kind !== "attached") {
+    return { response: responseTo(position, result), output: noOutput };
+  }
   follower.attached = true;
   follower.cursor = position.logEnd;
   follower.highWatermarkSent = -1;
@@ -64,35 +73,41 @@ export function attachFollower(
   follower.tombstoneBoundsSent = noTombstoneBounds;
   follower.markOffset = leader.logEnd;
   follower.markAtMs = now;
-  return { response: answerTo(position, result), output: takePosition(leader, follower, event) };
+  return {
+    response: responseTo(position, result),
+    output: recordPosition(leader, follower, event),
+  };
 }
 
-function answerTo(position: Position, result: AttachResult): AttachResponse {
+function responseTo(position: Position, result: AttachResult): AttachResponse {
   return { leaderEpoch: position.leaderEpoch, attachId: position.attachId, result };
 }
 
 /**
- * A follower reports how far its log is durable. What belongs to an earlier attach is ignored.
- * Failures: FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH (also for a node that is no replica, B39),
- * STALE_BROKER_EPOCH, and INVALID_REQUEST for ends that it cannot have; it must attach again.
+ * Records how far a follower's log is durable, which may advance the high watermark or expand the
+ * ISR. A position from an earlier attach is ignored.
+ *
+ * After a failure the follower must attach again. The errors are FENCED_LEADER_EPOCH,
+ * UNKNOWN_LEADER_EPOCH (also for a node that is not a replica, B39), STALE_BROKER_EPOCH, and
+ * INVALID_REQUEST for impossible offsets.
  */
 export function followerPosition(leader: Leader, event: FollowerPosition): LeaderOutput | Failure {
-  const follower = knownFollower(leader, event);
+  const follower = validatePosition(leader, event);
   if ("error" in follower) return follower;
   const { logEnd, durableEnd, attachId, brokerEpoch } = event.position;
-  if (!isAttachment(follower, { attachId, brokerEpoch })) return quiet;
+  if (!isAttachment(follower, { attachId, brokerEpoch })) return noOutput;
   if (logEnd > follower.cursor || durableEnd < follower.durableEnd) {
     resetPosition(follower);
     return failure(
       "INVALID_REQUEST",
-      `replica ${event.nodeId} reports log end ${logEnd}, durable to ${durableEnd}, but was sent ` +
-        `only what is below ${follower.cursor}`,
+      `Replica ${event.nodeId} reported the impossible log end ${logEnd} and durable end ` +
+        `${durableEnd}: the leader has sent it records up to offset ${follower.cursor}`,
     );
   }
-  return takePosition(leader, follower, event);
+  return recordPosition(leader, follower, event);
 }
 
-function takePosition(
+function recordPosition(
   leader: Leader,
   follower: FollowerProgress,
   { position, logStart, cleaning = noCleaningProgress, now }: FollowerPosition,
@@ -108,38 +123,40 @@ function takePosition(
   return leaderOutput(highWatermarkMoved, joins ? proposeIsr(leader, now) : null);
 }
 
-function knownFollower(leader: Leader, event: FollowerPosition): FollowerProgress | Failure {
+function validatePosition(leader: Leader, event: FollowerPosition): FollowerProgress | Failure {
   const { nodeId, position } = event;
   const fenced = checkSameEpoch(leader.leaderEpoch, position.leaderEpoch);
   if (fenced !== null) return fenced;
   const follower = progressOf(leader, nodeId);
   if (follower === undefined) {
-    // The follower may know of a reassignment before we do, so it shall try again (B39).
-    return failure("UNKNOWN_LEADER_EPOCH", `node ${nodeId} is no replica of this partition here`);
+    // The follower may learn of a reassignment before the leader, so the error is retriable (B39).
+    const message = `Node ${nodeId} is not known as a replica of this partition`;
+    return failure("UNKNOWN_LEADER_EPOCH", message);
   }
   const known = Math.max(follower.brokerEpoch, follower.registered?.brokerEpoch ?? -1);
   if (position.brokerEpoch < known) {
-    const message = `broker epoch ${position.brokerEpoch} of node ${nodeId}; it is ${known} now`;
+    const message = `Broker epoch ${position.brokerEpoch} of node ${nodeId} is older than ${known}`;
     return failure("STALE_BROKER_EPOCH", message);
   }
   if (event.cleaning !== undefined && event.cleaning.cleanedEnd > position.logEnd) {
-    const message = `cleaned end ${event.cleaning.cleanedEnd} beyond log end ${position.logEnd}`;
+    const { cleanedEnd } = event.cleaning;
+    const message = `Cleaned end ${cleanedEnd} is beyond log end ${position.logEnd}`;
     return failure("INVALID_REQUEST", message);
   }
   if (position.durableEnd > position.logEnd) {
-    const message = `durable end ${position.durableEnd} beyond log end ${position.logEnd}`;
+    const message = `Durable end ${position.durableEnd} is beyond log end ${position.logEnd}`;
     return failure("INVALID_REQUEST", message);
   }
   return follower;
 }
 
-/** The record of a follower; undefined for a node that is no replica. */
+/** Returns the leader's state for a follower, or undefined if the node is not a replica. */
 export function progressOf(leader: Leader, nodeId: NodeId): FollowerProgress | undefined {
   for (const follower of leader.followers) if (follower.nodeId === nodeId) return follower;
   return undefined;
 }
 
-/** Names one attach among all of a leader epoch. */
+/** Identifies one attach of a follower within a leader epoch. */
 export interface Attachment {
   readonly brokerEpoch: BrokerEpoch;
   readonly attachId: number;
@@ -154,8 +171,9 @@ function isAttachment(follower: FollowerProgress, attachment: Attachment): boole
 }
 
 /**
- * The stream of an attach ended. What the follower reported stays true: its records are durable and
- * it remains in sync until it lags. A newer attach is not touched.
+ * Handles the end of a follower's stream. The last reported position remains valid because those
+ * records are durable, so the follower stays in the ISR until it lags. The call is ignored if the
+ * follower has attached again since.
  */
 export function followerDetached(
   leader: Leader,
@@ -170,7 +188,7 @@ export function followerDetached(
   follower.isAwaited = false;
 }
 
-/** True when there are records or new offsets to push. */
+/** Returns true if the follower is attached and lacks records or updated offsets. */
 export function needsPush(leader: Leader, follower: FollowerProgress): boolean {
   return (
     follower.attached &&
@@ -182,8 +200,8 @@ export function needsPush(leader: Leader, follower: FollowerProgress): boolean {
 }
 
 /**
- * A follower so far behind that retention took what it needs next: the answer that makes it start
- * anew, instead of a push. Null when the log still holds its cursor.
+ * If the records that the follower needs next have been deleted, detaches it and returns the
+ * "restart" response to send instead of a push. Otherwise returns null.
  */
 export function overtakenByLogStart(
   leader: Leader,
@@ -196,23 +214,31 @@ export function overtakenByLogStart(
   return { leaderEpoch, attachId, result: { kind: "restart", at: logStart } };
 }
 
-/** Batches that the broker read for one attach, beginning at the cursor of that moment. */
+/** The offset range of the batches that the broker read for a push. */
 export interface PushRange {
   readonly attachId: number;
   readonly baseOffset: Offset;
-  /** Equal to `baseOffset` to push news of the offsets only. */
+  /** Equals `baseOffset` if the push carries only the high watermark and log start offset. */
   readonly nextOffset: Offset;
 }
 
 /**
- * The push for `run`, with the newest high watermark; moves the cursor. Null when the follower
- * detached or attached anew while the batches were read: drop them.
+ * Builds the push for `range` with the current high watermark, and advances the follower's cursor.
+ * Returns null if the follower detached or attached again while the batches were being read. The
+ * caller must then discard them.
  */
-export function makePush(leader: Leader, follower: FollowerProgress, run: PushRange): Push | null {
-  const { attachId, baseOffset, nextOffset } = run;
+export function makePush(
+  leader: Leader,
+  follower: FollowerProgress,
+  range: PushRange,
+): Push | null {
+  const { attachId, baseOffset, nextOffset } = range;
   const isCurrent = follower.attached && follower.attachId === attachId;
   if (!isCurrent || follower.cursor !== baseOffset) return null;
-  assert(nextOffset >= baseOffset && nextOffset <= leader.logEnd, "I24: a run lies in the log");
+  assert(
+    nextOffset >= baseOffset && nextOffset <= leader.logEnd,
+    "I24: pushed batches must be in the log",
+  );
   const { leaderEpoch, highWatermark, logStart, tombstoneBounds } = leader;
   follower.cursor = nextOffset;
   follower.highWatermarkSent = highWatermark;

@@ -5,20 +5,22 @@ import { assignmentCommitted, leaderOutput } from "./isr.ts";
 import { newLeader } from "./leader.ts";
 import type { Offline, PartitionAssignment, Replica, RoleChange, RoleContext } from "./types.ts";
 
-const quiet = leaderOutput(false);
+const noOutput = leaderOutput(false);
 
-/** A replica that knows no leader yet. `highWatermark`: a remembered one, or the log start. */
+/** Creates a replica that has no assignment yet. `highWatermark` is usually the log start. */
 export function newReplica(highWatermark: Offset): Offline {
   return { role: "offline", leaderEpoch: -1, partitionEpoch: -1, highWatermark };
 }
 
 /**
- * Applies one partition record of the metadata log. Records that are not newer change nothing.
+ * Applies one partition record from the metadata log and returns the resulting role. A record
+ * without a newer partition epoch changes nothing.
  *
- * The broker waits for a truncation under way before it applies one, since a new role begins at the
- * log's end; that is asserted. A process that just started must hand in only what the metadata log
- * says after its own registration: an older record may make it resume an epoch whose last records
- * it lost. `log.epochs` catches that only as far as the epoch's start had become durable.
+ * The caller must observe two rules:
+ * - It must wait for a running truncation, because a new role starts at the log end.
+ * - After a restart, it must pass only metadata that is newer than its own registration. An older
+ *   record could make the replica resume an epoch whose last records it lost in the crash. The
+ *   check of `log.epochs` catches this only if the start of that epoch was durable.
  */
 export function applyAssignment(
   replica: Replica,
@@ -27,24 +29,25 @@ export function applyAssignment(
 ): RoleChange {
   if (assignment.partitionEpoch <= replica.partitionEpoch) return unchanged(replica);
   const { leaderEpoch } = assignment;
-  assert(leaderEpoch >= replica.leaderEpoch, "a newer partition epoch has no older leader epoch");
-  assert(assignment.replicas.includes(context.nodeId), `node ${context.nodeId} is no replica`);
+  assert(leaderEpoch >= replica.leaderEpoch, "the leader epoch must not decrease");
+  assert(assignment.replicas.includes(context.nodeId), `node ${context.nodeId} is not a replica`);
   if (leaderEpoch === replica.leaderEpoch) return applySameEpoch(replica, assignment, context);
   if (replica.role === "follower") {
-    assert(replica.phase !== "truncating", "a role change while the log is being truncated");
+    assert(replica.phase !== "truncating", "the role cannot change while the log is truncated");
   }
   return applyNewEpoch(replica, assignment, context);
 }
 
 /**
- * The log directory failed or the replica moves away (I26): it acts again in a later epoch only.
+ * Takes the replica offline until the next leader epoch, because its log directory failed or the
+ * replica is being removed (I26).
  */
 export function takeOffline(replica: Replica): RoleChange {
   return becomeOffline(replica, replica);
 }
 
 function unchanged(replica: Replica): RoleChange {
-  return { replica, kind: "unchanged", beginEpoch: null, failWaiting: false, output: quiet };
+  return { replica, kind: "unchanged", beginEpoch: null, failWaiting: false, output: noOutput };
 }
 
 function applySameEpoch(
@@ -58,7 +61,10 @@ function applySameEpoch(
       return { replica, kind: "isrChanged", beginEpoch: null, failWaiting: false, output };
     }
     case "follower":
-      assert(assignment.leader === replica.leader, "one leader an epoch");
+      assert(
+        assignment.leader === replica.leader,
+        "the leader cannot change within a leader epoch",
+      );
       replica.partitionEpoch = assignment.partitionEpoch;
       return { ...unchanged(replica), kind: "isrChanged" };
     case "offline":
@@ -77,11 +83,10 @@ function applyNewEpoch(
   const { log, nodeId } = context;
   const { lastEpoch } = log.epochs;
   if (leader === null) return becomeOffline(replica, assignment);
-  // Only after a restart can the log be ahead of the metadata: then these are of the past. To
-  // follow that leader would cut records of a later epoch, to lead would write an epoch's offsets
-  // twice.
-  const isPast = leader === nodeId ? lastEpoch >= leaderEpoch : lastEpoch > leaderEpoch;
-  if (isPast) return becomeOffline(replica, assignment);
+  // After a restart, the log can be ahead of the metadata, which is then stale. Following that
+  // leader would truncate records of a newer epoch, and leading would reuse offsets of an epoch.
+  const isStale = leader === nodeId ? lastEpoch >= leaderEpoch : lastEpoch > leaderEpoch;
+  if (isStale) return becomeOffline(replica, assignment);
   const highWatermark = Math.max(log.logStart, Math.min(replica.highWatermark, log.logEnd));
   if (leader === nodeId) return becomeLeader(assignment, { ...context, highWatermark });
   return {
@@ -89,13 +94,13 @@ function applyNewEpoch(
     kind: "becameFollower",
     beginEpoch: null,
     failWaiting: replica.role === "leader",
-    output: quiet,
+    output: noOutput,
   };
 }
 
 /**
- * A leader elected again keeps its waiting clients: its log was not cut, so that their offsets are
- * still theirs, and the high watermark of the new epoch passes them as it would have in the old.
+ * A re-elected leader keeps its waiting produce requests. Its log was not truncated, so their
+ * offsets are still valid and will be committed in the new epoch.
  */
 function becomeLeader(
   assignment: PartitionAssignment,
@@ -125,6 +130,6 @@ function becomeOffline(
     kind: "becameOffline",
     beginEpoch: null,
     failWaiting: replica.role === "leader",
-    output: quiet,
+    output: noOutput,
   };
 }

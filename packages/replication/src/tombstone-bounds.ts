@@ -1,8 +1,8 @@
 import type { NodeId, Offset } from "@sordini/base";
 import type { CleaningProgress, FollowerProgress, Leader, TombstoneBounds } from "./types.ts";
 
-// Coordinated tombstone removal (docs/adr/0029). A tombstone may go only when no replica has an
-// older record of its key any more, which is certain once every replica has cleaned past it.
+// Coordinated tombstone removal (docs/adr/0029). A tombstone may be removed only when no replica
+// still has an older record with its key. That is certain once every replica has cleaned past it.
 //
 // The bounds belong to one leader epoch. An unclean election can reuse offsets, so a new leader
 // starts at 0 and counts only the reports of followers whose logs are prefixes of its own.
@@ -30,7 +30,7 @@ export function advanceTombstoneBounds(leader: Leader, own: CleaningProgress): b
   return true;
 }
 
-/** A replica that has not cleaned as far as the tombstones that another one holds. */
+/** A replica that has not yet cleaned past the tombstones that another replica is retaining. */
 export interface LaggingCleaner {
   readonly nodeId: NodeId;
   /** The latest report in this leader epoch; 0 if there was none. */
@@ -38,7 +38,7 @@ export interface LaggingCleaner {
   readonly isConnected: boolean;
 }
 
-/** The replicas that hold tombstone removal back, the leader included. */
+/** Returns the replicas that delay tombstone removal, which may include the leader. */
 export function laggingCleaners(leader: Leader, own: CleaningProgress): LaggingCleaner[] {
   const { removalEnd, cleaningTarget } = leader.tombstoneBounds;
   if (cleaningTarget <= removalEnd) return [];

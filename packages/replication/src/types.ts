@@ -11,34 +11,34 @@ import type {
 
 // The states, inputs and outputs of one replica of one partition.
 //
-// The broker owns one Replica a partition and calls the transition functions of replica.ts,
-// leader.ts, isr.ts and follower.ts. They change the state that they are given in place, since
-// "appended", "durable" and "position" run once a batch group and partition, thousands of times a
-// second, and must not allocate. Only `applyAssignment` replaces the state by another role.
+// The broker owns one Replica per partition and calls the transition functions of this package.
+// They mutate the state in place, because several of them run thousands of times per second and
+// must not allocate. Only `applyAssignment` and `takeOffline` replace the state with that of
+// another role.
 //
-// Nothing here holds a payload: a log is its ends and its EpochHistory.
+// This package never sees records. A log is represented by its offsets and its epoch history.
 
-/** What the rules need of a log; a storage PartitionLog is one. Read during a call, never kept. */
+/** The view of a log that this package needs. It is read during a call and never retained. */
 export interface LogView {
   readonly logStart: Offset;
   readonly logEnd: Offset;
-  /** Below it everything survives a crash; what counts for the high watermark. */
+  /** Records below this offset survive a crash. The high watermark is computed from it. */
   readonly durableEnd: Offset;
   readonly epochs: EpochHistory;
 }
 
 /** One partition as the metadata log describes it. */
 export interface PartitionAssignment {
-  /** null while no replica of the ISR is alive. */
+  /** Null if no member of the ISR is alive. */
   readonly leader: NodeId | null;
   readonly leaderEpoch: Epoch;
-  /** Grows with every change of the partition, also with one of the ISR alone (KIP-497). */
+  /** Increases with every change of the partition, including ISR changes (KIP-497). */
   readonly partitionEpoch: number;
   readonly replicas: readonly NodeId[];
   readonly isr: readonly NodeId[];
 }
 
-/** What the metadata log says of a broker: who may join an ISR (KIP-841, KIP-903; I18). */
+/** A broker's registration, which decides whether it may join an ISR (I18; KIP-841, KIP-903). */
 export interface BrokerStatus {
   readonly brokerEpoch: BrokerEpoch;
   readonly fenced: boolean;
@@ -48,7 +48,7 @@ export interface BrokerStatus {
 export type BrokerTable = ReadonlyMap<NodeId, BrokerStatus>;
 
 export interface ReplicationConfig {
-  /** `min.insync.replicas` of the topic; taken as at most the number of replicas. */
+  /** The topic's `min.insync.replicas`. The effective value is capped at the number of replicas. */
   readonly minInSyncReplicas: number;
   /** `replica.lag.time.max.ms`. */
   readonly replicaLagMsMax: Millis;
@@ -56,101 +56,100 @@ export interface ReplicationConfig {
 
 export type Replica = Leader | Follower | Offline;
 
-/** No leader is known, or this replica must wait for a new leader epoch before it may act. */
+/** The partition has no leader, or this replica must wait for a new leader epoch. */
 export interface Offline {
   readonly role: "offline";
   /** -1 before the first assignment. */
   readonly leaderEpoch: Epoch;
   readonly partitionEpoch: number;
-  /** Invariant I15: carried from role to role, so that it never goes back without a truncation. */
+  /** Carried from role to role, so that only a truncation can lower it (I15). */
   readonly highWatermark: Offset;
 }
 
 export interface Leader {
   readonly role: "leader";
   readonly nodeId: NodeId;
-  /** Our registration, sent along with ISR proposals. */
+  /** This broker's epoch, which is sent with ISR proposals. */
   readonly brokerEpoch: BrokerEpoch;
-  /** Stamp of every batch appended in this role; the batch's base offset is `logEnd`. */
+  /** Stamped on every batch that this leader appends. */
   readonly leaderEpoch: Epoch;
-  /** Log end at the election. Clients see the high watermark once it got here (KIP-207, I15). */
+  /** The log end at the election. Clients see the high watermark once it reaches this (KIP-207). */
   readonly epochStart: Offset;
   config: ReplicationConfig;
   partitionEpoch: number;
   replicas: readonly NodeId[];
-  /** The ISR of the metadata log, sorted. Invariant: holds this node. */
+  /** The committed ISR from the metadata log, sorted. It always contains this node. */
   isr: readonly NodeId[];
-  /** Sent to the controller and not answered yet; at most one. */
+  /** The ISR proposal in flight. There is at most one. */
   proposal: IsrProposal | null;
   /**
-   * Members of proposals for this partition epoch whose answer was lost: the controller may still
-   * commit them, so they count as in sync until the partition epoch moves (I19). Sorted.
+   * The replicas added by proposals whose response was lost, sorted. The controller may still
+   * commit those proposals, so they stay in the maximal ISR until the partition epoch changes
+   * (I19).
    */
   uncertainMembers: readonly NodeId[];
-  /** After a failed proposal the next one waits until then. */
+  /** The end of the backoff after a failed proposal. */
   proposeNotBeforeMs: Millis;
-  /** The other replicas. Few, so an array beats a map. */
+  /** The other replicas. There are so few that an array is faster than a map. */
   followers: readonly FollowerProgress[];
   logStart: Offset;
   logEnd: Offset;
   durableEnd: Offset;
-  /** Every record below it is durable on the maximal ISR. Invariant I15: monotone. */
+  /** Every record below this offset is durable on the maximal ISR. It never decreases (I15). */
   highWatermark: Offset;
   tombstoneBounds: TombstoneBounds;
 }
 
 /** How far one replica of a compacted partition has cleaned. */
 export interface CleaningProgress {
-  /** Below it the replica has durably removed every record that a tombstone there deletes. */
+  /** Below this offset, the replica has durably removed every record that a tombstone deletes. */
   readonly cleanedEnd: Offset;
-  /** The end of its last batch with a tombstone that waits for other replicas; 0 if none does. */
+  /** The end of the last batch with a tombstone that is retained for other replicas, or 0. */
   readonly heldTombstoneEnd: Offset;
 }
 
-/** What the leader tells all replicas about tombstones. Both rise within a leader epoch. */
+/** The leader's tombstone offsets for all replicas. Neither decreases within a leader epoch. */
 export interface TombstoneBounds {
-  /** Every assigned replica has cleaned below it, so tombstones below it may expire. */
+  /** Every assigned replica has cleaned up to this offset, so tombstones below it may expire. */
   readonly removalEnd: Offset;
-  /** Some replica holds tombstones up to it, so every replica should clean that far. */
+  /** Some replica retains tombstones up to this offset, so every replica should clean that far. */
   readonly cleaningTarget: Offset;
 }
 
-/** What the leader knows of one follower, all of it learned in this leader epoch (I17, B28). */
+/** The leader's state for one follower. Nothing carries over between leader epochs (I17, B28). */
 export interface FollowerProgress {
   readonly nodeId: NodeId;
-  /** Of the incarnation that attached last; -1 before the first attach. */
+  /** The broker epoch of the follower's last attach, or -1 before the first one. */
   brokerEpoch: BrokerEpoch;
-  /** What the metadata log says of its broker; null while that knows no such broker. */
+  /** The broker's registration in the metadata log, or null if it has none. */
   registered: BrokerStatus | null;
-  /** True while a stream feeds it: pushes go out from `cursor`. */
+  /** True while the follower's stream is open and the leader pushes to it from `cursor`. */
   attached: boolean;
-  /**
-   * The follower's number of its attach, unique with both epochs; pushes and positions carry it.
-   */
+  /** Chosen by the follower for each attach, and unique per leader epoch and broker epoch. */
   attachId: number;
-  /** Next offset to push. */
+  /** The next offset to push. */
   cursor: Offset;
-  /** The high watermark and log start that the last push told it. */
+  /** The values that the last push carried. */
   highWatermarkSent: Offset;
   logStartSent: Offset;
   tombstoneBoundsSent: TombstoneBounds;
-  /** Its latest report. This outlives a lost stream, but not the next attach. */
+  /** The last reported compaction progress. It survives a lost stream, but not a new attach. */
   cleaning: CleaningProgress;
-  /** Where its log starts, durably; 0 until it said so in this epoch. */
+  /** The follower's durable log start offset, or 0 until it has reported one in this epoch. */
   logStart: Offset;
   logEnd: Offset;
-  /** -1 until it attached in this epoch: an unknown position holds the high watermark back. */
+  /** The reported durable end. It is -1 while unknown, which blocks the high watermark. */
   durableEnd: Offset;
   lastEpoch: Epoch;
-  /** When it last held, durably, all that the leader had (Kafka's lastCaughtUpTime). */
+  /** When the follower last durably had the leader's whole log (Kafka's lastCaughtUpTime). */
   caughtUpAtMs: Millis;
-  /** Once it reaches `markOffset`, it had caught up with the log as it was at `markAtMs`. */
+  /** The leader's log end at `markAtMs`. See `measureLag`. */
   markOffset: Offset;
   markAtMs: Millis;
   inIsr: boolean;
-  /** Committed, proposed or doubtful member. Invariant I17: the high watermark counts these. */
+  /** True for a committed, proposed or uncertain member. The high watermark waits for it (I17). */
   inMaximalIsr: boolean;
-  /** So close behind that the high watermark waits for it: or else it could never join. */
+  /** True for a non-member that the high watermark waits for, so that it can join the ISR. */
   isAwaited: boolean;
 }
 
@@ -161,29 +160,30 @@ export interface Follower {
   readonly leaderEpoch: Epoch;
   partitionEpoch: number;
   phase: FollowerPhase;
-  /** Grows with each attach in this leader epoch; answers to earlier ones are ignored (B30). */
+  /** Increases with each attach in this leader epoch, to identify stale responses (B30). */
   attachId: number;
-  /** Sent with every position; set at attach. */
+  /** Set on attach and sent with every position. */
   brokerEpoch: BrokerEpoch;
   logEnd: Offset;
   durableEnd: Offset;
-  /** Epoch of our last record at attach; -1 for a log without records. */
+  /** The epoch of the last record at the time of the attach, or -1 if the log was empty. */
   lastEpoch: Epoch;
-  /** min(the leader's, our log end); taken only while replicating (I20, B31). */
+  /** The leader's high watermark, capped at `logEnd`. Updated only while replicating (I20, B31). */
   highWatermark: Offset;
-  /** As the leader last sent them in this epoch. */
+  /** The bounds that the leader last sent in this epoch. */
   tombstoneBounds: TombstoneBounds;
 }
 
 /**
- * detached -> attaching -> replicating, or attaching -> truncating -> detached and again until the
- * leader finds our log to be a prefix of its own. Any lost stream leads back to detached.
+ * A follower goes from detached through attaching to replicating. If its log has diverged, it goes
+ * from attaching through truncating back to detached, and repeats this until its log is a prefix of
+ * the leader's. A lost stream returns it to detached.
  */
 export type FollowerPhase = "detached" | "attaching" | "truncating" | "replicating";
 
-// Messages between follower and leader. Topic and partition are the envelope's business.
+// Messages between follower and leader. The broker adds the topic and partition.
 
-/** Follower to leader: the attach request, and later each progress of the durable end. */
+/** Sent by a follower to attach, and then each time its durable end advances. */
 export interface Position {
   readonly leaderEpoch: Epoch;
   readonly brokerEpoch: BrokerEpoch;
@@ -191,13 +191,13 @@ export interface Position {
   readonly logEnd: Offset;
   readonly durableEnd: Offset;
   /**
-   * Epoch of the follower's last record, -1 for a log without records. An epoch in which it led and
-   * wrote nothing does not count (B29).
+   * The epoch of the follower's last record, or -1 if its log is empty. An epoch in which it was
+   * the leader but wrote nothing does not count (B29).
    */
   readonly lastEpoch: Epoch;
 }
 
-/** Leader to follower: the answer to an attach. `leaderEpoch` and `attachId` echo it. */
+/** The leader's response to an attach. It echoes the request's `leaderEpoch` and `attachId`. */
 export interface AttachResponse {
   readonly leaderEpoch: Epoch;
   readonly attachId: number;
@@ -205,15 +205,18 @@ export interface AttachResponse {
 }
 
 export type AttachResult =
-  /** Your log is a prefix of mine: pushes follow from your log end. */
+  /** The follower's log is a prefix of the leader's. Pushes start at the follower's log end. */
   | { readonly kind: "attached" }
-  /** KIP-279: our histories part; mine has `epoch`, the largest at or below yours, up to `end`. */
+  /**
+   * The logs diverge. `epoch` is the leader's largest epoch that does not exceed the follower's
+   * last epoch, and `end` is its end offset on the leader (KIP-279).
+   */
   | { readonly kind: "diverging"; readonly epoch: Epoch; readonly end: Offset }
-  /** Nothing of your log is of use to me: start empty at my log start. */
+  /** The follower must discard its log and start again at `at`, the leader's log start. */
   | { readonly kind: "restart"; readonly at: Offset }
   | { readonly kind: "refused"; readonly failure: Failure };
 
-/** Leader to follower: a run of batches, or only news of the two offsets (base = next offset). */
+/** Describes batches that the leader sends. It has none if `baseOffset` equals `nextOffset`. */
 export interface Push {
   readonly leaderEpoch: Epoch;
   readonly attachId: number;
@@ -227,25 +230,26 @@ export interface Push {
 // Messages between leader and active controller.
 
 /**
- * Compare-and-set on the partition epoch (KIP-497). One that names the committed ISR again must
- * still be committed as a new partition epoch: it settles earlier proposals whose answer was lost.
+ * An AlterPartition request: a compare-and-set on the partition epoch (KIP-497). The controller
+ * must commit a new partition epoch even if the ISR is unchanged, because the leader uses that to
+ * invalidate earlier proposals whose response was lost.
  */
 export interface IsrProposal {
   readonly leaderEpoch: Epoch;
   readonly partitionEpoch: number;
-  /** Sorted by node id. With the proposer, unless it leaves the set since its log is damaged. */
+  /** Sorted by node id. It includes the proposer, unless that is leaving because of corruption. */
   readonly isr: readonly IsrMember[];
 }
 
-/** `brokerEpoch` -1: a committed member that has not attached in this leader epoch (KIP-903). */
+/** `brokerEpoch` is -1 for a current member that has not attached in this epoch (KIP-903). */
 export interface IsrMember {
   readonly nodeId: NodeId;
   readonly brokerEpoch: BrokerEpoch;
 }
 
 /**
- * How a proposal ended, unless the metadata log tells of its commit (that comes as an assignment).
- * `lost`: no answer in time, or none that can be trusted.
+ * How a proposal failed. "lost" means that no usable response arrived in time. A successful
+ * proposal has no outcome: it arrives as an assignment from the metadata log.
  */
 export interface ProposalOutcome {
   readonly proposal: IsrProposal;
@@ -254,56 +258,61 @@ export interface ProposalOutcome {
 
 // Outputs.
 
-/** What a leader's input led to. The common ones are shared constants: nothing is allocated. */
+/** What the broker must do after a transition of a leader's state. */
 export interface LeaderOutput {
-  /** Wake fetches and acks=all waits below the new high watermark; push it to the followers. */
+  /** If true, wake the waiting fetch and produce requests, and notify the followers. */
   readonly highWatermarkMoved: boolean;
   /** Send this to the active controller and report the outcome. */
   readonly propose: IsrProposal | null;
 }
 
-/** What `applyAssignment` needs beside the assignment. */
+/** What `applyAssignment` needs besides the assignment. */
 export interface RoleContext {
   readonly nodeId: NodeId;
   readonly brokerEpoch: BrokerEpoch;
   readonly log: LogView;
   readonly config: ReplicationConfig;
   readonly brokers: BrokerTable;
-  /** Monotonic clock. */
+  /** The time on the monotonic clock. */
   readonly now: Millis;
 }
 
-/** What `applyAssignment` made of a record of the metadata log. */
+/** The result of `applyAssignment`. */
 export interface RoleChange {
-  /** The state from now on; the one given when nothing but its fields changed. */
+  /** The new state. It is the same object if a leader or follower keeps its leader epoch. */
   readonly replica: Replica;
   readonly kind: "unchanged" | "isrChanged" | "becameLeader" | "becameFollower" | "becameOffline";
-  /** For `log.beginEpoch`, before anything is appended (I21, B29); null: nothing to begin. */
+  /** If not null, the broker must pass it to `log.beginEpoch` before any append (I21, B29). */
   readonly beginEpoch: Epoch | null;
-  /** Answer every waiting acks=all with NOT_LEADER_OR_FOLLOWER (I22): this replica was deposed. */
+  /** True if leadership was lost. Waiting produce requests get NOT_LEADER_OR_FOLLOWER (I22). */
   readonly failWaiting: boolean;
-  /** Of the new role: `propose` and `highWatermarkMoved` of a leader. */
+  /** Has an effect only if the replica is now the leader. */
   readonly output: LeaderOutput;
 }
 
-/** What a follower's broker has to do after an attach was answered. */
+/** What the follower's broker must do after an attach response. */
 export type FollowerAction =
-  /** The answer belongs to another epoch or an earlier attach (B30). */
+  /** The response belongs to another leader epoch or an earlier attach (B30). */
   | { readonly kind: "ignore" }
   | { readonly kind: "replicate" }
-  /** `to` lies below the log end: call `log.truncateTo(to)`, `truncated`, and attach. */
+  /** Call `log.truncateTo(to)` and `truncated`, then attach again. */
   | { readonly kind: "truncate"; readonly to: Offset; readonly belowHighWatermark: boolean }
-  /** Call `log.truncateFullyAndStartAt(at)`, `truncated`, and attach. */
+  /** Call `log.truncateFullyAndStartAt(at)` and `truncated`, then attach again. */
   | { readonly kind: "restart"; readonly at: Offset; readonly belowHighWatermark: boolean }
-  /** Detached: attach again after a pause, or when the metadata brings a new epoch. */
+  /** Attach again after a backoff, or when the metadata has a new leader epoch. */
   | { readonly kind: "retry"; readonly failure: Failure };
 
 /**
- * `append`: write the run before anything else. `offsetsOnly`: nothing to write. After both the log
- * start may be raised to min(push.logStart, follower.highWatermark). `ignore`: of another epoch or
- * an earlier attach. `reattach`: a gap; this follower is detached, attach again.
+ * What the follower's broker must do with a push.
+ * - "append": append the batches immediately.
+ * - "offsetsOnly": the push has no batches.
+ * - "ignore": the push belongs to another leader epoch or an earlier attach.
+ * - "reattach": the push does not start at the log end, so the follower must attach again.
+ *
+ * After the first two, the broker may raise the log start offset to the smaller of `push.logStart`
+ * and the follower's high watermark.
  */
 export type PushAction = "append" | "offsetsOnly" | "ignore" | "reattach";
 
-/** Required acknowledgements of a produce request: -1 is `all`. */
+/** The `acks` of a produce request. -1 means `all`. */
 export type Acks = -1 | 0 | 1;

@@ -5,7 +5,7 @@ import { compareLogs, truncationPoint } from "../src/divergence.ts";
 import type { LogView, Position } from "../src/index.ts";
 import { SimulatedLog } from "./simulated-log.ts";
 
-/** A log in words: `aaabbc` is three records of epoch 1, two of epoch 2, one of epoch 3. */
+/** Builds a log from letters: `aaabbc` is three records of epoch 1, two of 2 and one of 3. */
 function logOf(text: string, logStart = 0): SimulatedLog {
   const log = new SimulatedLog();
   for (const letter of text) log.append([{ epoch: epochOf(letter), value: log.logEnd }]);
@@ -22,7 +22,7 @@ function positionOf({ logEnd, epochs }: LogView): Position {
   return { ...ids, logEnd, durableEnd: logEnd, lastEpoch: epochs.epochOf(logEnd - 1) };
 }
 
-/** Both sides by turns until the leader takes the follower; the offsets cut to, in order. */
+/** Attaches and truncates until the leader accepts the follower. Returns the steps taken. */
 function reconcile(leader: SimulatedLog, follower: SimulatedLog): string {
   const steps: string[] = [];
   for (let round = 0; round < 20; round++) {
@@ -34,58 +34,58 @@ function reconcile(leader: SimulatedLog, follower: SimulatedLog): string {
     } else if (result.kind === "diverging") {
       const to = truncationPoint(follower, result);
       follower.truncateTo(to);
-      steps.push(`cut ${to}`);
+      steps.push(`truncate ${to}`);
     }
   }
-  throw new Error("does not end");
+  throw new Error("The logs did not converge");
 }
 
 function check(leader: SimulatedLog, follower: SimulatedLog, expected: string): void {
   expect(reconcile(leader, follower)).toBe(expected);
 }
 
-test("a prefix is attached where it ends", () => {
+test("a follower whose log is a prefix attaches at its log end", () => {
   check(logOf("aaabb"), logOf("aaabb"), "attached 5");
   check(logOf("aaabb"), logOf("aaa"), "attached 3");
   check(logOf("aaabb"), logOf(""), "attached 0");
 });
 
-test("a tail of a common epoch is cut where the leader's ends", () => {
-  check(logOf("aaab"), logOf("aaaaaa"), "cut 3, attached 3");
-  check(logOf("aaa"), logOf("aaaaaa"), "cut 3, attached 3");
+test("a follower truncates a common epoch to its end offset on the leader", () => {
+  check(logOf("aaab"), logOf("aaaaaa"), "truncate 3, attached 3");
+  check(logOf("aaa"), logOf("aaaaaa"), "truncate 3, attached 3");
 });
 
-test("an epoch that the leader does not know is cut whole (B27)", () => {
-  check(logOf("aaac"), logOf("aaabbb"), "cut 3, attached 3");
-  check(logOf("aaaaac"), logOf("aaabbb"), "cut 3, attached 3");
+test("a follower truncates all of an epoch that the leader does not have (B27)", () => {
+  check(logOf("aaac"), logOf("aaabbb"), "truncate 3, attached 3");
+  check(logOf("aaaaac"), logOf("aaabbb"), "truncate 3, attached 3");
 });
 
 test("unknown epochs on both sides need one round each", () => {
-  check(logOf("aabbdddd"), logOf("aaccceee"), "cut 5, cut 2, attached 2");
-  check(logOf("abbbddd"), logOf("aacccee"), "cut 5, cut 2, cut 1, attached 1");
+  check(logOf("aabbdddd"), logOf("aaccceee"), "truncate 5, truncate 2, attached 2");
+  check(logOf("abbbddd"), logOf("aacccee"), "truncate 5, truncate 2, truncate 1, attached 1");
 });
 
-test("no common epoch: everything goes", () => {
+test("a follower with no common epoch discards its log", () => {
   check(logOf("bbb"), logOf("aa"), "restart 0, attached 0");
 });
 
-test("a follower that ends before the leader's log start starts anew there", () => {
+test("a follower whose log ends before the leader's log start restarts there", () => {
   check(logOf("aaaaaaaa", 5), logOf("aaa"), "restart 5, attached 5");
   check(logOf("aaabbbbb", 5), logOf("aaaaaa"), "restart 5, attached 5");
 });
 
-test("an empty log that starts beyond the leader's end starts anew, too", () => {
+test("an empty log that starts beyond the leader's log end restarts too", () => {
   const follower = new SimulatedLog();
   follower.truncateFullyAndStartAt(9);
   check(logOf("aaa"), follower, "restart 0, attached 0");
 });
 
-test("a tail that parted below the leader's log start goes with all before it", () => {
+test("a log that diverged below the leader's log start is discarded entirely", () => {
   check(logOf("aaabbb", 4), logOf("aaaaaa"), "restart 4, attached 4");
 });
 
-test("law: what is kept is the longest common prefix of two logs of one history", () => {
-  // A tree of logs: each log is cut somewhere and continued by an epoch that only one log wrote.
+test("property: the follower keeps exactly the longest common prefix of the two logs", () => {
+  // Each fork appends records of a new epoch to only one of the two logs.
   const fork = fc.record({ keep: fc.nat(12), count: fc.nat(4), side: fc.boolean() });
   fc.assert(
     fc.property(fc.array(fork, { maxLength: 8 }), (forks) => {
@@ -93,7 +93,7 @@ test("law: what is kept is the longest common prefix of two logs of one history"
       let value = 0;
       for (const [epoch, { keep, count, side }] of forks.entries()) {
         const [writer, other] = side ? logs : [logs[1], logs[0]];
-        // A new leader's log first becomes a follower's prefix now and then, so that epochs mix.
+        // Sometimes the new leader first follows the other log, so that the logs share epochs.
         if (keep % 3 === 0) {
           reconcile(other, writer);
           writer.append(other.slice(writer.logEnd, Math.min(other.logEnd, keep)));

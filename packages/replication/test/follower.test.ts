@@ -3,7 +3,7 @@ import { attachResponseArrived, beginAttach, newFollower, pushArrived } from "..
 import type { Push } from "../src/index.ts";
 import { SimulatedLog } from "./simulated-log.ts";
 
-/** Ten records of epoch 1, committed up to 4; node 2 leads epoch 2 and lacks the last four. */
+/** The follower has ten records of epoch 1, four of them committed. The new leader has six. */
 function attachingFollower() {
   const log = new SimulatedLog();
   for (let offset = 0; offset < 10; offset++) log.append([{ epoch: 1, value: offset }]);
@@ -24,12 +24,12 @@ const push: Push = {
   logStart: 0,
 };
 
-test("a high watermark that comes before the truncation is not adopted (B31, I20)", () => {
+test("a follower ignores a high watermark that arrives before its truncation (B31, I20)", () => {
   const { follower, log } = attachingFollower();
   expect(pushArrived(follower, push)).toBe("ignore");
   const result = { kind: "diverging", epoch: 1, end: 6 } as const;
-  const answer = { leaderEpoch: 2, attachId: 1, result };
-  const action = attachResponseArrived(follower, { response: answer, log });
+  const response = { leaderEpoch: 2, attachId: 1, result };
+  const action = attachResponseArrived(follower, { response, log });
   expect(action).toEqual({ kind: "truncate", to: 6, belowHighWatermark: false });
   expect(pushArrived(follower, push)).toBe("ignore");
   expect(pushArrived(follower, { ...push, nextOffset: 10 })).toBe("ignore");

@@ -2,12 +2,12 @@ import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { runScript } from "./script.ts";
 
-// Each script of testdata tells one story; `vitest -u` writes the outputs anew, to be read.
-const folder = new URL("../testdata/", import.meta.url);
+// Runs every script in testdata. `vitest --update` rewrites their outputs; review the diff.
+const directory = new URL("../testdata/", import.meta.url);
 
-for (const name of readdirSync(folder).sort()) {
+for (const name of readdirSync(directory).sort()) {
   test(name, async () => {
-    const file = new URL(name, folder).pathname;
+    const file = new URL(name, directory).pathname;
     await expect(runScript(readFileSync(file, "utf8"))).toMatchFileSnapshot(file);
   });
 }

@@ -11,7 +11,7 @@ import {
 
 const sequenceMax = 2 ** 31 - 1;
 
-/** Batches as `producer/epoch:first-last`, and `!crc` or `!crc!codec` where the records matter. */
+/** Parses `producer/epoch:first-last`, optionally followed by `!crc` or `!crc!codec`. */
 function batch(text: string): Omit<LoggedBatch, "baseOffset"> {
   const match = /^(\d+)\/(\d+):(\d+)-(\d+)(?:!(\d+))?(?:!(\d+))?$/.exec(text);
   const [producerId, producerEpoch, baseSequence, last, crc = 0, codec = 0] = match!
@@ -29,13 +29,17 @@ function batch(text: string): Omit<LoggedBatch, "baseOffset"> {
   };
 }
 
-/** Appends what the table allows and tells what became of each batch. */
+/**
+ * Appends the batches that the table accepts. Returns, for each batch, `@offset` if it was
+ * appended, `=offset` for a duplicate, `?offset` for a duplicate with another CRC, or the error.
+ */
 function feed(table: ProducerTable, texts: string, nowMs = 0): string[] {
   return texts.split(" ").map((text) => {
-    const verdict = table.check(batch(text));
-    if (isFailure(verdict)) return verdict.error;
-    if (verdict.kind === "duplicate")
-      return `${verdict.crcDiffers ? "?" : "="}${verdict.baseOffset}`;
+    const result = table.check(batch(text));
+    if (isFailure(result)) return result.error;
+    if (result.kind === "duplicate") {
+      return `${result.crcDiffers ? "?" : "="}${result.baseOffset}`;
+    }
     const baseOffset = table.snapshot().end;
     table.replay({ ...batch(text), baseOffset }, nowMs);
     return `@${baseOffset}`;
@@ -60,18 +64,18 @@ describe("I27: sequences", () => {
     check("7/0:0-4 7/0:5-9 7/0:0-4 7/0:5-9 7/0:10-10", "@0 @5 =0 =5 @10");
   });
 
-  test("five batches are remembered, a sixth is too old", () => {
+  test("a retry is recognized only among the last five batches", () => {
     check(
       "7/0:0-0 7/0:1-1 7/0:2-2 7/0:3-3 7/0:4-4 7/0:5-5 7/0:1-1 7/0:0-0",
       `@0 @1 @2 @3 @4 @5 =1 ${gap}`,
     );
   });
 
-  test("a gap or an overlap is refused, and refused again", () => {
+  test("a gap or an overlap is refused every time", () => {
     check("7/0:0-4 7/0:6-9 7/0:6-9 7/0:3-6 7/0:5-9", `@0 ${gap} ${gap} ${gap} @5`);
   });
 
-  test("the same first sequence with another length is no duplicate", () => {
+  test("a batch with the same first sequence but another length is not a duplicate", () => {
     check("7/0:0-4 7/0:0-3", `@0 ${gap}`);
   });
 
@@ -79,11 +83,11 @@ describe("I27: sequences", () => {
     check("7/0:0-0!1 7/0:0-0!2 7/0:0-0!1 7/0:1-1!2", "@0 ?0 =0 @1");
   });
 
-  test("records that were packed anew since cannot be told from others", () => {
+  test("the CRC of a recompressed batch is not compared", () => {
     check("7/0:0-0!1!1 7/0:0-0!2!0", "@0 =0");
   });
 
-  test("after 2147483647 comes 0, also inside a batch (B46)", () => {
+  test("sequence numbers wrap from 2147483647 to 0, even inside a batch (B46)", () => {
     check(`7/0:2147483640-2147483647 7/0:0-1 7/0:2147483640-2147483647`, "@0 @8 =0");
     check("7/0:2147483646-1 7/0:2-2 7/0:2146483646-1", `@0 @4 ${gap}`);
     expect(sequenceAfter(sequenceMax, 1)).toBe(0);
@@ -93,7 +97,7 @@ describe("I27: sequences", () => {
     check("7/0:0-4 7/1:5-9 7/1:0-4 7/0:5-9 7/1:0-4", `@0 ${gap} @5 ${fenced} =5`);
   });
 
-  test("producers do not disturb each other, nor do batches without one", () => {
+  test("producers are independent, and non-idempotent batches leave no state", () => {
     check("7/0:0-4 8/0:0-4 7/0:5-5 8/0:0-4", "@0 @5 @10 =5");
     const table = new ProducerTable();
     const plain = { ...batch("1/0:0-4"), producerId: -1, producerEpoch: -1, baseSequence: -1 };
@@ -140,13 +144,11 @@ describe("I28: the table is a function of the log", () => {
     expect(loaded.get(7)).toMatchObject({ lastAppendMs: -280, lastTimestamp: 5 });
   });
 
-  test("a snapshot of Sordini 0.2 has no times, so its producers count as active", () => {
+  test("a snapshot that lacks its idle times is refused", () => {
     const table = new ProducerTable();
     feed(table, "7/0:0-4");
     const content = joinBytes([...encodeProducers(table.snapshot(), 300)]).subarray(0, -16);
-    const loaded = restored(decodeProducers({ content, end: 5 }, 20));
-    expect(loaded.get(7)).toMatchObject({ lastAppendMs: 20, lastTimestamp: -1 });
-    expect(feed(loaded, "7/0:0-4")).toEqual(["=0"]);
+    expect(decodeProducers({ content, end: 5 }, 20)).toBeNull();
   });
 
   test("arbitrary bytes are either refused or can be restored", () => {
@@ -158,7 +160,7 @@ describe("I28: the table is a function of the log", () => {
     );
   });
 
-  test("a batch below the end is a bug of the caller", () => {
+  test("replaying a batch below the table's end fails an assertion", () => {
     const table = new ProducerTable();
     feed(table, "7/0:0-4");
     expect(() => table.replay({ ...batch("7/0:5-5"), baseOffset: 4 }, 0)).toThrow(/I28/);
@@ -186,26 +188,26 @@ describe("I28: the table is a function of the log", () => {
       });
     });
 
-  test("snapshot and replay of the rest equals full replay, whatever was asked between", () => {
+  test("a snapshot plus the later batches equals a full replay, and checks change nothing", () => {
     fc.assert(
-      fc.property(log, fc.nat(60), (batches, cut) => {
+      fc.property(log, fc.nat(60), (batches, split) => {
         const full = new ProducerTable();
         for (const one of batches) {
           full.check(one);
           full.replay(one, 0);
         }
         const first = new ProducerTable();
-        for (const one of batches.slice(0, cut)) first.replay(one, 0);
+        for (const one of batches.slice(0, split)) first.replay(one, 0);
         const content = joinBytes([...encodeProducers(first.snapshot(), 0)]);
         const second = restored(decodeProducers({ content, end: first.end }, 0));
-        for (const one of batches.slice(cut)) second.replay(one, 0);
+        for (const one of batches.slice(split)) second.replay(one, 0);
         expect(second.end).toBe(full.end);
         expect([...second.snapshot().entries()]).toEqual([...full.snapshot().entries()]);
       }),
     );
   });
 
-  test("every remembered batch is answered as a duplicate of itself", () => {
+  test("a retry of a producer's last batch is always a duplicate", () => {
     fc.assert(
       fc.property(log, (batches) => {
         const table = new ProducerTable();

@@ -5,11 +5,11 @@ import { clientHighWatermark } from "../src/index.ts";
 import type { Downward, IsrRequest, SimulatedNode, Upward } from "./simulated-partition.ts";
 import { SimulatedPartition } from "./simulated-partition.ts";
 
-// Any schedule of appends, syncs, pushes, positions, broken streams, crashes that lose what was not
-// durable, elections from the ISR, and proposals that are committed, refused, late or lost keeps:
-//   NoCommittedLoss (I16)          every member of the committed ISR holds, durably, all acks=all
-//   LogsAgreeBelowHighWatermark (I20)
-//   HighWatermarkMonotonic (I15)   within an epoch, and for clients across epochs
+// Runs random schedules of appends, syncs, pushes, positions, broken streams, crashes, elections
+// and ISR proposals (committed, rejected, delayed or lost). After every step it checks:
+// - NoCommittedLoss (I16): every ISR member durably has every record acknowledged with acks=all.
+// - LogsAgreeBelowHighWatermark (I20).
+// - HighWatermarkMonotonic (I15): on each replica, and for clients across leader epochs.
 
 const nodeCount = 3;
 const stepCount = 2_500;
@@ -25,7 +25,7 @@ test("no schedule loses an acknowledged record", () => {
     }),
     { numRuns: 400 * inject("runsFactor"), seed: 20261121 },
   );
-  // A schedule in which nothing happens proves nothing.
+  // The test is meaningful only if the schedules exercised these paths.
   expect(coverage.acknowledged).toBeGreaterThan(3_000);
   expect(coverage.elections).toBeGreaterThan(1_000);
   expect(coverage.truncations).toBeGreaterThan(300);
@@ -45,7 +45,7 @@ type Weighted = readonly [weight: number, action: Action];
 class Schedule {
   readonly #rng: Prng;
   readonly #partition: SimulatedPartition;
-  /** Messages of broken streams that may still arrive, up to the end of time (F8). */
+  /** Messages from broken streams, which may still arrive at any later time (F8). */
   readonly #strays: (() => void)[] = [];
   readonly #late: IsrRequest[] = [];
   readonly #checker = new Checker();
@@ -56,7 +56,7 @@ class Schedule {
     this.#rng = new Prng(seed);
     this.#partition = new SimulatedPartition({ nodes: [1, 2, 3], minInSyncReplicas });
     this.#partition.elect(1, [1, 2, 3]);
-    // Swarm sampling: each seed has its own subset of the faults, so that some run calmly for long.
+    // Swarm testing: each seed enables its own subset of faults, so some runs stay calm for long.
     this.#actions = [...this.#work, ...this.#faults.filter(() => this.#chance(50))];
   }
 
@@ -73,8 +73,8 @@ class Schedule {
     this.#partition.now += this.#below(50);
     const node = this.#partition.node(1 + this.#below(nodeCount));
     this.#pickAction()(node);
-    const facts = this.#partition.takeFacts();
-    this.#truncations += facts.filter((fact) => fact.includes("truncates")).length;
+    const events = this.#partition.takeEvents();
+    this.#truncations += events.filter((event) => event.includes("truncates")).length;
     this.#checker.check(this.#partition);
   }
 
@@ -135,12 +135,12 @@ class Schedule {
 
   #deliverUp(node: SimulatedNode): void {
     const message = node.stream.up.shift();
-    if (message !== undefined) this.#partition.takeUp(node.id, message);
+    if (message !== undefined) this.#partition.deliverToLeader(node.id, message);
   }
 
   #deliverDown(node: SimulatedNode): void {
     const message = node.stream.down.shift();
-    if (message !== undefined) this.#partition.takeDown(node.id, message);
+    if (message !== undefined) this.#partition.deliverToFollower(node.id, message);
   }
 
   #attach(node: SimulatedNode): void {
@@ -148,7 +148,7 @@ class Schedule {
     if (!node.isUp || replica.role !== "follower") return;
     if (replica.phase === "detached" || this.#chance(3)) {
       this.#keepStrays(node);
-      this.#partition.ask(node.id);
+      this.#partition.sendAttach(node.id);
     }
   }
 
@@ -166,7 +166,7 @@ class Schedule {
     this.#partition.now += this.#below(60_000);
   }
 
-  /** A proposal is answered, or its answer is lost, or the request itself comes late. */
+  /** The controller handles a proposal. The request may be delayed or the response lost. */
   #decide(): void {
     const late = this.#chance(20) ? this.#late.shift() : undefined;
     if (late !== undefined) {
@@ -196,15 +196,15 @@ class Schedule {
     const { leader } = node.stream;
     this.#strays.push(
       ...up.map((message: Upward) => () => this.#deliverOld(node, message, leader)),
-      ...down.map((message: Downward) => () => this.#partition.takeDown(node.id, message)),
+      ...down.map((message: Downward) => () => this.#partition.deliverToFollower(node.id, message)),
     );
   }
 
-  /** An old message reaches the leader that it was for, whose answer goes nowhere. */
+  /** Delivers an old message to the leader that it was sent to, and discards the response. */
   #deliverOld(node: SimulatedNode, message: Upward, leader: NodeId): void {
     const { stream } = node;
     node.stream = { leader, up: [], down: [] };
-    this.#partition.takeUp(node.id, message);
+    this.#partition.deliverToLeader(node.id, message);
     node.stream = stream;
   }
 
@@ -218,7 +218,7 @@ class Schedule {
     if (node.isUp) this.#partition.crash(node.id);
   }
 
-  /** Registration fences the old incarnation: if that led, a new epoch begins first. */
+  /** Restarts a node. If it was the leader, its registration starts a new leader epoch. */
   #restart(node: SimulatedNode): void {
     if (node.isUp) return;
     if (this.#partition.assignment?.leader === node.id) this.#electAnyOf([node.id]);
@@ -234,14 +234,12 @@ class Schedule {
     this.#electAnyOf(assignment.leader === node.id ? [] : [assignment.leader], node);
   }
 
-  /** The controller may move leadership at any time, and then to any member of the ISR. */
+  /** The controller may move leadership to any ISR member at any time. */
   #elect(): void {
     this.#electAnyOf([]);
   }
 
-  /**
-   * Elects from the ISR, a member that is up if there is one; `without` leaves if it is not last.
-   */
+  /** Elects an ISR member, a running one if possible. Removes `without` unless it is the last. */
   #electAnyOf(preferred: readonly (NodeId | null)[], without?: SimulatedNode): void {
     const before = this.#partition.assignment;
     if (before === undefined) return;
@@ -255,8 +253,8 @@ class Schedule {
 }
 
 class Checker {
-  /** The largest offset that clients were told by the leader of each epoch. */
-  readonly #told = new Map<number, Offset>();
+  /** The latest high watermark that each epoch's leader reported to clients. */
+  readonly #reported = new Map<number, Offset>();
   readonly #highWatermarks = new Map<string, Offset>();
 
   check(partition: SimulatedPartition): void {
@@ -270,7 +268,7 @@ class Checker {
       const { log } = partition.node(id);
       for (const [offset, entry] of partition.acknowledged) {
         if (offset < log.durableEnd && log.at(offset)?.value === entry.value) continue;
-        throw new Error(`NoCommittedLoss: ${id} of the ISR lacks acknowledged offset ${offset}`);
+        throw new Error(`NoCommittedLoss: ISR member ${id} lacks acknowledged offset ${offset}`);
       }
     }
   }
@@ -290,19 +288,19 @@ class Checker {
 
   #highWatermarkMonotonic({ id, isUp, replica, brokerEpoch, log }: SimulatedNode): void {
     if (!isUp) return;
-    const run = `${id} ${brokerEpoch}`;
-    const before = this.#highWatermarks.get(run) ?? 0;
-    if (replica.highWatermark < before) throw new Error(`HighWatermarkMonotonic: ${run}`);
+    const key = `${id} ${brokerEpoch}`;
+    const before = this.#highWatermarks.get(key) ?? 0;
+    if (replica.highWatermark < before) throw new Error(`HighWatermarkMonotonic: ${key}`);
     if (replica.highWatermark > log.logEnd) throw new Error(`high watermark beyond the log: ${id}`);
-    this.#highWatermarks.set(run, replica.highWatermark);
+    this.#highWatermarks.set(key, replica.highWatermark);
     if (replica.role !== "leader") return;
-    const told = clientHighWatermark(replica);
-    if (told === undefined) return;
-    for (const [epoch, offset] of this.#told) {
-      if (epoch <= replica.leaderEpoch && offset > told) {
-        throw new Error(`HighWatermarkMonotonic: epoch ${replica.leaderEpoch} tells ${told}`);
+    const reported = clientHighWatermark(replica);
+    if (reported === undefined) return;
+    for (const [epoch, offset] of this.#reported) {
+      if (epoch <= replica.leaderEpoch && offset > reported) {
+        throw new Error(`HighWatermarkMonotonic: epoch ${replica.leaderEpoch} reports ${reported}`);
       }
     }
-    this.#told.set(replica.leaderEpoch, told);
+    this.#reported.set(replica.leaderEpoch, reported);
   }
 }

@@ -3,13 +3,12 @@ import * as replication from "../src/index.ts";
 import type { IsrRequest, SimulatedNode, Stream } from "./simulated-partition.ts";
 import { SimulatedPartition } from "./simulated-partition.ts";
 
-// The language of testdata/*.txt. A script begins with a story in prose; then come blocks:
-// commands, a line `----`, and what they led to. `runScript` answers the same text with that part
-// renewed.
+// The interpreter for testdata/*.txt. A script starts with a description in prose. Each following
+// block consists of commands, a line `----`, and the output of those commands.
 
-/** Runs a script and renders it anew with the actual outputs. */
+/** Runs a script and returns its text with the actual outputs. */
 export function runScript(text: string): string {
-  const [story, ...blocks] = text.trimEnd().split(/\n\n+/);
+  const [description, ...blocks] = text.trimEnd().split(/\n\n+/);
   const run = new ScriptRun();
   const rendered = blocks.map((block) => {
     const [commands] = `\n${block}`.split(/\n----/);
@@ -17,7 +16,7 @@ export function runScript(text: string): string {
     const outputs = lines.flatMap((line) => run.execute(line));
     return [...lines, "----", ...(outputs.length === 0 ? ["ok"] : outputs)].join("\n");
   });
-  return `${[story, ...rendered].join("\n\n")}\n`;
+  return `${[description, ...rendered].join("\n\n")}\n`;
 }
 
 type Handler = (args: readonly string[], unseen: readonly NodeId[]) => void;
@@ -33,19 +32,19 @@ class ScriptRun {
     const handler = this.#handlers[name as string];
     assert(handler !== undefined, `unknown command: ${line}`);
     handler(args, nodeIds(unseen));
-    return this.#partition.takeFacts();
+    return this.#partition.takeEvents();
   }
 
   readonly #handlers: Record<string, Handler | undefined> = {
-    /** cluster 1,2,3 min 2: starts over. */
+    /** `cluster 1,2,3 min 2` creates a new partition with this `min.insync.replicas`. */
     cluster: ([nodes, , min]) => {
       const settings = { nodes: nodeIds(nodes), minInSyncReplicas: Number(min ?? 1) };
       this.#partition = new SimulatedPartition(settings);
     },
 
-    // The controller; `unseen 1,2` keeps its decision from those nodes until `learn`.
+    // Controller commands. The suffix `unseen 1,2` hides a change from those nodes until `learn`.
     elect: ([leader, , isr], unseen) => {
-      this.#partition.elect(leader === "nobody" ? null : Number(leader), nodeIds(isr));
+      this.#partition.elect(leader === "none" ? null : Number(leader), nodeIds(isr));
       this.#spread(unseen);
     },
     learn: ([id]) => {
@@ -55,10 +54,10 @@ class ScriptRun {
     fence: ([id], unseen) => this.#changeBroker(Number(id), { fenced: true }, unseen),
     unfence: ([id], unseen) => this.#changeBroker(Number(id), { fenced: false }, unseen),
     stopping: ([id], unseen) => this.#changeBroker(Number(id), { shuttingDown: true }, unseen),
-    /** decide: the controller takes the oldest proposal and answers it. */
-    decide: (_, unseen) => this.#decide(this.#takeRequest(), { unseen, answer: "sent" }),
-    "lose-answer": (_, unseen) => this.#decide(this.#takeRequest(), { unseen, answer: "lost" }),
-    /** lose-request: no answer in time; `late` lets it arrive after all. */
+    /** `decide` makes the controller handle the oldest proposal and respond. */
+    decide: (_, unseen) => this.#decide(this.#takeRequest(), { unseen, response: "sent" }),
+    "lose-response": (_, unseen) => this.#decide(this.#takeRequest(), { unseen, response: "lost" }),
+    /** `lose-request` times the proposal out. `late` delivers it afterwards. */
     "lose-request": () => {
       const request = this.#takeRequest();
       this.#delayed.push(request);
@@ -67,16 +66,16 @@ class ScriptRun {
     late: (_, unseen) => {
       const request = this.#delayed.shift();
       assert(request !== undefined, "no request is late");
-      this.#decide(request, { unseen, answer: "late" });
+      this.#decide(request, { unseen, response: "late" });
     },
 
     // The leader and its clients.
-    /** produce 1 10 [acks=1]: 10 records, acks=all unless told. */
+    /** `produce 1 10 [acks=1]` sends 10 records to node 1. The default is acks=all. */
     produce: ([id, count, acks]) => {
       const request = { count: Number(count), acks: acks === "acks=1" ? 1 : -1 } as const;
       this.#partition.produce(Number(id), request);
     },
-    /** durable 1 [5]: the disk of a node catches up, up to an offset. */
+    /** `durable 1 [5]` syncs node 1's log, optionally only up to offset 5. */
     durable: ([id, end]) =>
       this.#partition.makeDurable(Number(id), end === undefined ? undefined : Number(end)),
     "wait-timeout": ([id]) => {
@@ -86,20 +85,21 @@ class ScriptRun {
     },
     "list-offsets": ([id]) => {
       const latest = replication.clientHighWatermark(this.#partition.leader(Number(id)));
-      this.#partition.fact(`latest offset: ${latest ?? "OFFSET_NOT_AVAILABLE"}`);
+      this.#partition.record(`latest offset: ${latest ?? "OFFSET_NOT_AVAILABLE"}`);
     },
-    /** request 1 epoch 4: any client's request that names a leader epoch. */
+    /** `request 1 epoch 4` sends a client request with that leader epoch. */
     request: ([id, , epoch]) => {
       const leader = replication.leaderFor(this.#partition.node(Number(id)).replica, Number(epoch));
-      this.#partition.fact(isFailure(leader) ? leader.error : "served");
+      this.#partition.record(isFailure(leader) ? leader.error : "served");
     },
     min: ([id, minInSyncReplicas]) => {
       const leader = this.#partition.leader(Number(id));
       const config = { ...leader.config, minInSyncReplicas: Number(minInSyncReplicas) };
       const { highWatermarkMoved } = replication.reconfigureLeader(leader, config);
-      if (highWatermarkMoved) this.#partition.fact(`${id} high watermark ${leader.highWatermark}`);
+      if (highWatermarkMoved)
+        this.#partition.record(`${id} high watermark ${leader.highWatermark}`);
     },
-    /** trim 1 5: what is below 5 is removed; a follower does so after its leader. */
+    /** `trim 1 5` raises node 1's log start offset to 5. */
     trim: ([id, offset]) => {
       const { log, replica } = this.#partition.node(Number(id));
       log.raiseLogStart(Number(offset));
@@ -112,47 +112,45 @@ class ScriptRun {
     },
 
     // Followers and their streams.
-    /**
-     * attach 2: a new stream, and the whole conversation until records can flow or it is refused.
-     */
+    /** `attach 2` opens a stream, then attaches and truncates until it is accepted or refused. */
     attach: ([id]) => this.#attach(Number(id)),
-    ask: ([id]) => this.#partition.ask(Number(id)),
-    /** up 2, down 2: all that waits in one direction of a stream arrives. */
+    "send-attach": ([id]) => this.#partition.sendAttach(Number(id)),
+    /** `up 2` delivers node 2's pending messages to the leader. `down 2` does the reverse. */
     up: ([id]) => this.#deliverUp(Number(id)),
     down: ([id]) => this.#deliverDown(Number(id)),
-    /** push 2 [5]: the leader pushes what it has, at most 5 records; `send` leaves it under way. */
+    /** `push 2 [5]` pushes at most 5 records to node 2. `send` leaves the push in flight. */
     send: ([id, count]) => this.#partition.push(Number(id), optionalCount(count)),
     push: ([id, count]) => {
       this.#partition.push(Number(id), optionalCount(count));
       this.#deliverDown(Number(id));
     },
-    /** replicate 2: push, sync on the follower, position. */
+    /** `replicate 2` pushes to node 2, syncs its log, and delivers its position. */
     replicate: ([id]) => {
       this.#partition.push(Number(id));
       this.#deliverDown(Number(id));
       this.#partition.makeDurable(Number(id));
       this.#deliverUp(Number(id));
     },
-    /** keep 2: remembers what is on its way from or to node 2, for `replay 2` to deliver late. */
+    /** `keep 2` saves the messages in flight to and from node 2. `replay 2` delivers them late. */
     keep: ([id]) => {
       const { up, down } = this.#partition.node(Number(id)).stream;
       this.#kept = { up: [...up], down: [...down] };
     },
     replay: ([id]) => {
-      for (const message of this.#kept.up) this.#partition.takeUp(Number(id), message);
-      for (const message of this.#kept.down) this.#partition.takeDown(Number(id), message);
+      for (const message of this.#kept.up) this.#partition.deliverToLeader(Number(id), message);
+      for (const message of this.#kept.down) this.#partition.deliverToFollower(Number(id), message);
     },
-    /** drop 2: what the leader has sent is lost without anybody noticing. */
+    /** `drop 2` silently loses the messages in flight to node 2. */
     drop: ([id]) => {
       this.#partition.node(Number(id)).stream.down.length = 0;
     },
     disconnect: ([id]) => this.#partition.breakStream(Number(id)),
-    /** stranger 9 1: node 9, no replica, asks node 1 to feed it. */
-    stranger: ([id, to]) => this.#askAsStranger(Number(id), Number(to)),
+    /** `non-replica 9 1` makes node 9, which is not a replica, attach to node 1. */
+    "non-replica": ([id, to]) => this.#attachNonReplica(Number(id), Number(to)),
     crash: ([id]) => this.#partition.crash(Number(id)),
     restart: ([id]) => this.#partition.restart(Number(id)),
     wipe: ([id]) => this.#partition.node(Number(id)).log.truncateFullyAndStartAt(0),
-    /** outdated 2 1: node 2 restarted and reads the metadata log only up to its first 1 records. */
+    /** `outdated 2 1` makes the restarted node 2 replay only the first metadata record. */
     outdated: ([id, count]) => {
       const node = this.#partition.node(Number(id));
       const hidden = this.#partition.assignments.splice(Number(count));
@@ -163,7 +161,7 @@ class ScriptRun {
 
     status: ([ids]) => {
       const wanted = ids === undefined ? [...this.#partition.nodes.keys()] : nodeIds(ids);
-      for (const id of wanted) this.#partition.fact(describeNode(this.#partition.node(id)));
+      for (const id of wanted) this.#partition.record(describeNode(this.#partition.node(id)));
     },
   };
 
@@ -176,10 +174,10 @@ class ScriptRun {
 
   #changeBroker(
     id: NodeId,
-    facts: Partial<replication.BrokerStatus>,
+    status: Partial<replication.BrokerStatus>,
     unseen: readonly NodeId[],
   ): void {
-    this.#partition.setBroker(id, facts);
+    this.#partition.setBroker(id, status);
     for (const node of this.#partition.nodes.values()) {
       if (node.isUp && !unseen.includes(node.id)) this.#partition.learnBrokers(node.id);
     }
@@ -187,50 +185,52 @@ class ScriptRun {
 
   #takeRequest(): IsrRequest {
     const request = this.#partition.requests.shift();
-    assert(request !== undefined, "no proposal is under way");
+    assert(request !== undefined, "no proposal is in flight");
     return request;
   }
 
   #decide(
     request: IsrRequest,
-    how: { readonly unseen: readonly NodeId[]; readonly answer: "sent" | "lost" | "late" },
+    how: { readonly unseen: readonly NodeId[]; readonly response: "sent" | "lost" | "late" },
   ): void {
     const partition = this.#partition;
     const decision = partition.decide(request);
     const { isr, partitionEpoch } = partition.assignment as replication.PartitionAssignment;
     if (decision !== "committed") {
-      partition.fact(`controller refuses: ${decision}`);
-      if (how.answer === "sent") partition.proposalEnded(request, decision);
+      partition.record(`controller refuses: ${decision}`);
+      if (how.response === "sent") partition.proposalEnded(request, decision);
     } else {
-      partition.fact(`controller commits isr ${isr.join(",")}, partition epoch ${partitionEpoch}`);
+      partition.record(
+        `controller commits isr ${isr.join(",")}, partition epoch ${partitionEpoch}`,
+      );
     }
-    if (how.answer === "lost") partition.proposalEnded(request, "lost");
+    if (how.response === "lost") partition.proposalEnded(request, "lost");
     if (decision === "committed") this.#spread(how.unseen);
   }
 
   #attach(id: NodeId): void {
     for (let round = 0; round < 10; round++) {
-      this.#partition.ask(id);
+      this.#partition.sendAttach(id);
       const { log } = this.#partition.node(id);
       const before = { epochs: log.epochs, logEnd: log.logEnd };
       this.#deliverUp(id);
       this.#deliverDown(id);
       if (log.epochs === before.epochs && log.logEnd === before.logEnd) return;
     }
-    assert(false, `node ${id} does not come to an end with its truncation`);
+    assert(false, `the truncation of node ${id} does not terminate`);
   }
 
   #deliverUp(id: NodeId): void {
     const { up } = this.#partition.node(id).stream;
-    for (const message of up.splice(0)) this.#partition.takeUp(id, message);
+    for (const message of up.splice(0)) this.#partition.deliverToLeader(id, message);
   }
 
   #deliverDown(id: NodeId): void {
     const { down } = this.#partition.node(id).stream;
-    for (const message of down.splice(0)) this.#partition.takeDown(id, message);
+    for (const message of down.splice(0)) this.#partition.deliverToFollower(id, message);
   }
 
-  #askAsStranger(id: NodeId, to: NodeId): void {
+  #attachNonReplica(id: NodeId, to: NodeId): void {
     const leader = this.#partition.leader(to);
     const { leaderEpoch } = leader;
     const ends = { logEnd: 0, durableEnd: 0, lastEpoch: -1 };
@@ -239,8 +239,9 @@ class ScriptRun {
     const { log } = this.#partition.node(to);
     const { result } = replication.attachFollower(leader, { ...event, log }).response;
     const output = replication.followerPosition(leader, event);
-    this.#partition.fact(`attach: ${result.kind === "refused" ? result.failure.error : "taken"}`);
-    this.#partition.fact(`position: ${isFailure(output) ? output.error : "taken"}`);
+    const attach = result.kind === "refused" ? result.failure.error : "accepted";
+    this.#partition.record(`attach: ${attach}`);
+    this.#partition.record(`position: ${isFailure(output) ? output.error : "accepted"}`);
   }
 }
 

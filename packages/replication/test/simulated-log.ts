@@ -1,19 +1,19 @@
 import { assert, EpochHistory, type Epoch, type Offset } from "@sordini/base";
 import type { LogView } from "../src/index.ts";
 
-/** One record: the epoch that wrote it and a value that no other append ever has. */
+/** One record, with the epoch that wrote it and a unique value. */
 export interface Entry {
   readonly epoch: Epoch;
   readonly value: number;
 }
 
-/** A log in memory that loses what is not durable in a crash. */
+/** An in-memory log. A crash loses everything beyond its durable end. */
 export class SimulatedLog implements LogView {
   logStart: Offset = 0;
   durableEnd: Offset = 0;
   epochs = EpochHistory.empty;
   #durableEpochs = EpochHistory.empty;
-  /** Of all offsets from 0; those below logStart are out of reach. */
+  /** Indexed by offset from 0. Entries below `logStart` count as deleted. */
   #entries: Entry[] = [];
 
   get logEnd(): Offset {
@@ -45,13 +45,13 @@ export class SimulatedLog implements LogView {
     this.#durableEpochs = end === this.logEnd ? this.epochs : this.epochs.truncateTo(end);
   }
 
-  /** As storage does: nothing happens, also to the history, where there is no record to cut. */
+  /** Like the real log, this leaves the epoch history unchanged if it removes no record. */
   truncateTo(end: Offset): void {
     assert(end >= this.logStart && end <= this.logEnd, `truncation to ${end}`);
     if (end === this.logEnd) return;
     this.#entries.length = end;
     this.epochs = this.epochs.truncateTo(end);
-    this.makeDurableAfterCut();
+    this.syncTruncation();
   }
 
   truncateFullyAndStartAt(offset: Offset): void {
@@ -59,7 +59,7 @@ export class SimulatedLog implements LogView {
     this.logStart = offset;
     this.epochs = EpochHistory.empty;
     this.durableEnd = offset;
-    this.makeDurableAfterCut();
+    this.syncTruncation();
   }
 
   raiseLogStart(offset: Offset): void {
@@ -73,8 +73,8 @@ export class SimulatedLog implements LogView {
     this.epochs = this.#durableEpochs;
   }
 
-  // A cut is durable before it is reported.
-  makeDurableAfterCut(): void {
+  // A truncation is durable before it completes.
+  syncTruncation(): void {
     this.durableEnd = Math.min(this.durableEnd, this.logEnd);
     this.#durableEpochs = this.epochs.truncateTo(this.durableEnd);
   }

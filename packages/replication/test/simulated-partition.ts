@@ -15,8 +15,8 @@ import type {
 } from "../src/index.ts";
 import { SimulatedLog, type Entry } from "./simulated-log.ts";
 
-// One partition: a replica a node, a model controller, and a stream from each follower to its
-// leader. Nothing happens by itself; scripts and the property test decide what comes next.
+// One partition with a replica on each node, a model controller, and a stream from each follower to
+// its leader. Nothing happens on its own: scripts and the property test drive every step.
 
 export interface SimulatedNode {
   readonly id: NodeId;
@@ -36,7 +36,7 @@ export interface Waiting {
   readonly entries: readonly Entry[];
 }
 
-/** Messages under way between a follower and the leader that it knew when it attached. */
+/** The messages in flight between a follower and the leader that it attached to. */
 export interface Stream {
   readonly leader: NodeId;
   readonly up: Upward[];
@@ -44,7 +44,7 @@ export interface Stream {
 }
 export type Upward = { readonly kind: "attach" | "position"; readonly position: Position };
 export type Downward =
-  | { readonly kind: "answer"; readonly answer: AttachResponse }
+  | { readonly kind: "response"; readonly response: AttachResponse }
   | { readonly kind: "push"; readonly push: Push; readonly entries: readonly Entry[] };
 
 export interface IsrRequest {
@@ -63,10 +63,10 @@ export class SimulatedPartition {
   readonly assignments: PartitionAssignment[] = [];
   /** Proposals on their way to the controller, oldest first. */
   requests: IsrRequest[] = [];
-  /** Every offset whose acks=all was answered with success. */
+  /** Every record that was acknowledged with acks=all, by offset. */
   readonly acknowledged = new Map<Offset, Entry>();
-  /** Facts since the last `takeFacts`, for scripts. */
-  #facts: string[] = [];
+  /** The events since the last `takeEvents`, which are the output of scripts. */
+  #events: string[] = [];
   readonly #settings: Settings;
   now = 0;
   #nextValue = 1;
@@ -89,14 +89,14 @@ export class SimulatedPartition {
     }
   }
 
-  takeFacts(): string[] {
-    const facts = this.#facts;
-    this.#facts = [];
-    return facts;
+  takeEvents(): string[] {
+    const events = this.#events;
+    this.#events = [];
+    return events;
   }
 
-  fact(text: string): void {
-    this.#facts.push(text);
+  record(text: string): void {
+    this.#events.push(text);
   }
 
   node(id: NodeId): SimulatedNode {
@@ -135,7 +135,7 @@ export class SimulatedPartition {
     });
   }
 
-  /** A node applies the assignments that it has not seen. */
+  /** Applies the assignments that the node has not seen yet. */
   learn(id: NodeId): void {
     const node = this.node(id);
     while (node.seenCount < this.assignments.length) {
@@ -161,7 +161,7 @@ export class SimulatedPartition {
     node.replica = change.replica;
     if (change.beginEpoch !== null) node.log.beginEpoch(change.beginEpoch);
     if (change.kind.startsWith("became")) {
-      this.fact(`${node.id} ${change.kind} in epoch ${change.replica.leaderEpoch}`);
+      this.record(`${node.id} ${change.kind} in epoch ${change.replica.leaderEpoch}`);
     }
     if (change.failWaiting) this.failWaiting(node, "NOT_LEADER_OR_FOLLOWER");
     this.#handle(node, change.output);
@@ -169,12 +169,12 @@ export class SimulatedPartition {
 
   failWaiting(node: SimulatedNode, error: string): void {
     for (const { baseOffset } of node.waiting) {
-      this.fact(`${node.id} answers acks=all at ${baseOffset} with ${error}`);
+      this.record(`${node.id} fails acks=all at ${baseOffset} with ${error}`);
     }
     node.waiting = [];
   }
 
-  /** The controller's answer to the oldest request: commits it or tells why not. */
+  /** Handles a proposal as the controller would: commits it or returns an error. */
   decide(request: IsrRequest): "committed" | "INVALID_UPDATE_VERSION" | "INELIGIBLE_REPLICA" {
     const current = this.assignment as PartitionAssignment;
     const { proposal, from } = request;
@@ -206,11 +206,11 @@ export class SimulatedPartition {
     this.brokers.set(id, { brokerEpoch: node.brokerEpoch, fenced: false, shuttingDown: false });
   }
 
-  setBroker(id: NodeId, facts: Partial<BrokerStatus>): void {
-    this.brokers.set(id, { ...(this.brokers.get(id) as BrokerStatus), ...facts });
+  setBroker(id: NodeId, status: Partial<BrokerStatus>): void {
+    this.brokers.set(id, { ...(this.brokers.get(id) as BrokerStatus), ...status });
   }
 
-  /** A leader learns what the controller knows of the brokers. */
+  /** Gives a leader the controller's current broker registrations. */
   learnBrokers(id: NodeId): void {
     const node = this.node(id);
     if (node.replica.role !== "leader") return;
@@ -223,21 +223,21 @@ export class SimulatedPartition {
   #handle(node: SimulatedNode, output: LeaderOutput): void {
     if (output.highWatermarkMoved) {
       const leader = this.leader(node.id);
-      this.fact(`${node.id} high watermark ${leader.highWatermark}`);
+      this.record(`${node.id} high watermark ${leader.highWatermark}`);
       node.waiting = node.waiting.filter((waiting) => !this.#acknowledge(leader, waiting));
     }
     if (output.propose === null) return;
     this.requests.push({ from: node.id, proposal: output.propose });
     const { partitionEpoch, isr } = output.propose;
     const members = isr.map((member) => member.nodeId).join(",");
-    this.fact(`${node.id} proposes isr ${members} for partition epoch ${partitionEpoch}`);
+    this.record(`${node.id} proposes isr ${members} for partition epoch ${partitionEpoch}`);
   }
 
   #acknowledge(leader: Leader, { baseOffset, entries }: Waiting): boolean {
     const nextOffset = baseOffset + entries.length;
     if (nextOffset > leader.highWatermark) return false;
     for (const [i, entry] of entries.entries()) this.acknowledged.set(baseOffset + i, entry);
-    this.fact(`${leader.nodeId} answers acks=all at ${baseOffset}: ok`);
+    this.record(`${leader.nodeId} acknowledges acks=all at ${baseOffset}`);
     return true;
   }
 
@@ -245,9 +245,9 @@ export class SimulatedPartition {
   produce(id: NodeId, request: { readonly count: number; readonly acks: replication.Acks }): void {
     const node = this.node(id);
     const leader = replication.leaderFor(node.replica, -1);
-    if (isFailure(leader)) return this.fact(`${id} refuses: ${leader.error}`);
+    if (isFailure(leader)) return this.record(`${id} refuses: ${leader.error}`);
     const refusal = replication.appendFailure(leader, request.acks);
-    if (refusal !== null) return this.fact(`${id} refuses: ${refusal.error}`);
+    if (refusal !== null) return this.record(`${id} refuses: ${refusal.error}`);
     const { logEnd: baseOffset, leaderEpoch: epoch } = leader;
     const length = request.count;
     const entries = Array.from({ length }, () => ({ epoch, value: this.#nextValue++ }));
@@ -256,7 +256,7 @@ export class SimulatedPartition {
     if (request.acks === -1) node.waiting.push({ baseOffset, entries });
   }
 
-  /** The disk of a node made everything below `end` durable. */
+  /** Makes the node's log durable up to `end`. */
   makeDurable(id: NodeId, end?: Offset): void {
     const node = this.node(id);
     node.log.makeDurable(end);
@@ -276,8 +276,8 @@ export class SimulatedPartition {
 
   // Streams.
 
-  /** The follower opens a stream and asks to be fed; an older stream is lost. */
-  ask(id: NodeId): void {
+  /** Opens a new stream for the follower, dropping any old one, and sends an attach request. */
+  sendAttach(id: NodeId): void {
     const node = this.node(id);
     const follower = this.follower(id);
     const { log, brokerEpoch } = node;
@@ -304,8 +304,8 @@ export class SimulatedPartition {
     replication.followerDetached(peer, { nodeId: id, attachId, brokerEpoch, now: this.now });
   }
 
-  /** The leader at the other end of a follower's stream takes one message of it. */
-  takeUp(id: NodeId, message: Upward): void {
+  /** Delivers one message from follower `id` to the leader of its stream. */
+  deliverToLeader(id: NodeId, message: Upward): void {
     const { stream } = this.node(id);
     const peer = this.nodes.get(stream.leader);
     if (peer === undefined || !peer.isUp) return;
@@ -318,64 +318,64 @@ export class SimulatedPartition {
         leader.role === "leader"
           ? replication.attachFollower(leader, event)
           : { response: refusal(position), output: null };
-      stream.down.push({ kind: "answer", answer: attached.response });
-      this.fact(`${peer.id} to ${id}: ${describeAnswer(attached.response)}`);
+      stream.down.push({ kind: "response", response: attached.response });
+      this.record(`${peer.id} to ${id}: ${describeResponse(attached.response)}`);
       if (attached.output !== null) this.#handle(peer, attached.output);
     } else if (leader.role === "leader") {
       const output = replication.followerPosition(leader, event);
-      if (isFailure(output)) this.fact(`${peer.id} to ${id}: ${output.error}`);
+      if (isFailure(output)) this.record(`${peer.id} to ${id}: ${output.error}`);
       else this.#handle(peer, output);
     }
   }
 
-  /** The follower takes one message of its leader. */
-  takeDown(id: NodeId, message: Downward): void {
+  /** Delivers one message from the leader to follower `id`. */
+  deliverToFollower(id: NodeId, message: Downward): void {
     const node = this.node(id);
     if (node.replica.role !== "follower") return;
-    if (message.kind === "answer") this.#takeAnswer(node, node.replica, message.answer);
-    else this.#takePush(node, node.replica, message);
+    if (message.kind === "response") this.#onAttachResponse(node, node.replica, message.response);
+    else this.#onPush(node, node.replica, message);
   }
 
-  #takeAnswer(node: SimulatedNode, follower: Follower, answer: AttachResponse): void {
+  #onAttachResponse(node: SimulatedNode, follower: Follower, response: AttachResponse): void {
     const { log } = node;
-    const action = replication.attachResponseArrived(follower, { response: answer, log });
+    const action = replication.attachResponseArrived(follower, { response, log });
     switch (action.kind) {
       case "truncate":
-        this.fact(`${node.id} truncates to ${action.to}${warning(action)}`);
+        this.record(`${node.id} truncates to ${action.to}${warning(action)}`);
         log.truncateTo(action.to);
         replication.truncated(follower, log);
         break;
       case "restart":
-        this.fact(`${node.id} starts anew at ${action.at}${warning(action)}`);
+        this.record(`${node.id} restarts its log at ${action.at}${warning(action)}`);
         log.truncateFullyAndStartAt(action.at);
         replication.truncated(follower, log);
         break;
       case "retry":
-        this.fact(`${node.id} will retry`);
+        this.record(`${node.id} will retry`);
         break;
       case "ignore":
-        this.fact(`${node.id} ignores an answer`);
+        this.record(`${node.id} ignores a response`);
         break;
       case "replicate":
         break;
     }
   }
 
-  #takePush(
+  #onPush(
     node: SimulatedNode,
     follower: Follower,
     { push, entries }: Downward & { kind: "push" },
   ): void {
     const before = follower.highWatermark;
-    const verdict = replication.pushArrived(follower, push);
-    if (verdict === "append") node.log.append(entries);
-    else if (verdict !== "offsetsOnly") this.fact(`${node.id} answers a push with ${verdict}`);
+    const action = replication.pushArrived(follower, push);
+    if (action === "append") node.log.append(entries);
+    else if (action !== "offsetsOnly") this.record(`${node.id} rejects a push: ${action}`);
     if (follower.highWatermark !== before) {
-      this.fact(`${node.id} high watermark ${follower.highWatermark}`);
+      this.record(`${node.id} high watermark ${follower.highWatermark}`);
     }
   }
 
-  /** The leader puts what it has for a follower, at most `countMax` records, on the stream. */
+  /** Makes the leader send a push of at most `countMax` records to follower `id`. */
   push(id: NodeId, countMax = Number.MAX_SAFE_INTEGER): void {
     const node = this.node(id);
     const peer = this.nodes.get(node.stream.leader);
@@ -385,7 +385,7 @@ export class SimulatedPartition {
     if (progress === undefined || !replication.needsPush(leader, progress)) return;
     const overtaken = replication.overtakenByLogStart(leader, progress);
     if (overtaken !== null) {
-      node.stream.down.push({ kind: "answer", answer: overtaken });
+      node.stream.down.push({ kind: "response", response: overtaken });
       return;
     }
     const { attachId, cursor: baseOffset } = progress;
@@ -397,7 +397,7 @@ export class SimulatedPartition {
 
   // Crashes.
 
-  /** The process dies and with it what its disk does not have. */
+  /** Kills the node, which loses everything that is not durable. */
   crash(id: NodeId): void {
     const node = this.node(id);
     this.failWaiting(node, "a broken connection");
@@ -410,7 +410,7 @@ export class SimulatedPartition {
     node.replica = replication.newReplica(node.log.logStart);
   }
 
-  /** The process starts, registers, and reads the metadata log up to its registration. */
+  /** Starts and registers the node. It will apply only the latest assignment. */
   restart(id: NodeId): void {
     const node = this.node(id);
     node.isUp = true;
@@ -424,7 +424,7 @@ function refusal({ leaderEpoch, attachId }: Position): AttachResponse {
   return { leaderEpoch, attachId, result: { kind: "refused", failure: reason } };
 }
 
-function describeAnswer({ result }: AttachResponse): string {
+function describeResponse({ result }: AttachResponse): string {
   switch (result.kind) {
     case "attached":
       return "attached";

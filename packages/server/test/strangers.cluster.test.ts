@@ -160,8 +160,8 @@ test("a forged broker epoch acknowledges nothing", async () => {
   const answers = others.map((follower) => forge(follower, ownListenerOf(leaderId)));
   await isWell();
   expect(await Promise.all(answers)).toEqual([
-    expect.stringContaining("knows of no registration"),
-    expect.stringContaining("knows of no registration"),
+    expect.stringContaining("is not registered with broker epoch"),
+    expect.stringContaining("is not registered with broker epoch"),
   ]);
   expect(pushes).toEqual([]);
   peers.close();

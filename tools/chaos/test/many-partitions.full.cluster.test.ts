@@ -33,7 +33,7 @@ function isUpset(line: string): boolean {
   return (
     line.includes("is no longer the active controller") ||
     line.includes("a broker's session is over") ||
-    line.includes("controller session")
+    line.includes("session with the active controller")
   );
 }
 

@@ -11,8 +11,9 @@ import type { Redirect } from "@sordini/metadata";
 export type ControllerHint = Partial<Pick<Redirect, "controllerId" | "controllerEndpoint">>;
 
 /**
- * Chooses the controller for the next request: the one that was named last, or else the known ones
- * in rotation. The session and the commands share it, so what one of them learns helps the other.
+ * Chooses the controller for the next request: the last known active controller, or else each
+ * candidate in rotation. The session and the controller client share one instance, so both benefit
+ * when either finds the active controller.
  */
 export class ActiveController {
   readonly #configured: readonly ControllerAddress[];
@@ -29,11 +30,12 @@ export class ActiveController {
 
   /** The id of the active controller, or -1 while it is unknown. */
   get known(): NodeId {
-    // The settings may give an address to a node id that has since been replaced by another.
+    // The configuration may still list this address under the id of a node that was replaced.
     const listed = this.#candidates.find((each) => isSameEndpoint(each, this.#known));
     return (listed ?? this.#known)?.nodeId ?? -1;
   }
 
+  /** The controller to contact next. */
   get candidate(): ControllerAddress {
     const next = this.#candidates[this.#rotation % this.#candidates.length];
     return this.#known ?? (next as ControllerAddress);
@@ -53,8 +55,8 @@ export class ActiveController {
   }
 
   /**
-   * The node at this address is not the active controller, or cannot be reached. Returns true if
-   * the hint names another controller that is worth trying at once.
+   * Records that this node is unreachable or not the active controller. Returns true if the hint
+   * names another controller, which can be tried immediately.
    */
   refute(address: ControllerAddress, hint: ControllerHint = {}): boolean {
     const named = this.#addressOf(hint);

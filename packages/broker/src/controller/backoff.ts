@@ -1,8 +1,8 @@
 import { type Millis, type Rng, randomBelow } from "@sordini/base";
 
 /**
- * Pauses between attempts: doubling from `minMs` to `maxMs`, each drawn from its upper half, so
- * that brokers that lost one peer together do not come back together.
+ * Exponential backoff from `minMs` to `maxMs` with jitter. Each delay is drawn from the upper half
+ * of its range, so that brokers that lost the same peer do not all reconnect at once.
  */
 export class Backoff {
   readonly #minMs: Millis;

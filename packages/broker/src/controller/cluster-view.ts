@@ -42,23 +42,24 @@ import type {
 import type { ActiveController } from "./active-controller.ts";
 import type { Endpoint } from "../ports.ts";
 
-/** Kept, since to sort thousands of names takes longer than most answers that need them. */
+/** A cache, because sorting thousands of topic names would dominate most Metadata responses. */
 interface SortedTopics {
   readonly topics: Image["topics"];
   readonly states: readonly TopicImage[];
 }
 
-/** Holds the newest metadata image and answers what listeners and request paths ask of it. */
+/** Holds the broker's latest metadata image and provides lookups in it. */
 export class ClusterView implements MetadataView {
   readonly clusterId: Uuid;
   readonly #active: ActiveController;
   readonly #configs: ConfigDefaults;
-  /** Replaced as a whole by the metadata feed (I12: never by an older one). */
+  /** The metadata feed replaces the whole image, and never with an older one (I12). */
   image: Image = emptyImage;
   metadataOffset: Offset = 0;
   /**
-   * False until the image holds all that was committed when this process first reached a
-   * controller. What is missing before that may only not have come yet (B24), so it is not denied.
+   * False until the image includes everything that was committed when this process first reached a
+   * controller. Until then a missing topic may just not have been replayed yet, so lookups return a
+   * retriable error instead of reporting it as unknown (B24).
    */
   isCaughtUp = false;
   #sorted: SortedTopics | null = null;
@@ -131,11 +132,14 @@ export class ClusterView implements MetadataView {
     if (type === "topic" && !this.image.topicIds.has(name)) return this.#unknownTopic(name);
     const refused = checkConfigResource(this.image, resource);
     if (refused !== null) return refused;
-    // A topic's settings are told alike by every broker.
+    // Every broker must describe a topic's configuration in the same way.
     if (type !== "broker") return describeConfigs(this.image, resource, { staticConfigs });
     if (name === String(brokerId)) return describeConfigs(this.image, resource, this.#configs);
-    const what = `this is broker ${brokerId}, and only broker ${name} knows its server.properties`;
-    return failure("INVALID_REQUEST", `${what}: ask that one`);
+    return failure(
+      "INVALID_REQUEST",
+      `Broker ${brokerId} cannot describe the configuration of broker ${name}. ` +
+        "Send the request to that broker.",
+    );
   }
 
   topicDefaults(): readonly DescribedConfig[] {
@@ -173,35 +177,38 @@ export class ClusterView implements MetadataView {
     return endpoints?.find((endpoint) => endpoint.listener === listener);
   }
 
-  /** Why this broker, which has no replica that leads, cannot serve the partition. */
+  /** Returns the error for a request about a partition that this broker does not lead. */
   notLeaderError({ topicId, partition }: PartitionRef): PartitionFailure {
     const topic = this.image.topics.get(topicId);
     if (topic === undefined) return this.#unknownTopicId(topicId);
     if (!topic.partitions.has(partition)) {
       if (!this.isCaughtUp) return startingUp();
-      const what = `topic "${topic.name}" has ${topic.partitions.size} partitions, no ${partition}`;
-      return failure("UNKNOWN_TOPIC_OR_PARTITION", what);
+      return failure(
+        "UNKNOWN_TOPIC_OR_PARTITION",
+        `Partition ${partition} of topic "${topic.name}" not found: ` +
+          `the partition count is ${topic.partitions.size}`,
+      );
     }
-    const what = `this broker does not lead partition ${partition} of "${topic.name}"`;
-    return this.withLeader(failure("NOT_LEADER_OR_FOLLOWER", what), { topicId, partition });
+    const message = `This broker is not the leader of ${topic.name}-${partition}`;
+    return this.withLeader(failure("NOT_LEADER_OR_FOLLOWER", message), { topicId, partition });
   }
 
-  /** Adds the partition's leader, where there is one, so that the client can go there at once. */
-  withLeader(why: Failure, ref: PartitionRef): PartitionFailure {
+  /** Adds the current leader, if any, to an error, so that the client can retry there directly. */
+  withLeader(cause: Failure, ref: PartitionRef): PartitionFailure {
     const state = partitionOf(this.image, ref);
-    if (state === undefined || state.leader < 0) return why;
+    if (state === undefined || state.leader < 0) return cause;
     const currentLeader = { leaderId: state.leader, leaderEpoch: state.leaderEpoch };
-    return { error: why.error, message: why.message, currentLeader };
+    return { error: cause.error, message: cause.message, currentLeader };
   }
 
   #unknownTopic(name: string): Failure {
     if (!this.isCaughtUp) return startingUp();
-    return failure("UNKNOWN_TOPIC_OR_PARTITION", `there is no topic ${quoted(name)}`);
+    return failure("UNKNOWN_TOPIC_OR_PARTITION", `Topic ${quoted(name)} not found`);
   }
 
   #unknownTopicId(topicId: TopicId): Failure {
     if (!this.isCaughtUp) return startingUp();
-    return failure("UNKNOWN_TOPIC_ID", `there is no topic with the id ${bounded(topicId)}`);
+    return failure("UNKNOWN_TOPIC_ID", `Topic with id ${bounded(topicId)} not found`);
   }
 
   #describe(topic: TopicImage): TopicDescription {
@@ -214,8 +221,8 @@ export class ClusterView implements MetadataView {
   }
 }
 
-/** Retriable, and sends clients to look for the leader again. */
+/** This error is retriable and makes clients refresh their metadata. */
 function startingUp(): Failure {
-  const what = "this broker is starting and does not know every topic yet";
-  return failure("LEADER_NOT_AVAILABLE", what);
+  const message = "This broker is starting and has not loaded all topic metadata yet";
+  return failure("LEADER_NOT_AVAILABLE", message);
 }

@@ -36,10 +36,12 @@ export interface ControllerClientOptions {
 }
 
 /**
- * Hands commands to the active controller from any broker (admin forwarding): follows redirects and
- * asks the next controller while there is time. A command that may have been carried out, or may
- * yet be, is not sent again unless a copy of it can harm nobody: a second createTopics would answer
- * "exists" for the topic that the first one made. The caller gets the doubt.
+ * Forwards commands to the active controller. It follows redirects and tries other controllers
+ * until the timeout.
+ *
+ * A command whose outcome is unknown is not resent unless a duplicate is harmless. For example, a
+ * second createTopics would report "already exists" for the topic that the first one created. The
+ * caller gets the error instead.
  */
 export class ControllerClient {
   readonly #peers: Peers;
@@ -56,28 +58,28 @@ export class ControllerClient {
     this.#rng = rng;
   }
 
-  /** Never rejects. REQUEST_TIMED_OUT after an attempt whose outcome is unknown says so. */
+  /** Sends a command. Never rejects. After REQUEST_TIMED_OUT the command may still take effect. */
   submit<C extends Command>(command: C, timeoutMs: Millis): Promise<ReplyTo<C> | Failure> {
-    return this.#ask<ReplyTo<C>>({
+    return this.#send<ReplyTo<C>>({
       timeoutMs,
       repeatable: isRepeatable(command),
-      // The port answers a command with the reply of its kind; only the types cannot say it.
+      // The reply always matches the command's kind, but the port's type cannot express that.
       attempt: (node, attemptMs) =>
         this.#peers.submit(node, command, attemptMs) as Promise<ReplyTo<C> | Redirect>,
     });
   }
 
   describeQuorum(timeoutMs: Millis): Promise<QuorumDescription | Failure> {
-    return this.#ask({
+    return this.#send({
       timeoutMs,
       repeatable: true,
       attempt: (node, attemptMs) => this.#peers.describeQuorum(node, attemptMs),
     });
   }
 
-  /** Not repeated when its outcome is unknown: the voter that was added would be a duplicate. */
+  /** Changes the voters. It is not resent if the outcome is unknown, since it is not idempotent. */
   changeQuorum(change: QuorumChange, timeoutMs: Millis): Promise<QuorumVoters | Failure> {
-    return this.#ask({
+    return this.#send({
       timeoutMs,
       repeatable: false,
       attemptMsMax: quorumChangeAttemptMsMax,
@@ -85,8 +87,8 @@ export class ControllerClient {
     });
   }
 
-  async #ask<R extends object>(question: Question<R>): Promise<R | Failure> {
-    const { timeoutMs, attemptMsMax = submitAttemptMsMax } = question;
+  async #send<R extends object>(request: ControllerRequest<R>): Promise<R | Failure> {
+    const { timeoutMs, attemptMsMax = submitAttemptMsMax } = request;
     const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
     const backoff = new Backoff({
       minMs: reconnectDelayMsMin,
@@ -96,18 +98,18 @@ export class ControllerClient {
     for (;;) {
       const node = this.#active.candidate;
       const leftMs = deadlineMs - this.#clock.monotonicMs();
-      const answer = await question.attempt(node, Math.min(leftMs, attemptMsMax));
-      if (!isFailure<R>(answer)) {
+      const response = await request.attempt(node, Math.min(leftMs, attemptMsMax));
+      if (!isFailure<R>(response)) {
         this.#active.confirm(node);
-        return answer;
+        return response;
       }
-      const unsent = unsentErrors.has(answer.error);
-      if (!unsent && !(question.repeatable && lostErrors.has(answer.error))) return answer;
-      const hint = "controllerId" in answer ? answer : {};
+      const unsent = unsentErrors.has(response.error);
+      if (!unsent && !(request.repeatable && lostErrors.has(response.error))) return response;
+      const hint = "controllerId" in response ? response : {};
       const pauseMs = this.#active.refute(node, hint) ? 0 : backoff.next();
-      if (this.#clock.monotonicMs() + pauseMs >= deadlineMs) return outOfTime(answer, question);
+      if (this.#clock.monotonicMs() + pauseMs >= deadlineMs) return timeoutError(response, request);
       if (pauseMs > 0) await this.#pause(pauseMs);
-      // A hint may be stale and two controllers may name each other: the second hop waits too.
+      // Stale hints can make two controllers redirect to each other, so a redirect also pauses.
       else await this.#pause(1);
     }
   }
@@ -119,42 +121,45 @@ export class ControllerClient {
   }
 }
 
-interface Question<R> {
+interface ControllerRequest<R> {
   readonly timeoutMs: Millis;
   readonly repeatable: boolean;
-  /** Default: `submitAttemptMsMax`. */
+  /** Defaults to `submitAttemptMsMax`. */
   readonly attemptMsMax?: Millis;
   readonly attempt: (node: ControllerAddress, attemptMs: Millis) => Promise<R | Redirect>;
 }
 
-/** The command did not reach an active controller: sending it again cannot do it twice. */
+/** These errors mean that no active controller received the command, so it is safe to resend. */
 const unsentErrors: ReadonlySet<ErrorName> = new Set<ErrorName>([
   "NOT_CONTROLLER",
   "BROKER_NOT_AVAILABLE",
 ]);
 
-/** Nobody knows whether the command was carried out. */
+/** After these errors it is unknown whether the command took effect. */
 const lostErrors: ReadonlySet<ErrorName> = new Set<ErrorName>([
   "REQUEST_TIMED_OUT",
   "NETWORK_EXCEPTION",
 ]);
 
 /**
- * Whether a copy may be sent while the fate of an earlier one is unknown, which may be carried out
- * at any later time: each copy of allocateProducerIds takes a block of its own, and a block that
- * nobody hears of is only unused (I29). A change that finds its state as it wants it is not of this
- * kind: the late copy of an alterConfigs would undo what another client set after the reply to the
- * second one, and that of an electLeaders could elect uncleanly once more (I12). Nor is
- * alterPartition: that its second copy was refused says nothing of the first, which may have been
- * committed (I19).
+ * Returns true if the command may be resent while an earlier copy could still take effect at any
+ * later time. This holds for allocateProducerIds: each copy allocates its own block, and a block
+ * whose response is lost just stays unused (I29).
+ *
+ * Commands that look idempotent do not qualify. A late copy of alterConfigs could undo another
+ * client's newer change, and a late electLeaders could cause a second unclean election (I12). For
+ * alterPartition, a rejection of the second copy would not prove that the first one failed (I19).
  */
 function isRepeatable({ kind }: Command): boolean {
   return kind === "allocateProducerIds";
 }
 
-function outOfTime(last: Failure, { timeoutMs }: { readonly timeoutMs: Millis }): Failure {
-  const what = `no active controller took it within ${timeoutMs} ms (last: ${last.message})`;
-  // `sordini quorum status` cannot tell: only an active controller knows.
-  const why = "the controllers may lack a majority: those that run log which ones are missing";
-  return failure("REQUEST_TIMED_OUT", `${what}; ${why}`);
+function timeoutError(last: Failure, { timeoutMs }: { readonly timeoutMs: Millis }): Failure {
+  // `sordini quorum status` would not help, because it also needs an active controller.
+  return failure(
+    "REQUEST_TIMED_OUT",
+    `No active controller accepted the request within ${timeoutMs} ms ` +
+      `(last error: ${last.message}). The controllers may have lost their majority. ` +
+      "The logs of the running controllers name the unreachable ones.",
+  );
 }

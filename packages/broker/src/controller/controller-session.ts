@@ -35,7 +35,7 @@ import type { MetadataFeed } from "./metadata-feed.ts";
 import type { ControllerSessionStream, Peers } from "../ports.ts";
 
 export interface ControllerSessionOptions {
-  /** What stays the same from session to session of this process. */
+  /** The registration fields that stay the same for all sessions of this process. */
   readonly identity: Omit<
     Registration,
     "metadataOffset" | "previousBrokerEpoch" | "recordedBrokerEpoch"
@@ -49,44 +49,49 @@ export interface ControllerSessionOptions {
   readonly log: LogSink;
   readonly offlineDirectoryIds: () => readonly DirectoryId[];
   /**
-   * True while this broker can append nothing, but serve what it has: others shall take over what
-   * they can, and what only this one can lead stays with it. So do those who are about to stop.
+   * True while this broker can serve reads but cannot append, because its disk is full. It then
+   * requests a controlled shutdown without exiting. The controller moves leadership wherever
+   * another replica can take it, and leaves the remaining partitions here.
    */
   readonly wantsLeadershipMoved: () => boolean;
-  /** A session was accepted under another broker epoch than the one before. */
+  /** Called when a session is accepted with a different broker epoch than before. */
   readonly onNewBrokerEpoch: (brokerEpoch: BrokerEpoch) => void;
-  /** As the log directories remember it; 0 for none. */
+  /** The broker epoch stored in the log directories, or 0. */
   readonly recordedBrokerEpoch: () => BrokerEpoch;
   /** The active controller has listed the voters, as it does with every heartbeat response. */
   readonly onVoters: (voters: readonly ControllerAddress[]) => void;
-  /** All was applied that was committed when the session began. */
+  /** Called when everything that was committed at the start of the session has been applied. */
   readonly onCaughtUp: () => void;
   /** The controller fenced or unfenced this broker. */
   readonly onFencing: (fenced: boolean) => void;
-  /** Another process is this broker, so that this one must end. Called once, nothing follows. */
+  /**
+   * Another process has registered this broker id, so this one must exit. This is the last call.
+   */
   readonly onReplaced: (why: string) => void;
 }
 
 /**
- * Keeps one session with the active controller. Nothing else of the broker depends on it being
- * there: while it is broken, leaders lead and followers follow by the last metadata, and the ISR's
- * rules keep that safe (F6). A stream that had caught up and breaks is opened again at once, since
- * the controller's grace before it fences us is short.
+ * Maintains the broker's session with the active controller: registration, heartbeats and the
+ * metadata stream.
+ *
+ * The broker keeps working without a session. Replicas keep the roles of the last metadata, which
+ * the ISR rules make safe (F6). If a session breaks after it had caught up, it is reopened without
+ * backoff, because the controller fences the broker after a short grace period.
  */
 export class ControllerSession {
   readonly #options: ControllerSessionOptions;
   readonly #backoff: Backoff;
   readonly #waiting: PersistentProblemLogger;
-  /** Why each controller that was asked since the last session did not take this broker. */
+  /** The last error from each controller that was tried since the last session. */
   readonly #refusals = new Map<string, string>();
-  #look: Timer | undefined;
+  #waitReportTimer: Timer | undefined;
   #brokerEpoch: BrokerEpoch = -1;
   #fenced = true;
   #current: Attempt | undefined;
   #retry: Timer | undefined;
   #shuttingDown: { readonly done: () => void } | undefined;
-  /** Runs while this broker wants to shut down and no controller has a session with it. */
-  #alone: Timer | undefined;
+  /** Runs while the broker is shutting down and has no session. */
+  #noControllerTimer: Timer | undefined;
   #duplicateSinceMs: Millis | undefined;
   #stopped = false;
 
@@ -99,56 +104,56 @@ export class ControllerSession {
     });
     this.#waiting = new PersistentProblemLogger({
       ...options,
-      resolvedMessage: "has found a controller",
+      resolvedMessage: "Registered with the active controller",
     });
   }
 
-  /** -1 before the first session was accepted. */
+  /** The current broker epoch, or -1 before the first session is accepted. */
   get brokerEpoch(): BrokerEpoch {
     return this.#brokerEpoch;
   }
 
-  /** As the controller said last. */
+  /** Whether the broker is fenced, according to the last heartbeat response. */
   get fenced(): boolean {
     return this.#fenced;
   }
 
-  /** False: nobody would tell this broker that another one leads. */
+  /** True while a session is established. Without one, the broker learns of no leader changes. */
   get isInTouch(): boolean {
     return this.#current?.isAccepted === true;
   }
 
   start(): void {
-    this.#lookAround();
+    this.#scheduleWaitReport();
     this.#connect();
   }
 
-  /** Whoever waits for controllers says so, and what each of them answered (never in silence). */
-  #lookAround(): void {
-    this.#look = this.#options.timers.after(problemCheckIntervalMs, () => {
-      this.#lookAround();
-      const answers = [...this.#refusals].map(([node, answer]) => `${node}: ${answer}`).sort();
-      const trouble = {
-        logMessage: "waits for a controller that takes this broker",
-        fields: { answers },
+  /** Periodically reports a missing session, with the last error from each controller. */
+  #scheduleWaitReport(): void {
+    this.#waitReportTimer = this.#options.timers.after(problemCheckIntervalMs, () => {
+      this.#scheduleWaitReport();
+      const errors = [...this.#refusals].map(([node, error]) => `${node}: ${error}`).sort();
+      const problem = {
+        logMessage: "Waiting to register with the active controller",
+        fields: { errors },
       };
-      this.#waiting.update(this.#current?.isAccepted === true ? null : trouble);
+      this.#waiting.update(this.#current?.isAccepted === true ? null : problem);
     });
   }
 
-  /** Ends the session without a word: to the controller this is a dead process. */
+  /** Closes the session without a controlled shutdown. The controller treats this as a crash. */
   stop(): void {
     this.#stopped = true;
     this.#retry?.cancel();
-    this.#look?.cancel();
-    this.#current?.end("this broker stops");
+    this.#waitReportTimer?.cancel();
+    this.#current?.end("the broker is stopping");
     this.#current = undefined;
   }
 
   /**
-   * Asks for a controlled shutdown. Resolves when no leadership is left, when no controller was to
-   * be found for a while (the last nodes of a cluster that stops have nobody to ask), or after
-   * `boundMs`.
+   * Requests a controlled shutdown. Resolves when all leadership has moved or `boundMs` has passed.
+   * It also resolves if no controller is reachable for a while, as happens to the last nodes when a
+   * whole cluster stops.
    */
   shutdown(boundMs: Millis): Promise<void> {
     return new Promise((resolve) => {
@@ -156,24 +161,24 @@ export class ControllerSession {
       this.#shuttingDown = {
         done: () => {
           bound.cancel();
-          this.#alone?.cancel();
+          this.#noControllerTimer?.cancel();
           resolve();
         },
       };
-      this.#waitAlone();
+      this.#startNoControllerTimer();
       this.heartbeatNow();
     });
   }
 
-  /** News for the controller that should not wait for the next interval. */
+  /** Sends a heartbeat without waiting for the next interval. */
   heartbeatNow(): void {
     this.#current?.heartbeat();
   }
 
-  #waitAlone(): void {
+  #startNoControllerTimer(): void {
     const { timers } = this.#options;
-    if (this.#alone !== undefined || this.#current?.isAccepted === true) return;
-    this.#alone = timers.after(shutdownAloneMsMax, () => this.#shuttingDown?.done());
+    if (this.#noControllerTimer !== undefined || this.#current?.isAccepted === true) return;
+    this.#noControllerTimer = timers.after(shutdownAloneMsMax, () => this.#shuttingDown?.done());
   }
 
   #connect(): void {
@@ -204,11 +209,14 @@ export class ControllerSession {
   #accepted(node: ControllerAddress, { brokerEpoch }: SessionAccepted): void {
     this.#options.active.confirm(node);
     this.#refusals.clear();
-    this.#alone?.cancel();
-    this.#alone = undefined;
+    this.#noControllerTimer?.cancel();
+    this.#noControllerTimer = undefined;
     const isNew = this.#brokerEpoch !== brokerEpoch;
     this.#brokerEpoch = brokerEpoch;
-    this.#options.log.info("controller session", { controller: node.nodeId, brokerEpoch });
+    this.#options.log.info("Established a session with the active controller", {
+      controller: node.nodeId,
+      brokerEpoch,
+    });
     if (isNew) this.#options.onNewBrokerEpoch(brokerEpoch);
   }
 
@@ -223,7 +231,7 @@ export class ControllerSession {
     this.#refusals.set(nameOf(attempt.node), redirect.message);
     if (redirect.error !== "NOT_CONTROLLER" && !isKnown) {
       const { error, message } = redirect;
-      this.#options.log.warn("registration rejected", {
+      this.#options.log.warn("The controller rejected this broker's registration", {
         controller: attempt.node.nodeId,
         error,
         message,
@@ -234,12 +242,13 @@ export class ControllerSession {
       this.#options.onReplaced(redirect.message);
       return;
     }
-    this.#again(attempt, redirected ? 1 : this.#backoff.next());
+    this.#reconnect(attempt, redirected ? 1 : this.#backoff.next());
   }
 
   /**
-   * Whoever had a session and is a duplicate now has a successor: to register again would be to
-   * take turns with it. Whoever starts may have to wait until its predecessor counts as dead.
+   * Decides whether a duplicate registration is fatal. A process that already had a session has
+   * been replaced, and registering again would make the two processes evict each other. A starting
+   * process retries for a while, because its predecessor's session may not have expired yet.
    */
   #isReplaced(): boolean {
     if (this.#brokerEpoch >= 0) return true;
@@ -259,21 +268,22 @@ export class ControllerSession {
 
   #ended(attempt: Attempt, reason: string, wasAccepted: boolean): void {
     if (wasAccepted) {
-      this.#options.log.warn("controller session broken", {
+      this.#options.log.warn("Lost the session with the active controller", {
         controller: attempt.node.nodeId,
         reason,
       });
     }
     this.#options.active.refute(attempt.node);
     this.#refusals.set(nameOf(attempt.node), reason);
-    // What ended it before it had caught up may be the metadata itself, which comes again.
-    this.#again(attempt, attempt.caughtUp ? 0 : this.#backoff.next());
+    // If the session broke before it caught up, the metadata itself may be the cause. The next
+    // session would get the same metadata, so it backs off.
+    this.#reconnect(attempt, attempt.caughtUp ? 0 : this.#backoff.next());
   }
 
-  #again(attempt: Attempt, delayMs: Millis): void {
+  #reconnect(attempt: Attempt, delayMs: Millis): void {
     if (this.#stopped || this.#current !== attempt) return;
     this.#current = undefined;
-    if (this.#shuttingDown !== undefined) this.#waitAlone();
+    if (this.#shuttingDown !== undefined) this.#startNoControllerTimer();
     this.#retry = this.#options.timers.after(delayMs, () => this.#connect());
   }
 }
@@ -288,11 +298,11 @@ interface AttemptOwner {
   readonly onRejected: (redirect: Redirect) => void;
   readonly onCaughtUp: () => void;
   readonly onReply: (reply: HeartbeatReply) => void;
-  /** The stream is gone, by the peer, the network or silence. At most one of onRejected, onEnd. */
+  /** The stream closed or timed out. At most one of `onRejected` and `onEnd` is called. */
   readonly onEnd: (reason: string, wasAccepted: boolean) => void;
 }
 
-/** One stream to one controller, from its opening to its end; what comes later is not heard. */
+/** One stream to one controller. Events that arrive after it has ended are ignored. */
 class Attempt {
   readonly node: ControllerAddress;
   readonly #options: ControllerSessionOptions;
@@ -300,38 +310,38 @@ class Attempt {
   #stream: ControllerSessionStream | undefined;
   #accepted: SessionAccepted | undefined;
   #ended = false;
-  #lastHeardMs: Millis;
+  #lastReceivedMs: Millis;
   #timer: Timer | undefined;
   #tickDueMs: Millis | undefined;
   #target: Offset | undefined;
-  /** True once all was applied that was committed when the session began. */
+  /** True once everything that was committed at the start of the session has been applied. */
   caughtUp = false;
 
   constructor(node: ControllerAddress, options: ControllerSessionOptions, owner: AttemptOwner) {
     this.node = node;
     this.#options = options;
     this.#owner = owner;
-    this.#lastHeardMs = options.clock.monotonicMs();
+    this.#lastReceivedMs = options.clock.monotonicMs();
   }
 
   open(previousBrokerEpoch: BrokerEpoch): void {
     const { identity, feed, peers, timers } = this.#options;
     const recordedBrokerEpoch = this.#options.recordedBrokerEpoch();
-    this.#timer = timers.after(sessionAcceptMsMax, () => this.#fail("no answer"));
+    this.#timer = timers.after(sessionAcceptMsMax, () => this.#fail("no response"));
     feed.beginSession();
     this.#stream = peers.openSession(
       this.node,
       { ...identity, metadataOffset: feed.nextOffset, previousBrokerEpoch, recordedBrokerEpoch },
       {
-        onRejected: (redirect) => this.#hear(() => this.#reject(redirect)),
-        onAccepted: (accepted) => this.#hear(() => this.#accept(accepted)),
+        onRejected: (redirect) => this.#receive(() => this.#reject(redirect)),
+        onAccepted: (accepted) => this.#receive(() => this.#accept(accepted)),
         onSnapshot: (part) => this.#apply(() => feed.onSnapshot(part)),
         onEntries: (entries, highWatermark) =>
           this.#apply(() => {
             feed.onEntries(entries);
             this.#checkCaughtUp(highWatermark);
           }),
-        onHeartbeatReply: (reply) => this.#hear(() => this.#owner.onReply(reply)),
+        onHeartbeatReply: (reply) => this.#receive(() => this.#owner.onReply(reply)),
         onClosed: (reason) => this.#fail(reason),
       },
     );
@@ -346,28 +356,31 @@ class Attempt {
     this.#stream?.heartbeat(this.#owner.heartbeatNow());
   }
 
-  /** Closes the stream; nothing of it is heard any more. */
+  /** Closes the stream without notifying the owner. */
   end(reason: string): void {
     if (this.#ended) return;
     this.#ended = true;
     this.#timer?.cancel();
-    this.#options.log.debug("controller stream closed", { controller: this.node.nodeId, reason });
+    this.#options.log.debug("Closed a stream to a controller", {
+      controller: this.node.nodeId,
+      reason,
+    });
     this.#stream?.close();
   }
 
-  #hear(handle: () => void): void {
+  #receive(handle: () => void): void {
     if (this.#ended) return;
-    this.#lastHeardMs = this.#options.clock.monotonicMs();
+    this.#lastReceivedMs = this.#options.clock.monotonicMs();
     handle();
   }
 
   #apply(change: () => void): void {
-    this.#hear(() => {
+    this.#receive(() => {
       try {
         change();
       } catch (error) {
         if (!(error instanceof MalformedError)) throw error;
-        this.#options.log.error("unreadable metadata", {
+        this.#options.log.error("Cannot decode the metadata from the controller", {
           controller: this.node.nodeId,
           error: error.message,
         });
@@ -394,26 +407,27 @@ class Attempt {
   }
 
   #checkCaughtUp(highWatermark: Offset): void {
-    // What is committed later does not count, or a busy log would keep us out for ever (B40).
+    // The target is fixed, or a broker might never catch up with a busy metadata log (B40).
     this.#target ??= highWatermark;
     if (this.caughtUp || this.#options.feed.nextOffset < this.#target) return;
     this.caughtUp = true;
     this.#owner.onCaughtUp();
-    this.heartbeat(); // asks to be unfenced now, not an interval later
+    this.heartbeat(); // Request unfencing now rather than at the next interval.
   }
 
-  /** Sends a heartbeat each interval, and gives up a controller that has fallen silent. */
+  /** Sends a heartbeat every interval, and ends the stream if the controller has gone silent. */
   #tick(): void {
     this.#timer?.cancel();
     if (this.#ended || this.#accepted === undefined) return;
     const { heartbeatIntervalMs, sessionTimeoutMs } = this.#accepted;
     const now = this.#options.clock.monotonicMs();
-    // While this process stood still nothing was heard, whoever spoke.
+    // Time during which this process was stalled does not count as silence from the controller.
     const lateMs = now - (this.#tickDueMs ?? now);
-    if (lateMs > stallToleratedMs) this.#lastHeardMs = Math.min(now, this.#lastHeardMs + lateMs);
-    const silentMs = now - this.#lastHeardMs;
+    if (lateMs > stallToleratedMs)
+      this.#lastReceivedMs = Math.min(now, this.#lastReceivedMs + lateMs);
+    const silentMs = now - this.#lastReceivedMs;
     if (silentMs >= sessionTimeoutMs) {
-      this.#fail(`nothing heard for ${silentMs} ms`);
+      this.#fail(`no message received for ${silentMs} ms`);
       return;
     }
     this.heartbeat();

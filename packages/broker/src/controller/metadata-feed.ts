@@ -16,20 +16,20 @@ import { snapshotBytesMax } from "../limits.ts";
 export interface MetadataChange {
   readonly delta: MetadataDelta;
   readonly image: Image;
-  /** Of the first entry that the image does not hold. */
+  /** The offset of the first entry that is not in the image. */
   readonly nextOffset: Offset;
 }
 
-/** A committed record that every node passes over, since none can read it. */
+/** A committed record that cannot be decoded. Every node skips it. */
 export interface UnreadableRecord {
   readonly offset: Offset;
   readonly what: string;
 }
 
 /**
- * Turns what the controllers' sessions bring into one image and tells of each step. Invariant I12:
- * `nextOffset` never goes back in the life of the process, whichever controller is asked; entries
- * that were applied before are passed over.
+ * Builds the metadata image from the snapshots and entries that controller sessions deliver, and
+ * publishes each change. Entries that were already applied are skipped, so `nextOffset` never
+ * decreases, even when the active controller changes (I12).
  */
 export class MetadataFeed {
   readonly #onChange: (change: MetadataChange) => void;
@@ -55,29 +55,29 @@ export class MetadataFeed {
     return this.#nextOffset;
   }
 
-  /** A new stream begins: a snapshot that the last one left unfinished is dropped. */
+  /** Discards any partial snapshot from the previous session. */
   beginSession(): void {
     this.#snapshot = undefined;
   }
 
   /**
-   * B25: nothing of a snapshot is seen before its last part has come. Throws MalformedError for
-   * bytes that are no records.
+   * Adds one part of a snapshot. The snapshot becomes visible only after its last part (B25).
+   * Throws MalformedError if the part is invalid.
    */
   onSnapshot(part: { nextOffset: Offset; records: Uint8Array; more: boolean }): void {
     this.#snapshot ??= { nextOffset: part.nextOffset, image: emptyImage, sizeBytes: 0 };
     const snapshot = this.#snapshot;
     if (part.nextOffset !== snapshot.nextOffset) {
-      throw new MalformedError("parts of two metadata snapshots are mixed");
+      throw new MalformedError("Received parts of two different metadata snapshots");
     }
     snapshot.sizeBytes += part.records.length;
     if (snapshot.sizeBytes > snapshotBytesMax) {
-      throw new MalformedError(`a metadata snapshot has at most ${snapshotBytesMax} bytes`);
+      throw new MalformedError(`The metadata snapshot exceeds ${snapshotBytesMax} bytes`);
     }
     snapshot.image = replayAll(snapshot.image, decodeRecords(part.records));
     if (part.more) return;
     this.#snapshot = undefined;
-    if (snapshot.nextOffset < this.#nextOffset) return; // an older one than what we have
+    if (snapshot.nextOffset < this.#nextOffset) return; // The current image is newer.
     const before = this.#image;
     this.#image = snapshot.image;
     this.#nextOffset = snapshot.nextOffset;
@@ -85,15 +85,15 @@ export class MetadataFeed {
     this.#onReplayed(this.#nextOffset);
   }
 
-  /** Applies a message's entries as one step. MalformedError: as onSnapshot, and for a gap. */
+  /** Applies the entries as one change. Throws MalformedError for an invalid entry or a gap. */
   onEntries(entries: readonly CommittedEntry[]): void {
     const records: MetadataRecord[] = [];
     let nextOffset = this.#nextOffset;
     for (const entry of entries) {
       if (entry.offset < nextOffset) continue;
-      // The quorum counts its entries from 1, and a broker that has none asks from 0.
+      // The Raft log starts at offset 1, but a broker without metadata requests offset 0.
       if (entry.offset !== nextOffset && nextOffset + entry.offset !== 1) {
-        throw new MalformedError(`metadata entry ${entry.offset} where ${nextOffset} was due`);
+        throw new MalformedError(`Expected metadata entry ${nextOffset}, but got ${entry.offset}`);
       }
       const batch = decodeBatch(entry.records);
       for (const record of batch.records) records.push(record);

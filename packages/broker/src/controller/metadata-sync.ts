@@ -52,7 +52,7 @@ export class MetadataSync {
 
   /**
    * Resolves when the broker has replayed everything that was committed before this call, or after
-   * `metadataSyncMsMax`. Resolves at once unless `canCatchUp`.
+   * `metadataSyncMsMax`. Resolves immediately if the broker has no session.
    */
   async catchUp(): Promise<void> {
     if (this.canCatchUp) await this.barrier(metadataSyncMsMax);
@@ -78,7 +78,7 @@ export class MetadataSync {
     if (await this.barrier(Math.max(0, deadlineMs - clock.monotonicMs()))) return reply;
     return failure(
       "REQUEST_TIMED_OUT",
-      `this broker did not replay the result of ${command.kind} in time; describe the topic`,
+      `This broker did not replay the result of ${command.kind} in time. Describe the topic.`,
     );
   }
 

@@ -32,7 +32,7 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
     this.#onChanged = onChanged;
   }
 
-  /** The next read. The client's `lastEpoch` only describes the offset that it asked for. */
+  /** The next read. The client's `lastEpoch` is valid only for the offset that it requested. */
   get next(): FetchPartition {
     const { asked, nextOffset } = this;
     if (nextOffset === asked.offset) return asked;
@@ -52,7 +52,7 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
     return this.result === null || "error" in this.result ? null : this.result;
   }
 
-  /** Appends the batches of a read to the result, and takes over its offsets. */
+  /** Appends the batches of a read to the result, and adopts the read's offsets. */
   add(read: FetchedPartition): void {
     const before = this.#fetched;
     this.nextOffset = read.nextOffset;

@@ -7,11 +7,11 @@ import type { ReadableReplica } from "../replicas/readable-replica.ts";
 type Log = Pick<ReadableReplica, "read" | "logStart" | "logEnd">;
 
 /**
- * Reads for a consumer, as the log's `read` does, but leaves out batches without records.
+ * Reads from the log for a consumer, omitting batches without records.
  *
- * Compaction keeps such batches for other replicas, which learn from them each producer's last
- * sequence numbers and where each leader epoch ended. They mean nothing to a consumer, and kafka-go
- * panics at two in a row. A consumer gets one only if no record follows, so that it can advance.
+ * Compaction keeps such batches so that other replicas can learn each producer's last sequence
+ * numbers and where each leader epoch ended. Consumers do not need them, and kafka-go panics on two
+ * in a row. A consumer gets one only if no record follows, so that it can advance its offset.
  */
 export function readSkippingEmptyBatches(
   log: Log,
@@ -67,7 +67,7 @@ function hasEmptyBatch(bytes: Uint8Array): boolean {
   return false;
 }
 
-/** The result without its empty batches, or null if it has no others. */
+/** Returns the result without its empty batches, or null if all are empty. */
 function withRecords(read: ReadResult): ReadResult | null {
   const runs = [...batchesOf(read)].filter((batch) => recordCountAt(batch, 0) > 0);
   const last = runs.at(-1);

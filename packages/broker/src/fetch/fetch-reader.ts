@@ -8,7 +8,7 @@ import { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { ReadableReplica } from "../replicas/readable-replica.ts";
 import { readSkippingEmptyBatches } from "./empty-batches.ts";
 
-/** One look at one partition: committed batches, nothing yet, or an error. */
+/** The outcome of reading one partition: committed batches, an error, or "not known yet". */
 export type Look = PartitionRead | PartitionFailure | typeof notYetKnown;
 
 export interface PartitionRead extends FetchedPartition {
@@ -16,25 +16,25 @@ export interface PartitionRead extends FetchedPartition {
   readonly isLimited?: true;
 }
 
-/** The replica cannot say yet what there is (`Readable.knows`). */
+/** The replica cannot tell yet what is committed (see `ReadableReplica.knowsOffset`). */
 export const notYetKnown = "notYetKnown";
 
 export interface FetchReaderOptions extends ReplicaLookup {
   /** `broker.rack`. */
   readonly rack: string | null;
-  /** `replica.selector.class`: a reader is sent on to a follower in his rack. */
+  /** True if `replica.selector.class` redirects consumers to a follower in their rack. */
   readonly selectsByRack: boolean;
 }
 
-/** Where somebody reads. */
+/** Where a consumer is, for the choice of a nearby replica (KIP-392). */
 export interface ConsumerLocation {
-  /** Empty: nobody said, so that only leaders serve him. */
+  /** The consumer's `client.rack`. If it is empty, only leaders serve the consumer. */
   readonly rack: string;
-  /** By which he came, and finds other brokers. */
+  /** The listener that the consumer connected to. It can reach only brokers with that listener. */
   readonly listener: string;
 }
 
-/** Reads committed batches of single partitions for clients. */
+/** Reads committed batches from one partition for a consumer. */
 export class FetchReader {
   readonly #options: FetchReaderOptions;
 
@@ -42,60 +42,65 @@ export class FetchReader {
     this.#options = options;
   }
 
-  /** The replica that serves him here: the leader, or a follower if he is in this broker's rack. */
-  find(asked: FetchPartition, { rack }: ConsumerLocation): ReadableReplica | PartitionFailure {
+  /** Returns the local leader replica, or a follower if the consumer is in this broker's rack. */
+  find(requested: FetchPartition, { rack }: ConsumerLocation): ReadableReplica | PartitionFailure {
     const { partitions, view } = this.#options;
     const isNear = rack !== "" && rack === this.#options.rack;
-    const followed = isNear ? followerReplicaOf(partitions.get(asked)) : null;
-    if (followed === null) return findLeaderReplica(this.#options, asked);
-    const fenced = checkClientEpoch(followed.state, asked.leaderEpoch);
-    return fenced === null ? followed : view.withLeader(fenced, asked);
+    const follower = isNear ? followerReplicaOf(partitions.get(requested)) : null;
+    if (follower === null) return findLeaderReplica(this.#options, requested);
+    const fenced = checkClientEpoch(follower.state, requested.leaderEpoch);
+    return fenced === null ? follower : view.withLeader(fenced, requested);
   }
 
-  /** Sends him on to a follower in his rack, which can serve him from there; null: stay. */
+  /** Returns a redirect to a follower in the consumer's rack, or null if none can serve it. */
   redirectToFollower(
     from: ReadableReplica,
-    asked: FetchPartition,
-    place: ConsumerLocation,
+    requested: FetchPartition,
+    location: ConsumerLocation,
   ): FetchedPartition | null {
     const { rack, selectsByRack } = this.#options;
-    if (!selectsByRack || place.rack === "" || place.rack === rack) return null;
+    if (!selectsByRack || location.rack === "" || location.rack === rack) return null;
     if (!(from instanceof LeaderReplica)) return null;
     const near = from.state.followers.find(
       (follower) =>
-        this.#isNear(follower.nodeId, place) && canServeConsumer(follower, asked.offset),
+        this.#isNear(follower.nodeId, location) && canServeConsumer(follower, requested.offset),
     );
-    return near === undefined ? null : { ...nothingIn(from, asked), preferredReplica: near.nodeId };
+    return near === undefined
+      ? null
+      : { ...emptyResult(from, requested), preferredReplica: near.nodeId };
   }
 
   #isNear(nodeId: NodeId, { rack, listener }: ConsumerLocation): boolean {
     const { view } = this.#options;
     const broker = view.image.brokers.get(nodeId);
-    const isThere = isLive(broker) && view.endpointOf(nodeId, listener) !== undefined;
-    return isThere && broker?.rack === rack;
+    const isReachable = isLive(broker) && view.endpointOf(nodeId, listener) !== undefined;
+    return isReachable && broker?.rack === rack;
   }
 
-  /** A promise where it has to come from a disk; it rejects only on a broken invariant. */
+  /**
+   * Reads committed batches. Returns a promise if that needs the disk. Storage errors are returned
+   * as failures.
+   */
   look(
     replica: ReadableReplica,
-    asked: FetchPartition,
+    requested: FetchPartition,
     limit: ReadLimit,
   ): Look | Promise<PartitionRead | Failure> {
-    if (!replica.knowsOffset(asked.offset)) return notYetKnown;
-    const refused = whyNotFrom(replica, asked);
+    if (!replica.knowsOffset(requested.offset)) return notYetKnown;
+    const refused = checkPosition(replica, requested);
     if (refused !== null) return refused;
     const bounds = boundsOf(replica);
     const end = readableEnd(bounds, limit.isolation);
-    if (asked.offset >= end) return nothingIn(replica, asked);
+    if (requested.offset >= end) return emptyResult(replica, requested);
     const { bytesMax, isStrict } = limit;
-    if (isStrict && bytesMax === 0) return nothingIn(replica, asked);
+    if (isStrict && bytesMax === 0) return emptyResult(replica, requested);
     try {
-      const request = { offset: asked.offset, bytesMax, isStrict, end };
+      const request = { offset: requested.offset, bytesMax, isStrict, end };
       const read = readSkippingEmptyBatches(replica, request);
       if (!(read instanceof Promise)) return { ...bounds, ...read };
       return read.then(
         // A disk read pins its segments, so it also succeeds if the records are deleted meanwhile.
-        (result) => checkOffset(replica, asked) ?? { ...bounds, ...result },
+        (result) => checkOffset(replica, requested) ?? { ...bounds, ...result },
         (error: unknown) => replica.toReadError(error),
       );
     } catch (error) {
@@ -103,20 +108,25 @@ export class FetchReader {
     }
   }
 
-  /** Where the partition stands, without any of its batches. */
-  standing(asked: FetchPartition, place: ConsumerLocation): FetchedPartition | PartitionFailure {
-    const replica = this.find(asked, place);
+  /** Returns the partition's offsets or its error, without any batches. */
+  standing(
+    requested: FetchPartition,
+    location: ConsumerLocation,
+  ): FetchedPartition | PartitionFailure {
+    const replica = this.find(requested, location);
     if (isFailure<ReadableReplica>(replica)) return replica;
-    const refused = replica.knowsOffset(asked.offset) ? whyNotFrom(replica, asked) : null;
-    return refused ?? nothingIn(replica, asked);
+    const refused = replica.knowsOffset(requested.offset)
+      ? checkPosition(replica, requested)
+      : null;
+    return refused ?? emptyResult(replica, requested);
   }
 
-  /** OFFSET_NOT_AVAILABLE, for whoever does not want to wait any longer. */
-  offsetNotAvailableError(asked: FetchPartition): Failure {
+  /** Returns the error for a fetch that timed out while its offset was `notYetKnown`. */
+  offsetNotAvailableError(requested: FetchPartition): Failure {
     const { partitions } = this.#options;
-    const name = partitions.get(asked)?.name ?? `partition ${asked.partition}`;
-    const what = `this broker does not know yet what is committed of ${name} at ${asked.offset}`;
-    return failure("OFFSET_NOT_AVAILABLE", what);
+    const name = partitions.get(requested)?.name ?? `partition ${requested.partition}`;
+    const message = `Offset ${requested.offset} of ${name} is not yet known to be committed`;
+    return failure("OFFSET_NOT_AVAILABLE", message);
   }
 }
 
@@ -133,19 +143,23 @@ function boundsOf({ highWatermark, lastStable, logStart }: ReadableReplica): Bou
   return { highWatermark, lastStable, logStart };
 }
 
-/** What lies there or beyond is not for this reader yet. */
+/** Returns the offset below which a consumer with this isolation level may read. */
 export function readableEnd({ highWatermark, lastStable }: Bounds, isolation: Isolation): number {
   return isolation === "readCommitted" ? lastStable : highWatermark;
 }
 
-/** Null: what he asks for is here, or may be soon. */
-function whyNotFrom(replica: ReadableReplica, asked: FetchPartition): PartitionFailure | null {
-  return checkEpoch(replica, asked) ?? checkOffset(replica, asked);
+/** Returns null if the requested position is valid for this log, otherwise an error. */
+function checkPosition(
+  replica: ReadableReplica,
+  requested: FetchPartition,
+): PartitionFailure | null {
+  return checkEpoch(replica, requested) ?? checkOffset(replica, requested);
 }
 
 /**
- * A reader that was given records which an unclean election lost would go on behind others of which
- * it knows nothing. By the epoch of its last record that is seen before its offset is looked at.
+ * Detects a consumer that has read records which an unclean election has since truncated. It would
+ * otherwise silently skip the records that replaced them. The epoch of its last record reveals
+ * this, even if its offset is within the log.
  */
 function checkEpoch(
   replica: ReadableReplica,
@@ -158,17 +172,20 @@ function checkEpoch(
   if (offset <= replica.logStart) return null;
   const diverging = replica.endOf(lastEpoch);
   if (diverging.epoch === lastEpoch && diverging.end >= offset) return null;
-  const what = `${replica.name} has no record of epoch ${lastEpoch} right before ${offset}`;
-  return { ...failure("OFFSET_OUT_OF_RANGE", what), diverging, bounds: boundsOf(replica) };
+  const message = `${replica.name} has no record of epoch ${lastEpoch} at offset ${offset - 1}`;
+  return { ...failure("OFFSET_OUT_OF_RANGE", message), diverging, bounds: boundsOf(replica) };
 }
 
-/** Between the high watermark and the log end there is nothing to read yet, but no error either. */
+/** An offset between the high watermark and the log end is valid, although nothing is readable. */
 function checkOffset(replica: ReadableReplica, { offset }: FetchPartition): Failure | null {
   if (offset >= replica.logStart && offset <= replica.logEnd) return null;
   const range = `${replica.logStart} to ${replica.logEnd}`;
-  return failure("OFFSET_OUT_OF_RANGE", `offset ${offset} of ${replica.name} is not in ${range}`);
+  return failure(
+    "OFFSET_OUT_OF_RANGE",
+    `Offset ${offset} of ${replica.name} is outside the range ${range}`,
+  );
 }
 
-function nothingIn(replica: ReadableReplica, { offset }: FetchPartition): FetchedPartition {
+function emptyResult(replica: ReadableReplica, { offset }: FetchPartition): FetchedPartition {
   return { ...boundsOf(replica), runs: [], sizeBytes: 0, nextOffset: offset };
 }

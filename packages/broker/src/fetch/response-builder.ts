@@ -16,7 +16,7 @@ export class ResponseBuilder<P extends FetchPartition> {
   sizeBytes = 0;
   /** How much of the response's size limit is used up. */
   chargedBytes = 0;
-  /** The bytes that the partitions have, each counted up to its own limit. */
+  /** The bytes that are available to read, with each partition counted up to its own limit. */
   #availableBytes = 0;
 
   constructor(memory: Budget, caller: string) {

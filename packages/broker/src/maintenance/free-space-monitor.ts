@@ -3,9 +3,9 @@ import type { LogDirectory } from "@sordini/storage";
 import { roomCheckMsMax } from "../limits.ts";
 
 /**
- * Waits until log directories that ran out of space or descriptors could go on. They are not
- * opened again in place: what their leaders counted on may be lost, so everything that this process
- * believes of its replicas, its broker epoch too, must go with them (docs/adr/0018).
+ * Polls the log directories that ran out of space or file descriptors until all have recovered.
+ * They are not reopened in place: records that leaders counted on may have been lost, so the broker
+ * must discard all replica state and register with a new broker epoch (docs/adr/0018).
  */
 export class FreeSpaceMonitor {
   readonly #exhausted: () => readonly LogDirectory[];
@@ -17,7 +17,7 @@ export class FreeSpaceMonitor {
   constructor(options: {
     readonly exhausted: () => readonly LogDirectory[];
     readonly timers: Timers;
-    /** All of them have room again; called once. */
+    /** Called once, when every exhausted directory has recovered. */
     readonly onRoom: () => void;
   }) {
     this.#exhausted = options.exhausted;
@@ -38,12 +38,11 @@ export class FreeSpaceMonitor {
   }
 
   async #check(): Promise<void> {
-    const answers = await Promise.all(
-      this.#exhausted().map((directory) => directory.hasFreeSpace()),
-    );
+    const results = await Promise.all(this.#exhausted().map((directory) => directory.hasFreeSpace()));
     this.#timer = undefined;
-    if (this.#stopped || answers.length === 0) return; // failed for good meanwhile
-    if (!answers.every(Boolean)) {
+    // With no results, the directories have failed permanently in the meantime.
+    if (this.#stopped || results.length === 0) return;
+    if (!results.every(Boolean)) {
       this.start();
       return;
     }

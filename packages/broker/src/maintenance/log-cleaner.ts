@@ -30,54 +30,58 @@ interface Candidate {
 }
 
 /**
- * Cleans the logs of compacted topics, the dirtiest first, one at a time: so one map of keys is all
- * the memory that it takes. Each replica is cleaned by its own broker, and what they leave differs.
+ * Compacts the logs of compacted topics, dirtiest first. It cleans one log at a time, so it needs
+ * memory for only one key map. Each broker cleans its own replicas, so replicas of a partition can
+ * differ in what they retain.
  */
 export class LogCleaner {
   readonly #options: LogCleanerOptions;
   readonly #pace: Pace;
   readonly #tombstones: TombstoneScheduler;
-  /** Null during a round. */
-  #rest: { readonly ms: Millis; readonly timer: Timer } | null = null;
+  /** The backoff between two rounds, or null during a round. */
+  #backoff: { readonly ms: Millis; readonly timer: Timer } | null = null;
   #stopped = false;
 
   constructor(options: LogCleanerOptions) {
     this.#options = options;
     const bytesPerSecond = () => options.view.setting("log.cleaner.io.max.bytes.per.second");
     this.#pace = new Pace({ ...options, bytesPerSecond });
-    this.#tombstones = new TombstoneScheduler({ ...options, backoffMs: () => this.#restMs });
+    this.#tombstones = new TombstoneScheduler({ ...options, backoffMs: () => this.#backoffMs });
   }
 
   start(): void {
-    const ms = this.#restMs;
+    const ms = this.#backoffMs;
     const timer = this.#options.timers.after(ms, () => {
-      this.#rest = null;
+      this.#backoff = null;
       void this.#round().then(() => {
         if (!this.#stopped) this.start();
       });
     });
-    this.#rest = { ms, timer };
+    this.#backoff = { ms, timer };
   }
 
-  /** A rest that was meant to be longer than it may be now begins anew. */
+  /** Restarts the current backoff if `log.cleaner.backoff.ms` has been lowered. */
   onSettings(): void {
-    if (this.#stopped || this.#rest === null || this.#rest.ms <= this.#restMs) return;
-    this.#rest.timer.cancel();
+    if (this.#stopped || this.#backoff === null || this.#backoff.ms <= this.#backoffMs) return;
+    this.#backoff.timer.cancel();
     this.start();
   }
 
-  /** A pass that is under way ends soon. */
+  /** Stops the cleaner. A pass that is running ends shortly afterwards. */
   stop(): void {
     this.#stopped = true;
-    this.#rest?.timer.cancel();
+    this.#backoff?.timer.cancel();
     this.#pace.stop();
   }
 
-  get #restMs(): Millis {
+  get #backoffMs(): Millis {
     return Math.max(this.#options.view.setting("log.cleaner.backoff.ms"), cleanerRestMsMin);
   }
 
-  /** Until no log is worth it. One that gave trouble waits for the next round. */
+  /**
+   * Cleans until no log is dirty enough. A log that fails or makes no progress is skipped until the
+   * next round.
+   */
   async #round(): Promise<void> {
     const tried = new Set<Partition>();
     while (!this.#stopped && this.#options.view.setting("log.cleaner.enable")) {
@@ -91,8 +95,8 @@ export class LogCleaner {
     const { partitions, timers } = this.#options;
     let best: Candidate | null = null;
     for (const [index, partition] of [...partitions].entries()) {
-      const isTurnOver = index % partitionLooksPerTurnMax === partitionLooksPerTurnMax - 1;
-      if (isTurnOver) await yieldToEventLoop(timers);
+      const shouldYield = index % partitionLooksPerTurnMax === partitionLooksPerTurnMax - 1;
+      if (shouldYield) await yieldToEventLoop(timers);
       const forTombstones = this.#tombstones.poll(partition);
       const part = except.has(partition) ? null : (partWorthCleaning(partition) ?? forTombstones);
       if (part === null) continue;
@@ -101,7 +105,7 @@ export class LogCleaner {
     return best;
   }
 
-  /** False: it came to nothing. */
+  /** Runs one pass over a log. Resolves to false if it made no progress. */
   async #clean({ partition, part }: Candidate): Promise<boolean> {
     const { log: sink, view, rng, clock, timers } = this.#options;
     const { log, producers } = partition;
@@ -122,21 +126,21 @@ export class LogCleaner {
       });
       if (report === null) return false;
       this.#tombstones.onCleaned(log);
-      this.#tell(partition, report, clock.monotonicMs() - startedMs);
+      this.#logReport(partition, report, clock.monotonicMs() - startedMs);
       return report.end > part.from;
     } catch (error) {
       if (error instanceof LogClosedError) return false;
       const fields = { partition: partition.name, error: String(storageErrorOr(error)) };
-      sink.error("cleaning failed", fields);
+      sink.error("Failed to clean a log", fields);
       return false;
     } finally {
       this.#pace.cancel(); // A stopped pass may still have a throttle timer running.
     }
   }
 
-  #tell({ name, log }: Partition, report: CleaningReport, tookMs: Millis): void {
+  #logReport({ name, log }: Partition, report: CleaningReport, tookMs: Millis): void {
     const fields = { partition: name, ...report, sizeBytes: log?.sizeBytes, tookMs };
-    this.#options.log.info("cleaned a log", fields);
+    this.#options.log.info("Cleaned a log", fields);
   }
 }
 
@@ -152,7 +156,7 @@ function tombstoneRemovalEndOf({ replica }: Partition): Offset {
   return replica.role === "offline" ? 0 : replica.tombstoneBounds.removalEnd;
 }
 
-/** What is overdue comes before all that is not. */
+/** A log that has exceeded `max.compaction.lag.ms` ranks above all others. */
 function urgencyOf(part: DirtyPart): number {
   return dirtyRatioOf(part) + (part.isOverdue ? 1 : 0);
 }

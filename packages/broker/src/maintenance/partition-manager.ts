@@ -70,9 +70,10 @@ export interface PartitionManagerOptions {
 type Update = "role" | "brokers" | "config";
 
 /**
- * Gives this broker's replicas what the metadata log says: a log, a role, their settings, their
- * end. A replica always goes to what the newest image says of it; while its log is being created or
- * cut, that waits until the log is settled.
+ * Applies the metadata log to this broker's replicas: it opens, creates and deletes their logs, and
+ * sets their roles and configuration. It always applies the latest image, not each intermediate
+ * change. For a replica whose log is being created or truncated, it waits until that work has
+ * finished.
  */
 export class PartitionManager {
   readonly #options: PartitionManagerOptions;
@@ -95,6 +96,7 @@ export class PartitionManager {
     this.#scheduler = new FairScheduler({ timers, costPerTick: partitionsPerTurnMax });
   }
 
+  /** Publishes a new metadata image and updates the replicas that it affects. */
   apply({ delta, image, nextOffset }: MetadataChange): void {
     this.#options.view.image = image;
     this.#options.view.metadataOffset = nextOffset;
@@ -108,29 +110,30 @@ export class PartitionManager {
     this.#options.receivers.onBrokers(delta.brokers);
     this.#options.senders.onBrokers(delta.brokers);
     this.#options.waits.onMetadata();
-    this.#moveStraysAside();
+    this.#quarantineStrays();
   }
 
-  /** The log directories are about to be closed: what waits for its turn or its retry is left. */
+  /** Abandons queued work and retries, because the log directories are about to be closed. */
   stop(): void {
     this.#stopped = true;
   }
 
-  /** The image holds all that was committed when the session began. */
+  /** Called when the image includes everything that was committed at the start of the session. */
   caughtUp(): void {
     if (this.#strays === "unknown") this.#strays = "due";
-    this.#moveStraysAside();
+    this.#quarantineStrays();
   }
 
   /**
-   * Every replica that the metadata gives us was looked for by now: a directory that had lost track
-   * of its logs knows them again. Logs of replicas that are not ours (any more) are moved aside,
-   * once. B25: only with the whole metadata at hand, and what was created later comes from the
-   * metadata anyway. Controllers that lost the metadata do not get us here: they refuse our
-   * directories (docs/adr/0015). What they would not refuse, a folder of another cluster of the
-   * same id, is why nothing is deleted here.
+   * Runs once after startup, when the broker has caught up with the metadata (B25) and has looked
+   * for the log of every assigned replica. A directory that had lost its list of logs now has a
+   * complete one again, and logs that are not assigned to this broker are quarantined.
+   *
+   * Controllers that have lost their metadata cannot trigger this, because they reject this
+   * broker's directories (docs/adr/0015). They would accept a directory from another cluster with
+   * the same id, however, which is why stray logs are never deleted.
    */
-  #moveStraysAside(): void {
+  #quarantineStrays(): void {
     const { logs, partitions, log } = this.#options;
     if (this.#stopped || this.#strays !== "due" || !this.#isRegistered) return;
     if (this.#scheduler.hasQueued("role")) return;
@@ -145,28 +148,28 @@ export class PartitionManager {
     ];
     for (const { id, endOffset } of strays) {
       logs.quarantine(id, "stray").then(
-        (path) => log.warn("moved a stray log aside", { ...id, endOffset, path }),
+        (path) => log.warn("Quarantined a stray log", { ...id, endOffset, path }),
         (error: unknown) => {
           const { message } = storageErrorOr(error);
-          log.error("could not move a stray log aside", { ...id, error: message });
+          log.error("Failed to quarantine a stray log", { ...id, error: message });
         },
       );
     }
   }
 
-  /** The partition's log is at rest: look again at what the metadata says. */
+  /** Applies the latest metadata after exclusive work on the partition's log has finished. */
   onPartitionIdle(partition: Partition): void {
     const { partitions, view } = this.#options;
     if (this.#stopped || partitions.get(partition.ref) !== partition) return;
     this.#assign(partition, view.image);
   }
 
-  /** Directories that the controller must take for offline: all that they hold is. */
+  /** The failed directories, whose replicas the controller must treat as offline. */
   get offlineDirectoryIds(): readonly DirectoryId[] {
     return this.#options.logs.failedDirectoryIds;
   }
 
-  /** A log directory failed (I26): its replicas neither lead nor follow until the next start. */
+  /** Takes the replicas of an offline log directory out of service (I26). */
   directoryOffline(): void {
     for (const partition of this.#options.partitions) {
       if (partition.log !== null && !partition.log.online) this.#takeOffline(partition);
@@ -174,8 +177,8 @@ export class PartitionManager {
   }
 
   /**
-   * A process that just started takes no role from metadata older than its own registration: it
-   * could resume an epoch whose last records it has lost.
+   * A restarted broker takes no role until the metadata includes its own registration. With older
+   * metadata it could resume a leader epoch whose last records it lost in the crash.
    */
   #checkRegistered(image: Image): boolean {
     const epoch = this.#options.brokerEpoch();
@@ -191,12 +194,12 @@ export class PartitionManager {
     this.#scheduler.enqueue(update, () => {
       this.#queued[update].delete(ref);
       this.#update(update, ref);
-      this.#moveStraysAside();
+      this.#quarantineStrays();
     });
   }
 
   #update(update: Update, ref: PartitionRef): void {
-    if (update === "role") this.#follow(ref);
+    if (update === "role") this.#reconcile(ref);
     else if (update === "config") this.#configure(ref);
     else leaderReplicaOf(this.#options.partitions.get(ref))?.onBrokers(this.#brokers);
   }
@@ -208,11 +211,11 @@ export class PartitionManager {
         const { brokerEpoch, fenced, inControlledShutdown } = after;
         this.#brokers.set(brokerId, { brokerEpoch, fenced, shuttingDown: inControlledShutdown });
       }
-      for (const [topicId, numbers] of image.replicasByBroker.get(brokerId) ?? []) {
-        for (const partition of numbers) {
+      for (const [topicId, indexes] of image.replicasByBroker.get(brokerId) ?? []) {
+        for (const partition of indexes) {
           const ref = { topicId, partition };
-          const isLed = leaderReplicaOf(this.#options.partitions.get(ref)) !== null;
-          if (isLed) this.#schedule("brokers", ref);
+          const isLeader = leaderReplicaOf(this.#options.partitions.get(ref)) !== null;
+          if (isLeader) this.#schedule("brokers", ref);
         }
       }
     }
@@ -226,8 +229,8 @@ export class PartitionManager {
     for (const { partition } of partitions) this.#schedule("role", { topicId, partition });
   }
 
-  /** Brings the partition to what the newest image says, however often that changed meanwhile. */
-  #follow(ref: PartitionRef): void {
+  /** Creates, updates or removes the local replica to match the latest image. */
+  #reconcile(ref: PartitionRef): void {
     if (this.#stopped) return;
     const { partitions, nodeId, view } = this.#options;
     const state = partitionOf(view.image, ref);
@@ -279,7 +282,7 @@ export class PartitionManager {
     this.#assign(partition, image);
   }
 
-  /** Brings the replica to what the image says, or waits for `settled`. */
+  /** Gives the replica its log and role. If it is busy, `onPartitionIdle` calls this again. */
   #assign(partition: Partition, image: Image): void {
     this.#options.waits.onReplicaChanged(partition.ref);
     if (partition.isBusy) return;
@@ -294,8 +297,8 @@ export class PartitionManager {
       this.#takeOffline(partition);
       const kind = this.#options.logs.logOutageOf(partition.ref)?.kind;
       if (kind === "damaged") this.#replace(partition, state);
-      const isForReaders = kind === "exhausted" && state.leader === this.#options.nodeId;
-      if (!isForReaders) return;
+      const isReadOnlyLeader = kind === "exhausted" && state.leader === this.#options.nodeId;
+      if (!isReadOnlyLeader) return;
     } else if (state.leader === this.#options.nodeId && partition.producers?.table === null) {
       partition.loadProducersAsLeader();
       return;
@@ -317,44 +320,54 @@ export class PartitionManager {
     if (beginEpoch !== null && log.online) log.beginEpoch(beginEpoch);
     if (kind === "unchanged" || kind === "isrChanged") {
       leaderReplicaOf(partition)?.applyOutput(output);
-      // A settled log: what was cut attaches again.
-      if (state.role === "follower" && state.phase === "detached")
+      // After a truncation, the follower has to attach again.
+      if (state.role === "follower" && state.phase === "detached") {
         followerReplicaOf(partition)?.follow(state);
+      }
       return;
     }
     const { role, leaderEpoch } = state;
-    this.#options.log.debug("role", { partition: partition.name, role, leaderEpoch });
-    const what = `this broker does not lead ${partition.name} any more`;
-    const over = failure("NOT_LEADER_OR_FOLLOWER", what);
-    const why = this.#options.view.withLeader(over, partition.ref);
-    switchRole(partition, change, { hosts: this.#options.hosts, why });
+    this.#options.log.debug("Changed the role of a replica", {
+      partition: partition.name,
+      role,
+      leaderEpoch,
+    });
+    const message = `This broker is no longer the leader of ${partition.name}`;
+    const notLeader = failure("NOT_LEADER_OR_FOLLOWER", message);
+    const error = this.#options.view.withLeader(notLeader, partition.ref);
+    switchRole(partition, change, { hosts: this.#options.hosts, error });
   }
 
   /**
-   * The log takes no more appends. A leader goes on to serve what is committed until the metadata
-   * names another one; then, and as a follower at once, it does nothing any more, unless its disk
-   * is only full and it is made leader: where all disks are, somebody has to serve the readers.
+   * Handles a log that accepts no more appends. A follower becomes idle immediately. A leader keeps
+   * serving committed records until the leader epoch changes.
+   *
+   * If the disk is merely full, `#assign` can make the replica the leader again, so that consumers
+   * are still served when every replica's disk is full.
    */
   #takeOffline(partition: Partition): void {
     const { view, nodeId } = this.#options;
     const { replica, name, ref } = partition;
     if (replica.role === "offline") return;
-    const trouble = this.#noteTrouble(partition);
-    const led = leaderReplicaOf(partition);
-    if (led !== null) {
-      led.stopAppends(trouble);
+    const outage = this.#recordLogError(partition);
+    const leader = leaderReplicaOf(partition);
+    if (leader !== null) {
+      leader.stopAppends(outage);
       const state = partitionOf(view.image, ref);
       if (state?.leader === nodeId && state.leaderEpoch === replica.leaderEpoch) return;
     }
-    const why = failure("NOT_LEADER_OR_FOLLOWER", `this broker does not lead ${name} any more`);
-    partition.goOffline(view.withLeader(why, ref));
+    const error = failure(
+      "NOT_LEADER_OR_FOLLOWER",
+      `This broker is no longer the leader of ${name}`,
+    );
+    partition.goOffline(view.withLeader(error, ref));
   }
 
-  #noteTrouble(partition: Partition): Failure {
+  #recordLogError(partition: Partition): Failure {
     const { logs, view, nodeId } = this.#options;
     const { name, ref } = partition;
-    const trouble = logs.logOutageOf(ref) ?? { kind: "failed", reason: "its log was given up" };
-    partition.logError = logOutageError({ name, nodeId, trouble }, partitionOf(view.image, ref));
+    const outage = logs.logOutageOf(ref) ?? { kind: "failed", reason: "its log was closed" };
+    partition.logError = logOutageError({ name, nodeId, outage }, partitionOf(view.image, ref));
     return partition.logError;
   }
 
@@ -380,7 +393,7 @@ export class PartitionManager {
       });
       return;
     }
-    // Now: it waits for deletions that came before, and one that comes after waits for it.
+    // Start the creation immediately, so that it keeps its order relative to deletions of this log.
     const creating = logs.create(partition.ref, logConfigOf(partition.config));
     partition.exclusively(async () => {
       const created = await creating;
@@ -390,11 +403,12 @@ export class PartitionManager {
   }
 
   /**
-   * Puts a damaged log aside and begins an empty one, to be filled by the leader. Not while there
-   * is none, nor while somebody may count the damaged one: an empty log that may be elected would
-   * lose everything (I16). So the replica leaves the in-sync set first, unless it is the last one
-   * there; and also where it is outside but has told this epoch's leader of its log, which may be
-   * about to let it in.
+   * Quarantines a corrupt log so that an empty one can be replicated from the leader.
+   *
+   * An empty replica that could be elected would lose every record (I16), so the replica first has
+   * to leave the ISR. It makes the same proposal if it is outside the ISR but has attached in this
+   * leader epoch, because the leader may be about to add it. If there is no leader or it is the
+   * last ISR member, the corrupt log is kept.
    */
   #replace(partition: Partition, state: PartitionState): void {
     const { logs, log, nodeId } = this.#options;
@@ -402,36 +416,36 @@ export class PartitionManager {
     const fields = { partition: partition.name, reason: logs.damageOf(partition.ref) };
     const isMember = isr.includes(nodeId);
     if (leader < 0 || (isMember && isr.length === 1)) {
-      const { message } = this.#noteTrouble(partition);
-      const fact = "a damaged replica cannot be replaced while no other one is in sync";
-      log.error(fact, { ...fields, message });
+      const { message } = this.#recordLogError(partition);
+      const summary = "Cannot replace a corrupt replica while no other replica is in sync";
+      log.error(summary, { ...fields, message });
       return;
     }
     if (isMember || partition.attachedEpoch === leaderEpoch) {
-      this.#noteTrouble(partition);
-      this.#resign(partition, state);
+      this.#recordLogError(partition);
+      this.#leaveIsr(partition, state);
       return;
     }
-    log.warn("replaces a damaged replica from its leader", fields);
+    log.warn("Replacing a corrupt replica with a copy from the leader", fields);
     partition.close();
     const quarantining = logs.quarantine(partition.ref, "damaged");
     partition.exclusively(async () => {
       const path = await quarantining;
-      log.warn("moved a damaged log aside", { partition: partition.name, path });
+      log.warn("Quarantined a corrupt log", { partition: partition.name, path });
     });
   }
 
-  #resign(partition: Partition, { leaderEpoch, partitionEpoch, isr }: PartitionState): void {
+  #leaveIsr(partition: Partition, { leaderEpoch, partitionEpoch, isr }: PartitionState): void {
     if (partition.resignedEpoch === partitionEpoch) return;
     partition.resignedEpoch = partitionEpoch;
     const { log, nodeId } = this.#options;
-    log.warn("a damaged replica leaves the in-sync set", { partition: partition.name });
-    const left = isr.filter((member) => member !== nodeId);
-    const members = left.map((member) => ({ nodeId: member, brokerEpoch: -1 }));
+    log.warn("Removing a corrupt replica from the ISR", { partition: partition.name });
+    const remaining = isr.filter((member) => member !== nodeId);
+    const members = remaining.map((member) => ({ nodeId: member, brokerEpoch: -1 }));
     this.#proposeUntilChanged(partition, { leaderEpoch, partitionEpoch, isr: members });
   }
 
-  /** The answer does not matter: what is committed comes with the metadata, and ends this. */
+  /** Repeats the proposal until the metadata has a new partition epoch, whatever the response. */
   #proposeUntilChanged(partition: Partition, proposal: IsrProposal): void {
     const { partitions, view, isr, timers } = this.#options;
     const { ref } = partition;
@@ -444,10 +458,10 @@ export class PartitionManager {
     timers.after(logRetryMsMax, () => this.#proposeUntilChanged(partition, proposal));
   }
 
-  #openLater(partition: Partition, why: Failure): void {
+  #openLater(partition: Partition, error: Failure): void {
     const { log, timers } = this.#options;
-    log.error("cannot create a log", { partition: partition.name, ...why });
-    partition.logError = why;
+    log.error("Failed to create a log", { partition: partition.name, ...error });
+    partition.logError = error;
     this.#options.waits.onReplicaChanged(partition.ref);
     partition.exclusively(
       () => new Promise((resolve) => timers.after(logRetryMsMax, () => resolve())),
@@ -457,9 +471,9 @@ export class PartitionManager {
   #remove(partition: Partition): void {
     const { partitions, logs, log } = this.#options;
     partitions.delete(partition.ref);
-    const what = `${partition.name} is not a replica of this broker any more`;
-    partition.goOffline(failure("NOT_LEADER_OR_FOLLOWER", what));
-    log.info("deletes a log", { partition: partition.name });
+    const message = `This broker is no longer a replica of ${partition.name}`;
+    partition.goOffline(failure("NOT_LEADER_OR_FOLLOWER", message));
+    log.info("Deleting a log", { partition: partition.name });
     const deleted = logs.delete(partition.ref);
     partition.exclusively(() => deleted);
   }

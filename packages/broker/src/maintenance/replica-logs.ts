@@ -23,24 +23,24 @@ import type { DirectoryDescription } from "../api.ts";
 import type { LogOutage } from "../replicas/log-outage.ts";
 import { logCreationsMax } from "../limits.ts";
 
-/** Opens one log directory and recovers its logs; the events are this broker's. */
+/** Opens one log directory and recovers its logs. */
 export type OpenLogDirectory = (events: LogDirectoryEvents) => Promise<LogDirectory | Failure>;
 
-/** The logs of all of this broker's log directories, as if they were in one. */
+/** Presents the logs in all of this broker's log directories as one collection. */
 export class ReplicaLogs {
   readonly #directories: readonly LogDirectory[];
   /** Orders operations across directories: a replica's next log may be in another one. */
   readonly #operations = new LogOperations();
-  /** Logs that were found missing. */
+  /** The results of recording logs as missing. */
   readonly #noted: Promise<Failure | null>[] = [];
-  /** Thousands at once would stand between the Raft log and its disk. */
+  /** Thousands of concurrent creations would delay the Raft log's disk I/O. */
   readonly #creations = new Budget<null>({ total: logCreationsMax });
 
   constructor(directories: readonly LogDirectory[]) {
     this.#directories = directories;
   }
 
-  /** All of them or none. The first failure. */
+  /** Opens all directories. If any fails, closes the others and returns the first failure. */
   static async open(
     directories: readonly OpenLogDirectory[],
     events: LogDirectoryEvents,
@@ -53,12 +53,12 @@ export class ReplicaLogs {
     return failed;
   }
 
-  /** I25: the broker ended as it should. */
+  /** True if every directory was closed cleanly the last time (I25). */
   get wasCleanShutdown(): boolean {
     return this.#directories.every(({ wasCleanShutdown }) => wasCleanShutdown);
   }
 
-  /** What administrators are told of the disks. */
+  /** Describes the directories for DescribeLogDirs. */
   describe(): Promise<readonly DirectoryDescription[]> {
     const described = this.#directories.map(async (directory) => {
       const space = await directory.space();
@@ -76,18 +76,18 @@ export class ReplicaLogs {
     return this.#directories.map(({ directoryId }) => directoryId);
   }
 
-  /** Of directories whose disk failed: their replicas neither lead nor acknowledge (I26). */
+  /** The directories whose disk has failed. Their replicas must not lead or acknowledge (I26). */
   get failedDirectoryIds(): readonly DirectoryId[] {
     const failed = this.#directories.filter(({ outage }) => outage === "failed");
     return failed.map((each) => each.directoryId);
   }
 
-  /** Directories that ran out of space or descriptors: what they hold can be read. */
+  /** The directories that ran out of space or file descriptors. Their logs are still readable. */
   get exhausted(): readonly LogDirectory[] {
     return this.#directories.filter(({ outage }) => outage === "exhausted");
   }
 
-  /** The newest under which this broker was registered with any of them; 0 for none. */
+  /** The highest broker epoch that any directory has recorded, or 0. */
   get brokerEpoch(): BrokerEpoch {
     return Math.max(...this.#directories.map((each) => each.brokerEpoch));
   }
@@ -106,7 +106,7 @@ export class ReplicaLogs {
     for (const directory of this.#directories) directory.recordVoters(voters);
   }
 
-  /** Undefined also for one whose deletion is under way: `create` waits for its end. */
+  /** Returns undefined if the log does not exist or is being created, deleted or quarantined. */
   find(id: LogId): PartitionLog | undefined {
     return this.#operations.has(id) ? undefined : this.#directoryOf(id)?.get(id);
   }
@@ -115,7 +115,7 @@ export class ReplicaLogs {
     for (const directory of this.#directories) yield* directory.logs();
   }
 
-  /** Why the replica's log must not be used; undefined for a healthy or a missing one. */
+  /** Returns why the log is corrupt, or undefined if it is healthy or does not exist. */
   damageOf({ topicId, partition }: LogId): string | undefined {
     if (this.#operations.has({ topicId, partition })) return undefined;
     for (const { log } of this.damaged()) {
@@ -124,7 +124,7 @@ export class ReplicaLogs {
     return undefined;
   }
 
-  /** Why the replica's log is out of service; undefined for a healthy or a missing one. */
+  /** Returns why the log is offline, or undefined if it is healthy or does not exist. */
   logOutageOf(id: LogId): LogOutage | undefined {
     const damage = this.damageOf(id);
     if (damage !== undefined) return { kind: "damaged", reason: damage };
@@ -132,11 +132,13 @@ export class ReplicaLogs {
     const kind = directory?.outage ?? null;
     if (directory === undefined || kind === null) return undefined;
     const wanted = `${Math.ceil(directory.requiredFreeBytes / 2 ** 20)} MiB`;
-    const full = `its disk is full, it wants ${wanted} free`;
+    const full = `its disk is full and needs ${wanted} of free space`;
     return { kind, reason: kind === "exhausted" ? full : "its disk failed" };
   }
 
-  /** Of directories that work: in one that failed nothing can be mended. */
+  /**
+   * Yields the corrupt logs of online directories. Those in other directories cannot be replaced.
+   */
   *damaged(): Generator<{ readonly log: CorruptLog; readonly directoryId: DirectoryId }, void> {
     for (const directory of this.#directories) {
       const { directoryId, online } = directory;
@@ -146,7 +148,7 @@ export class ReplicaLogs {
   }
 
   /**
-   * Creates the log in the directory that holds the fewest. KAFKA_STORAGE_ERROR when none works.
+   * Creates the log in the online directory with the fewest logs, or returns KAFKA_STORAGE_ERROR.
    */
   create(id: LogId, config: LogConfig): Promise<PartitionLog | Failure> {
     return this.#operations.run(id, () =>
@@ -161,12 +163,13 @@ export class ReplicaLogs {
       .sort((a, b) => a.count - b.count);
     const [emptiest] = candidates;
     if (emptiest !== undefined) return emptiest.directory.create(id, config);
-    return failure("KAFKA_STORAGE_ERROR", "no log directory of this broker is online");
+    return failure("KAFKA_STORAGE_ERROR", "No log directory of this broker is online");
   }
 
   /**
-   * The metadata says that this log was here, and it is not. Counts as damaged from now on where a
-   * directory cannot tell any more what it held; null where all can, so that it never was there.
+   * Handles a log that should exist according to the metadata but was not found. If a directory has
+   * lost its list of logs, the log may have been there, so it is recorded as corrupt. Otherwise the
+   * log was never created, and the result is null.
    */
   markMissing(id: LogId): Promise<Failure | null> | null {
     const directory = this.#directories.find(({ inventoryLoss }) => inventoryLoss !== null);
@@ -176,7 +179,7 @@ export class ReplicaLogs {
     return noted;
   }
 
-  /** The metadata has named every log that was here: those that come later are new. */
+  /** Call this once every assigned log has been checked. Logs that are missing later are new. */
   async clearInventoryLoss(): Promise<void> {
     const outcomes = await Promise.all(this.#noted);
     if (outcomes.some((failed) => failed !== null)) return;
@@ -192,11 +195,11 @@ export class ReplicaLogs {
     });
   }
 
-  /** As `delete`, but its files are kept: the path of the folder that holds them, null for none. */
-  quarantine(id: LogId, why: QuarantineReason): Promise<string | null> {
+  /** Closes the log and moves its files away. Resolves to their new directory, or null. */
+  quarantine(id: LogId, reason: QuarantineReason): Promise<string | null> {
     return this.#operations.run(id, async () => {
       const directory = this.#directoryOf(id) ?? this.#directoryOfDamaged(id);
-      return directory?.online === true ? directory.quarantine(id, why) : null;
+      return directory?.online === true ? directory.quarantine(id, reason) : null;
     });
   }
 
@@ -217,7 +220,7 @@ export class ReplicaLogs {
   }
 }
 
-/** What of a topic's settings concerns its logs. */
+/** Extracts the settings of a log from its topic's configuration. */
 export function logConfigOf(config: TopicConfig): LogConfig {
   const { cleanupPolicy, compactionLagMsMax: maxLagMs } = config;
   const expires = cleanupPolicy.includes("delete");
@@ -230,7 +233,7 @@ export function logConfigOf(config: TopicConfig): LogConfig {
   };
   return {
     segmentBytesMax: config.segmentBytes,
-    // What is in the active segment is not cleaned.
+    // The active segment is never cleaned, so it must roll within `max.compaction.lag.ms`.
     segmentAgeMsMax: isCompacted ? Math.min(config.segmentMs, maxLagMs) : config.segmentMs,
     indexIntervalBytes: config.indexIntervalBytes,
     durability: config.durability,

@@ -4,10 +4,11 @@ import { type RetainedProducers, yieldToEventLoop } from "@sordini/storage";
 import type { ProducerStateManager } from "../replicas/producer-state-manager.ts";
 
 /**
- * Tells the cleaner which producers and batches a replica that copies the log needs for its
- * producer state. The result holds for the log below its `end`, which is at least `below`. It comes
- * from a committed snapshot, because later batches may still be truncated. Resolves to null if the
- * log was truncated or closed meanwhile, and rejects as `snapshotCovering` does.
+ * Returns the producers and batches that the cleaner must keep, so that a replica that copies the
+ * log can rebuild the producer state. The result is valid for the log below its `end`, which is at
+ * least `below`. It comes from a committed snapshot, because later batches may still be truncated.
+ *
+ * Resolves to null if the log was truncated or closed meanwhile. Rejects on a storage error.
  */
 export async function retainedProducersOf(
   producers: ProducerStateManager,

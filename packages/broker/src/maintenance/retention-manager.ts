@@ -11,13 +11,11 @@ export interface RetentionManagerOptions {
   readonly checkMs: Millis;
   readonly timers: Timers;
   readonly log: LogSink;
-  /** A log that was found out of service: damaged, or in a directory that failed. */
+  /** Called for a log that is offline because it is corrupt or its directory has failed. */
   readonly onOffline: (partition: Partition) => void;
 }
 
-/**
- * Periodically applies retention to every log, one after the other, and expires its idle producers.
- */
+/** Periodically applies retention to each log in sequence, and expires its idle producers. */
 export class RetentionManager {
   readonly #options: RetentionManagerOptions;
   #timer: Timer | undefined;
@@ -44,9 +42,9 @@ export class RetentionManager {
     const { partitions, view, timers } = this.#options;
     const idleMs = view.setting("producer.id.expiration.ms");
     for (const [index, partition] of [...partitions].entries()) {
-      // Most have nothing to drop, and would all be asked in this turn.
-      const isTurnOver = index % partitionLooksPerTurnMax === partitionLooksPerTurnMax - 1;
-      if (isTurnOver) await yieldToEventLoop(timers);
+      // Most logs have nothing to delete and need no I/O, so the loop has to yield explicitly.
+      const shouldYield = index % partitionLooksPerTurnMax === partitionLooksPerTurnMax - 1;
+      if (shouldYield) await yieldToEventLoop(timers);
       const { log } = partition;
       if (this.#stopped || log === null || partition.isBusy) continue;
       if (!log.online) this.#options.onOffline(partition);
@@ -57,7 +55,7 @@ export class RetentionManager {
       } catch (error) {
         if (error instanceof LogClosedError) continue;
         const fields = { partition: partition.name, error: String(storageErrorOr(error)) };
-        this.#options.log.error("retention failed", fields);
+        this.#options.log.error("Failed to apply retention to a log", fields);
       }
     }
   }

@@ -16,14 +16,14 @@ export interface TombstoneSchedulerOptions {
 interface LogState {
   /** When the latest pass ended, or when the log was first seen. Monotonic clock. */
   passedAtMs: Millis;
-  /** The replicas that hold removal back, since when, and whether that has been logged. */
+  /** The replicas that delay removal, since when, and whether that has been logged. */
   lag: { readonly key: string; readonly sinceMs: Millis; isLogged: boolean } | null;
 }
 
 /**
- * The cleaner's part in coordinated tombstone removal (docs/adr/0029). It shares each replica's
- * progress, and asks for the passes that tombstones need but the dirty ratio would never trigger.
- * A log gets at most one such pass per `delete.retention.ms`, because each one reads all of it.
+ * The cleaner's part in coordinated tombstone removal (docs/adr/0029). It reports each replica's
+ * progress, and schedules the passes that tombstones need but the dirty ratio would never trigger.
+ * A log gets at most one such pass per `delete.retention.ms`, because a pass reads the whole log.
  */
 export class TombstoneScheduler {
   readonly #options: TombstoneSchedulerOptions;
@@ -34,8 +34,8 @@ export class TombstoneScheduler {
   }
 
   /**
-   * Called for each partition in each round of the cleaner. Shares its progress, and returns
-   * the part of the log to clean for the sake of its tombstones, or null. The part may be empty.
+   * Called for each partition in each round of the cleaner. Reports the replica's progress, and
+   * returns the part of the log to clean because of its tombstones, or null. The part may be empty.
    */
   poll(partition: Partition): DirtyPart | null {
     const { log, replica } = partition;

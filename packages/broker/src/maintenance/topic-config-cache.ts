@@ -2,14 +2,14 @@ import { configsOf, type Image, type TopicConfig, topicConfig } from "@sordini/m
 import type { ConfigDefaults } from "@sordini/metadata";
 
 /**
- * The settings in force for topics, computed once for all the partitions that share them: those of
- * one topic do, and so do all topics that set nothing themselves.
+ * Caches the effective configuration of each topic, so that it is computed once for all of the
+ * topic's partitions. Topics without overrides share one object.
  */
 export class TopicConfigCache {
   readonly #defaults: ConfigDefaults;
   #configs: Image["configs"] | null = null;
   #byTopic = new Map<string, TopicConfig>();
-  #plain: TopicConfig | null = null;
+  #withoutOverrides: TopicConfig | null = null;
 
   constructor(defaults: ConfigDefaults) {
     this.#defaults = defaults;
@@ -19,11 +19,11 @@ export class TopicConfigCache {
     if (image.configs !== this.#configs) {
       this.#configs = image.configs;
       this.#byTopic = new Map();
-      this.#plain = null;
+      this.#withoutOverrides = null;
     }
     if (configsOf(image, { type: "topic", name: topic }).size === 0) {
-      this.#plain ??= topicConfig(image, topic, this.#defaults);
-      return this.#plain;
+      this.#withoutOverrides ??= topicConfig(image, topic, this.#defaults);
+      return this.#withoutOverrides;
     }
     const known = this.#byTopic.get(topic) ?? topicConfig(image, topic, this.#defaults);
     this.#byTopic.set(topic, known);

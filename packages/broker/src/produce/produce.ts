@@ -36,7 +36,7 @@ import type { PendingAppend } from "../replicas/produce-waiters.ts";
 import type { ProducerBudget } from "../replicas/producer-budget.ts";
 import type { DuplicateBatches, SequenceCheckResult } from "../replicas/sequence-check.ts";
 import { ProducerAdmission } from "./producer-admission.ts";
-import { checkQuestion, RecordValidator } from "./record-validator.ts";
+import { validationQueryFor, RecordValidator } from "./record-validator.ts";
 import { RetryComparer } from "./retry-comparer.ts";
 
 export interface ProducePathOptions {
@@ -142,10 +142,10 @@ export class ProducePath {
     if (isFailure<readonly LocatedBatch[]>(batches)) return this.#refuse(produced, batches, led);
     const run = { ...produced, batches };
     request.allowance.batches -= batches.length;
-    const question = checkQuestion(config, this.#clock.wallMs());
+    const query = validationQueryFor(config, this.#clock.wallMs());
     const { caller } = request;
     const sent = { bytes: asked.batches, batches };
-    const checked = this.#checks.check(sent, { question, caller });
+    const checked = this.#checks.check(sent, { query, caller });
     const isFirst = !inCheck.has(caller);
     if (isFirst && !(checked instanceof Promise)) return this.#take(run, checked, led);
     this.#takeLater(run, checked, led);
@@ -180,7 +180,7 @@ export class ProducePath {
       const why = this.#whyNotAnyMore(run, led) ?? this.#take({ ...run, ...left }, found, led);
       if (why !== null) done(index, why);
     };
-    led.validationQueue.add(caller, checked, { batches: run.batches, keep, take });
+    led.validationQueue.add(caller, checked, { batches: run.batches, retain: keep, onReady: take });
   }
 
   /**
@@ -248,7 +248,7 @@ export class ProducePath {
   #place(checked: RecordSet, led: LeaderReplica): Place {
     const isTimed = led.config.timestampType === "LogAppendTime";
     const appendTimeMs = isTimed ? this.#clock.wallMs() : -1;
-    const run = isTimed ? this.#checks.appendedAt(checked, appendTimeMs) : checked;
+    const run = isTimed ? this.#checks.stampAppendTime(checked, appendTimeMs) : checked;
     const baseOffset = led.logEnd;
     const end = led.append(run.bytes, run.batches);
     return { baseOffset, end, sizeBytes: run.bytes.length, appendTimeMs };

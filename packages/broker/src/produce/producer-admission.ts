@@ -8,14 +8,14 @@ type FirstBatch = Pick<BatchHeader, "producerId" | "producerEpoch" | "baseSequen
 /**
  * Decides whether a leader accepts the first batch of a producer that its partition does not know.
  *
- * Such a producer may begin at any sequence number. If its first batch is refused and capacity
- * becomes free before the next one in its pipeline arrives, that one would be stored and the retry
+ * Such a producer may start at any sequence number. Suppose that its first batch is refused, and
+ * capacity becomes free before its second batch arrives. The second would be stored, and the retry
  * of the first would be out of order. So later batches are refused until the first has been stored.
  */
 export class ProducerAdmission {
   readonly #budget: Pick<ProducerBudget, "checkCapacity">;
   readonly #clock: Pick<Clock, "monotonicMs">;
-  // Two generations of refusals: dropping the older one bounds their number.
+  // Refusals are kept in two generations. Dropping the older one bounds their number.
   #recent = new Map<string, Refusal>();
   #older = new Map<string, Refusal>();
 

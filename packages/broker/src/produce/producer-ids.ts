@@ -4,55 +4,57 @@ import type { ProducerIdentity } from "../api.ts";
 import { producerIdsLeftMin } from "../limits.ts";
 
 export interface ProducerIdsOptions {
-  /** Takes another block from the controllers. */
+  /** Requests a new block of ids from the active controller. */
   readonly allocate: () => Promise<AllocateProducerIdsReply | Failure>;
-  /** Ids from this one on were given to nobody yet, as far as this broker knows. */
+  /** The first id that has not been allocated, according to this broker's metadata. */
   readonly nextProducerId: () => number;
 }
 
 /**
- * Names idempotent producers, each of them once in the life of the cluster (I29): from blocks that
- * were committed for this broker alone. The next one is asked for before the last one is used up,
- * so that no producer waits for a controller, nor for the election of one.
+ * Assigns producer ids that are unique for the lifetime of the cluster (I29), from blocks that the
+ * controller has committed for this broker. The next block is requested before the current one runs
+ * out, so that producers rarely wait for the controller.
  */
 export class ProducerIds {
   readonly #options: ProducerIdsOptions;
-  /** In the order of their use, none of them empty. */
+  /** The blocks in order of use. None is empty. */
   readonly #blocks: { next: number; readonly end: number }[] = [];
-  #asking: Promise<Failure | null> | null = null;
+  #allocation: Promise<Failure | null> | null = null;
 
   constructor(options: ProducerIdsOptions) {
     this.#options = options;
   }
 
   /**
-   * A new producer, or the next epoch of a known one, which no late batch of the last epoch can
-   * get past (KIP-360). A known one is named anew when its epochs are used up, or when its id is
-   * from another cluster and would be given to somebody else here.
-   * COORDINATOR_LOAD_IN_PROGRESS: there is no id left, and no controller to give more.
+   * Handles InitProducerId. A new producer gets a new id. A known producer gets its next epoch,
+   * which fences late batches of the previous epoch (KIP-360). It gets a new id instead if its
+   * epochs are exhausted, or if this cluster has not allocated its id and could later give it to
+   * another producer.
+   *
+   * Fails with COORDINATOR_LOAD_IN_PROGRESS if no ids are left and the controller provides none.
    */
   async init(known: ProducerIdentity | null): Promise<ProducerIdentity | Failure> {
-    if (known !== null && this.#isRaisable(known)) {
+    if (known !== null && this.#canBumpEpoch(known)) {
       return { producerId: known.producerId, producerEpoch: known.producerEpoch + 1 };
     }
     while (this.#blocks.length === 0) {
-      const why = await this.#ask();
-      if (why !== null) return noIds(why);
+      const error = await this.#allocateBlock();
+      if (error !== null) return noIds(error);
     }
     const producerId = this.#take();
     this.prepare();
     return { producerId, producerEpoch: 0 };
   }
 
-  /** Asks for another block where few ids are left; nobody waits for it. */
+  /** Requests another block in the background if few ids are left. */
   prepare(): void {
     const left = this.#blocks.reduce((sum, { next, end }) => sum + end - next, 0);
-    if (left < producerIdsLeftMin) void this.#ask();
+    if (left < producerIdsLeftMin) void this.#allocateBlock();
   }
 
-  #isRaisable({ producerId, producerEpoch }: ProducerIdentity): boolean {
-    const isGiven = producerId >= 0 && producerId < this.#options.nextProducerId();
-    return isGiven && producerEpoch >= 0 && producerEpoch < producerEpochMax;
+  #canBumpEpoch({ producerId, producerEpoch }: ProducerIdentity): boolean {
+    const isAllocated = producerId >= 0 && producerId < this.#options.nextProducerId();
+    return isAllocated && producerEpoch >= 0 && producerEpoch < producerEpochMax;
   }
 
   #take(): number {
@@ -62,20 +64,19 @@ export class ProducerIds {
     return producerId;
   }
 
-  /** One question at a time, whose answer is for all that wait. */
-  #ask(): Promise<Failure | null> {
-    this.#asking ??= this.#options.allocate().then((reply) => {
-      this.#asking = null;
+  /** Requests a block. Concurrent callers share one request. */
+  #allocateBlock(): Promise<Failure | null> {
+    this.#allocation ??= this.#options.allocate().then((reply) => {
+      this.#allocation = null;
       if (isFailure<AllocateProducerIdsReply>(reply)) return reply;
       const { firstProducerId, count } = reply;
       this.#blocks.push({ next: firstProducerId, end: firstProducerId + count });
       return null;
     });
-    return this.#asking;
+    return this.#allocation;
   }
 }
 
 function noIds({ message }: Failure): Failure {
-  const what = "this broker has no producer ids left, and got no others";
-  return failure("COORDINATOR_LOAD_IN_PROGRESS", `${what}: ${message}`);
+  return failure("COORDINATOR_LOAD_IN_PROGRESS", `Cannot allocate producer ids: ${message}`);
 }

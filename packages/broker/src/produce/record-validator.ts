@@ -20,8 +20,8 @@ import type { RecordInspector } from "@sordini/storage";
 import type { CallerId } from "../admission/caller.ts";
 import type { RecordSet, ValidationResult } from "../replicas/validation-queue.ts";
 
-interface Asking {
-  readonly question: CheckQuery;
+interface ValidationRequest {
+  readonly query: CheckQuery;
   readonly caller: CallerId;
 }
 
@@ -33,8 +33,9 @@ export interface RecordValidatorOptions {
 }
 
 /**
- * Looks into the batches of a produced run: nothing is stored that a consumer could not read. A
- * follower takes what its leader has, so this happens once in the life of a batch.
+ * Validates the records inside produced batches, so that nothing is stored that a consumer could
+ * not parse, and recompresses them if the topic requires it. Only the leader does this; followers
+ * check just the CRC.
  */
 export class RecordValidator {
   readonly #inspector: RecordInspector;
@@ -45,41 +46,48 @@ export class RecordValidator {
     this.#crc32c = crc32c;
   }
 
-  /** At once where that costs next to nothing: so it is for what is not compressed. */
-  check(run: RecordSet, asking: Asking): ValidationResult | Promise<ValidationResult> {
-    const { bytes, batches } = run;
-    const { question, caller } = asking;
+  /** Returns synchronously if validation is cheap, which it is for uncompressed batches. */
+  check(
+    recordSet: RecordSet,
+    request: ValidationRequest,
+  ): ValidationResult | Promise<ValidationResult> {
+    const { bytes, batches } = recordSet;
+    const { query, caller } = request;
     const checked: (Checked | Promise<Checked>)[] = [];
-    let isAtOnce = true;
+    let isSynchronous = true;
     for (const [i, batch] of batches.entries()) {
-      const each = this.#inspector.inspect(opaqueBatch(bytes, batch), question, caller);
+      const each = this.#inspector.inspect(opaqueBatch(bytes, batch), query, caller);
       checked.push(each);
-      if (each instanceof Promise) isAtOnce = false;
-      else if (isFailure<CheckedRecords>(each)) return inRun(each, batches.slice(0, i));
+      if (each instanceof Promise) isSynchronous = false;
+      else if (isFailure<CheckedRecords>(each))
+        return withRecordSetIndexes(each, batches.slice(0, i));
     }
-    if (isAtOnce) return this.#verdict(run, checked as readonly Checked[], question);
+    if (isSynchronous) return this.#combine(recordSet, checked as readonly Checked[], query);
     return Promise.all(checked.map(async (each) => each)).then((all) =>
-      this.#verdict(run, all, question),
+      this.#combine(recordSet, all, query),
     );
   }
 
-  #verdict(
-    run: RecordSet,
+  #combine(
+    recordSet: RecordSet,
     checked: readonly Checked[],
-    { targetCompression: packing }: CheckQuery,
+    { targetCompression }: CheckQuery,
   ): ValidationResult {
-    const sound: CheckedRecords[] = [];
+    const valid: CheckedRecords[] = [];
     for (const [i, each] of checked.entries()) {
-      if (isFailure<CheckedRecords>(each)) return inRun(each, run.batches.slice(0, i));
-      sound.push(each);
+      if (isFailure<CheckedRecords>(each))
+        return withRecordSetIndexes(each, recordSet.batches.slice(0, i));
+      valid.push(each);
     }
-    const isRepacked = sound.some(({ block }) => block !== undefined);
-    const packed =
-      isRepacked && packing !== undefined ? this.#repacked(run, sound, packing.codec) : run;
-    return this.#timed(packed, sound);
+    const isRecompressed = valid.some(({ block }) => block !== undefined);
+    const compressed =
+      isRecompressed && targetCompression !== undefined
+        ? this.#withRecompressedBlocks(recordSet, valid, targetCompression.codec)
+        : recordSet;
+    return this.#fixMaxTimestamps(compressed, valid);
   }
 
-  #repacked(
+  #withRecompressedBlocks(
     { bytes, batches }: RecordSet,
     checked: readonly CheckedRecords[],
     codec: CompressionCodec,
@@ -91,25 +99,25 @@ export class RecordValidator {
       if (block === undefined) return bytes.subarray(position, position + header.sizeBytes);
       return withBlock(bytes, batch, { block, codec, crc32c });
     });
-    const repacked = joinBytes(parts);
-    return { bytes: repacked, batches: [...iterateBatches(repacked)] };
+    const recompressed = joinBytes(parts);
+    return { bytes: recompressed, batches: [...iterateBatches(recompressed)] };
   }
 
-  /** A header that names another largest timestamp than its records have is set right. */
-  #timed({ bytes, batches }: RecordSet, checked: readonly CheckedRecords[]): RecordSet {
-    let right: LocatedBatch[] | null = null;
+  /** Corrects each batch header whose `maxTimestamp` does not match its records. */
+  #fixMaxTimestamps({ bytes, batches }: RecordSet, checked: readonly CheckedRecords[]): RecordSet {
+    let corrected: LocatedBatch[] | null = null;
     for (const [i, { maxTimestamp }] of checked.entries()) {
       const { position, header } = batches[i] as LocatedBatch;
       if (header.maxTimestamp === maxTimestamp) continue;
       stampMaxTimestamp(bytes, position, { maxTimestamp, crc32c: this.#crc32c });
-      right ??= [...batches];
-      right[i] = { position, header: readBatchHeader(bytes, position) };
+      corrected ??= [...batches];
+      corrected[i] = { position, header: readBatchHeader(bytes, position) };
     }
-    return { bytes, batches: right ?? batches };
+    return { bytes, batches: corrected ?? batches };
   }
 
-  /** Gives a run that is about to be appended the time at which it is. */
-  appendedAt({ bytes, batches }: RecordSet, appendTimeMs: Millis): RecordSet {
+  /** Stamps the batches with the append time, for `message.timestamp.type=LogAppendTime`. */
+  stampAppendTime({ bytes, batches }: RecordSet, appendTimeMs: Millis): RecordSet {
     for (const { position } of batches) {
       stampAppendTime(bytes, position, { appendTimeMs, crc32c: this.#crc32c });
     }
@@ -117,8 +125,11 @@ export class RecordValidator {
   }
 }
 
-/** Records are counted through the whole run: its sender does not know where batches end. */
-function inRun(refused: RecordsFailure, before: readonly LocatedBatch[]): RecordsFailure {
+/** Makes record indexes relative to the whole record set, which is how the producer counts. */
+function withRecordSetIndexes(
+  refused: RecordsFailure,
+  before: readonly LocatedBatch[],
+): RecordsFailure {
   const { recordErrors } = refused;
   if (recordErrors === undefined || before.length === 0) return refused;
   const skipped = before.reduce((sum, { header }) => sum + header.recordCount, 0);
@@ -128,23 +139,25 @@ function inRun(refused: RecordsFailure, before: readonly LocatedBatch[]): Record
   };
 }
 
-/** What a topic asks of records that arrive now. */
-export function checkQuestion(config: TopicConfig, now: Millis): CheckQuery {
+/** Returns the topic's validation rules for records that arrive at `now` (wall clock). */
+export function validationQueryFor(config: TopicConfig, now: Millis): CheckQuery {
   const { timestampBeforeMsMax, timestampAfterMsMax, timestampType, compression } = config;
-  const isOwnTime = timestampType === "CreateTime";
+  const isCreateTime = timestampType === "CreateTime";
   return {
     kind: "check",
     decompressedBytesMax: Math.max(producedDecompressedBytesDefault, config.maxMessageBytes),
     rules: {
       requiresKey: config.cleanupPolicy.includes("compact"),
-      timestampMin: isOwnTime ? now - timestampBeforeMsMax : permissiveRecordRules.timestampMin,
-      timestampMax: isOwnTime ? now + timestampAfterMsMax : permissiveRecordRules.timestampMax,
+      timestampMin: isCreateTime ? now - timestampBeforeMsMax : permissiveRecordRules.timestampMin,
+      timestampMax: isCreateTime ? now + timestampAfterMsMax : permissiveRecordRules.timestampMax,
     },
-    ...(compression === "producer" ? {} : { targetCompression: packingOf(compression, config) }),
+    ...(compression === "producer"
+      ? {}
+      : { targetCompression: targetCompressionOf(compression, config) }),
   };
 }
 
-function packingOf(
+function targetCompressionOf(
   compression: Exclude<TopicConfig["compression"], "producer">,
   { compressionLevel: level, maxMessageBytes: batchBytesMax }: TopicConfig,
 ): TargetCompression {

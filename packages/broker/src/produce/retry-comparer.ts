@@ -27,9 +27,9 @@ export interface ComparisonSource {
 }
 
 /**
- * Compares a retry with its stored copy when their CRCs differ. sarama builds a retry again with
- * new timestamps, which makes it a duplicate all the same. kafkajs can reuse a sequence number for
- * other records, and must not be told that those are stored (Kafka tells it so, and loses them).
+ * Compares a retry with its stored copy when their CRCs differ. sarama rebuilds a retry with new
+ * timestamps, but it is still a duplicate. kafkajs can reuse a sequence number for different
+ * records, which must not be acknowledged. (Kafka acknowledges them, and so loses them.)
  */
 export class RetryComparer {
   readonly #inspector: RecordInspector;
@@ -95,27 +95,26 @@ async function readBatch(
   }
 }
 
-/**
- * The inspector's overload error would tell the producer that a stored batch is not stored (I23).
- */
+/** THROTTLING_QUOTA_EXCEEDED would wrongly promise that the batch is not stored (I23). */
 function asProduceError(error: Failure): Failure {
   if (error.error !== "THROTTLING_QUOTA_EXCEEDED") return error;
-  return failure("REQUEST_TIMED_OUT", "The broker is too busy to compare this retry. Retry again.");
+  return failure("REQUEST_TIMED_OUT", "The broker is too busy to compare this retry. Try again.");
 }
 
 function reusedSequence(sent: BatchHeader, baseOffset: Offset): Failure {
   return failure(
     "OUT_OF_ORDER_SEQUENCE_NUMBER",
-    `producer ${sent.producerId} epoch ${sent.producerEpoch} sent other records as sequence ` +
-      `${sent.baseSequence} than those stored at offset ${baseOffset}; nothing was stored`,
+    `Producer ${sent.producerId} with epoch ${sent.producerEpoch} reused sequence ` +
+      `${sent.baseSequence} for records that differ from those at offset ${baseOffset}. ` +
+      "Nothing was stored.",
   );
 }
 
 function cannotCompare(sent: BatchHeader, baseOffset: Offset): Failure {
   return failure(
     "OUT_OF_ORDER_SEQUENCE_NUMBER",
-    `producer ${sent.producerId} epoch ${sent.producerEpoch} sent sequence ${sent.baseSequence} ` +
-      `again with another CRC, and the records at offset ${baseOffset} have been deleted or ` +
-      "compacted, so they cannot be compared; nothing was stored",
+    `Producer ${sent.producerId} with epoch ${sent.producerEpoch} resent sequence ` +
+      `${sent.baseSequence} with a different CRC. The records at offset ${baseOffset} have been ` +
+      "deleted or compacted, so they cannot be compared. Nothing was stored.",
   );
 }

@@ -3,16 +3,17 @@ import type { PartitionRef } from "@sordini/metadata";
 import { type AttachResponse, type AttachResult, noTombstoneBounds } from "@sordini/replication";
 import type { ReplicaPush } from "../replication-stream.ts";
 
-// The answer to an attach travels in the form of a push: the first push without an error says
-// "attached", `diverging` and OFFSET_OUT_OF_RANGE say where to cut, any other error refuses.
+// The response to an attach is encoded as a push. A push with `diverging` or OFFSET_OUT_OF_RANGE
+// tells the follower where to truncate, and any other error refuses the attach. Otherwise the first
+// push means "attached".
 
-/** Names an attach and its partition. */
+/** Identifies one attach of one partition. */
 export interface AttachKey extends PartitionRef {
   readonly leaderEpoch: number;
   readonly attachId: number;
 }
 
-/** Leader: what the follower asked for cannot be, and why. */
+/** Encodes an unsuccessful attach result as a push. */
 export function attachPush(
   { topicId, partition, leaderEpoch, attachId }: AttachKey,
   result: Exclude<AttachResult, { readonly kind: "attached" }>,
@@ -41,12 +42,12 @@ export const snapshotTooLarge = {
   failure: {
     error: "MESSAGE_TOO_LARGE",
     message:
-      "the leader's producer snapshot of this partition is too large to send; lower " +
-      "producer.id.expiration.ms until the replica has caught up",
+      "The leader's producer snapshot of this partition is too large to send. Lower " +
+      "producer.id.expiration.ms until the replica has caught up.",
   },
 } as const;
 
-/** Follower: what a push says about the attach that it names. */
+/** Decodes the attach response from a push. */
 export function attachResponseOf(push: ReplicaPush): AttachResponse {
   const { leaderEpoch, attachId, error, diverging, logStart } = push;
   return { leaderEpoch, attachId, result: resultOf({ error, diverging, logStart }) };
@@ -62,13 +63,13 @@ function resultOf({
   if (error === "OFFSET_OUT_OF_RANGE") return { kind: "restart", at: logStart };
   return {
     kind: "refused",
-    failure: { error, message: refusals[error] ?? `leader says ${error}` },
+    failure: { error, message: refusals[error] ?? `The leader responded with ${error}` },
   };
 }
 
 const refusals: Partial<Record<ErrorName, string>> = {
   MESSAGE_TOO_LARGE: snapshotTooLarge.failure.message,
-  NOT_LEADER_OR_FOLLOWER: "the broker does not lead the partition (yet)",
-  FENCED_LEADER_EPOCH: "the leader is of a later epoch",
-  UNKNOWN_LEADER_EPOCH: "the leader does not know this epoch yet",
+  NOT_LEADER_OR_FOLLOWER: "The broker is not the leader of the partition",
+  FENCED_LEADER_EPOCH: "The leader has a newer leader epoch",
+  UNKNOWN_LEADER_EPOCH: "The leader does not know this leader epoch yet",
 };

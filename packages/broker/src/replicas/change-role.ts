@@ -5,41 +5,41 @@ import { FollowerReplica, type FollowerHost, followerReplicaOf } from "./followe
 import { LeaderReplica, type LeaderHost, leaderReplicaOf } from "./leader-replica.ts";
 import { IdleRole, type Partition, type PartitionHost } from "./partition.ts";
 
-/** What replicas and their roles ask of the broker around them. */
+/** The services that partitions and their roles need from the broker. */
 export interface ReplicaHosts {
   readonly partition: PartitionHost;
-  readonly led: LeaderHost;
-  readonly followed: FollowerHost;
+  readonly leader: LeaderHost;
+  readonly follower: FollowerHost;
 }
 
 /**
- * Gives the replica the role that a new leader epoch means for it. A leader that is elected again
- * and a follower that gets another leader stay what they are; any other role ends, with `why` for
- * whoever waits there.
+ * Gives the partition its role for a new leader epoch. A re-elected leader, and a follower that
+ * gets a new leader, keep their role object. Otherwise the previous role ends, and requests waiting
+ * on it fail with `error`.
  */
 export function switchRole(
   partition: Partition,
   { replica: state, output }: RoleChange,
-  { hosts, why }: { readonly hosts: ReplicaHosts; readonly why: PartitionFailure },
+  { hosts, error }: { readonly hosts: ReplicaHosts; readonly error: PartitionFailure },
 ): void {
   switch (state.role) {
     case "leader": {
       const before = leaderReplicaOf(partition);
-      before?.onReelected(state, why);
-      const led = before ?? new LeaderReplica(partition, state, hosts.led);
-      if (before === null) partition.setRole(led, why);
-      led.begin(output);
+      before?.onReelected(state, error);
+      const leader = before ?? new LeaderReplica(partition, state, hosts.leader);
+      if (before === null) partition.setRole(leader, error);
+      leader.begin(output);
       return;
     }
     case "follower": {
       const before = followerReplicaOf(partition);
-      const followed = before ?? new FollowerReplica(partition, state, hosts.followed);
-      if (before === null) partition.setRole(followed, why);
-      followed.follow(state);
+      const follower = before ?? new FollowerReplica(partition, state, hosts.follower);
+      if (before === null) partition.setRole(follower, error);
+      follower.follow(state);
       return;
     }
     case "offline":
-      partition.setRole(new IdleRole(state), why);
+      partition.setRole(new IdleRole(state), error);
       return;
     default:
       unreachable(state);

@@ -10,14 +10,16 @@ export interface RecordDeleterOptions extends ReplicaLookup {
   readonly wheel: DeadlineWheel;
 }
 
-const highWatermarkAsked = -1;
+/** In a DeleteRecords request, this offset stands for the high watermark. */
+const highWatermarkSentinel = -1;
 
 /**
- * Raises the log starts of partitions (KIP-107). The followers are told with the next push, and
- * answer with their positions; until then one of them could lead and show what was deleted.
+ * Handles DeleteRecords by raising log start offsets (KIP-107). The response waits until every
+ * electable follower has reported the new log start. Before that, a leader change could bring the
+ * deleted records back.
  */
 export class RecordDeleter {
-  readonly #whereabouts: ReplicaLookup;
+  readonly #lookup: ReplicaLookup;
   readonly #wheel: DeadlineWheel;
   readonly #underWay = new Budget({
     total: deletionsMax,
@@ -25,103 +27,109 @@ export class RecordDeleter {
   });
 
   constructor({ partitions, view, wheel }: RecordDeleterOptions) {
-    this.#whereabouts = { partitions, view };
+    this.#lookup = { partitions, view };
     this.#wheel = wheel;
   }
 
-  /** Answers in the order of `partitions`. Never rejects. */
+  /** Resolves to one result per partition, in request order. Never rejects. */
   delete(
     partitions: readonly DeleteRecordsPartition[],
     { caller: { address: caller }, timeoutMs }: Call,
   ): Promise<readonly DeletedRecords[]> {
     const waitMs = Math.max(0, Math.min(timeoutMs, deletionWaitMsMax));
-    return Promise.all(partitions.map((asked) => this.#deleteOne(asked, { caller, waitMs })));
+    return Promise.all(
+      partitions.map((requested) => this.#deleteOne(requested, { caller, waitMs })),
+    );
   }
 
   async #deleteOne(
-    asked: DeleteRecordsPartition,
+    requested: DeleteRecordsPartition,
     { caller, waitMs }: { readonly caller: CallerId; readonly waitMs: number },
   ): Promise<DeletedRecords> {
-    const led = findLeaderReplica(this.#whereabouts, asked);
-    if (isFailure<LeaderReplica>(led)) return led;
-    const refusal = led.checkClientWritable() ?? led.checkDeletable();
+    const leader = findLeaderReplica(this.#lookup, requested);
+    if (isFailure<LeaderReplica>(leader)) return leader;
+    const refusal = leader.checkClientWritable() ?? leader.checkDeletable();
     if (refusal !== null) return refusal;
-    // Of a damaged log a person may keep what can be read: it is not the time to remove files.
-    if (!led.isWritable) return led.logOfflineError();
-    const start = startFor(led, asked.beforeOffset);
+    // An operator may want to repair a corrupt log, so its files must not be removed.
+    if (!leader.isWritable) return leader.logOfflineError();
+    const start = startFor(leader, requested.beforeOffset);
     if (typeof start !== "number") return start;
     if (!this.#underWay.hasCapacity(caller)) return tooMany;
     this.#underWay.acquire(caller, 1);
     try {
-      return await this.#deleteBelow(start, led, waitMs);
+      return await this.#deleteBelow(start, leader, waitMs);
     } finally {
       this.#underWay.release(caller, 1);
     }
   }
 
-  #deleteBelow(start: Offset, led: LeaderReplica, waitMs: Millis): Promise<DeletedRecords> {
+  #deleteBelow(start: Offset, leader: LeaderReplica, waitMs: Millis): Promise<DeletedRecords> {
     return new Promise((resolve) => {
-      const deletion = new Deletion(led, start, (result) => {
+      const deletion = new Deletion(leader, start, (result) => {
         this.#wheel.remove(deletion);
         resolve(result);
       });
       this.#wheel.add(deletion, waitMs);
-      led.deleteBelow(start, deletion);
+      leader.deleteBelow(start, deletion);
     });
   }
 }
 
 const tooMany = failure(
   "THROTTLING_QUOTA_EXCEEDED",
-  "too many deletions of this connection, or of all together, wait already; ask again later",
+  "Too many DeleteRecords requests are pending on this connection or broker. Retry later.",
 );
 
-/** I43: what is not committed may yet be, and then it must be there. */
-function startFor(led: LeaderReplica, asked: Offset): Offset | Failure {
-  const highWatermark = led.visibleHighWatermark;
+/** Returns the new log start offset. Only committed records may be deleted (I43). */
+function startFor(leader: LeaderReplica, requested: Offset): Offset | Failure {
+  const highWatermark = leader.visibleHighWatermark;
   if (highWatermark === undefined) {
-    const what = `the new leader of ${led.name} does not know yet what is committed`;
-    return failure("OFFSET_NOT_AVAILABLE", what);
+    const message = `The new leader of ${leader.name} does not know its high watermark yet`;
+    return failure("OFFSET_NOT_AVAILABLE", message);
   }
-  if (asked === highWatermarkAsked) return highWatermark;
-  if (asked >= 0 && asked <= highWatermark) return asked;
-  const what = `${led.name} can be deleted up to ${highWatermark}, its high watermark`;
-  return failure("OFFSET_OUT_OF_RANGE", `${what}, not up to ${asked}`);
+  if (requested === highWatermarkSentinel) return highWatermark;
+  if (requested >= 0 && requested <= highWatermark) return requested;
+  return failure(
+    "OFFSET_OUT_OF_RANGE",
+    `Cannot delete records of ${leader.name} before offset ${requested}: ` +
+      `the offset must be between 0 and the high watermark, ${highWatermark}`,
+  );
 }
 
-/** Waits until no replica that may lead has records below an offset. */
+/** Waits until no electable replica has records below an offset. */
 class Deletion extends Deadline implements PendingDeletion {
-  readonly #led: LeaderReplica;
+  readonly #leader: LeaderReplica;
   readonly #start: Offset;
   readonly #done: (result: DeletedRecords) => void;
 
-  constructor(led: LeaderReplica, start: Offset, done: (result: DeletedRecords) => void) {
+  constructor(leader: LeaderReplica, start: Offset, done: (result: DeletedRecords) => void) {
     super();
-    this.#led = led;
+    this.#leader = leader;
     this.#start = start;
     this.#done = done;
   }
 
-  onNews(): void {
-    const { lowWatermark } = this.#led;
+  onProgress(): void {
+    const { lowWatermark } = this.#leader;
     if (lowWatermark >= this.#start) this.#end({ lowWatermark });
   }
 
-  fail(why: PartitionFailure): void {
-    this.#end(why);
+  fail(error: PartitionFailure): void {
+    this.#end(error);
   }
 
   override onDue(): void {
-    const { name, logStart } = this.#led;
-    const what =
+    const { name, logStart } = this.#leader;
+    const message =
       logStart >= this.#start
-        ? `the records of ${name} below ${this.#start} are deleted on their leader, but not yet ` +
-          "on every other replica in sync"
-        : `the records of ${name} below ${this.#start} are not deleted yet; they may still be`;
-    this.#end(failure("REQUEST_TIMED_OUT", what));
+        ? `The records of ${name} below offset ${this.#start} are deleted on the leader, ` +
+          "but not yet on every in-sync replica"
+        : `The records of ${name} below offset ${this.#start} are not deleted yet. ` +
+          "The deletion may still complete.";
+    this.#end(failure("REQUEST_TIMED_OUT", message));
   }
 
   #end(result: DeletedRecords): void {
-    if (this.#led.endDeletion(this)) this.#done(result);
+    if (this.#leader.endDeletion(this)) this.#done(result);
   }
 }

@@ -43,28 +43,33 @@ import type { Partition, Role } from "./partition.ts";
 import type { ProducerStateManager } from "./producer-state-manager.ts";
 import type { ReadableReplica, ReplicaObserver } from "./readable-replica.ts";
 
-/** What a follower asks of the broker around it: the stream to its leader. */
+/** The services that a follower replica needs from the broker, mainly the replication stream. */
 export interface FollowerHost {
   readonly crc32c: Crc32c;
   readonly log: LogSink;
-  /** Attaches it to the leader that it names now, again if it was attached. */
-  follow(followed: FollowerReplica): void;
-  unfollow(followed: FollowerReplica): void;
-  /** Its log is durable further, or starts later: tell the leader. */
-  report(followed: FollowerReplica): void;
+  /** Attaches the replica to its current leader, even if it is already attached. */
+  follow(follower: FollowerReplica): void;
+  unfollow(follower: FollowerReplica): void;
+  /** Schedules a position report to the leader. */
+  report(follower: FollowerReplica): void;
 }
 
 /**
- * What became of a push. `kept`: its bytes are in the log, and its credit comes back as they become
- * durable. `done`: nothing of it is in memory. `reattach`: something is missing before it.
+ * The outcome of handling a push.
+ * - "appended": the batches were appended, and their credit is returned once they are durable.
+ * - "done": the push is no longer held in memory, so its credit can be returned now.
+ * - "reattach": the push does not start at the log end.
+ * - A failure: the push is invalid, and the follower must attach again after a backoff.
  */
-export type PushOutcome = "kept" | "done" | "reattach" | Failure;
+export type PushOutcome = "appended" | "done" | "reattach" | Failure;
 
 /**
- * A partition that this broker follows: from its first leader to the moment in which it leads
- * itself or has nobody to follow. It attaches by its log's end and last epoch; the leader answers
- * with pushes from there on, or says where the two logs part, and then the log is cut before
- * anything else (I20). The stream itself is replicate/receiver.ts.
+ * The follower role of a partition. It lasts across leader changes, until this broker becomes the
+ * leader or the partition goes offline.
+ *
+ * The follower attaches with its log end offset and last epoch. The leader either starts pushing
+ * from there or reports where the logs diverge. In that case the follower truncates before it
+ * accepts any records (I20). `ReplicationReceiver` manages the stream.
  */
 export class FollowerReplica implements Role, ReadableReplica {
   readonly #partition: Partition;
@@ -72,24 +77,21 @@ export class FollowerReplica implements Role, ReadableReplica {
   readonly #producers: ProducerStateManager;
   readonly #host: FollowerHost;
   #state: Follower;
-  /** Credit of pushes that are appended but not durable: given back as they become so. */
+  /** The credit of pushes that are appended but not yet durable. */
   readonly #undurable = new Fifo<{ readonly end: Offset; readonly bytes: number }>();
   #creditBytes = 0;
-  /** Where the leader's log started when it last said so. */
+  /** The leader's log start offset, as of its last push. */
   #leaderStart: Offset = 0;
   #startReported: Offset = 0;
   /** The latest leadership probe of the current attach. */
   #probeId = 0;
   #cleaningReported = noCleaningProgress;
   #isRaisingStart = false;
-  #isOver = false;
+  #hasEnded = false;
   readonly #observers = new Set<ReplicaObserver>();
 
   constructor(partition: Partition, state: Follower, host: FollowerHost) {
-    assert(
-      partition.log !== null && partition.producers !== null,
-      "only a replica with a log follows",
-    );
+    assert(partition.log !== null && partition.producers !== null, "a follower must have a log");
     this.#partition = partition;
     this.#log = partition.log;
     this.#producers = partition.producers;
@@ -113,19 +115,19 @@ export class FollowerReplica implements Role, ReadableReplica {
     return this.#state.leader;
   }
 
-  // Its life.
+  // Lifecycle.
 
-  /** Attaches to the leader of `state`: of a later epoch, or the same one after a cut. */
+  /** Attaches to the leader in `state`, after a new leader epoch or a truncation. */
   follow(state: Follower): void {
     this.#state = state;
     this.#host.follow(this);
     for (const observer of this.#observers) observer.onEpochStarted();
   }
 
-  end(why: PartitionFailure): void {
-    this.#isOver = true;
+  end(error: PartitionFailure): void {
+    this.#hasEnded = true;
     this.#host.unfollow(this);
-    for (const observer of this.#observers) observer.onEnded(why);
+    for (const observer of this.#observers) observer.onEnded(error);
   }
 
   onProgress(): void {
@@ -142,9 +144,9 @@ export class FollowerReplica implements Role, ReadableReplica {
     this.#host.report(this);
   }
 
-  // What its receiver tells the leader.
+  // Positions and credit for the leader.
 
-  /** Begins a new attach. Null while the log is at work, or of no use: then nothing begins. */
+  /** Starts a new attach and returns its request. Returns null if the log is busy or offline. */
   attachPosition(brokerEpoch: BrokerEpoch): ReplicaPosition | null {
     const follower = this.#state;
     const isReady = !this.#partition.isBusy && this.#log.online;
@@ -155,7 +157,7 @@ export class FollowerReplica implements Role, ReadableReplica {
     return this.#report(position, position.attachId);
   }
 
-  /** How far the log is durable; null while the leader does not feed it. */
+  /** Returns the position to acknowledge, or null if the follower is not replicating. */
   ackPosition(): ReplicaPosition | null {
     return this.isReplicating ? this.#report(positionOf(this.#state), 0) : null;
   }
@@ -164,29 +166,32 @@ export class FollowerReplica implements Role, ReadableReplica {
   reportCleaning(): void {
     const { cleanedEnd, heldTombstoneEnd } = this.#partition.cleaningProgress;
     const reported = this.#cleaningReported;
-    if (cleanedEnd === reported.cleanedEnd && heldTombstoneEnd === reported.heldTombstoneEnd)
+    if (cleanedEnd === reported.cleanedEnd && heldTombstoneEnd === reported.heldTombstoneEnd) {
       return;
+    }
     if (this.isReplicating) this.#host.report(this);
   }
 
-  /** Credit for so many bytes of pushes that are in memory no more. */
+  /** Returns the credit, in bytes, that can be granted to the leader again, and resets it. */
   takeCredit(): number {
     const bytes = this.#creditBytes;
     this.#creditBytes = 0;
     return bytes;
   }
 
-  /** What is not durable yet counts against no credit any more. */
+  /** Releases the credit of all pushes without waiting for them to become durable. */
   releaseCredit(): void {
     for (const { bytes } of this.#undurable.drain()) this.#creditBytes += bytes;
   }
 
-  /** The stream is gone, and what it knew with it: the next one begins with all of its credit. */
+  /**
+   * Handles the loss of the stream. Credit is discarded, because a new stream has a full window.
+   */
   streamLost(): void {
     this.#undurable.drain();
     this.#creditBytes = 0;
     streamLost(this.#state);
-    this.#tellReaders();
+    this.#notifyObservers();
   }
 
   #report(position: Position, attachId: number): ReplicaPosition {
@@ -199,39 +204,45 @@ export class FollowerReplica implements Role, ReadableReplica {
     return { topicId, partition, leaderEpoch, attachId, ...ends, cleaning, probeId: this.#probeId };
   }
 
-  // What its leader pushes.
+  // Pushes from the leader.
 
-  /** The leader feeds it: its log is a prefix of the leader's. */
+  /** True if the leader has accepted the attach, so this log is a prefix of the leader's. */
   get isReplicating(): boolean {
     return this.#state.phase === "replicating";
   }
 
-  /** False: of an earlier attach or an earlier leader (B30). */
-  isMeant({ leaderEpoch, attachId }: ReplicaPush): boolean {
+  /** Returns false for a push from an earlier attach or another leader epoch (B30). */
+  isCurrent({ leaderEpoch, attachId }: ReplicaPush): boolean {
     return leaderEpoch === this.#state.leaderEpoch && attachId === this.#state.attachId;
   }
 
-  /** The push says what became of the attach; it may bring records, too. */
-  isAnswered({ error, diverging }: ReplicaPush): boolean {
+  /** Returns true if the push is a response to the attach. It may also contain batches. */
+  isAttachResponse({ error, diverging }: ReplicaPush): boolean {
     return this.#state.phase === "attaching" || error !== "NONE" || diverging !== null;
   }
 
-  /** Goes by the answer, which may mean to cut the log. A failure: attach again after a pause. */
-  onAnswer(push: ReplicaPush): Failure | null {
-    const answer = attachResponseOf(push);
-    const action = attachResponseArrived(this.#state, { response: answer, log: this.#log });
+  /**
+   * Handles an attach response, which may start a truncation. If it returns a failure, the receiver
+   * must attach again after a backoff.
+   */
+  onAttachResponse(push: ReplicaPush): Failure | null {
+    const response = attachResponseOf(push);
+    const action = attachResponseArrived(this.#state, { response, log: this.#log });
     if (action.kind === "retry") return action.failure;
-    if (action.kind === "replicate") this.#tellReaders();
+    if (action.kind === "replicate") this.#notifyObservers();
     if (action.kind === "truncate" || action.kind === "restart") {
-      this.#logCut(action);
-      this.#cut(action, { producers: push.producers });
+      this.#logTruncation(action);
+      this.#truncate(action, { producers: push.producers });
     }
     if (!this.isReplicating || push.error === "NONE") return null;
-    return this.#letGo({ error: push.error, message: "the leader stopped" });
+    return this.#detach({
+      error: push.error,
+      message: "The leader stopped replicating the partition",
+    });
   }
 
-  /** Appends what was pushed. A failure: it cannot be right, so attach again after a pause. */
-  take(push: ReplicaPush): PushOutcome {
+  /** Validates a push, appends its batches, and adopts its high watermark and log start offset. */
+  onPush(push: ReplicaPush): PushOutcome {
     if (!this.#log.online || !this.isReplicating) return "done";
     this.#echoProbe(push);
     const { runs, leaderEpoch, attachId, baseOffset, highWatermark, logStart } = push;
@@ -239,15 +250,18 @@ export class FollowerReplica implements Role, ReadableReplica {
     const base = firstBatchOffset(push, this.#log);
     const ends = validatePushedBatches(runs, { baseOffset: base, leaderEpoch }, this.#host.crc32c);
     if ("error" in ends) {
-      this.#host.log.error("replicated batches refused", { partition: this.name, ...ends });
-      return this.#letGo(ends);
+      this.#host.log.error("Refused invalid batches from the leader", {
+        partition: this.name,
+        ...ends,
+      });
+      return this.#detach(ends);
     }
     if (base < baseOffset) {
-      this.#beginWith(push, base, ends);
+      this.#restartWith(push, base, ends);
       return "done";
     }
     const nextOffset = ends.at(-1) ?? baseOffset;
-    const news = {
+    const header = {
       leaderEpoch,
       attachId,
       baseOffset,
@@ -256,16 +270,16 @@ export class FollowerReplica implements Role, ReadableReplica {
       logStart,
       tombstoneBounds,
     };
-    const toldBefore = this.highWatermark;
-    const verdict = pushArrived(this.#state, news);
-    if (verdict === "reattach") return "reattach";
-    if (verdict === "ignore") return "done";
-    if (verdict === "append") this.#append(runs, baseOffset, ends);
-    if (this.highWatermark > toldBefore) this.#tellReaders();
+    const highWatermarkBefore = this.highWatermark;
+    const action = pushArrived(this.#state, header);
+    if (action === "reattach") return "reattach";
+    if (action === "ignore") return "done";
+    if (action === "append") this.#append(runs, baseOffset, ends);
+    if (this.highWatermark > highWatermarkBefore) this.#notifyObservers();
     this.#followLogStart(logStart);
-    if (verdict === "offsetsOnly") return "done";
+    if (action === "offsetsOnly") return "done";
     this.#undurable.push({ end: nextOffset, bytes: pushSizeBytes(push) });
-    return "kept";
+    return "appended";
   }
 
   #echoProbe({ probeId = 0 }: ReplicaPush): void {
@@ -274,11 +288,11 @@ export class FollowerReplica implements Role, ReadableReplica {
     this.#host.report(this);
   }
 
-  #letGo(why: Failure): Failure {
+  #detach(error: Failure): Failure {
     streamLost(this.#state);
     this.releaseCredit();
-    this.#tellReaders();
-    return why;
+    this.#notifyObservers();
+    return error;
   }
 
   #append(runs: readonly Uint8Array[], baseOffset: Offset, ends: readonly Offset[]): void {
@@ -291,25 +305,28 @@ export class FollowerReplica implements Role, ReadableReplica {
     }
   }
 
-  /** A log without records moves its start to where the first batch begins. */
-  #beginWith({ runs, leaderEpoch, attachId }: ReplicaPush, at: Offset, ends: Offset[]): void {
-    const answer = { leaderEpoch, attachId, result: { kind: "restart", at } } as const;
-    const action = attachResponseArrived(this.#state, { response: answer, log: this.#log });
-    assert(action.kind === "restart", "who replicates can begin anew");
-    this.#cut(action, { fill: () => this.#append(runs, at, ends) });
+  /** Moves the start of an empty log back to the first pushed batch, then appends the batches. */
+  #restartWith({ runs, leaderEpoch, attachId }: ReplicaPush, at: Offset, ends: Offset[]): void {
+    const response = { leaderEpoch, attachId, result: { kind: "restart", at } } as const;
+    const action = attachResponseArrived(this.#state, { response, log: this.#log });
+    assert(action.kind === "restart", "a replicating follower must be able to restart");
+    this.#truncate(action, { fill: () => this.#append(runs, at, ends) });
   }
 
-  #logCut(action: Cut): void {
+  #logTruncation(action: Truncation): void {
     const at = action.kind === "truncate" ? action.to : action.at;
     const fields = { partition: this.name, leader: this.leader, at };
     const { log } = this.#host;
-    if (action.belowHighWatermark) log.warn("truncates committed records", fields);
-    else log.info("truncates", fields);
+    if (action.belowHighWatermark) {
+      log.warn("Truncating committed records to match the leader", fields);
+    } else {
+      log.info("Truncating the log to match the leader", fields);
+    }
   }
 
-  /** Then the partition is settled, and `follow` attaches it again. */
-  #cut(
-    action: Cut,
+  /** Truncates the log. When the partition is idle again, `PartitionManager` calls `follow`. */
+  #truncate(
+    action: Truncation,
     { producers, fill }: { readonly producers?: LogSnapshot | null; readonly fill?: () => void },
   ): void {
     this.releaseCredit();
@@ -326,7 +343,7 @@ export class FollowerReplica implements Role, ReadableReplica {
     });
   }
 
-  /** The leader's log starts at `logStart` now: so shall ours, as far as it is committed (I43). */
+  /** Raises the log start offset to the leader's, but not above the high watermark (I43). */
   #followLogStart(logStart: Offset): void {
     const log = this.#log;
     this.#leaderStart = logStart;
@@ -336,8 +353,8 @@ export class FollowerReplica implements Role, ReadableReplica {
     this.#partition.raiseLogStart(target).then(
       () => {
         this.#isRaisingStart = false;
-        // It may have risen further meanwhile, and nobody says it twice.
-        if (!this.#isOver && this.isReplicating) this.#followLogStart(this.#leaderStart);
+        // The leader's log start may have risen again meanwhile, and the leader does not resend it.
+        if (!this.#hasEnded && this.isReplicating) this.#followLogStart(this.#leaderStart);
       },
       (error: unknown) => {
         this.#isRaisingStart = false;
@@ -346,7 +363,7 @@ export class FollowerReplica implements Role, ReadableReplica {
     );
   }
 
-  // What readers of its rack ask.
+  // Fetch from follower (KIP-392).
 
   get logStart(): Offset {
     return this.#log.logStart;
@@ -365,8 +382,9 @@ export class FollowerReplica implements Role, ReadableReplica {
   }
 
   /**
-   * Only while it is fed; and what its own retention took, its leader may still have. Who is told
-   * "out of range" here should ask there, but kafkajs begins anew at once.
+   * A follower can serve an offset only while it replicates. It also does not report records as out
+   * of range if its own retention deleted them but the leader still has them. A client should check
+   * that error with the leader, but kafkajs resets its offset immediately.
    */
   knowsOffset(offset: Offset): boolean {
     const isAtLeader = offset >= this.#leaderStart && offset < this.logStart;
@@ -394,15 +412,15 @@ export class FollowerReplica implements Role, ReadableReplica {
     this.#observers.delete(observer);
   }
 
-  /** It knows more than before, or nothing for now. */
-  #tellReaders(): void {
+  /** Wakes waiting fetches, because the high watermark or the replication phase has changed. */
+  #notifyObservers(): void {
     for (const observer of this.#observers) observer.onCommitted();
   }
 }
 
-type Cut = Extract<FollowerAction, { readonly kind: "truncate" | "restart" }>;
+type Truncation = Extract<FollowerAction, { readonly kind: "truncate" | "restart" }>;
 
-/** Null: the replica does something else. */
+/** Returns the partition's follower role, or null if it has another role. */
 export function followerReplicaOf(partition: Partition | undefined): FollowerReplica | null {
   return partition?.role instanceof FollowerReplica ? partition.role : null;
 }

@@ -29,118 +29,120 @@ import type { ReplicaPush } from "../replication-stream.ts";
 import { attachPush } from "./attach-responses.ts";
 import { LeadershipProbes } from "./leadership-probes.ts";
 
-/** The leader's end of a replication stream, which brings what is new here to one follower. */
+/** The leader's end of the replication stream to one follower broker. */
 export interface PushSender {
   readonly followerId: NodeId;
-  /** There are records to push. */
+  /** The partition has records to push, or needs a push immediately for another reason. */
   onNewRecords(followers: Followers): void;
-  /** Only the high watermark or the log start is news: that can wait for the next records. */
+  /** Only the partition's offsets changed, so the push may be delayed briefly. */
   onNewOffsets(followers: Followers): void;
-  /** The partition is not led here any more, or in another epoch: the follower attaches anew. */
-  drop(followers: Followers, why: Failure): void;
+  /** The leader epoch has ended, so the follower must attach again. */
+  drop(followers: Followers, error: Failure): void;
 }
 
-/** One attach of a follower, as far as its next push depends on it. */
-export interface Feed {
+/** The sender's state for one attached partition. */
+export interface AttachState {
   readonly attachId: number;
-  /** What had to come from a disk, and is there now. */
+  /** The result of a completed disk read that has not been pushed yet. */
   readonly ready: ReadResult | null;
 }
 
-/** The next records must come from a disk first. */
+/** A disk read that must complete before the next push. */
 export interface DiskRead {
   readonly baseOffset: Offset;
   readonly reading: Promise<ReadResult>;
 }
 
-/** The leadership that they follow. */
+/** The part of the leader replica that `Followers` uses. */
 export interface Leadership {
   readonly ref: PartitionRef;
   readonly name: string;
   readonly state: Leader;
-  /** Carries out what a transition of the state asked for. */
+  /** Carries out the result of a state transition. */
   applyOutput(output: LeaderOutput): void;
 }
 
-/** The followers of one partition that this broker leads, each fed by the sender of its stream. */
+/** Connects a leader replica to the senders of its attached followers. */
 export class Followers {
   readonly probes = new LeadershipProbes();
-  readonly #led: Leadership;
+  readonly #leader: Leadership;
   readonly #log: PartitionLog;
   readonly #clock: Clock;
-  /** Of those that are attached. */
+  /** The senders of the attached followers. */
   readonly #senders = new Set<PushSender>();
 
   constructor(
-    led: Leadership,
+    leader: Leadership,
     { log, clock }: { readonly log: PartitionLog; readonly clock: Clock },
   ) {
-    this.#led = led;
+    this.#leader = leader;
     this.#log = log;
     this.#clock = clock;
   }
 
   get ref(): PartitionRef {
-    return this.#led.ref;
+    return this.#leader.ref;
   }
 
   get name(): string {
-    return this.#led.name;
+    return this.#leader.name;
   }
 
   get logEnd(): Offset {
     return this.#log.logEnd;
   }
 
-  // What senders ask.
+  // Called by senders.
 
-  /** From now on the sender hears what is new; unless the result says that its log does not fit. */
+  /** Handles an attach request. If it succeeds, the sender is notified of changes from now on. */
   attach(sender: PushSender, reported: FollowerPosition): AttachResult {
-    if (!this.#log.online) return notInService;
-    const { response: answer, output } = attachFollower(this.#led.state, {
+    if (!this.#log.online) return logOffline;
+    const { response: answer, output } = attachFollower(this.#leader.state, {
       ...reported,
       log: this.#log,
     });
     if (answer.result.kind === "attached") {
       this.#senders.add(sender);
-      sender.onNewRecords(this); // the first push, empty or not, says that it is attached
+      // The first push confirms the attach, so it is sent even if it has no records.
+      sender.onNewRecords(this);
     }
-    this.#led.applyOutput(output);
+    this.#leader.applyOutput(output);
     return answer.result;
   }
 
-  /** A follower has so much, durably. A failure: it must attach anew. */
+  /** Handles a follower's position. After a failure the follower must attach again. */
   acknowledge(sender: PushSender, reported: FollowerPosition): Failure | null {
-    const output = followerPosition(this.#led.state, reported);
+    const output = followerPosition(this.#leader.state, reported);
     if (isFailure<LeaderOutput>(output)) {
       this.#senders.delete(sender);
       return output;
     }
-    this.#led.applyOutput(output);
+    this.#leader.applyOutput(output);
     return null;
   }
 
-  /** What the follower has stays true; it is told of nothing any more. */
+  /** Stops notifying the sender. The follower's last position remains valid. */
   detach(sender: PushSender, { brokerEpoch, attachId }: Attachment): void {
     this.#senders.delete(sender);
     const { followerId: nodeId } = sender;
     const now = this.#clock.monotonicMs();
-    followerDetached(this.#led.state, { nodeId, brokerEpoch, attachId, now });
+    followerDetached(this.#leader.state, { nodeId, brokerEpoch, attachId, now });
   }
 
-  /** True while there are records that were not pushed to the follower. */
+  /** Returns true if the log has records that have not been pushed to the follower. */
   hasMoreFor({ followerId }: PushSender): boolean {
-    const { state } = this.#led;
+    const { state } = this.#leader;
     const follower = progressOf(state, followerId);
     return follower !== undefined && follower.cursor < state.logEnd;
   }
 
   /**
-   * The next push for a follower, with records of about `bytesMax`; null when it lacks nothing. One
-   * with an error ends the attach: the log start has passed the follower.
+   * Returns the next push for a follower, with about `bytesMax` of batches, or a disk read to wait
+   * for, or null if the follower is up to date. A push with an error ends the attach: the records
+   * that the follower needs have been deleted.
    */
-  next(sender: PushSender, feed: Feed, bytesMax: number): ReplicaPush | DiskRead | null {
-    const { state } = this.#led;
+  next(sender: PushSender, attach: AttachState, bytesMax: number): ReplicaPush | DiskRead | null {
+    const { state } = this.#leader;
     const follower = progressOf(state, sender.followerId);
     if (follower === undefined) return null;
     const needsProbe = follower.attached && this.probes.isUnsent(follower.nodeId);
@@ -152,18 +154,21 @@ export class Followers {
       return attachPush({ ...this.ref, leaderEpoch, attachId }, result);
     }
     const baseOffset = follower.cursor;
-    const read = feed.ready ?? this.#read(baseOffset, bytesMax);
+    const read = attach.ready ?? this.#read(baseOffset, bytesMax);
     if (read instanceof Promise) return { baseOffset, reading: read };
-    return this.#push(follower, feed.attachId, read);
+    return this.#push(follower, attach.attachId, read);
   }
 
-  /** Who wrote what is deleted, for a follower that starts anew; null: nobody, or nothing is. */
+  /**
+   * Loads the producer snapshot for a follower that restarts at the log start, since it cannot
+   * replay the deleted batches. Resolves to null if nothing was deleted or there is no snapshot.
+   */
   loadProducerSnapshot(): Promise<LogSnapshot | null> {
     return this.#log.logStart > 0 ? this.#log.loadSnapshot() : Promise.resolve(null);
   }
 
   #read(offset: Offset, bytesMax: number): ReadResult | Promise<ReadResult> {
-    const end = this.#led.state.logEnd;
+    const end = this.#leader.state.logEnd;
     if (offset === end) return { runs: [], sizeBytes: 0, nextOffset: offset };
     return this.#log.read({ offset, bytesMax, end });
   }
@@ -174,7 +179,7 @@ export class Followers {
     { runs, nextOffset }: ReadResult,
   ): ReplicaPush | null {
     const baseOffset = follower.cursor;
-    const push = makePush(this.#led.state, follower, { attachId, baseOffset, nextOffset });
+    const push = makePush(this.#leader.state, follower, { attachId, baseOffset, nextOffset });
     if (push === null) return null;
     const { topicId, partition } = this.ref;
     const { leaderEpoch, highWatermark, logStart, tombstoneBounds } = push;
@@ -195,9 +200,9 @@ export class Followers {
     };
   }
 
-  // What the leadership tells.
+  // Called by the leader replica.
 
-  /** The log has grown, or its start or the high watermark moved. */
+  /** Notifies the senders that the log end, log start or high watermark has moved. */
   onLeaderChanged(): void {
     for (const sender of this.#senders) {
       if (this.hasMoreFor(sender)) sender.onNewRecords(this);
@@ -213,17 +218,17 @@ export class Followers {
 
   /** Recomputes the tombstone bounds with the leader's `own` progress, and sends new ones. */
   advanceTombstoneBounds(own: CleaningProgress): void {
-    if (advanceTombstoneBounds(this.#led.state, own)) this.onLeaderChanged();
+    if (advanceTombstoneBounds(this.#leader.state, own)) this.onLeaderChanged();
   }
 
-  /** The epoch is over: all attach anew, here or elsewhere. */
-  drop(why: Failure): void {
-    for (const sender of this.#senders) sender.drop(this, why);
+  /** Detaches all followers because the leader epoch has ended. */
+  drop(error: Failure): void {
+    for (const sender of this.#senders) sender.drop(this, error);
     this.#senders.clear();
   }
 }
 
-const notInService: AttachResult = {
+const logOffline: AttachResult = {
   kind: "refused",
-  failure: failure("NOT_LEADER_OR_FOLLOWER", "the leader's log is out of service"),
+  failure: failure("NOT_LEADER_OR_FOLLOWER", "The leader's log is offline"),
 };

@@ -49,29 +49,29 @@ import { logOfflineError, readErrorMessage } from "./log-outage.ts";
 import type { Partition, Role } from "./partition.ts";
 import type { ReadableReplica, ReplicaObserver } from "./readable-replica.ts";
 
-/** What a leadership asks of the broker around it. */
+/** The services that a leader replica needs from the broker. */
 export interface LeaderHost {
   readonly clock: Clock;
   readonly wheel: DeadlineWheel;
   readonly produceBudget: Budget;
-  /** It leads from now on, or again in a later epoch. Whoever stands on leaderships begins here. */
-  onEpochStarted(led: LeaderReplica): void;
-  /** A follower may lag from now on: look at it with the next tick. */
-  watchIsr(led: LeaderReplica): void;
-  propose(led: LeaderReplica, proposal: IsrProposal): void;
+  /** Called when the replica becomes the leader, and each time it is re-elected. */
+  onEpochStarted(leader: LeaderReplica): void;
+  /** Schedules periodic ISR checks, because a follower may now fall behind. */
+  watchIsr(leader: LeaderReplica): void;
+  propose(leader: LeaderReplica, proposal: IsrProposal): void;
 }
 
-/** Somebody waits until records are deleted on every replica that may lead. */
+/** A DeleteRecords request that waits for every electable replica to delete the records. */
 export interface PendingDeletion {
-  /** A log start rose, or others may lead now. */
-  onNews(): void;
-  fail(why: PartitionFailure): void;
+  /** Called when the low watermark may have changed. */
+  onProgress(): void;
+  fail(error: PartitionFailure): void;
 }
 
 /**
- * A partition that this broker leads: from the election that made it the leader until another
- * replica leads, however often it is elected again meanwhile. Whatever advances log or state comes
- * through here, so that nobody who waits misses it.
+ * The leader role of a partition. It lasts across re-elections, until another replica leads or the
+ * partition goes offline. Every change to the log or the leader state goes through this class, so
+ * that waiting requests and observers never miss one.
  */
 export class LeaderReplica implements Role, Leadership, ReadableReplica {
   readonly #partition: Partition;
@@ -79,21 +79,18 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   readonly #producers: ProducerStateManager;
   readonly #host: LeaderHost;
   #state: Leader;
-  #isOver = false;
+  #hasEnded = false;
   readonly #waiters: ProduceWaiters;
-  /** Produced runs that are not appended yet. */
+  /** Produced batches that wait for validation before they are appended. */
   readonly validationQueue = new ValidationQueue<ValidationResult>();
   readonly followers: Followers;
   readonly #observers = new Set<ReplicaObserver>();
   readonly #deletions = new Set<PendingDeletion>();
-  /** The highest log start that was asked for; null unless the start is being raised. */
+  /** The highest log start offset requested so far, or null if it is not being raised. */
   #wantedStart: Offset | null = null;
 
   constructor(partition: Partition, state: Leader, host: LeaderHost) {
-    assert(
-      partition.log !== null && partition.producers !== null,
-      "only a replica with a log leads",
-    );
+    assert(partition.log !== null && partition.producers !== null, "a leader must have a log");
     this.#partition = partition;
     this.#log = partition.log;
     this.#producers = partition.producers;
@@ -103,7 +100,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     this.#waiters = new ProduceWaiters({
       wheel: host.wheel,
       budget: host.produceBudget,
-      whyLate: (acks) => this.#whyLate(acks),
+      timeoutError: (acks) => this.#timeoutError(acks),
     });
   }
 
@@ -123,32 +120,32 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     return this.#partition.config;
   }
 
-  // Its life.
+  // Lifecycle.
 
-  /** Carries out what its election asked for. */
+  /** Starts a leader epoch, after the first election or a re-election. */
   begin(output: LeaderOutput): void {
     this.applyOutput(output);
     this.#host.onEpochStarted(this);
   }
 
-  /** Its log was not cut, so that who waits for a commit goes on to; followers attach anew. */
-  onReelected(state: Leader, why: Failure): void {
+  /** Followers must attach again. Produce requests keep waiting, since nothing was truncated. */
+  onReelected(state: Leader, error: Failure): void {
     this.#state = state;
-    this.followers.drop(why);
+    this.followers.drop(error);
     for (const observer of this.#observers) observer.onEpochStarted();
   }
 
-  end(why: PartitionFailure): void {
-    this.#isOver = true;
-    this.stopAppends(why);
-    for (const observer of this.#observers) observer.onEnded(why);
+  end(error: PartitionFailure): void {
+    this.#hasEnded = true;
+    this.stopAppends(error);
+    for (const observer of this.#observers) observer.onEnded(error);
   }
 
-  /** The log takes no more appends: whoever waits for one is told. What is committed is served. */
-  stopAppends(why: PartitionFailure): void {
-    this.#waiters.failAll(why);
-    for (const each of [...this.#deletions]) each.fail(why);
-    this.followers.drop(why);
+  /** Fails pending writes and detaches the followers. Committed records can still be read. */
+  stopAppends(error: PartitionFailure): void {
+    this.#waiters.failAll(error);
+    for (const each of [...this.#deletions]) each.fail(error);
+    this.followers.drop(error);
     for (const observer of this.#observers) observer.onAppendsStopped?.();
   }
 
@@ -170,45 +167,51 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     this.applyOutput(leaderDurable(this.#state, log.durableEnd));
   }
 
-  /** Carries out what a transition of the leader's state asked for. */
+  /** Carries out the result of a state transition. */
   applyOutput(output: LeaderOutput): void {
     if (output.highWatermarkMoved) {
       this.#waiters.onCommitted(this.highWatermark, this.logStart);
       for (const observer of this.#observers) observer.onCommitted();
       this.followers.onLeaderChanged();
     }
-    // A leader whose disk failed must not vote its healthy followers out: one of them leads next.
+    // A leader whose disk failed must not shrink the ISR, because a follower has to take over.
     if (output.propose !== null && this.#log.online) this.#host.propose(this, output.propose);
-    if (this.#deletions.size > 0) for (const each of [...this.#deletions]) each.onNews();
+    if (this.#deletions.size > 0) for (const each of [...this.#deletions]) each.onProgress();
   }
 
-  /** Null: clients may change it. */
+  /** Returns an error if clients may not write to this partition, otherwise null. */
   checkClientWritable(): Failure | null {
     if (!this.#partition.isInternal) return null;
-    const message = `${this.name} is written by the brokers themselves: clients may only read it`;
+    const message = `Cannot write to ${this.name}: clients may only read internal topics`;
     return failure("INVALID_TOPIC_EXCEPTION", message);
   }
 
-  /** As in Kafka: a topic that is only compacted promises the last value of every key. */
+  /**
+   * Returns an error for `cleanup.policy=compact`, as Kafka does, because such a topic promises to
+   * keep the last value of every key.
+   */
   checkDeletable(): Failure | null {
     if (this.#partition.config.cleanupPolicy !== "compact") return null;
-    const what = `${this.name} has cleanup.policy=compact: records may go with compact,delete`;
-    return failure("POLICY_VIOLATION", what);
+    return failure(
+      "POLICY_VIOLATION",
+      `Cannot delete records of ${this.name}, which has cleanup.policy=compact. ` +
+        "Set it to compact,delete first.",
+    );
   }
 
-  // What producers ask.
+  // Produce.
 
-  /** Why nothing can be appended now with these `acks`; a definite error (I23). */
+  /** Returns a definite error (I23) if the log is offline or the ISR is too small for `acks`. */
   checkAppendable(acks: Acks): Failure | null {
     return this.isWritable ? appendFailure(this.#state, acks) : this.logOfflineError();
   }
 
-  /** False: the log is out of service, though what is committed may be read. */
+  /** False if the log is offline. Committed records may still be readable. */
   get isWritable(): boolean {
     return this.#log.online;
   }
 
-  /** What to answer who wants to change a log that is out of service. */
+  /** Returns the error for a write to a log that is offline. */
   logOfflineError(): Failure {
     return logOfflineError(this.#partition);
   }
@@ -220,7 +223,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     return checkSequences(table, batches);
   }
 
-  /** The idempotent producers that have not expired, the longest idle first. */
+  /** Returns the idempotent producers that have not expired, longest idle first. */
   activeProducers(): readonly ActiveProducer[] | Failure {
     const { table } = this.#producers;
     if (table === null) return this.logOfflineError();
@@ -232,7 +235,10 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     }));
   }
 
-  /** Stamps their place in the log into the batches and appends them. Returns where they end. */
+  /**
+   * Stamps the batches with their offsets and the leader epoch, in place, and appends them. Returns
+   * the new log end offset.
+   */
   append(bytes: Uint8Array, batches: readonly LocatedBatch[]): Offset {
     const { leaderEpoch, followers } = this.#state;
     const baseOffset = this.#log.logEnd;
@@ -249,22 +255,27 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     return end;
   }
 
-  /** Tells the run's producer once it is as safe as its `acks` ask; a duplicate may be already. */
-  waitFor(run: PendingAppend, timeoutMs: Millis): void {
+  /**
+   * Responds to the producer once the batches meet its `acks`, which a duplicate may already do.
+   */
+  waitFor(pending: PendingAppend, timeoutMs: Millis): void {
     // With one replica Kafka's acks=1 record is readable when it is acknowledged, and clients rely
     // on that. Here it becomes readable when it is durable, so the response waits until then.
-    const waitsForCommit = run.acks === 1 && this.#state.replicas.length === 1;
-    this.#waiters.add(waitsForCommit ? { ...run, acks: -1 } : run, timeoutMs);
+    const waitsForCommit = pending.acks === 1 && this.#state.replicas.length === 1;
+    this.#waiters.add(waitsForCommit ? { ...pending, acks: -1 } : pending, timeoutMs);
     this.#waiters.onWritten(this.#log.writtenEnd, this.logStart);
     this.#waiters.onCommitted(this.highWatermark, this.logStart);
   }
 
-  #whyLate(acks: Acks): Failure {
-    if (acks === -1 && !this.#isOver) return waitTimedOut(this.#state);
-    return failure("REQUEST_TIMED_OUT", "appended, but not written in time; it may still be");
+  #timeoutError(acks: Acks): Failure {
+    if (acks === -1 && !this.#hasEnded) return waitTimedOut(this.#state);
+    return failure(
+      "REQUEST_TIMED_OUT",
+      "The records were appended, but not written in time. They may still be stored.",
+    );
   }
 
-  // What readers ask.
+  // Fetch and ListOffsets.
 
   get logStart(): Offset {
     return this.#log.logStart;
@@ -274,12 +285,14 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     return this.#log.logEnd;
   }
 
-  /** What lies below is committed, and may be read. */
   get highWatermark(): Offset {
     return this.#state.highWatermark;
   }
 
-  /** The high watermark, where it may be told: a new leader's may be older than the last one's. */
+  /**
+   * The high watermark to report to clients. It is undefined while a new leader's may still be
+   * lower than the previous leader's (KIP-207).
+   */
   get visibleHighWatermark(): Offset | undefined {
     return clientHighWatermark(this.#state);
   }
@@ -289,19 +302,17 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   }
 
   /**
-   * I15, KIP-207: the high watermark of a new leader may be older than what clients have seen, and
-   * an exit at what seems to be the end of the log would lose records.
+   * A new leader's high watermark may be lower than what clients have already seen. A consumer that
+   * stops at the apparent end of the log would then miss records (I15, KIP-207).
    */
   knowsOffset(offset: Offset): boolean {
     return offset < this.highWatermark || this.visibleHighWatermark !== undefined;
   }
 
-  /** As a log's `read`. */
   read(request: ReadRequest): ReadResult | Promise<ReadResult> {
     return this.#log.read(request);
   }
 
-  /** The largest epoch here that is not above `epoch`, and where it ends. */
   endOf(epoch: Epoch): EpochEnd {
     return this.#log.epochs.endOf({ epoch, logEnd: this.#log.logEnd });
   }
@@ -310,7 +321,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     return this.#log.epochs.epochOf(offset);
   }
 
-  /** The first committed record at or after a time, or that of the largest timestamp. */
+  /** Finds the first committed record at or after a time, or the one with the largest timestamp. */
   offsetByTime(timestampMs: Millis | "largest"): Promise<TimedOffset | null | Failure> {
     const below = { end: this.highWatermark };
     return timestampMs === "largest"
@@ -318,52 +329,52 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
       : this.#log.offsetForTimestamp(timestampMs, below);
   }
 
-  /** What to answer whose read was rejected. Throws what is no error of a disk. */
   toReadError(error: unknown): Failure {
     const message = readErrorMessage(this.#partition, storageErrorOr(error));
     return failure("KAFKA_STORAGE_ERROR", message);
   }
 
-  // What deletions ask.
+  // DeleteRecords.
 
-  /** No replica that may lead next has anything below it. */
+  /** The offset below which no electable replica has records. */
   get lowWatermark(): Offset {
     return lowWatermark(this.#state);
   }
 
-  /** Deletes what lies below `start`, which is committed; `deletion` hears how that goes on. */
+  /** Deletes the records below `start`, which must be committed, and keeps `deletion` updated. */
   deleteBelow(start: Offset, deletion: PendingDeletion): void {
     this.#deletions.add(deletion);
-    deletion.onNews();
+    deletion.onProgress();
     const isRaising = this.#wantedStart !== null;
     this.#wantedStart = Math.max(start, this.#wantedStart ?? 0);
     if (!isRaising) void this.#raiseStart();
   }
 
   /**
-   * One rise at a time, for all who have asked by then. Each costs a scan and syncs, and goes on
-   * after its request has timed out: nothing would bound a queue of them (I47).
+   * Raises the log start offset for all pending requests together, one operation at a time. Each
+   * operation scans and syncs files and outlives its request's timeout, so a queue would be
+   * unbounded (I47).
    */
   async #raiseStart(): Promise<void> {
     try {
-      while (this.#wantedStart !== null && !this.#isOver && this.isWritable) {
+      while (this.#wantedStart !== null && !this.#hasEnded && this.isWritable) {
         const start = this.#wantedStart;
         await this.#partition.raiseLogStart(start);
         if (this.#wantedStart === start) break;
       }
     } catch (error) {
-      const why = this.toReadError(error);
-      for (const each of [...this.#deletions]) each.fail(why);
+      const readError = this.toReadError(error);
+      for (const each of [...this.#deletions]) each.fail(readError);
     }
     this.#wantedStart = null;
   }
 
-  /** False: the deletion was over. */
+  /** Stops tracking a deletion. Returns false if it had already ended. */
   endDeletion(deletion: PendingDeletion): boolean {
     return this.#deletions.delete(deletion);
   }
 
-  // What the metadata says, and what becomes of the in-sync set.
+  // Metadata and ISR changes.
 
   onBrokers(brokers: BrokerTable): void {
     const now = this.#host.clock.monotonicMs();
@@ -375,14 +386,14 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   }
 
   onProposalEnded(outcome: ProposalOutcome): void {
-    if (this.#isOver) return;
+    if (this.#hasEnded) return;
     this.applyOutput(proposalEnded(this.#state, { outcome, now: this.#host.clock.monotonicMs() }));
     this.#host.watchIsr(this);
   }
 
-  /** Looks for lagging followers. False: all are in sync and hold everything, stop looking. */
+  /** Checks for lagging followers. Returns false if no further checks are needed for now. */
   checkIsr(): boolean {
-    if (this.#isOver || !this.#log.online) return false;
+    if (this.#hasEnded || !this.#log.online) return false;
     const leader = this.#state;
     this.applyOutput(checkIsr(leader, this.#host.clock.monotonicMs()));
     return (
@@ -392,7 +403,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   }
 }
 
-/** Null: the replica does something else. */
+/** Returns the partition's leader role, or null if it has another role. */
 export function leaderReplicaOf(partition: Partition | undefined): LeaderReplica | null {
   return partition?.role instanceof LeaderReplica ? partition.role : null;
 }

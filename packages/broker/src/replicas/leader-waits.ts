@@ -33,9 +33,9 @@ type Obstacle = "log" | "metadata";
  * leader from any broker's metadata, which may be before the leader has replayed that metadata or
  * opened the log. A refusal would lose an acks=0 record and fail a client that does not retry.
  *
- * A wait only delays a request and never decides it. After the wait, whether it ended by the
- * replica becoming ready or by its bound, the request takes its ordinary path. The waits of one
- * caller for one partition end in the order in which they began, so that appends keep their order.
+ * A wait only delays a request. Afterwards the request is handled normally, whether the replica
+ * became ready or the wait timed out. The waits of one caller for one partition end in the order in
+ * which they began, so that appends keep their order.
  */
 export class LeaderWaits {
   readonly #options: LeaderWaitsOptions;
@@ -52,10 +52,12 @@ export class LeaderWaits {
     this.#options = options;
   }
 
-  /** Whether a request for the partition must go through `wait` before it is served or refused. */
-  mustWait(asked: PartitionWithEpoch, caller: CallerId): boolean {
-    if (this.#waits.size > 0 && this.#waits.get(keyOf(asked))?.has(caller) === true) return true;
-    return this.#obstacleOf(asked) !== null && this.#budget.hasCapacity(caller);
+  /** Returns true if a request for the partition must `wait` before it is served or refused. */
+  mustWait(requested: PartitionWithEpoch, caller: CallerId): boolean {
+    if (this.#waits.size > 0 && this.#waits.get(keyOf(requested))?.has(caller) === true) {
+      return true;
+    }
+    return this.#obstacleOf(requested) !== null && this.#budget.hasCapacity(caller);
   }
 
   /**
@@ -63,18 +65,18 @@ export class LeaderWaits {
    * after `timeoutMs`, or after `leaderWaitMsMax`.
    */
   wait(
-    asked: PartitionWithEpoch,
+    requested: PartitionWithEpoch,
     { caller, timeoutMs }: { readonly caller: CallerId; readonly timeoutMs: Millis },
     resume: () => void,
   ): void {
-    const key = keyOf(asked);
-    const wait = new Wait(asked, resume, () => this.#expire(key, caller, wait));
+    const key = keyOf(requested);
+    const wait = new Wait(requested, resume, () => this.#expire(key, caller, wait));
     const byCaller = this.#waits.get(key) ?? new Map<CallerId, Set<Wait>>();
     byCaller.set(caller, (byCaller.get(caller) ?? new Set<Wait>()).add(wait));
     this.#waits.set(key, byCaller);
     this.#budget.acquire(caller, 1);
     this.#options.wheel.add(wait, Math.max(0, Math.min(timeoutMs, leaderWaitMsMax)));
-    if (this.#obstacleOf(asked) !== "metadata") return;
+    if (this.#obstacleOf(requested) !== "metadata") return;
     wait.isSyncing = true;
     void this.#options.sync.catchUp().then(() => {
       wait.isSyncing = false;
@@ -82,14 +84,14 @@ export class LeaderWaits {
     });
   }
 
-  /** Resolves when none of the partitions has to wait any more. Returns null if none has to. */
+  /** Resolves when no partition has to wait any longer. Returns null if none has to wait at all. */
   waitForAll(partitions: readonly PartitionWithEpoch[], call: Call): Promise<unknown> | null {
     const { timeoutMs } = call;
     const caller = call.caller.address;
     const waits: Promise<void>[] = [];
-    for (const asked of partitions) {
-      if (this.#obstacleOf(asked) === null || !this.#budget.hasCapacity(caller)) continue;
-      waits.push(new Promise((resolve) => this.wait(asked, { caller, timeoutMs }, resolve)));
+    for (const requested of partitions) {
+      if (this.#obstacleOf(requested) === null || !this.#budget.hasCapacity(caller)) continue;
+      waits.push(new Promise((resolve) => this.wait(requested, { caller, timeoutMs }, resolve)));
     }
     return waits.length === 0 ? null : Promise.all(waits);
   }
@@ -98,29 +100,29 @@ export class LeaderWaits {
   awaitLeaders(topics: readonly RequestedTopic[], call: Call): Promise<void> | null {
     const isReady = (topic: RequestedTopic) =>
       this.#partitionsOf(topic).every(
-        (asked) => this.#isAssigned(asked, topic) && this.#obstacleOf(asked) === null,
+        (requested) => this.#isAssigned(requested, topic) && this.#obstacleOf(requested) === null,
       );
     return topics.every(isReady) ? null : this.#awaitLeaders(topics, call);
   }
 
-  /** The replica of this partition may have another role, or an error, by the end of this tick. */
+  /** Rechecks the partition's waits at the end of this tick, since its role may have changed. */
   onReplicaChanged(ref: PartitionRef): void {
     if (this.#waits.size > 0) this.#checkSoon(keyOf(ref));
   }
 
-  /** The broker has replayed more metadata. */
+  /** Rechecks all waits after the broker has replayed more metadata. */
   onMetadata(): void {
     for (const key of this.#waits.keys()) this.#checkSoon(key);
   }
 
-  /** A name may mean another topic after the barrier, so the names are resolved again. */
+  /** A topic may have been recreated during the catch-up, so names are resolved again after it. */
   async #awaitLeaders(topics: readonly RequestedTopic[], call: Call): Promise<void> {
     const isAssigned = (topic: RequestedTopic) =>
-      this.#partitionsOf(topic).every((asked) => this.#isAssigned(asked, topic));
+      this.#partitionsOf(topic).every((requested) => this.#isAssigned(requested, topic));
     if (!topics.every(isAssigned)) await this.#options.sync.catchUp();
     const opening = topics
       .flatMap((topic) => this.#partitionsOf(topic))
-      .filter((asked) => this.#obstacleOf(asked) === "log");
+      .filter((requested) => this.#obstacleOf(requested) === "log");
     await this.waitForAll(opening, call);
   }
 
@@ -136,16 +138,16 @@ export class LeaderWaits {
     return allowsFollower ? state.replicas.includes(nodeId) : state.leader === nodeId;
   }
 
-  #obstacleOf(asked: PartitionWithEpoch): Obstacle | null {
+  #obstacleOf(requested: PartitionWithEpoch): Obstacle | null {
     const { partitions, view, nodeId } = this.#options;
-    const partition = partitions.get(asked);
+    const partition = partitions.get(requested);
     const replica = partition?.replica;
-    if (replica?.role === "leader" && asked.leaderEpoch <= replica.leaderEpoch) return null;
-    const state = partitionOf(view.image, asked);
-    if (state === undefined || asked.leaderEpoch > state.leaderEpoch) {
+    if (replica?.role === "leader" && requested.leaderEpoch <= replica.leaderEpoch) return null;
+    const state = partitionOf(view.image, requested);
+    if (state === undefined || requested.leaderEpoch > state.leaderEpoch) {
       return this.#options.sync.canCatchUp ? "metadata" : null;
     }
-    const isFenced = asked.leaderEpoch !== -1 && asked.leaderEpoch < state.leaderEpoch;
+    const isFenced = requested.leaderEpoch !== -1 && requested.leaderEpoch < state.leaderEpoch;
     if (state.leader !== nodeId || isFenced) return null;
     if (partition === undefined) return "log";
     if (partition.logError !== null || partition.log?.online === false) return null;
@@ -155,7 +157,7 @@ export class LeaderWaits {
   }
 
   #isBlocked(wait: Wait): boolean {
-    const obstacle = this.#obstacleOf(wait.asked);
+    const obstacle = this.#obstacleOf(wait.requested);
     return obstacle === "log" || (obstacle === "metadata" && wait.isSyncing);
   }
 
@@ -200,15 +202,15 @@ export class LeaderWaits {
 }
 
 class Wait extends Deadline {
-  readonly asked: PartitionWithEpoch;
+  readonly requested: PartitionWithEpoch;
   readonly resume: () => void;
   readonly #expire: () => void;
   /** True while the broker catches up with the controller on behalf of this request. */
   isSyncing = false;
 
-  constructor(asked: PartitionWithEpoch, resume: () => void, expire: () => void) {
+  constructor(requested: PartitionWithEpoch, resume: () => void, expire: () => void) {
     super();
-    this.asked = asked;
+    this.requested = requested;
     this.resume = resume;
     this.#expire = expire;
   }

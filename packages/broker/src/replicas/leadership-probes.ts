@@ -13,7 +13,7 @@ export class LeadershipProbes {
   readonly #sentIds = new Map<NodeId, number>();
   readonly #echoedIds = new Map<NodeId, number>();
 
-  /** Starts a probe and returns its id. Its echo also answers all earlier probes. */
+  /** Starts a probe and returns its id. Its echo also confirms all earlier probes. */
   start(): number {
     this.#latestId += 1;
     return this.#latestId;
@@ -38,7 +38,10 @@ export class LeadershipProbes {
     this.onEcho?.();
   }
 
-  /** The latest probe that every electable follower has echoed. Infinity if there is none. */
+  /**
+   * Returns the latest probe that every electable follower has echoed, or Infinity without any
+   * followers.
+   */
   confirmedId({ followers }: Leader): number {
     let confirmedId = Number.POSITIVE_INFINITY;
     for (const { nodeId, inMaximalIsr } of followers) {

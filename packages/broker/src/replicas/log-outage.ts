@@ -1,36 +1,37 @@
 import { type Failure, failure, type NodeId } from "@sordini/base";
 import type { PartitionState } from "@sordini/metadata";
 
-/** Why a replica's log takes no records; `damaged` and `failed` do not pass by themselves. */
+/** Why a log is offline. Only "exhausted" (a full disk) can clear without intervention. */
 export interface LogOutage {
   readonly kind: "damaged" | "exhausted" | "failed";
   readonly reason: string;
 }
 
-/** What clients are told of a replica whose log is out of service: what for they would wait. */
+/** Returns the client error for an offline log, with its cause and what will happen next. */
 export function logOutageError(
-  replica: { readonly name: string; readonly nodeId: NodeId; readonly trouble: LogOutage },
+  replica: { readonly name: string; readonly nodeId: NodeId; readonly outage: LogOutage },
   state: PartitionState | undefined,
 ): Failure {
-  const { name, nodeId, trouble } = replica;
-  const what = `${name} is out of service on broker ${nodeId}: ${trouble.reason}`;
-  return failure("KAFKA_STORAGE_ERROR", `${what}; ${prospectOf(nodeId, trouble, state)}`);
+  const { name, nodeId, outage } = replica;
+  const advice = adviceFor(nodeId, outage, state);
+  return failure(
+    "KAFKA_STORAGE_ERROR",
+    `${name} is offline on broker ${nodeId}: ${outage.reason}. ${advice}`,
+  );
 }
 
-function prospectOf(
-  nodeId: NodeId,
-  { kind }: LogOutage,
-  state: PartitionState | undefined,
-): string {
+function adviceFor(nodeId: NodeId, { kind }: LogOutage, state: PartitionState | undefined): string {
   const { isr = [], replicas = [] } = state ?? {};
-  if (isr.some((member) => member !== nodeId)) return "another replica will lead soon";
-  const others = replicas.length > 1 ? "no other replica is in sync" : "there is no other replica";
-  if (kind === "exhausted") return `${others}, so it waits until there is room`;
-  if (kind === "failed") return `${others}: look at the disk, then restart broker ${nodeId}`;
-  return `${others}: stop broker ${nodeId}, and \`sordini log repair\` keeps what can be read`;
+  if (isr.some((member) => member !== nodeId)) {
+    return "Another replica will become the leader soon.";
+  }
+  const others = replicas.length > 1 ? "No other replica is in sync" : "There is no other replica";
+  if (kind === "exhausted") return `${others}. Free some disk space.`;
+  if (kind === "failed") return `${others}. Check the disk, then restart broker ${nodeId}.`;
+  return `${others}. Stop broker ${nodeId} and run \`sordini log repair\` to salvage the log.`;
 }
 
-/** Of a replica that still leads and is read, though nothing may change its log any more. */
+/** Returns the error for a write to a leader whose log is offline. */
 export function logOfflineError({
   name,
   logError,
@@ -38,14 +39,14 @@ export function logOfflineError({
   readonly name: string;
   readonly logError: Failure | null;
 }): Failure {
-  const what = `the log of ${name} is out of service on this broker`;
-  return logError ?? failure("KAFKA_STORAGE_ERROR", what);
+  const message = `The log of ${name} is offline on this broker`;
+  return logError ?? failure("KAFKA_STORAGE_ERROR", message);
 }
 
-/** A read failed: what was damaged is known here, and what to do about it once it was looked at. */
+/** Describes a failed read. It prefers the partition's `logError`, which includes advice. */
 export function readErrorMessage(
   { name, logError }: { readonly name: string; readonly logError: Failure | null },
   { message }: Error,
 ): string {
-  return logError?.message ?? `${name} cannot be read: ${message}`;
+  return logError?.message ?? `Cannot read ${name}: ${message}`;
 }

@@ -2,7 +2,7 @@ import type { PartitionRef } from "@sordini/metadata";
 import type { TopicId } from "@sordini/base";
 import type { Partition } from "./partition.ts";
 
-/** The replicas of this broker, found by topic id and number without making a key first. */
+/** This broker's replicas. Nested maps avoid building a string key for each lookup. */
 export class PartitionTable implements Iterable<Partition> {
   readonly #topics = new Map<TopicId, Map<number, Partition>>();
 

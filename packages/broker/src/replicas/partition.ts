@@ -12,34 +12,34 @@ import type { PartitionFailure } from "../api.ts";
 import { logRetryMsMax } from "../limits.ts";
 import { type ProducerStateContext, ProducerStateManager } from "./producer-state-manager.ts";
 
-/** What a partition asks of the broker around it. */
+/** The services that a partition needs from the broker. */
 export interface PartitionHost {
   readonly producerState: ProducerStateContext;
-  /** No work changes the log any more: look at the metadata again. */
+  /** Called when all exclusive work has finished, so that metadata can be applied again. */
   onIdle(partition: Partition): void;
-  /** The partition's log was found damaged and is out of service. */
+  /** Called when the log has gone offline and no error has been recorded for it yet. */
   onCorrupt(partition: Partition): void;
   failed(partition: Partition, reason: unknown): void;
 }
 
 /**
- * What a replica does at present: it leads (led.ts), follows (followed.ts), or is idle. A role owns
- * all that belongs to it, and ends with it.
+ * A replica's current role: `LeaderReplica`, `FollowerReplica` or `IdleRole`. All state that is
+ * specific to a role lives in this object and is discarded with it.
  */
 export interface Role {
-  /** What the rules of packages/replication know of it. */
+  /** The replica's state in `@sordini/replication`. */
   readonly state: Replica;
-  /** The log's written or durable end moved, or its start rose. */
+  /** Called when the log's written end, durable end or start offset has moved. */
   onProgress(): void;
-  /** Another role follows. Whoever waits for something of this one is told why. */
-  end(why: PartitionFailure): void;
+  /** Ends the role. Requests that are waiting on it fail with `error`. */
+  end(error: PartitionFailure): void;
 }
 
-/** A replica as it is at this moment: to look at from outside, for descriptions and checkers. */
+/** A read-only view of a replica, for admin responses and invariant checkers. */
 export interface ReplicaView {
   readonly ref: PartitionRef;
   readonly name: string;
-  /** Null until it is opened or created. */
+  /** Null until the log has been opened or created. */
   readonly log: PartitionLog | null;
   readonly replica: Replica;
   readonly isBusy: boolean;
@@ -47,25 +47,25 @@ export interface ReplicaView {
 }
 
 /**
- * One replica of this broker, through all its roles: its settings, its log, and the work that
- * changes the log as a whole. Who gives it a role is partition-manager.ts.
+ * This broker's replica of one partition. It holds what outlasts a role: the configuration, the
+ * log, the producer state and the queue of exclusive work. `PartitionManager` assigns its roles.
  */
 export class Partition implements ReplicaView {
   readonly ref: PartitionRef;
   readonly topicName: string;
-  /** Brokers write it, and clients may only read. */
+  /** True for an internal topic, which clients may only read. */
   readonly isInternal: boolean;
   readonly #host: PartitionHost;
   log: PartitionLog | null = null;
   /** The producer state of `log`. It is null exactly when `log` is. */
   producers: ProducerStateManager | null = null;
   role: Role = new IdleRole(newReplica(0));
-  /** Why the log is out of service, or could not be opened: what clients are told. */
+  /** The error for clients if the log is offline or could not be opened. */
   logError: Failure | null = null;
   config: TopicConfig;
-  /** The last leader epoch in which a leader was told what this replica's log holds; -1: none. */
+  /** The last leader epoch in which this replica sent an attach request, or -1. */
   attachedEpoch = -1;
-  /** The partition epoch in which the replica asked to leave the in-sync set. */
+  /** The partition epoch in which this replica proposed to leave the ISR, or -1. */
   resignedEpoch = -1;
   /** After a failed load of the producer state, a follower waits until then (monotonic clock). */
   #nextLoadMs = 0;
@@ -101,41 +101,41 @@ export class Partition implements ReplicaView {
     return { cleanedEnd, heldTombstoneEnd };
   }
 
-  /** The replica's log was opened or created. */
+  /** Installs the log after it has been opened or created. */
   open(log: PartitionLog): void {
-    assert(this.log === null, "a replica has one log");
+    assert(this.log === null, "the replica already has a log");
     this.log = log;
     this.logError = null;
     this.role = new IdleRole(newReplica(log.logStart));
     this.producers = new ProducerStateManager(log, this, this.#host.producerState);
   }
 
-  /** The log is given up; the replica begins again with another one. */
+  /** Releases the log, so that it can be replaced. */
   close(): void {
     this.log = null;
     this.producers?.unload();
     this.producers = null;
   }
 
-  /** Another role from now on; who waits in the one before is told `why` it is over. */
-  setRole(role: Role, why: PartitionFailure): void {
+  /** Switches to another role. Requests waiting on the previous role fail with `error`. */
+  setRole(role: Role, error: PartitionFailure): void {
     const before = this.role;
     this.role = role;
-    before.end(why);
+    before.end(error);
   }
 
-  /** Does nothing any more until the metadata names a later epoch. */
-  goOffline(why: PartitionFailure): void {
-    this.setRole(new IdleRole(takeOffline(this.replica).replica), why);
+  /** Ends the current role. The replica stays idle until the next leader epoch. */
+  goOffline(error: PartitionFailure): void {
+    this.setRole(new IdleRole(takeOffline(this.replica).replica), error);
     this.producers?.unload();
   }
 
-  /** True while work changes the log itself: no role may change then. */
+  /** True while exclusive work is queued or running. The role must not change during that time. */
   get isBusy(): boolean {
     return this.#workCount > 0;
   }
 
-  /** Runs work on the log alone, after what was queued before. */
+  /** Queues work that needs exclusive access to the log, such as creation or truncation. */
   exclusively(work: () => Promise<void>): void {
     this.#workCount += 1;
     this.#work = this.#work
@@ -147,19 +147,22 @@ export class Partition implements ReplicaView {
       });
   }
 
-  /** Work on the log was rejected. Throws what is no error of a disk: a broken invariant. */
+  /** Reports failed work on the log. Rethrows anything but a storage error, since that is a bug. */
   failed(error: unknown): void {
     if (error instanceof LogClosedError) return; // The log is being removed, or the broker stops.
     this.#host.failed(this, storageErrorOr(error));
   }
 
-  /** Drops the records that retention no longer keeps. Rejects as the log does. */
+  /** Deletes the records that have exceeded retention. Rejects on a storage error. */
   async applyRetention(): Promise<void> {
     if (this.log === null) return;
     await this.raiseLogStart(this.log.sealExpired(this.replica.highWatermark));
   }
 
-  /** Deletes what is below `start`, which is committed. Who wrote it stays known. */
+  /**
+   * Deletes the records below `start`, which must be committed. It first stores a producer
+   * snapshot, so that the producers of those records are still known afterwards.
+   */
   async raiseLogStart(start: Offset): Promise<void> {
     const { log, producers } = this;
     if (log === null || producers === null || start <= log.logStart) return;
@@ -167,7 +170,7 @@ export class Partition implements ReplicaView {
     if (snapshot !== null) await log.raiseLogStart(start);
   }
 
-  /** Something is so with the log from now on: its ends, its start, or that it is damaged. */
+  /** Called when the log's offsets have moved or the log has gone offline. */
   onProgress(): void {
     const { log } = this;
     if (log === null) return;
@@ -209,7 +212,7 @@ export class Partition implements ReplicaView {
   }
 }
 
-/** Knows no leader yet, or has to wait for a later epoch. */
+/** The role of a replica that has no leader or is waiting for a new leader epoch. */
 export class IdleRole implements Role {
   readonly state: Replica;
 

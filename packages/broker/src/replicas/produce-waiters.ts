@@ -4,17 +4,18 @@ import type { Acks, PartitionFailure, ProduceDone, ProduceSuccess } from "../api
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import { produceOverheadBytes } from "../limits.ts";
 
+/** One partition's batches from a produce request, appended but not yet acknowledged. */
 export interface PendingAppend {
   readonly caller: CallerId;
   readonly acks: Acks;
-  /** What a success answers. */
+  /** The offset to return on success. */
   readonly baseOffset: Offset;
   readonly appendTimeMs: Millis;
-  /** The run is safe once the written end, or the high watermark, is here or beyond. */
+  /** The offset that the written end (`acks=1`) or high watermark (`acks=all`) must reach. */
   readonly end: Offset;
-  /** Bytes that stay in memory until the run is written. */
+  /** The bytes that stay in memory until the batches are written. */
   readonly sizeBytes: number;
-  /** Which partition of the request. */
+  /** The index of the partition in the request. */
   readonly index: number;
   readonly done: ProduceDone;
 }
@@ -22,116 +23,119 @@ export interface PendingAppend {
 export interface ProduceWaitersOptions {
   readonly wheel: DeadlineWheel;
   readonly budget: Budget;
-  /** What to answer a producer whose time is up. */
-  readonly whyLate: (acks: Acks) => Failure;
+  /** Returns the error for a request that has timed out. */
+  readonly timeoutError: (acks: Acks) => Failure;
 }
 
 /**
- * The appends of one partition that somebody waits for, in offset order, so that an advance of the
- * log only ever looks at the head. The owner tells of *every* advance, of the written end and of
- * the high watermark alike: an advance that passes unheard would leave a producer waiting for ever.
+ * The pending appends of one partition, the equivalent of Kafka's produce purgatory. They are kept
+ * in offset order, so only the head has to be checked when the log advances. The owner must report
+ * every advance of the written end and the high watermark, or a producer would wait until it times
+ * out.
  */
 export class ProduceWaiters {
   readonly #wheel: DeadlineWheel;
   readonly #budget: Budget;
-  readonly #whyLate: (acks: Acks) => Failure;
-  /** All of them until written, for the sake of their memory. */
+  readonly #timeoutError: (acks: Acks) => Failure;
+  /** Every append until it is written, including `acks=0`, so that its memory is accounted for. */
   readonly #unwritten = new Fifo<Waiter>();
-  /** Those of `acks=all` until they are below the high watermark. */
+  /** The `acks=all` appends that are not yet committed. */
   readonly #uncommitted = new Fifo<Waiter>();
 
-  constructor({ wheel, budget, whyLate }: ProduceWaitersOptions) {
+  constructor({ wheel, budget, timeoutError }: ProduceWaitersOptions) {
     this.#wheel = wheel;
     this.#budget = budget;
-    this.#whyLate = whyLate;
+    this.#timeoutError = timeoutError;
   }
 
-  add(run: PendingAppend, timeoutMs: number): void {
-    const waiter = new Waiter(run, this.#whyLate);
-    this.#budget.acquire(run.caller, run.sizeBytes + produceOverheadBytes);
+  add(append: PendingAppend, timeoutMs: number): void {
+    const waiter = new Waiter(append, this.#timeoutError);
+    this.#budget.acquire(append.caller, append.sizeBytes + produceOverheadBytes);
     this.#unwritten.push(waiter);
-    if (run.acks === -1) this.#uncommitted.push(waiter);
-    if (run.acks !== 0) this.#wheel.add(waiter, timeoutMs);
+    if (append.acks === -1) this.#uncommitted.push(waiter);
+    if (append.acks !== 0) this.#wheel.add(waiter, timeoutMs);
   }
 
   onWritten(writtenEnd: Offset, logStart: Offset): void {
     for (;;) {
       const head = this.#unwritten.first;
-      if (head === undefined || head.run.end > writtenEnd) return;
+      if (head === undefined || head.append.end > writtenEnd) return;
       this.#unwritten.shift();
       this.#written(head);
-      if (head.run.acks === 1) this.#succeed(head, logStart);
+      if (head.append.acks === 1) this.#succeed(head, logStart);
     }
   }
 
   /**
-   * Kafka answers NOT_ENOUGH_REPLICAS_AFTER_APPEND when the ISR has shrunk by now; here the high
-   * watermark passed the run while enough replicas were in sync (KIP-966), so it is safe whatever
-   * happened since.
+   * Acknowledges the appends below the high watermark. Kafka returns
+   * NOT_ENOUGH_REPLICAS_AFTER_APPEND if the ISR has shrunk by now. That is unnecessary here,
+   * because the high watermark advances only while enough replicas are in sync (KIP-966).
    */
   onCommitted(highWatermark: Offset, logStart: Offset): void {
     for (;;) {
       const head = this.#uncommitted.first;
-      if (head === undefined || head.run.end > highWatermark) return;
+      if (head === undefined || head.append.end > highWatermark) return;
       this.#uncommitted.shift();
       this.#committed(head);
       this.#succeed(head, logStart);
     }
   }
 
-  /** Nothing of what waits here will be safe by this replica's doing (I22, I26). */
-  failAll(why: PartitionFailure): void {
+  /** Fails all pending appends, because this replica can no longer commit them (I22, I26). */
+  failAll(error: PartitionFailure): void {
     for (const waiter of this.#unwritten.drain()) {
       this.#written(waiter);
-      this.#fail(waiter, why);
+      this.#fail(waiter, error);
     }
     for (const waiter of this.#uncommitted.drain()) {
       this.#committed(waiter);
-      this.#fail(waiter, why);
+      this.#fail(waiter, error);
     }
   }
 
-  /** Its bytes are on their way; the waiter itself stays where it waits for its commit, too. */
-  #written({ run: { caller, acks, sizeBytes } }: Waiter): void {
+  /**
+   * Releases the memory of the batches. An `acks=all` waiter keeps its overhead until the commit.
+   */
+  #written({ append: { caller, acks, sizeBytes } }: Waiter): void {
     this.#budget.release(caller, acks === -1 ? sizeBytes : sizeBytes + produceOverheadBytes);
   }
 
-  #committed({ run }: Waiter): void {
-    this.#budget.release(run.caller, produceOverheadBytes);
+  #committed({ append }: Waiter): void {
+    this.#budget.release(append.caller, produceOverheadBytes);
   }
 
   #succeed(waiter: Waiter, logStart: Offset): void {
     this.#wheel.remove(waiter);
-    const { baseOffset, appendTimeMs } = waiter.run;
-    waiter.answer({ baseOffset, logStart, appendTimeMs });
+    const { baseOffset, appendTimeMs } = waiter.append;
+    waiter.respond({ baseOffset, logStart, appendTimeMs });
   }
 
-  #fail(waiter: Waiter, why: PartitionFailure): void {
+  #fail(waiter: Waiter, error: PartitionFailure): void {
     this.#wheel.remove(waiter);
-    waiter.answer(why);
+    waiter.respond(error);
   }
 }
 
 class Waiter extends Deadline {
-  readonly run: PendingAppend;
-  readonly #whyLate: (acks: Acks) => Failure;
-  #answered: boolean;
+  readonly append: PendingAppend;
+  readonly #timeoutError: (acks: Acks) => Failure;
+  #hasResponded: boolean;
 
-  constructor(run: PendingAppend, whyLate: (acks: Acks) => Failure) {
+  constructor(append: PendingAppend, timeoutError: (acks: Acks) => Failure) {
     super();
-    this.run = run;
-    this.#whyLate = whyLate;
-    this.#answered = run.acks === 0; // its producer was answered when it was appended
+    this.append = append;
+    this.#timeoutError = timeoutError;
+    this.#hasResponded = append.acks === 0; // With acks=0, the response is sent on append.
   }
 
-  /** The first answer counts: a run that came too late may still be written and committed. */
-  answer(result: ProduceSuccess | Failure): void {
-    if (this.#answered) return;
-    this.#answered = true;
-    this.run.done(this.run.index, result);
+  /** Responds only once. An append that has timed out may still be written and committed later. */
+  respond(result: ProduceSuccess | Failure): void {
+    if (this.#hasResponded) return;
+    this.#hasResponded = true;
+    this.append.done(this.append.index, result);
   }
 
   override onDue(): void {
-    this.answer(this.#whyLate(this.run.acks));
+    this.respond(this.#timeoutError(this.append.acks));
   }
 }

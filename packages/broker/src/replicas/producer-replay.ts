@@ -39,9 +39,9 @@ export interface ReplayJob {
 }
 
 /**
- * Rebuilds the producer state of a log. A replayed batch counts as appended now, because the log
- * does not record when it was: a producer may expire late, but never early. Rejects as the log's
- * `read` and `loadSnapshot` do.
+ * Rebuilds the producer state of a log. The log does not record when a batch was appended, so a
+ * replayed batch counts as appended now: a producer may expire late, but never early. Rejects on a
+ * storage error.
  */
 export async function replayProducers(log: PartitionLog, job: ReplayJob): Promise<void> {
   let replay: Replay | null = null;
@@ -61,7 +61,7 @@ export async function replayProducers(log: PartitionLog, job: ReplayJob): Promis
   }
 }
 
-/** The fields of a batch header that the producer state uses. */
+/** Extracts the fields of a batch header that the producer state uses. */
 export function loggedBatchOf(header: BatchHeader, baseOffset = header.baseOffset): LoggedBatch {
   const { producerId, producerEpoch, baseSequence, lastOffsetDelta, maxTimestamp } = header;
   return {
@@ -98,10 +98,13 @@ async function replayNextBatches(log: PartitionLog, replay: Replay, job: ReplayJ
   // `job.end()` may lie in a gap that compaction left. The batch after the gap is committed too.
   const read = await log.read({ offset, bytesMax: producerReplayReadBytes, end: log.logEnd });
   if (job.isCancelled() || offset < log.logStart) return;
-  assert(read.nextOffset > offset, `the log has nothing at ${offset}, below its end`);
+  assert(
+    read.nextOffset > offset,
+    `the log has no batch at ${offset}, although that is below its end`,
+  );
   const nowMs = job.clock.monotonicMs();
-  for (const run of read.runs) {
-    for (const { header } of iterateBatches(run)) {
+  for (const bytes of read.runs) {
+    for (const { header } of iterateBatches(bytes)) {
       if (table.end >= job.end()) return;
       table.replay(loggedBatchOf(header), nowMs);
       replay.replayedBytes += header.sizeBytes + producerReplayOverheadBytes;

@@ -20,7 +20,7 @@ import {
 import type { ProducerBudget } from "./producer-budget.ts";
 import { loggedBatchOf, type Replay, replayProducers } from "./producer-replay.ts";
 
-/** What the producer state of all partitions of a broker shares. */
+/** The dependencies that the producer state managers of a broker share. */
 export interface ProducerStateContext {
   readonly clock: Clock;
   readonly timers: Timers;
@@ -36,8 +36,9 @@ export interface ProducerStateOwner {
 
 /**
  * The producer state of one log (I27, I28; docs/adr/0027). It is loaded from the newest snapshot
- * and the batches after it, and every append of a leader or follower then updates it. A replica
- * does not lead before the state is loaded, and a producer leaves it only by expiring.
+ * and the batches after it, and is then updated by every append, on leaders and followers alike. A
+ * replica does not become the leader until the state is loaded. Producers are removed only when
+ * they expire.
  */
 export class ProducerStateManager {
   readonly #log: PartitionLog;
@@ -52,7 +53,7 @@ export class ProducerStateManager {
   #loadableEnd: Offset = 0;
   /** Describes the newest snapshot. `takenAtMs` is null if it is from before the last load. */
   #snapshot: { readonly end: Offset; readonly takenAtMs: Millis | null } = noSnapshot;
-  /** What a load would have to replay after the newest snapshot. */
+  /** The bytes that a load would have to replay after the newest snapshot. */
   #replayBytes = 0;
   #hasExpiredSinceSnapshot = false;
   /** A snapshot that is waiting for the high watermark to reach its end. */
@@ -71,16 +72,16 @@ export class ProducerStateManager {
     return this.#table;
   }
 
-  /** True if the state is not loaded, and a call of `load` by a follower would change that. */
+  /** True if the state is not loaded and a follower could load it now. */
   get needsLoad(): boolean {
     const isIdle = this.#table === null && this.#loading === null && !this.#isSuspended;
     return isIdle && this.#log.logEnd >= this.#loadableEnd;
   }
 
   /**
-   * Loads the state while appends may continue. It is still not loaded afterwards if the log was
-   * truncated or closed meanwhile, or if a follower's log is shorter than the snapshot that its
-   * leader sent. A leader ignores such a snapshot. Rejects as the log's `read` does.
+   * Loads the state while appends may continue. The state remains unloaded if the log is truncated
+   * or closed meanwhile, or if a follower's log is shorter than the snapshot that its leader sent.
+   * A leader ignores such a snapshot. Rejects on a storage error.
    */
   load({ asLeader }: { readonly asLeader: boolean }): Promise<void> {
     if (this.#table !== null) return Promise.resolve();
@@ -175,9 +176,9 @@ export class ProducerStateManager {
   }
 
   /**
-   * Makes sure that a stored snapshot covers the log below `offset`, which must be committed. Only
-   * then may batches below it be deleted or compacted. Returns that snapshot, or null if the log
-   * was truncated or closed meanwhile. Rejects as the log's `read` and `storeSnapshot` do.
+   * Ensures that a stored snapshot covers the log below `offset`, which must be committed. Only
+   * then may those batches be deleted or compacted. Resolves to that snapshot, or to null if the
+   * log was truncated or closed meanwhile. Rejects on a storage error.
    */
   async snapshotCovering(offset: Offset): Promise<ProducerSnapshot | null> {
     const generation = this.#generation;

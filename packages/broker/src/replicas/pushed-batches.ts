@@ -10,22 +10,29 @@ import { isBatchIntact, iterateBatches, readBatchHeader } from "@sordini/records
 import type { PartitionLog } from "@sordini/storage";
 import type { ReplicaPush } from "../replication-stream.ts";
 
-/** What a follower expects of a run that its leader pushed. */
-export interface ExpectedRun {
+/** What a follower expects of the batches that its leader pushes. */
+export interface Expected {
   readonly baseOffset: Offset;
-  /** No batch is of a later epoch than the leader that pushes it. */
+  /** No batch may have a newer epoch than the leader that pushes it. */
   readonly leaderEpoch: Epoch;
 }
 
-/** Where each run ends; they ascend from `baseOffset` on. Errors as of `endOfRun`. */
+/**
+ * Validates the record sets of a push and returns the end offset of each. Returns CORRUPT_MESSAGE
+ * if any batch is invalid, and the follower must then append none of them (I20).
+ */
 export function validatePushedBatches(
   runs: readonly Uint8Array[],
-  { baseOffset, leaderEpoch }: ExpectedRun,
+  { baseOffset, leaderEpoch }: Expected,
   crc32c: Crc32c,
 ): Offset[] | Failure {
   const ends: Offset[] = [];
-  for (const run of runs) {
-    const end = endOfRun(run, { baseOffset: ends.at(-1) ?? baseOffset, leaderEpoch }, crc32c);
+  for (const recordSet of runs) {
+    const end = validateRecordSet(
+      recordSet,
+      { baseOffset: ends.at(-1) ?? baseOffset, leaderEpoch },
+      crc32c,
+    );
     if (typeof end !== "number") return end;
     ends.push(end);
   }
@@ -33,26 +40,31 @@ export function validatePushedBatches(
 }
 
 /**
- * Where the run ends, or CORRUPT_MESSAGE when its batches do not ascend from `baseOffset` on, are
- * cut, or fail their CRC: then nothing of it may be appended (I20). That none is missing between
- * them only the push can say, by where it begins: a compacted log has holes.
+ * Checks that the batches are complete, have valid CRCs, and ascend from `baseOffset`. Gaps are
+ * allowed, because compaction creates them. `pushArrived` detects missing batches from the base
+ * offset of the push.
  */
-function endOfRun(
-  run: Uint8Array,
-  { baseOffset, leaderEpoch }: ExpectedRun,
+function validateRecordSet(
+  recordSet: Uint8Array,
+  { baseOffset, leaderEpoch }: Expected,
   crc32c: Crc32c,
 ): Offset | Failure {
   let next = baseOffset;
   let position = 0;
   try {
-    for (const { position: start, header } of iterateBatches(run)) {
+    for (const { position: start, header } of iterateBatches(recordSet)) {
       if (header.baseOffset < next || header.nextOffset <= header.baseOffset) {
-        return corrupt(`batch ${header.baseOffset} where ${next} was due`);
+        return corrupt(`Expected a batch at or after offset ${next}, but got ${header.baseOffset}`);
       }
       if (header.leaderEpoch > leaderEpoch) {
-        return corrupt(`batch ${next} is of epoch ${header.leaderEpoch}, after ${leaderEpoch}`);
+        return corrupt(
+          `The batch at offset ${next} has leader epoch ${header.leaderEpoch}, ` +
+            `which is newer than the leader's epoch ${leaderEpoch}`,
+        );
       }
-      if (!isBatchIntact(run, start, crc32c)) return corrupt(`batch ${next} fails its CRC`);
+      if (!isBatchIntact(recordSet, start, crc32c)) {
+        return corrupt(`The batch at offset ${next} has an invalid CRC`);
+      }
       next = header.nextOffset;
       position = start + header.sizeBytes;
     }
@@ -60,14 +72,16 @@ function endOfRun(
     if (error instanceof MalformedError) return corrupt(error.message);
     throw error;
   }
-  if (position === run.length && next > baseOffset) return next;
-  return corrupt(`${run.length - position} bytes after the batch that ends at ${next}`);
+  if (position === recordSet.length && next > baseOffset) return next;
+  return corrupt(
+    `Found ${recordSet.length - position} stray bytes after the batch ending at ${next}`,
+  );
 }
 
 /**
- * Where the batches of a push begin. That is before the offset that was due where records were
- * deleted up to the middle of a batch, and a follower without any begins there: it is given the
- * whole batch. Kafka's followers do the same (KAFKA-6975).
+ * Returns the offset at which the batches of a push start, which is normally its `baseOffset`. If
+ * DeleteRecords put the leader's log start in the middle of a batch, an empty follower receives
+ * that whole batch, which starts earlier. Kafka's followers do the same (KAFKA-6975).
  */
 export function firstBatchOffset(
   { runs: [first], baseOffset }: Pick<ReplicaPush, "runs" | "baseOffset">,
@@ -79,11 +93,11 @@ export function firstBatchOffset(
     const isWithin = header.baseOffset < baseOffset && baseOffset < header.nextOffset;
     return isWithin ? header.baseOffset : baseOffset;
   } catch (error) {
-    if (error instanceof MalformedError) return baseOffset; // `endOfRun` says what is wrong
+    if (error instanceof MalformedError) return baseOffset; // Validation reports this.
     throw error;
   }
 }
 
-function corrupt(what: string): Failure {
-  return failure("CORRUPT_MESSAGE", what);
+function corrupt(message: string): Failure {
+  return failure("CORRUPT_MESSAGE", message);
 }

@@ -3,44 +3,44 @@ import type { ReadRequest, ReadResult } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
 
 /**
- * A replica as its readers see it: the one that leads (led.ts), or one that follows and serves the
- * readers of its rack, as far as it was told what is committed (followed.ts; KIP-392).
+ * A replica that consumers can read from: the leader, or a follower that serves consumers in its
+ * own rack (KIP-392).
  */
 export interface ReadableReplica {
   readonly name: string;
   readonly logStart: Offset;
   readonly logEnd: Offset;
-  /** What lies below is committed, and may be read. */
+  /** Records below this offset are committed and may be read. */
   readonly highWatermark: Offset;
   readonly lastStable: Offset;
   /**
-   * False: it cannot say yet what stands at the offset, or whether anything does. "There is nothing
-   * more" may be a lie then, as may "there never was".
+   * Returns false if the replica cannot tell yet what is committed at this offset. An empty
+   * response or OFFSET_OUT_OF_RANGE could then be wrong, so the fetch has to wait.
    */
   knowsOffset(offset: Offset): boolean;
-  /** As a log's `read`. */
+  /** See `PartitionLog.read`. */
   read(request: ReadRequest): ReadResult | Promise<ReadResult>;
-  /** The largest epoch here that is not above `epoch`, and where it ends. */
+  /** Returns the log's largest epoch that does not exceed `epoch`, with its end offset. */
   endOf(epoch: Epoch): EpochEnd;
-  /** What to answer whose read was rejected. Throws what is no error of a disk. */
+  /** Converts a failed read into the client's error. Rethrows anything but a storage error. */
   toReadError(error: unknown): Failure;
   observe(observer: ReplicaObserver): void;
   unobserve(observer: ReplicaObserver): void;
 }
 
-/** Somebody who stands on a replica's role: a reader, or a coordinator of groups. */
+/** Receives the events of a leader or follower role. Fetch cursors and coordinators use it. */
 export interface ReplicaObserver {
-  /** It leads again, or follows again, in another epoch. What it told stays true. */
+  /** The role continues in a new leader epoch, or a follower attaches again after a truncation. */
   onEpochStarted(): void;
-  /** The high watermark moved: what lies below it is there for good. */
+  /** The high watermark may have advanced. */
   onCommitted(): void;
   /** Records were deleted from the start of the log. */
   onLogStartRaised?(): void;
   /**
-   * A leader's log takes no more appends, and what is not committed by now may never be. What is
-   * committed can be read until the role ends.
+   * The leader's log accepts no more appends, so uncommitted records may never be committed.
+   * Committed records can be read until the role ends.
    */
   onAppendsStopped?(): void;
-  /** It does something else, or nothing. Nothing comes after this. */
-  onEnded(why: PartitionFailure): void;
+  /** The role has ended. This is the last event. */
+  onEnded(error: PartitionFailure): void;
 }

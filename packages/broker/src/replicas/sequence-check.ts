@@ -8,7 +8,7 @@ export type SequenceCheckResult =
   /** `isNewProducer` is true if the append would add an entry to the producer state. */
   { readonly kind: "append"; readonly isNewProducer: boolean } | DuplicateBatches;
 
-/** The log has batches with the same sequence numbers, consecutively. */
+/** The log already contains batches with these sequence numbers, at consecutive offsets. */
 export interface DuplicateBatches {
   readonly kind: "duplicate";
   readonly baseOffset: Offset;
@@ -25,7 +25,7 @@ export interface StoredCopy {
 
 /**
  * Checks the batches of one idempotent producer against the producer state. They are appended
- * together or not at all (I23), so they must continue each other's sequence (INVALID_RECORD).
+ * together or not at all (I23), so their sequence numbers must be consecutive (INVALID_RECORD).
  *
  * The response has one offset for all of them. A retry that combines stored batches with new ones,
  * or with batches that are stored elsewhere, is therefore refused with DUPLICATE_SEQUENCE_NUMBER.
@@ -36,17 +36,17 @@ export function checkSequences(
   batches: readonly BatchHeader[],
 ): SequenceCheckResult | Failure {
   if (batches.some((batch, i) => i > 0 && !follows(batches[i - 1] as BatchHeader, batch))) {
-    const message = "the batches for one partition must follow each other in a producer's sequence";
+    const message = "The batches for one partition must have consecutive producer sequence numbers";
     return failure("INVALID_RECORD", message);
   }
   const first = batches[0] as BatchHeader;
-  const verdict = table.check(loggedBatchOf(first));
-  if (isFailure<ProducerCheckResult>(verdict)) return verdict;
-  if (verdict.kind === "append") {
+  const result = table.check(loggedBatchOf(first));
+  if (isFailure<ProducerCheckResult>(result)) return result;
+  if (result.kind === "append") {
     return { kind: "append", isNewProducer: !table.has(first.producerId) };
   }
   const toCompare: StoredCopy[] = [];
-  let nextOffset = verdict.baseOffset;
+  let nextOffset = result.baseOffset;
   for (const [index, batch] of batches.entries()) {
     const stored = table.check(loggedBatchOf(batch));
     const isDuplicate = !isFailure<ProducerCheckResult>(stored) && stored.kind === "duplicate";
@@ -54,14 +54,15 @@ export function checkSequences(
     if (stored.crcDiffers) toCompare.push({ index, baseOffset: stored.baseOffset });
     nextOffset = stored.nextOffset;
   }
-  return { kind: "duplicate", baseOffset: verdict.baseOffset, nextOffset, toCompare };
+  return { kind: "duplicate", baseOffset: result.baseOffset, nextOffset, toCompare };
 }
 
 function notConsecutive({ producerId, baseSequence }: BatchHeader): Failure {
   return failure(
     "DUPLICATE_SEQUENCE_NUMBER",
-    `producer ${producerId} sent stored batches together with batches that are new or stored ` +
-      `elsewhere, from sequence ${baseSequence} on; nothing was appended: send each batch alone`,
+    `Producer ${producerId} resent stored batches together with batches that are new or stored ` +
+      `elsewhere, starting at sequence ${baseSequence}. Nothing was appended. ` +
+      "Send each batch separately.",
   );
 }
 

@@ -2,77 +2,76 @@ import type { BatchHeader, LocatedBatch, RecordsFailure } from "@sordini/records
 import type { CallerId } from "../admission/caller.ts";
 import { Fifo } from "@sordini/base";
 
-/** A run as it may be appended: mostly the very bytes that were sent. */
+/** The batches of one partition in a produce request, with their parsed headers. */
 export interface RecordSet {
   readonly bytes: Uint8Array;
   readonly batches: readonly LocatedBatch[];
 }
 
+/** The record set to append, which is usually the one that was sent, or why it is invalid. */
 export type ValidationResult = RecordSet | RecordsFailure;
 
 /**
- * The produced runs of one partition whose records are still looked into, and those that their
- * callers sent behind them. A look at a large batch takes a while elsewhere; what came after it on
- * the same connection waits here, so that a producer's runs are appended in the order in which they
- * were sent (I27). Others do not wait: no order is promised between them.
+ * Keeps one partition's appends in order while their records are validated. A large compressed
+ * batch is validated asynchronously. Later batches from the same connection wait behind it, so that
+ * a producer's batches are appended in the order in which they were sent (I27). Other connections
+ * do not wait, because no order is promised between connections.
  */
-export class ValidationQueue<Verdict> {
-  /** Nobody is in here without a run. */
-  readonly #callers = new Map<CallerId, Fifo<RunInCheck<Verdict>>>();
+export class ValidationQueue<Result> {
+  /** Empty queues are removed. */
+  readonly #callers = new Map<CallerId, Fifo<Entry<Result>>>();
 
   has(caller: CallerId): boolean {
     return this.#callers.has(caller);
   }
 
-  /** May a batch of an idempotent producer still be stored, as it came before, by whatever way? */
+  /** Returns true if any connection has queued a batch with this producer, epoch and sequence. */
   hasCopyOf({ producerId, producerEpoch, baseSequence }: BatchHeader): boolean {
     const isCopy = ({ header }: LocatedBatch): boolean =>
       header.producerId === producerId &&
       header.producerEpoch === producerEpoch &&
       header.baseSequence === baseSequence;
-    for (const runs of this.#callers.values()) {
-      for (const { batches } of runs) if (batches.some(isCopy)) return true;
+    for (const queue of this.#callers.values()) {
+      for (const { batches } of queue) if (batches.some(isCopy)) return true;
     }
     return false;
   }
 
-  /**
-   * `take` gets the verdict when it is there and the runs before this one were taken. If it
-   * is there before they were, `keep` may make another one of it.
-   */
+  /** Queues a record set until `result` is known and the caller's earlier ones are handled. */
   add(
     caller: CallerId,
-    verdict: Verdict | Promise<Verdict>,
-    { batches, keep, take }: NewRun<Verdict>,
+    result: Result | Promise<Result>,
+    { batches, retain, onReady }: NewEntry<Result>,
   ): void {
-    const runs = this.#callers.get(caller) ?? new Fifo<RunInCheck<Verdict>>();
-    this.#callers.set(caller, runs);
-    const run: RunInCheck<Verdict> = { verdict: null, batches, take };
-    runs.push(run);
-    const onChecked = (found: Verdict): void => {
-      run.verdict = { found: runs.first === run ? found : keep(found) };
-      this.#takeChecked(caller, runs);
+    const queue = this.#callers.get(caller) ?? new Fifo<Entry<Result>>();
+    this.#callers.set(caller, queue);
+    const entry: Entry<Result> = { result: null, batches, onReady };
+    queue.push(entry);
+    const onValidated = (value: Result): void => {
+      entry.result = { value: queue.first === entry ? value : retain(value) };
+      this.#drain(caller, queue);
     };
-    if (verdict instanceof Promise) void verdict.then(onChecked);
-    else onChecked(verdict);
+    if (result instanceof Promise) void result.then(onValidated);
+    else onValidated(result);
   }
 
-  #takeChecked(caller: CallerId, runs: Fifo<RunInCheck<Verdict>>): void {
-    for (let head = runs.first; head?.verdict; head = runs.first) {
-      runs.shift();
-      if (runs.length === 0) this.#callers.delete(caller);
-      head.take(head.verdict.found);
+  #drain(caller: CallerId, queue: Fifo<Entry<Result>>): void {
+    for (let head = queue.first; head?.result; head = queue.first) {
+      queue.shift();
+      if (queue.length === 0) this.#callers.delete(caller);
+      head.onReady(head.result.value);
     }
   }
 }
 
-interface NewRun<Verdict> extends Omit<RunInCheck<Verdict>, "verdict"> {
-  readonly keep: (verdict: Verdict) => Verdict;
+interface NewEntry<Result> extends Omit<Entry<Result>, "result"> {
+  /** Called if the result has to wait for earlier entries. Returns the result to keep. */
+  readonly retain: (result: Result) => Result;
 }
 
-interface RunInCheck<Verdict> {
-  verdict: { readonly found: Verdict } | null;
-  /** As they were sent. */
+interface Entry<Result> {
+  result: { readonly value: Result } | null;
+  /** The batches as the producer sent them. */
   readonly batches: readonly LocatedBatch[];
-  readonly take: (verdict: Verdict) => void;
+  readonly onReady: (result: Result) => void;
 }

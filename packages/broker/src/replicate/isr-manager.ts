@@ -18,7 +18,7 @@ export interface IsrManagerOptions {
   readonly timers: Timers;
 }
 
-/** Whoever proposes: a leader, or a replica that leaves the set since its log is damaged. */
+/** The source of a proposal: a leader, or a replica that leaves the ISR because it is corrupt. */
 export interface Proposer {
   readonly ref: PartitionRef;
   onProposalEnded(outcome: ProposalOutcome): void;
@@ -30,16 +30,16 @@ interface Proposed {
 }
 
 /**
- * Carries the leaders' ISR proposals to the active controller, those of one event-loop turn in one
- * command, and looks after the leaders that have a lagging follower with one timer for all of them.
- * That a partition has one proposal in flight at most is the rules' own doing
- * (packages/replication); what a commit means for it comes with the metadata log, not with the
- * answer.
+ * Sends ISR proposals to the active controller, batching those of one event-loop tick into one
+ * AlterPartition command. It also checks all leaders with lagging followers on one shared timer.
+ *
+ * `@sordini/replication` ensures that a partition has at most one proposal in flight. A successful
+ * proposal takes effect when it arrives through the metadata log, not with the response.
  */
 export class IsrManager {
   readonly #options: IsrManagerOptions;
   readonly #watched = new Set<LeaderReplica>();
-  #gathered: Proposed[] = [];
+  #queued: Proposed[] = [];
   #isTicking = false;
   #stopped = false;
 
@@ -47,14 +47,15 @@ export class IsrManager {
     this.#options = options;
   }
 
+  /** Queues a proposal, which is sent at the end of this event-loop tick. */
   propose(proposer: Proposer, proposal: IsrProposal): void {
-    if (this.#gathered.length === 0) this.#options.timers.soon(() => this.#flush());
-    this.#gathered.push({ proposer, proposal });
+    if (this.#queued.length === 0) this.#options.timers.soon(() => this.#flush());
+    this.#queued.push({ proposer, proposal });
   }
 
-  /** Looks at the partition with each tick until all its followers are in sync and have all. */
-  watch(led: LeaderReplica): void {
-    this.#watched.add(led);
+  /** Checks the partition periodically until all of its followers are in sync and caught up. */
+  watch(leader: LeaderReplica): void {
+    this.#watched.add(leader);
     this.#startTicking();
   }
 
@@ -66,13 +67,13 @@ export class IsrManager {
   #startTicking(): void {
     if (this.#isTicking || this.#stopped) return;
     this.#isTicking = true;
-    this.#options.timers.after(isrTickMsMax, () => this.#look(this.#watched.values()));
+    this.#options.timers.after(isrTickMsMax, () => this.#checkLeaders(this.#watched.values()));
   }
 
-  /** In turns: after a node has died, every leader has a follower that lags. */
-  #look(left: Iterator<LeaderReplica, void>): void {
+  /** Spreads the checks over several ticks, because a dead broker lags in all of its partitions. */
+  #checkLeaders(remaining: Iterator<LeaderReplica, void>): void {
     for (let i = 0; i < partitionLooksPerTurnMax; i++) {
-      const next = left.next();
+      const next = remaining.next();
       if (next.done === true) {
         this.#isTicking = false;
         if (this.#watched.size > 0) this.#startTicking();
@@ -80,14 +81,14 @@ export class IsrManager {
       }
       if (!next.value.checkIsr()) this.#watched.delete(next.value);
     }
-    this.#options.timers.soon(() => this.#look(left));
+    this.#options.timers.soon(() => this.#checkLeaders(remaining));
   }
 
   #flush(): void {
-    const gathered = this.#gathered;
-    this.#gathered = [];
-    for (let i = 0; i < gathered.length; i += isrChangesPerCommandMax) {
-      void this.#send(gathered.slice(i, i + isrChangesPerCommandMax));
+    const queued = this.#queued;
+    this.#queued = [];
+    for (let i = 0; i < queued.length; i += isrChangesPerCommandMax) {
+      void this.#send(queued.slice(i, i + isrChangesPerCommandMax));
     }
   }
 
@@ -100,7 +101,7 @@ export class IsrManager {
       incarnationId,
       changes: proposed.map(({ proposer, proposal }) => changeOf(proposer, proposal)),
     };
-    // One attempt's worth: the rules decide what to propose again, by what is true then (I19).
+    // A lost proposal is not resent. The leader makes a new one from its current state (I19).
     const reply = await client.submit(command, isrProposalTimeoutMsMax);
     for (const [i, { proposer, proposal }] of proposed.entries()) {
       const error = outcomeOf(reply, i, proposal);
@@ -120,10 +121,12 @@ function changeOf({ ref }: Proposer, proposal: IsrProposal): AlterPartition["cha
 }
 
 /**
- * Null when the answer, good or bad, names a newer partition epoch: the metadata log brings it, and
- * with it the end of this proposal. Till then it counts, since a refusal of this copy says nothing
- * of an earlier copy that may have committed (I19, B35). An answer that names no newer epoch has
- * committed nothing, whatever else it says, and no log entry would ever come.
+ * Returns the error to report to the proposer, or null if the response has a newer partition epoch.
+ *
+ * In the null case the metadata log will deliver that epoch and end the proposal. Until then the
+ * proposal stays pending even if it was rejected, because an earlier copy may have been committed
+ * (I19, B35). A response without a newer epoch means that nothing was committed, so it is always
+ * reported as an error: no metadata record will follow.
  */
 function outcomeOf(
   reply: AlterPartitionReply | Failure,

@@ -9,16 +9,16 @@ import { waitingFollowerMs, waitingUpdatesMax } from "../limits.ts";
 
 export interface PendingFollowerOptions {
   readonly timers: Timers;
-  /** What all that wait may say; the caller is who a follower says it is. */
+  /** Bounds the buffered positions, in total and for each claimed follower id. */
   readonly positions: Budget;
-  /** It was admitted, refused or has gone. */
+  /** Called when the follower is admitted, is refused or disconnects. */
   readonly onEnd: (waiting: PendingFollower) => void;
 }
 
 /**
- * A follower whose hello names a registration that this broker's metadata does not have yet. The
- * controllers told the follower first, so that the news is on its way here; a stranger's never
- * comes. What it says meanwhile is kept for the sender that it gets.
+ * The stream of a follower whose registration is not in this broker's metadata yet. A real
+ * follower's registration arrives shortly, and otherwise the stream times out. Messages are
+ * buffered meanwhile and passed to the sender on admission.
  */
 export class PendingFollower implements SenderEvents {
   readonly hello: ReplicationHello;
@@ -28,22 +28,23 @@ export class PendingFollower implements SenderEvents {
   #updates: ReplicationUpdate[] = [];
   #positionCount = 0;
   #admitted: SenderEvents | null = null;
-  #isOver = false;
+  #hasEnded = false;
 
   constructor(hello: ReplicationHello, stream: SenderStream, options: PendingFollowerOptions) {
     this.hello = hello;
     this.stream = stream;
     this.#options = options;
     this.#timer = options.timers.after(waitingFollowerMs, () => {
-      this.refuse(failure("BROKER_ID_NOT_REGISTERED", notKnown(hello)));
+      this.refuse(failure("BROKER_ID_NOT_REGISTERED", unknownRegistration(hello)));
     });
   }
 
   onUpdate(update: ReplicationUpdate): void {
     if (this.#admitted !== null) this.#admitted.onUpdate(update);
-    else if (this.#isOver) return;
-    else if (this.#hasRoom) this.#keep(update);
-    else this.refuse(failure("INVALID_REQUEST", "too much was sent before an answer"));
+    else if (this.#hasEnded) return;
+    else if (this.#hasRoom) this.#buffer(update);
+    else
+      this.refuse(failure("INVALID_REQUEST", "The follower sent too much before it was admitted"));
   }
 
   get #hasRoom(): boolean {
@@ -52,7 +53,7 @@ export class PendingFollower implements SenderEvents {
     );
   }
 
-  #keep(update: ReplicationUpdate): void {
+  #buffer(update: ReplicationUpdate): void {
     const count = update.positions.length + update.detach.length;
     this.#positionCount += count;
     this.#options.positions.acquire(this.#caller, count);
@@ -72,7 +73,7 @@ export class PendingFollower implements SenderEvents {
     this.#admitted?.onClosed();
   }
 
-  /** The metadata has come: from now on it is that sender's. */
+  /** Hands the stream and its buffered messages to the sender. */
   admit(sender: SenderEvents): void {
     const updates = this.#updates;
     this.#end();
@@ -80,14 +81,14 @@ export class PendingFollower implements SenderEvents {
     for (const update of updates) sender.onUpdate(update);
   }
 
-  refuse(why: Failure): void {
+  refuse(error: Failure): void {
     this.#end();
-    this.stream.close(why);
+    this.stream.close(error);
   }
 
   #end(): void {
-    if (this.#isOver) return;
-    this.#isOver = true;
+    if (this.#hasEnded) return;
+    this.#hasEnded = true;
     this.#timer.cancel();
     this.#updates = [];
     this.#options.positions.release(this.#caller, this.#positionCount);
@@ -95,6 +96,7 @@ export class PendingFollower implements SenderEvents {
   }
 }
 
-export function notKnown({ followerId, brokerEpoch }: ReplicationHello): string {
-  return `this broker knows of no registration of broker ${followerId} in epoch ${brokerEpoch}`;
+/** Returns the error message for a follower that is not in this broker's metadata. */
+export function unknownRegistration({ followerId, brokerEpoch }: ReplicationHello): string {
+  return `Broker ${followerId} is not registered with broker epoch ${brokerEpoch}`;
 }

@@ -41,15 +41,15 @@ export interface ReplicationReceiverOptions {
 }
 
 /**
- * The follower's end of the stream to one leader broker, for all partitions that it leads and we
- * follow: keeps it open, carries their attaches and positions up in common messages, and hands each
- * its pushes.
+ * The follower's end of the replication stream to one leader broker. It keeps the stream open,
+ * batches the attach requests and positions of all partitions that this broker follows there, and
+ * dispatches each push to its replica.
  */
 export class ReplicationReceiver {
   readonly leaderId: NodeId;
   readonly #options: ReplicationReceiverOptions;
   readonly #backoff: Backoff;
-  readonly #followed = new Set<FollowerReplica>();
+  readonly #replicas = new Set<FollowerReplica>();
   readonly #toAttach = new Set<FollowerReplica>();
   readonly #toReport = new Set<FollowerReplica>();
   readonly #toDetach = new Set<FollowerReplica>();
@@ -69,39 +69,39 @@ export class ReplicationReceiver {
     this.#backoff = new Backoff({ minMs: reconnectDelayMsMin, maxMs: reconnectDelayMsMax, rng });
   }
 
-  /** Attaches the partition, also again after its log was settled. */
-  add(followed: FollowerReplica): void {
-    this.#followed.add(followed);
-    this.#toDetach.delete(followed);
-    this.#toAttach.add(followed);
+  /** Schedules an attach of the replica, even if it is already attached. */
+  add(replica: FollowerReplica): void {
+    this.#replicas.add(replica);
+    this.#toDetach.delete(replica);
+    this.#toAttach.add(replica);
     if (this.#stream !== null) this.#flushSoon();
     else if (this.#reconnect === null) this.#connectAfter(0);
   }
 
-  remove(followed: FollowerReplica): void {
-    if (!this.#followed.delete(followed)) return;
-    followed.releaseCredit();
-    this.#creditToGrant += followed.takeCredit();
-    this.#toAttach.delete(followed);
-    this.#toReport.delete(followed);
-    this.#toRetry.delete(followed);
-    this.#toDetach.add(followed);
+  remove(replica: FollowerReplica): void {
+    if (!this.#replicas.delete(replica)) return;
+    replica.releaseCredit();
+    this.#creditToGrant += replica.takeCredit();
+    this.#toAttach.delete(replica);
+    this.#toReport.delete(replica);
+    this.#toRetry.delete(replica);
+    this.#toDetach.add(replica);
     this.#flushSoon();
   }
 
   get isEmpty(): boolean {
-    return this.#followed.size === 0;
+    return this.#replicas.size === 0;
   }
 
-  /** The log of a partition became durable further. */
-  report(followed: FollowerReplica): void {
-    if (!this.#followed.has(followed)) return;
-    this.#toReport.add(followed);
-    this.#creditToGrant += followed.takeCredit();
+  /** Schedules a position report for the replica, and collects its freed credit. */
+  report(replica: FollowerReplica): void {
+    if (!this.#replicas.has(replica)) return;
+    this.#toReport.add(replica);
+    this.#creditToGrant += replica.takeCredit();
     this.#flushSoon();
   }
 
-  /** Opens the stream anew: the leader moved or came back, or we have a new broker epoch. */
+  /** Reconnects now if the stream is down, the leader has moved, or this broker has a new epoch. */
   refresh({ isNewEpoch }: { readonly isNewEpoch: boolean }): void {
     const endpoint = this.#options.endpointOf(this.leaderId);
     const moved =
@@ -120,13 +120,13 @@ export class ReplicationReceiver {
   #connectAfter(delayMs: number): void {
     this.#reconnect?.cancel();
     this.#reconnect = null;
-    if (this.#stopped || this.#followed.size === 0) return;
+    if (this.#stopped || this.#replicas.size === 0) return;
     this.#reconnect = this.#options.timers.after(delayMs, () => this.#connect());
   }
 
   #connect(): void {
     this.#reconnect = null;
-    if (this.#followed.size === 0) return;
+    if (this.#replicas.size === 0) return;
     const { clusterId, nodeId, brokerEpoch, directoryIds, endpointOf, peers } = this.#options;
     this.#endpoint = endpointOf(this.leaderId);
     if (this.#endpoint === undefined || brokerEpoch() < 0) {
@@ -146,18 +146,21 @@ export class ReplicationReceiver {
     });
     this.#stream = stream;
     this.#creditToGrant = replicationWindowBytesMax;
-    for (const followed of this.#followed) this.#toAttach.add(followed);
+    for (const replica of this.#replicas) this.#toAttach.add(replica);
     this.#flushSoon();
   }
 
   #lost(reason: string): void {
-    this.#options.log.debug("replication stream lost", { leader: this.leaderId, reason });
+    this.#options.log.debug("Lost the replication stream to a leader", {
+      leader: this.leaderId,
+      reason,
+    });
     this.#stream = null;
     this.#disconnect();
     this.#connectAfter(this.#backoff.next());
   }
 
-  /** Forgets what the stream knew; every follower attaches again on the next one. */
+  /** Closes the stream. Every replica attaches again on the next one. */
   #disconnect(): void {
     this.#stream?.close();
     this.#stream = null;
@@ -165,10 +168,10 @@ export class ReplicationReceiver {
     this.#reconnect = null;
     this.#toReport.clear();
     this.#toDetach.clear();
-    for (const followed of this.#followed) followed.streamLost();
+    for (const replica of this.#replicas) replica.streamLost();
   }
 
-  // Out: attaches, positions, credit.
+  // Outgoing: attach requests, positions and credit.
 
   #flushSoon(): void {
     if (this.#isFlushing || this.#stream === null) return;
@@ -181,71 +184,72 @@ export class ReplicationReceiver {
 
   #flush(): void {
     const positions = this.#nextPositions();
-    // The rest after others had their turn.
+    // The remaining positions are sent in the next event-loop tick.
     if (this.#toAttach.size > 0 || this.#toReport.size > 0) this.#flushSoon();
     const detach = [...this.#toDetach].map(({ ref }) => ref);
     this.#toDetach.clear();
-    const isWorthIt = this.#creditToGrant >= replicationWindowBytesMax / 8;
+    const hasEnoughCredit = this.#creditToGrant >= replicationWindowBytesMax / 8;
     if (this.#stream === null) return;
-    if (positions.length === 0 && detach.length === 0 && !isWorthIt) return;
+    if (positions.length === 0 && detach.length === 0 && !hasEnoughCredit) return;
     const creditBytes = this.#creditToGrant;
     this.#creditToGrant = 0;
     this.#stream.send({ positions, detach, creditBytes });
   }
 
   /**
-   * Where logs begin to be fed, and how far others are; of so many partitions in one turn, since a
-   * stream that opens brings all that its leader leads.
+   * Returns a bounded number of attach requests and acknowledgements. The bound matters because a
+   * new stream attaches all partitions of its leader at once.
    */
   #nextPositions(): ReplicaPosition[] {
     const brokerEpoch = this.#options.brokerEpoch();
     const attached = takeFrom(this.#toAttach, partitionLooksPerTurnMax);
     const reported = takeFrom(this.#toReport, partitionLooksPerTurnMax - attached.length);
     return [
-      // One that is at work on its log comes back through `add` once that is settled.
-      ...attached.map((followed) => followed.attachPosition(brokerEpoch)),
-      ...reported.map((followed) => followed.ackPosition()),
+      // A replica with a busy log returns null. It is added again when the log is idle.
+      ...attached.map((replica) => replica.attachPosition(brokerEpoch)),
+      ...reported.map((replica) => replica.ackPosition()),
     ].filter((position) => position !== null);
   }
 
-  // In: pushes.
+  // Incoming: pushes.
 
   #onPushes(pushes: readonly ReplicaPush[]): void {
     this.#backoff.reset();
     for (const push of pushes) {
-      const followed = followerReplicaOf(this.#options.partitions.get(push));
-      const isKept = followed !== null && this.#onPush(followed, push);
-      if (!isKept) this.#creditToGrant += pushSizeBytes(push);
+      const replica = followerReplicaOf(this.#options.partitions.get(push));
+      const isAppended = replica !== null && this.#onPush(replica, push);
+      if (!isAppended) this.#creditToGrant += pushSizeBytes(push);
     }
     this.#flushSoon();
   }
 
-  /** True when the push's bytes are in the log now, so that its credit comes back later. */
-  #onPush(followed: FollowerReplica, push: ReplicaPush): boolean {
-    if (!this.#followed.has(followed) || !followed.isMeant(push)) return false;
-    if (followed.isAnswered(push)) {
-      const why = followed.onAnswer(push);
-      this.#creditToGrant += followed.takeCredit();
-      if (why !== null) this.#retryLater(followed, why);
-      if (!followed.isReplicating) return false;
-      // What became durable since the attach was sent; without new records nobody else would say.
-      this.#toReport.add(followed);
+  /** Returns true if the push was appended. Its credit is then returned once it is durable. */
+  #onPush(replica: FollowerReplica, push: ReplicaPush): boolean {
+    if (!this.#replicas.has(replica) || !replica.isCurrent(push)) return false;
+    if (replica.isAttachResponse(push)) {
+      const error = replica.onAttachResponse(push);
+      this.#creditToGrant += replica.takeCredit();
+      if (error !== null) this.#retryLater(replica, error);
+      if (!replica.isReplicating) return false;
+      // The log may have become durable since the attach. Without new records, nothing else would
+      // trigger that report.
+      this.#toReport.add(replica);
     }
-    const outcome = followed.take(push);
-    this.#creditToGrant += followed.takeCredit();
-    if (typeof outcome !== "string") this.#retryLater(followed, outcome);
-    if (outcome === "reattach") this.#toAttach.add(followed);
-    return outcome === "kept";
+    const outcome = replica.onPush(push);
+    this.#creditToGrant += replica.takeCredit();
+    if (typeof outcome !== "string") this.#retryLater(replica, outcome);
+    if (outcome === "reattach") this.#toAttach.add(replica);
+    return outcome === "appended";
   }
 
-  #retryLater(followed: FollowerReplica, why: Failure): void {
+  #retryLater(replica: FollowerReplica, error: Failure): void {
     const { leaderId } = this;
-    this.#options.log.debug("attaches again", {
-      partition: followed.name,
+    this.#options.log.debug("Attach failed; retrying", {
+      partition: replica.name,
       leader: leaderId,
-      ...why,
+      ...error,
     });
-    this.#toRetry.add(followed);
+    this.#toRetry.add(replica);
     if (this.#isRetrying) return;
     this.#isRetrying = true;
     this.#options.timers.after(attachRetryMsMax, () => {
@@ -257,7 +261,7 @@ export class ReplicationReceiver {
   }
 }
 
-/** The first of a set, at most `countMax`; they are in it no more. */
+/** Removes and returns the first `countMax` elements of a set. */
 function takeFrom<T>(set: Set<T>, countMax: number): T[] {
   const taken: T[] = [];
   for (const each of set) {

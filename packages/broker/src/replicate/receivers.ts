@@ -13,34 +13,34 @@ export class ReplicationReceivers {
     this.#options = options;
   }
 
-  /** Follows the leader that the replica names; attaches anew if it followed already. */
-  follow(followed: FollowerReplica): void {
-    const { leader } = followed;
-    if (this.#leaders.get(followed) !== leader) this.unfollow(followed);
-    this.#leaders.set(followed, leader);
+  /** Attaches the replica to its current leader, even if it is already attached. */
+  follow(replica: FollowerReplica): void {
+    const { leader } = replica;
+    if (this.#leaders.get(replica) !== leader) this.unfollow(replica);
+    this.#leaders.set(replica, leader);
     let receiver = this.#receivers.get(leader);
     if (receiver === undefined) {
       receiver = new ReplicationReceiver(leader, this.#options);
       this.#receivers.set(leader, receiver);
     }
-    receiver.add(followed);
+    receiver.add(replica);
   }
 
-  unfollow(followed: FollowerReplica): void {
-    const leader = this.#leaders.get(followed);
+  unfollow(replica: FollowerReplica): void {
+    const leader = this.#leaders.get(replica);
     if (leader === undefined) return;
-    this.#leaders.delete(followed);
+    this.#leaders.delete(replica);
     const receiver = this.#receivers.get(leader);
-    receiver?.remove(followed);
+    receiver?.remove(replica);
     if (receiver?.isEmpty !== true) return;
     receiver.stop();
     this.#receivers.delete(leader);
   }
 
-  /** The replica's log became durable further. */
-  report(followed: FollowerReplica): void {
-    const leader = this.#leaders.get(followed);
-    if (leader !== undefined) this.#receivers.get(leader)?.report(followed);
+  /** Schedules a position report for the replica. */
+  report(replica: FollowerReplica): void {
+    const leader = this.#leaders.get(replica);
+    if (leader !== undefined) this.#receivers.get(leader)?.report(replica);
   }
 
   onBrokers(deltas: readonly BrokerDelta[]): void {
@@ -49,7 +49,7 @@ export class ReplicationReceivers {
     }
   }
 
-  /** Our own broker epoch changed: leaders must know us by the new one. */
+  /** Reconnects all streams after this broker's epoch has changed, so that leaders learn it. */
   onOwnEpoch(): void {
     for (const receiver of this.#receivers.values()) receiver.refresh({ isNewEpoch: true });
   }

@@ -23,7 +23,7 @@ import {
   type SenderStream,
 } from "../replication-stream.ts";
 import { type AttachKey, attachPush, snapshotTooLarge } from "../replicas/attach-responses.ts";
-import type { DiskRead, Feed, Followers, PushSender } from "../replicas/followers.ts";
+import type { DiskRead, AttachState, Followers, PushSender } from "../replicas/followers.ts";
 
 export interface ReplicationSenderOptions {
   readonly followerId: NodeId;
@@ -32,52 +32,52 @@ export interface ReplicationSenderOptions {
   readonly partitions: PartitionTable;
   readonly clock: Clock;
   readonly timers: Timers;
-  /** A high watermark alone waits for records to go with, no longer than this. */
+  /** How long a push without records may wait to be combined with other pushes. */
   readonly offsetsDelayMs: Millis;
   readonly onEnd: (sender: ReplicationSender) => void;
 }
 
 /** One partition that the follower is attached to. */
-interface SenderFeed extends Feed {
-  /** Of the partition: this one is among them. */
+interface AttachedPartition extends AttachState {
   readonly followers: Followers;
   readonly leaderEpoch: number;
-  /** In the queue of those that have something to push. */
+  /** True while the partition is in the push queue. */
   isQueued: boolean;
-  /** A disk read is under way; its result comes back through `ready`. */
+  /** True while a disk read is running or waiting to start. Its result is stored in `ready`. */
   isReading: boolean;
-  /** Its last read came from a disk: the next one will, so it waits for its turn. */
+  /** True if the next read probably needs the disk, so it counts towards the limit on reads. */
   isCold: boolean;
-  ready: Feed["ready"];
+  ready: AttachState["ready"];
 }
 
 /**
- * The leader's end of one follower's stream: all partitions that the follower follows here share
- * it. What has news is queued once, and at the end of the event-loop turn the queue is gathered
- * into messages, a bounded share a partition, so that a thousand partitions get their turns and one
- * that is idle costs nothing. Credit and the transport's buffer hold it back, never a growing
- * queue: what is not sent stays in the log.
+ * The leader's end of the replication stream to one follower broker, shared by all partitions.
+ *
+ * A partition with something to push is queued once. At the end of the event-loop tick, the sender
+ * builds messages from the queue, with a size limit per partition. Busy partitions therefore share
+ * the stream fairly, and idle ones cost nothing. When credit or transport buffer runs out, the
+ * sender simply stops reading from the logs, so nothing accumulates in memory.
  */
 export class ReplicationSender implements SenderEvents, PushSender {
   readonly followerId: NodeId;
   readonly brokerEpoch: BrokerEpoch;
   readonly #options: ReplicationSenderOptions;
-  readonly #feeds = new Map<Followers, SenderFeed>();
+  readonly #attached = new Map<Followers, AttachedPartition>();
   /**
-   * Attaches to partitions that this broker does not lead yet, since their logs are being made or
-   * the metadata took longer to come here: answered once it does, or taken back.
+   * Attach requests for partitions that this broker does not lead yet, because it is still creating
+   * the log or has not replayed the metadata. They wait until it leads or the follower detaches.
    */
-  readonly #early = new Map<PartitionKey, ReplicaPosition>();
-  readonly #queue = new Fifo<SenderFeed>();
-  readonly #waitingForRead = new Fifo<SenderFeed>();
-  readonly #answers = new Fifo<ReplicaPush>();
+  readonly #earlyAttaches = new Map<PartitionKey, ReplicaPosition>();
+  readonly #queue = new Fifo<AttachedPartition>();
+  readonly #waitingForRead = new Fifo<AttachedPartition>();
+  readonly #responses = new Fifo<ReplicaPush>();
   #creditBytes = 0;
   #readCount = 0;
   #isBlocked = false;
   #isFlushing = false;
   #isClosed = false;
-  /** Runs while only offsets wait to be pushed. */
-  #offsetsDue: Timer | undefined;
+  /** The timer for pushes that carry only offsets. */
+  #offsetsTimer: Timer | undefined;
 
   constructor(options: ReplicationSenderOptions) {
     this.followerId = options.followerId;
@@ -85,14 +85,14 @@ export class ReplicationSender implements SenderEvents, PushSender {
     this.#options = options;
   }
 
-  // What the transport tells.
+  // Events from the transport.
 
   onUpdate({ positions, detach, creditBytes }: ReplicationUpdate): void {
     if (this.#isClosed) return;
     this.#creditBytes += creditBytes;
     for (const ref of detach) {
-      this.#early.delete(keyOf(ref));
-      this.#leave(this.#followersOf(ref));
+      this.#earlyAttaches.delete(keyOf(ref));
+      this.#detach(this.#followersOf(ref));
     }
     for (const position of positions) {
       const followers = this.#followersOf(position);
@@ -110,105 +110,106 @@ export class ReplicationSender implements SenderEvents, PushSender {
   onClosed(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    this.#offsetsDue?.cancel();
-    for (const followers of [...this.#feeds.keys()]) this.#leave(followers);
+    this.#offsetsTimer?.cancel();
+    for (const followers of [...this.#attached.keys()]) this.#detach(followers);
     this.#options.onEnd(this);
   }
 
-  /** Ends the stream from our side. */
-  close(why: Failure): void {
+  /** Closes the stream with an error for the follower. */
+  close(error: Failure): void {
     if (this.#isClosed) return;
     this.onClosed();
-    this.#options.stream.close(why);
+    this.#options.stream.close(error);
   }
 
-  // What partitions tell.
+  // Events from partitions.
 
-  /** This broker leads the partition from now on, or in another epoch. */
+  /** Handles an attach request that arrived before this broker became the partition's leader. */
   onLeadershipStarted({ ref, followers }: LeaderReplica): void {
-    const asked = this.#early.get(keyOf(ref));
-    if (asked === undefined) return;
-    this.#attach(followers, asked);
+    const request = this.#earlyAttaches.get(keyOf(ref));
+    if (request === undefined) return;
+    this.#attach(followers, request);
     this.#flushSoon();
   }
 
-  /** Records leave in this turn. */
+  /** Schedules a push in this event-loop tick. */
   onNewRecords(followers: Followers): void {
-    const feed = this.#feeds.get(followers);
-    if (feed !== undefined) this.#enqueue(feed);
+    const attached = this.#attached.get(followers);
+    if (attached !== undefined) this.#enqueue(attached);
   }
 
   /**
-   * A high watermark alone can wait for the next records, whosever they are: a message costs as
-   * much without records as with. But whoever reads from the follower waits with it.
+   * Delays the push, so that it can share a message with the next records of any partition. A
+   * message without records costs about as much as one with them. The delay is short, because
+   * consumers that fetch from the follower are waiting for this high watermark.
    */
   onNewOffsets(followers: Followers): void {
-    const feed = this.#feeds.get(followers);
-    if (feed === undefined || feed.isReading) return;
-    this.#put(feed);
+    const attached = this.#attached.get(followers);
+    if (attached === undefined || attached.isReading) return;
+    this.#put(attached);
     const { timers, offsetsDelayMs } = this.#options;
-    this.#offsetsDue ??= timers.after(offsetsDelayMs, () => {
-      this.#offsetsDue = undefined;
+    this.#offsetsTimer ??= timers.after(offsetsDelayMs, () => {
+      this.#offsetsTimer = undefined;
       this.#flushSoon();
     });
   }
 
-  drop(followers: Followers, why: Failure): void {
-    const feed = this.#feeds.get(followers);
-    if (feed === undefined) return;
-    this.#feeds.delete(followers);
-    this.#refuse(feed, why);
+  drop(followers: Followers, error: Failure): void {
+    const attached = this.#attached.get(followers);
+    if (attached === undefined) return;
+    this.#attached.delete(followers);
+    this.#refuse(attached, error);
   }
 
   #followersOf(ref: PartitionRef): Followers | null {
     return leaderReplicaOf(this.#options.partitions.get(ref))?.followers ?? null;
   }
 
-  #attach(followers: Followers | null, asked: ReplicaPosition): void {
-    const key = keyOf(asked);
-    this.#early.delete(key);
-    this.#leave(followers);
+  #attach(followers: Followers | null, request: ReplicaPosition): void {
+    const key = keyOf(request);
+    this.#earlyAttaches.delete(key);
+    this.#detach(followers);
     if (followers === null) {
-      if (this.#early.size < earlyAttachesMax) this.#early.set(key, asked);
-      else this.#answers.push(attachPush(asked, notLed));
+      if (this.#earlyAttaches.size < earlyAttachesMax) this.#earlyAttaches.set(key, request);
+      else this.#responses.push(attachPush(request, notLeader));
       return;
     }
-    const { attachId, leaderEpoch } = asked;
-    const isCold = asked.logEnd < followers.logEnd;
+    const { attachId, leaderEpoch } = request;
+    const isCold = request.logEnd < followers.logEnd;
     const state = { isQueued: false, isReading: false, isCold, ready: null };
-    this.#feeds.set(followers, { followers, attachId, leaderEpoch, ...state });
-    const result = followers.attach(this, this.#positionOf(asked, attachId));
+    this.#attached.set(followers, { followers, attachId, leaderEpoch, ...state });
+    const result = followers.attach(this, this.#positionOf(request, attachId));
     if (result.kind === "attached") return;
-    this.#feeds.delete(followers);
-    const answer = attachPush(asked, result);
-    if (result.kind === "restart") this.#restart(followers, answer);
-    else this.#answers.push(answer);
+    this.#attached.delete(followers);
+    const response = attachPush(request, result);
+    if (result.kind === "restart") this.#restart(followers, response);
+    else this.#responses.push(response);
   }
 
-  /** Who starts anew is also told what the log cannot tell any more. */
-  #restart(followers: Followers, answer: ReplicaPush): void {
-    const tell = (told: ReplicaPush): void => {
-      this.#answers.push(told);
+  /** Sends a "restart" response with the producer snapshot, which covers the deleted batches. */
+  #restart(followers: Followers, response: ReplicaPush): void {
+    const respond = (push: ReplicaPush): void => {
+      this.#responses.push(push);
       this.#flushSoon();
     };
     followers.loadProducerSnapshot().then(
       (producers) => {
         // A message above the transport's limit would break the stream for all of its partitions.
         const isTooLarge = (producers?.content.length ?? 0) > pushedSnapshotBytesMax;
-        tell(isTooLarge ? attachPush(answer, snapshotTooLarge) : { ...answer, producers });
+        respond(isTooLarge ? attachPush(response, snapshotTooLarge) : { ...response, producers });
       },
       (error: unknown) => {
         const { message } = storageErrorOr(error);
-        const why = { error: "KAFKA_STORAGE_ERROR", message } as const;
-        tell(attachPush(answer, { kind: "refused", failure: why }));
+        const refusal = failure("KAFKA_STORAGE_ERROR", message);
+        respond(attachPush(response, { kind: "refused", failure: refusal }));
       },
     );
   }
 
   #acknowledge(followers: Followers, reported: ReplicaPosition): void {
-    const feed = this.#feeds.get(followers);
-    if (feed === undefined) return; // its detach is under way
-    const refusal = followers.acknowledge(this, this.#positionOf(reported, feed.attachId));
+    const attached = this.#attached.get(followers);
+    if (attached === undefined) return; // The partition was already detached.
+    const refusal = followers.acknowledge(this, this.#positionOf(reported, attached.attachId));
     if (refusal !== null) this.drop(followers, refusal);
     else followers.probes.receive(this.followerId, reported.probeId ?? 0);
   }
@@ -220,35 +221,35 @@ export class ReplicationSender implements SenderEvents, PushSender {
     return { nodeId, position, logStart, cleaning, now: this.#options.clock.monotonicMs() };
   }
 
-  #refuse(feed: SenderFeed, why: Failure): void {
-    this.#answers.push(attachPush(attachOf(feed), { kind: "refused", failure: why }));
+  #refuse(attached: AttachedPartition, error: Failure): void {
+    this.#responses.push(attachPush(attachOf(attached), { kind: "refused", failure: error }));
     this.#flushSoon();
   }
 
-  #leave(followers: Followers | null): void {
-    const feed = followers === null ? undefined : this.#feeds.get(followers);
-    if (feed === undefined) return;
-    this.#feeds.delete(feed.followers);
-    feed.followers.detach(this, { brokerEpoch: this.brokerEpoch, attachId: feed.attachId });
+  #detach(followers: Followers | null): void {
+    const attached = followers === null ? undefined : this.#attached.get(followers);
+    if (attached === undefined) return;
+    this.#attached.delete(attached.followers);
+    attached.followers.detach(this, { brokerEpoch: this.brokerEpoch, attachId: attached.attachId });
   }
 
-  // Down: what was queued, as messages.
+  // Building messages.
 
-  #enqueue(feed: SenderFeed): void {
-    if (feed.isReading) return;
-    this.#put(feed);
+  #enqueue(attached: AttachedPartition): void {
+    if (attached.isReading) return;
+    this.#put(attached);
     this.#flushSoon();
   }
 
-  #put(feed: SenderFeed): void {
-    if (feed.isQueued) return;
-    feed.isQueued = true;
-    this.#queue.push(feed);
+  #put(attached: AttachedPartition): void {
+    if (attached.isQueued) return;
+    attached.isQueued = true;
+    this.#queue.push(attached);
   }
 
   #flushSoon(): void {
     if (this.#isFlushing || this.#isClosed || this.#isBlocked) return;
-    if (this.#answers.length === 0 && this.#queue.length === 0) return;
+    if (this.#responses.length === 0 && this.#queue.length === 0) return;
     this.#isFlushing = true;
     this.#options.timers.soon(() => this.#flush());
   }
@@ -258,33 +259,34 @@ export class ReplicationSender implements SenderEvents, PushSender {
     let pushes = 0;
     for (let i = 0; i < pushMessagesPerTurnMax && pushes < pushPartitionCountMax; i++) {
       if (this.#isClosed || this.#isBlocked) return;
-      const message = this.#gather();
+      const message = this.#buildMessage();
       if (message.length === 0) return;
       pushes += message.length;
       this.#isBlocked = !this.#options.stream.push(message);
     }
-    this.#flushSoon(); // the rest after others had their turn
+    this.#flushSoon(); // Continue in the next tick, after other streams.
   }
 
-  /** The next message: answers first, then the queue in turn while there is credit. */
-  #gather(): readonly ReplicaPush[] {
+  /** Builds the next message: attach responses first, then queued partitions while credit lasts. */
+  #buildMessage(): readonly ReplicaPush[] {
     const message: ReplicaPush[] = [];
-    let left = pushMessageBytesMax;
-    while (left > 0) {
-      const answer = this.#answers.shift();
-      if (answer === undefined) break;
-      message.push(answer);
-      left -= this.#charge(answer);
+    let remainingBytes = pushMessageBytesMax;
+    while (remainingBytes > 0) {
+      const response = this.#responses.shift();
+      if (response === undefined) break;
+      message.push(response);
+      remainingBytes -= this.#charge(response);
     }
-    while (left > 0 && this.#creditBytes > 0 && message.length < pushPartitionCountMax) {
-      const feed = this.#queue.shift();
-      if (feed === undefined) break;
-      feed.isQueued = false;
-      if (this.#feeds.get(feed.followers) !== feed) continue; // left, or attached anew
-      const push = this.#next(feed, Math.min(left, pushPartitionBytesMax));
+    while (remainingBytes > 0 && this.#creditBytes > 0 && message.length < pushPartitionCountMax) {
+      const attached = this.#queue.shift();
+      if (attached === undefined) break;
+      attached.isQueued = false;
+      // The partition may have been detached or attached again while it was queued.
+      if (this.#attached.get(attached.followers) !== attached) continue;
+      const push = this.#next(attached, Math.min(remainingBytes, pushPartitionBytesMax));
       if (push === null) continue;
       message.push(push);
-      left -= this.#charge(push);
+      remainingBytes -= this.#charge(push);
     }
     return message;
   }
@@ -295,77 +297,79 @@ export class ReplicationSender implements SenderEvents, PushSender {
     return size;
   }
 
-  /** What to push of one partition now; null when it is nothing, or when a read must come first. */
-  #next(feed: SenderFeed, bytesMax: number): ReplicaPush | null {
-    const { followers } = feed;
-    if (this.#waitsForRead(feed)) return null;
-    const wasReady = feed.ready !== null;
-    const next = followers.next(this, feed, bytesMax);
-    feed.ready = null;
+  /** Returns the partition's next push, or null if it has none or must wait for a disk read. */
+  #next(attached: AttachedPartition, bytesMax: number): ReplicaPush | null {
+    const { followers } = attached;
+    if (this.#waitsForRead(attached)) return null;
+    const wasReady = attached.ready !== null;
+    const next = followers.next(this, attached, bytesMax);
+    attached.ready = null;
     if (next === null) return null;
     if ("reading" in next) {
-      this.#awaitRead(feed, next);
+      this.#awaitRead(attached, next);
       return null;
     }
     if (next.error !== "NONE") {
-      this.#feeds.delete(followers);
+      this.#attached.delete(followers);
       this.#restart(followers, next);
       return null;
     }
-    if (next.runs.length > 0 && !wasReady) feed.isCold = false;
-    if (followers.hasMoreFor(this)) this.#enqueue(feed);
+    if (next.runs.length > 0 && !wasReady) attached.isCold = false;
+    if (followers.hasMoreFor(this)) this.#enqueue(attached);
     return next;
   }
 
-  /** Only so many partitions are read from disks at once. */
-  #waitsForRead(feed: SenderFeed): boolean {
-    if (!feed.isCold || feed.ready !== null || this.#readCount < followerReadsMax) return false;
-    if (!feed.followers.hasMoreFor(this)) return false;
-    feed.isReading = true;
-    this.#waitingForRead.push(feed);
+  /** Parks the partition and returns true if too many disk reads are already running. */
+  #waitsForRead(attached: AttachedPartition): boolean {
+    if (!attached.isCold || attached.ready !== null || this.#readCount < followerReadsMax) {
+      return false;
+    }
+    if (!attached.followers.hasMoreFor(this)) return false;
+    attached.isReading = true;
+    this.#waitingForRead.push(attached);
     return true;
   }
 
-  #awaitRead(feed: SenderFeed, { baseOffset, reading }: DiskRead): void {
-    feed.isReading = true;
-    feed.isCold = true;
+  #awaitRead(attached: AttachedPartition, { baseOffset, reading }: DiskRead): void {
+    attached.isReading = true;
+    attached.isCold = true;
     this.#readCount += 1;
-    const settle = (ready: Feed["ready"]): void => {
+    const settle = (ready: AttachState["ready"]): void => {
       this.#readCount -= 1;
-      feed.isReading = false;
-      feed.ready = ready;
+      attached.isReading = false;
+      attached.ready = ready;
       this.#resumeRead();
-      if (this.#feeds.get(feed.followers) === feed) this.#enqueue(feed);
+      if (this.#attached.get(attached.followers) === attached) this.#enqueue(attached);
     };
     reading.then(settle, (error: unknown) => {
-      const { followers } = feed;
+      const { followers } = attached;
       const reason = storageErrorOr(error).message;
       settle(null);
-      if (this.#feeds.get(followers) !== feed) return;
-      this.#leave(followers);
-      const message = `${followers.name} cannot be read at ${baseOffset}: ${reason}`;
-      this.#refuse(feed, { error: "KAFKA_STORAGE_ERROR", message });
+      if (this.#attached.get(followers) !== attached) return;
+      this.#detach(followers);
+      const message = `Cannot read ${followers.name} at offset ${baseOffset}: ${reason}`;
+      this.#refuse(attached, { error: "KAFKA_STORAGE_ERROR", message });
     });
   }
 
   #resumeRead(): void {
-    const feed = this.#waitingForRead.shift();
-    if (feed === undefined) return;
-    feed.isReading = false;
-    if (this.#feeds.get(feed.followers) === feed) this.#enqueue(feed);
+    const attached = this.#waitingForRead.shift();
+    if (attached === undefined) return;
+    attached.isReading = false;
+    if (this.#attached.get(attached.followers) === attached) this.#enqueue(attached);
     else this.#resumeRead();
   }
 }
 
-const notLed = {
+const notLeader = {
   kind: "refused",
-  failure: failure("NOT_LEADER_OR_FOLLOWER", "this broker does not lead the partition"),
+  failure: failure("NOT_LEADER_OR_FOLLOWER", "This broker is not the leader of the partition"),
 } as const;
 
 function keyOf({ topicId, partition }: PartitionRef): PartitionKey {
   return partitionKey(topicId, partition);
 }
 
-function attachOf({ followers, leaderEpoch, attachId }: SenderFeed): AttachKey {
+function attachOf({ followers, leaderEpoch, attachId }: AttachedPartition): AttachKey {
   return { ...followers.ref, leaderEpoch, attachId };
 }

@@ -20,7 +20,7 @@ import {
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
-import { notKnown, PendingFollower } from "./pending-follower.ts";
+import { unknownRegistration, PendingFollower } from "./pending-follower.ts";
 
 export interface ReplicationSendersOptions {
   readonly nodeId: NodeId;
@@ -31,11 +31,11 @@ export interface ReplicationSendersOptions {
   readonly offsetsDelayMs: Millis;
 }
 
-/** The senders of this broker, one for each follower broker that it feeds. */
+/** The senders of this broker, one for each follower broker. */
 export class ReplicationSenders {
   readonly #options: ReplicationSendersOptions;
   readonly #senders = new Map<NodeId, ReplicationSender>();
-  /** Those of which our metadata has not heard yet. */
+  /** Followers whose registration this broker has not replayed yet. */
   readonly #waiting = new Set<PendingFollower>();
   readonly #waitingPositions = new Budget({
     total: waitingPositionsMax,
@@ -47,16 +47,17 @@ export class ReplicationSenders {
   }
 
   /**
-   * Who follows is who the metadata says: the broker in that epoch, with the directories that it
-   * registered. A hello that is ahead of our metadata waits for it; to believe it would be to count
-   * records as replicated on anybody's word.
+   * Accepts a follower's stream if its broker epoch and log directories match its registration in
+   * the metadata. If the follower is ahead of this broker's metadata, the stream waits. Accepting
+   * it unchecked would let any process acknowledge records as replicated.
    */
   accept(hello: ReplicationHello, stream: SenderStream): SenderEvents | Failure {
-    const verdict = this.#judge(hello);
-    if (verdict === "known") return this.#admit(hello, stream);
-    if (verdict !== "ahead") return verdict;
+    const status = this.#checkHello(hello);
+    if (status === "known") return this.#admit(hello, stream);
+    if (status !== "ahead") return status;
     if (this.#waiting.size >= waitingFollowersMax) {
-      return failure("BROKER_ID_NOT_REGISTERED", `${notKnown(hello)}; too many others wait for it`);
+      const message = `${unknownRegistration(hello)}, and too many other followers are waiting`;
+      return failure("BROKER_ID_NOT_REGISTERED", message);
     }
     const waiting = new PendingFollower(hello, stream, {
       timers: this.#options.timers,
@@ -69,7 +70,7 @@ export class ReplicationSenders {
 
   #admit({ followerId, brokerEpoch }: ReplicationHello, stream: SenderStream): ReplicationSender {
     const before = this.#senders.get(followerId);
-    before?.close(failure("NETWORK_EXCEPTION", "the follower has opened another stream"));
+    before?.close(failure("NETWORK_EXCEPTION", "The follower has opened another stream"));
     const { partitions, clock, timers, offsetsDelayMs } = this.#options;
     const sender = new ReplicationSender({
       followerId,
@@ -87,59 +88,62 @@ export class ReplicationSenders {
     return sender;
   }
 
-  /** Closes the streams of incarnations that the metadata log has replaced. */
+  /** Closes the streams of brokers that have registered again, and rechecks pending followers. */
   onBrokers(deltas: readonly BrokerDelta[]): void {
     for (const { brokerId, after } of deltas) {
       const sender = this.#senders.get(brokerId);
       if (sender === undefined || (after !== null && after.brokerEpoch <= sender.brokerEpoch)) {
         continue;
       }
-      sender.close(failure("STALE_BROKER_EPOCH", `broker ${brokerId} has registered anew`));
+      sender.close(failure("STALE_BROKER_EPOCH", `Broker ${brokerId} has registered again`));
     }
-    if (deltas.length > 0) for (const waiting of [...this.#waiting]) this.#judgeAgain(waiting);
+    if (deltas.length > 0) for (const waiting of [...this.#waiting]) this.#recheck(waiting);
   }
 
-  /** This broker leads the partition from now on: who asked to follow it too early is answered. */
-  onLeadershipStarted(led: LeaderReplica): void {
-    for (const sender of this.#senders.values()) sender.onLeadershipStarted(led);
+  /** Handles the attach requests that arrived before this broker became the partition's leader. */
+  onLeadershipStarted(leader: LeaderReplica): void {
+    for (const sender of this.#senders.values()) sender.onLeadershipStarted(leader);
   }
 
-  closeAll(why: Failure): void {
-    for (const sender of [...this.#senders.values()]) sender.close(why);
-    for (const waiting of [...this.#waiting]) waiting.refuse(why);
+  closeAll(error: Failure): void {
+    for (const sender of [...this.#senders.values()]) sender.close(error);
+    for (const waiting of [...this.#waiting]) waiting.refuse(error);
   }
 
-  #judgeAgain(waiting: PendingFollower): void {
-    const verdict = this.#judge(waiting.hello);
-    if (verdict === "known") waiting.admit(this.#admit(waiting.hello, waiting.stream));
-    else if (verdict !== "ahead") waiting.refuse(verdict);
+  #recheck(waiting: PendingFollower): void {
+    const status = this.#checkHello(waiting.hello);
+    if (status === "known") waiting.admit(this.#admit(waiting.hello, waiting.stream));
+    else if (status !== "ahead") waiting.refuse(status);
   }
 
-  #judge(hello: ReplicationHello): "known" | "ahead" | Failure {
+  #checkHello(hello: ReplicationHello): "known" | "ahead" | Failure {
     const { view, nodeId } = this.#options;
     if (hello.clusterId !== view.clusterId) {
-      const what = `cluster ${bounded(hello.clusterId)} asks, this is cluster ${view.clusterId}`;
-      return failure("INCONSISTENT_CLUSTER_ID", what);
+      const message = `Expected cluster id ${view.clusterId}, but got ${bounded(hello.clusterId)}`;
+      return failure("INCONSISTENT_CLUSTER_ID", message);
     }
     if (hello.leaderId !== nodeId) {
-      const what = `broker ${hello.leaderId} was meant, this is broker ${nodeId}`;
-      return failure("NOT_LEADER_OR_FOLLOWER", what);
+      const message = `This is broker ${nodeId}, not the requested broker ${hello.leaderId}`;
+      return failure("NOT_LEADER_OR_FOLLOWER", message);
     }
     const known = view.image.brokers.get(hello.followerId);
     if (known === undefined || hello.brokerEpoch > known.brokerEpoch) return "ahead";
     if (hello.brokerEpoch < known.brokerEpoch) return staleEpoch(hello, known.brokerEpoch);
     if (isSameSet(hello.directoryIds, known.directoryIds)) return "known";
-    const what = `broker ${hello.followerId} registered epoch ${known.brokerEpoch} with others`;
-    return failure("INELIGIBLE_REPLICA", `${what} than these log directories`);
+    return failure(
+      "INELIGIBLE_REPLICA",
+      `Broker ${hello.followerId} registered different log directories ` +
+        `in broker epoch ${known.brokerEpoch}`,
+    );
   }
 }
 
-/** Each has an id once (registration-checks.ts of the controller). */
-function isSameSet(told: readonly DirectoryId[], known: readonly DirectoryId[]): boolean {
-  return told.length === known.length && known.every((each) => told.includes(each));
+/** The controller rejects registrations with duplicate directory ids, so `known` has none. */
+function isSameSet(sent: readonly DirectoryId[], known: readonly DirectoryId[]): boolean {
+  return sent.length === known.length && known.every((each) => sent.includes(each));
 }
 
 function staleEpoch({ followerId, brokerEpoch }: ReplicationHello, known: number): Failure {
-  const what = `broker ${followerId} comes with epoch ${brokerEpoch}, its epoch is ${known} now`;
-  return failure("STALE_BROKER_EPOCH", what);
+  const message = `Broker ${followerId} sent stale broker epoch ${brokerEpoch}, not ${known}`;
+  return failure("STALE_BROKER_EPOCH", message);
 }

@@ -38,7 +38,7 @@ interface Cleaned {
 function measure(scale: number): Promise<Figures> {
   const cleanings: Cleaned[] = [];
   const onLogLine = (_: number, line: string): void => {
-    if (line.includes("cleaned a log")) cleanings.push(JSON.parse(line) as Cleaned);
+    if (line.includes("Cleaned a log")) cleanings.push(JSON.parse(line) as Cleaned);
   };
   const run = async ({ client, pids: [pid = 0] }: BenchCluster): Promise<Figures> => {
     await fill(client, totalBytes * scale);

@@ -119,7 +119,7 @@ async function commitSteadily(groups: readonly BenchGroup[], seconds: number, la
 function measureSize(scale: number): Promise<Figures> {
   const cleaned = new Set<string>();
   const onLogLine = (nodeId: number, line: string): void => {
-    if (nodeId !== 1 || !line.includes("cleaned a log")) return;
+    if (nodeId !== 1 || !line.includes("Cleaned a log")) return;
     cleaned.add((JSON.parse(line) as { readonly partition: string }).partition);
   };
   const run = async (bench: BenchCluster): Promise<Figures> => {

@@ -178,7 +178,10 @@ function logged(cluster: Cluster, attacked: NodeProcess) {
   const count = (...texts: string[]): number =>
     cluster.nodes.reduce((sum, { logFile }) => sum + countLines(logFile, texts), 0);
   return {
-    brokenSessions: count('"controller session broken"', "a broker's session is over"),
+    brokenSessions: count(
+      '"Lost the session with the active controller"',
+      "a broker's session is over",
+    ),
     elections: count('"this is the active controller"'),
     lines: countLines(attacked.logFile, [""]),
   };

@@ -38,18 +38,18 @@ const activities: Readonly<Record<string, string>> = {
   "partition leaders changed": "partition leader changed",
   "ISRs shrunk": "ISR shrunk",
   "ISRs grown": "ISR grown",
-  "partition logs truncated": "truncates",
-  "damaged replicas replaced": "replaces a damaged replica from its leader",
+  "partition logs truncated": "Truncating the log to match the leader",
+  "damaged replicas replaced": "Replacing a corrupt replica with a copy from the leader",
   "topics created": "topic created",
   "topics deleted": "topic deleted",
   "processes ended by their disk": "disk failure",
   "full disks waited for": "disk space freed",
-  "logs cleaned": "cleaned a log",
+  "logs cleaned": "Cleaned a log",
   "records with keys acknowledged": "keyed records acknowledged",
   "of them left at the end": "keyed records left",
   "retries stored after their producer expired": "retries stored after expiry",
   "sessions extended by a group config": "sessions extended by a group config",
-  "stray logs moved aside": "moved a stray log aside",
+  "stray logs moved aside": "Quarantined a stray log",
 };
 
 const faultPrefix = "fault: ";

@@ -14,7 +14,8 @@ test("what rotted in a journal is noticed, and fetched from the leader again", a
   const small = await SmallCluster.started();
   const { cluster } = small;
   const nemesis = new Nemesis(cluster, new Topics(cluster));
-  const replaced = () => cluster.counts.of("replaces a damaged replica from its leader");
+  const replaced = () =>
+    cluster.counts.of("Replacing a corrupt replica with a copy from the leader");
   for (let seed = 1; seed <= 30 && replaced() === 0; seed++) {
     expect(journalRot.inject(nemesis, new Chance(seed))).toMatch(/^n\d( n\d)?$/); // never all three
     await small.until(() => small.isr().length < 3);
@@ -37,7 +38,8 @@ test("what rotted in a segment is noticed when somebody reads there, and mended"
   load.start();
   await small.pass(500);
   load.stop();
-  const replaced = () => cluster.counts.of("replaces a damaged replica from its leader");
+  const replaced = () =>
+    cluster.counts.of("Replacing a corrupt replica with a copy from the leader");
   // What the journal still has is mended by the start already.
   for (let seed = 1; seed <= 30 && replaced() === 0; seed++) {
     expect(silentRot.inject(nemesis, new Chance(seed))).toMatch(/^n\d, .*\.log, byte \d+$/);
@@ -62,7 +64,7 @@ test("a log that is corrupted while its broker runs is replaced without a restar
   await small.pass(300);
   load.stop();
   expect(liveRot.inject(nemesis, new Chance(1))).toMatch(/^n\d, .*\.log, byte \d+$/);
-  await small.until(() => cluster.counts.of("moved a damaged log aside") === 1);
+  await small.until(() => cluster.counts.of("Quarantined a corrupt log") === 1);
   await small.until(() => small.isr().length === 3);
   expect(cluster.nodes().filter(({ incarnation }) => incarnation > 1)).toEqual([]);
 });

@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/broker/src/replicas/produce-waiters.ts",
-      fragment: "if (head.run.acks === 1) this.#succeed(head, logStart);",
-      replacement: "if (head.run.acks !== 0) this.#succeed(head, logStart);",
+      fragment: "if (head.append.acks === 1) this.#succeed(head, logStart);",
+      replacement: "if (head.append.acks !== 0) this.#succeed(head, logStart);",
     },
   ],
 } satisfies Mutant;

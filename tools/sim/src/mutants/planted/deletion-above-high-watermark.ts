@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/broker/src/replicas/delete-records.ts",
-      fragment: "if (asked === highWatermarkAsked) return highWatermark;",
-      replacement: "if (asked === highWatermarkAsked) return led.logEnd;",
+      fragment: "if (requested === highWatermarkSentinel) return highWatermark;",
+      replacement: "if (requested === highWatermarkSentinel) return leader.logEnd;",
     },
   ],
 } satisfies Mutant;

@@ -7,18 +7,18 @@ export default {
   edits: [
     {
       file: "packages/broker/src/replicate/sender.ts",
-      fragment: "else this.#answers.push(answer);",
+      fragment: "else this.#responses.push(response);",
       replacement:
-        "else {\n      const { highWatermark } = this.#options.partitions.get(asked)!.replica;\n" +
-        "      this.#answers.push({ ...answer, highWatermark });\n    }",
+        "else {\nconst { highWatermark } = this.#options.partitions.get(request)!.replica;\n" +
+        "      this.#responses.push({ ...response, highWatermark });\n    }",
     },
     {
       file: "packages/broker/src/replicas/follower-replica.ts",
-      fragment: "const answer = attachResponseOf(push);",
+      fragment: "const response = attachResponseOf(push);",
       replacement:
-        "const answer = attachResponseOf(push);\n    " +
-        "const told = Math.min(push.highWatermark, this.#log.logEnd);\n    " +
-        "if (told > this.#state.highWatermark) this.#state.highWatermark = told;",
+        "const response = attachResponseOf(push);\n    " +
+        "const pushed = Math.min(push.highWatermark, this.#log.logEnd);\n    " +
+        "if (pushed > this.#state.highWatermark) this.#state.highWatermark = pushed;",
     },
   ],
 } satisfies Mutant;

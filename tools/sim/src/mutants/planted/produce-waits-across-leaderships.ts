@@ -11,24 +11,25 @@ export default {
       file: "packages/broker/src/replicas/change-role.ts",
       fragment: "const before = leaderReplicaOf(partition);",
       replacement:
-        "const kept = partition as unknown as { led?: LeaderReplica };\n      " +
-        "const before = kept.led ?? null;",
+        "const kept = partition as unknown as { leader?: LeaderReplica };\n      " +
+        "const before = kept.leader ?? null;",
     },
     {
       file: "packages/broker/src/replicas/change-role.ts",
-      fragment: "if (before === null) partition.setRole(led, why);",
+      fragment: "if (before === null) partition.setRole(leader, error);",
       replacement:
-        "kept.led = led;\n      if (partition.role !== led) partition.setRole(led, why);",
+        "kept.leader = leader;\n      if (partition.role !== leader) partition.setRole(leader, error);",
     },
     {
       file: "packages/broker/src/replicas/leader-replica.ts",
-      fragment: "this.#state = state;\n    this.followers.drop(why);",
-      replacement: "this.#isOver = false;\n    this.#state = state;\n    this.followers.drop(why);",
+      fragment: "this.#state = state;\n    this.followers.drop(error);",
+      replacement:
+        "this.#hasEnded = false;\n    this.#state = state;\n    this.followers.drop(error);",
     },
     {
       file: "packages/broker/src/replicas/leader-replica.ts",
-      fragment: "this.#isOver = true;\n    this.stopAppends(why);",
-      replacement: "this.#isOver = true;\n    this.followers.drop(why);",
+      fragment: "this.#hasEnded = true;\n    this.stopAppends(error);",
+      replacement: "this.#hasEnded = true;\n    this.followers.drop(error);",
     },
   ],
 } satisfies Mutant;

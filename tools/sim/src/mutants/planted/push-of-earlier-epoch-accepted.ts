@@ -21,8 +21,8 @@ export default {
     },
     {
       file: "packages/broker/src/replicate/receiver.ts",
-      fragment: "!this.#followed.has(followed) || !followed.isMeant(push)",
-      replacement: "!followed.isMeant(push)",
+      fragment: "!this.#replicas.has(replica) || !replica.isCurrent(push)",
+      replacement: "!replica.isCurrent(push)",
     },
     {
       file: "packages/broker/src/replicate/receivers.ts",
