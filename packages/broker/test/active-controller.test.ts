@@ -3,7 +3,7 @@ import { ActiveController } from "../src/controller/active-controller.ts";
 
 const at = (nodeId: number, host: string) => ({ nodeId, host, port: 9093 });
 
-/** The hosts that are tried while none responds. */
+/** Returns the hosts that are tried when none responds. */
 function rotation(active: ActiveController, count: number): string[] {
   return Array.from({ length: count }, () => {
     const { candidate } = active;

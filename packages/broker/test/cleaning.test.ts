@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { callFrom, type Idempotence, type Sent, type TestClient } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 
-/** Each batch gets a segment of its own, as long as some time passes in between. */
+/** Each batch gets its own segment, as long as some time passes between batches. */
 const compacted = { "cleanup.policy": "compact", "segment.ms": "1" };
 const backoffMs = 15_000;
 
@@ -16,12 +16,12 @@ function keyedBatch(records: Readonly<Record<string, string | null>>, producer?:
   return builder.build(producer === undefined ? { crc32c } : { crc32c, producer });
 }
 
-/** Sends batches one after the other, each as the next of one producer's sequence. */
+/** An idempotent producer that sends one batch at a time. */
 class KeyedProducer {
   readonly #cluster: TestCluster;
   readonly #ref: PartitionRef;
   #baseSequence = 0;
-  /** What was sent, and the offset that it was given. */
+  /** The batches that were produced, with their offsets. */
   readonly sent: { readonly batch: Uint8Array; readonly baseOffset: number }[] = [];
 
   constructor(cluster: TestCluster, ref: PartitionRef) {
@@ -33,28 +33,28 @@ class KeyedProducer {
     const producer = { id: 7, epoch: 0, baseSequence: this.#baseSequence };
     this.#baseSequence += Object.keys(records).length;
     const batch = keyedBatch(records, producer);
-    const answer = await this.send(nodeId, batch);
-    if ("error" in answer) throw new Error(`${answer.error}: ${answer.message}`);
-    this.sent.push({ batch, baseOffset: answer.baseOffset });
+    const response = await this.send(nodeId, batch);
+    if ("error" in response) throw new Error(`${response.error}: ${response.message}`);
+    this.sent.push({ batch, baseOffset: response.baseOffset });
     await this.#cluster.time.advance(5);
   }
 
-  async send(nodeId: number, batch: Uint8Array): Promise<Sent["answers"][number]> {
-    const { answers } = this.#cluster.at(nodeId).sendBatches(this.#ref, batch.slice());
-    await this.#cluster.time.until(() => answers.length > 0);
-    return answers[0]!;
+  async send(nodeId: number, batch: Uint8Array): Promise<Sent["responses"][number]> {
+    const { responses } = this.#cluster.at(nodeId).sendBatches(this.#ref, batch.slice());
+    await this.#cluster.time.until(() => responses.length > 0);
+    return responses[0]!;
   }
 }
 
-/** `key=value` of each record that a consumer gets from `offset` on, and where it stands. */
+/** Returns `offset:key=value` for each record that a consumer reads, starting at `from`. */
 async function read(client: TestClient, ref: PartitionRef, from = 0): Promise<string[]> {
   const found: string[] = [];
   for (let offset = from; ; ) {
     const result = await client.fetch(ref, { offset });
     if ("error" in result) throw new Error(`${result.error}: ${result.message}`);
-    for (const run of result.runs) {
-      for (const batch of iterateBatches(run)) {
-        for (const record of iterateRecords(recordBytesOf(run, batch), batch.header)) {
+    for (const bytes of result.runs) {
+      for (const batch of iterateBatches(bytes)) {
+        for (const record of iterateRecords(recordBytesOf(bytes, batch), batch.header)) {
           const [key, value] = [record.key, record.value].map((part) => `${textOf(part)}`);
           if (record.offset >= from) found.push(`${record.offset}:${key}=${value}`);
         }
@@ -78,13 +78,13 @@ function configure(cluster: TestCluster, key: string, value: string | null): voi
   cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
 }
 
-/** Until every broker that runs has cleaned its log up to its active segment. */
+/** Waits until these brokers have cleaned their logs up to the active segment. */
 async function whenCleaned(cluster: TestCluster, nodeIds: readonly number[]): Promise<void> {
   const isClean = (id: number) => logOf(cluster, id).dirtyPart(logOf(cluster, id).logEnd) === null;
   await cluster.time.until(() => nodeIds.every(isClean), 3 * backoffMs);
 }
 
-test("consumers, followers and producers go on over what a cleaner has left", async () => {
+test("consumers, followers and producers work with a compacted log", async () => {
   const cluster = await TestCluster.start([1, 2, 3]);
   const flights = await cluster.topic("flights", { replicas: [1, 2, 3], configs: compacted });
   cluster.killAndFence(3);
@@ -94,30 +94,30 @@ test("consumers, followers and producers go on over what a cleaner has left", as
   await producer.produce(1, { c: null });
   await producer.produce(1, { d: "active" });
   await whenCleaned(cluster, [1, 2]);
-  const left = ["7:b=3", "8:a=last", "9:c=null", "10:d=active"];
-  expect(await read(cluster.at(1), flights)).toEqual(left);
+  const retained = ["7:b=3", "8:a=last", "9:c=null", "10:d=active"];
+  expect(await read(cluster.at(1), flights)).toEqual(retained);
 
-  // And after a restart.
+  // The same holds after a restart.
   for (const id of [1, 2]) {
     await cluster.shutdown(id);
     await cluster.startBroker(id);
   }
   const leader = cluster.state(flights).leader;
-  expect(await read(cluster.at(leader), flights)).toEqual(left);
+  expect(await read(cluster.at(leader), flights)).toEqual(retained);
   for (let offset = 0; offset <= 11; offset++) {
-    const expected = left.filter((record) => Number(record.split(":")[0]) >= offset);
+    const expected = retained.filter((record) => Number(record.split(":")[0]) >= offset);
     expect(await read(cluster.at(leader), flights, offset)).toEqual(expected);
   }
 
-  // One that begins with nothing is given the log as it is, and leads with it.
+  // An empty replica copies the compacted log and can then lead.
   await cluster.startBroker(3);
   await cluster.time.until(() => cluster.state(flights).isr.length === 3);
   for (const id of [1, 2]) cluster.killAndFence(id);
   await cluster.time.until(() => cluster.state(flights).leader === 3);
   await cluster.time.advance(100);
-  expect(await read(cluster.at(3), flights)).toEqual(left);
+  expect(await read(cluster.at(3), flights)).toEqual(retained);
 
-  // What was sent last is known there, also where no record of it is left (I27, I44).
+  // It recognizes retries of the last five batches, even if their records are gone (I27, I44).
   for (const { batch, baseOffset } of producer.sent.slice(-5)) {
     expect(await producer.send(3, batch)).toMatchObject({ baseOffset });
   }
@@ -125,7 +125,7 @@ test("consumers, followers and producers go on over what a cleaner has left", as
   expect((await read(cluster.at(3), flights)).at(-1)).toBe("11:a=next");
 });
 
-test("a cleaner that was told to rest for ever goes on once that is taken back", async () => {
+test("lowering log.cleaner.backoff.ms ends a very long backoff", async () => {
   const cluster = await TestCluster.start([1]);
   configure(cluster, "log.cleaner.backoff.ms", "9223372036854775807");
   await cluster.time.advance(2 * backoffMs);
@@ -137,7 +137,7 @@ test("a cleaner that was told to rest for ever goes on once that is taken back",
   expect(await read(cluster.at(1), flights)).toEqual(["1:a=2", "2:a=3"]);
 });
 
-test("a producer that was forgotten is not known by an earlier batch after a restart", async () => {
+test("a restart does not revive an expired producer from one of its older batches", async () => {
   const cluster = await TestCluster.start([1]);
   configure(cluster, "producer.id.expiration.ms", "60000");
   const configs = { "segment.ms": "1", "retention.ms": "-1" };
@@ -146,14 +146,14 @@ test("a producer that was forgotten is not known by an earlier batch after a res
   await producer.produce(1, { a: "1" });
   await producer.produce(1, { b: "1" });
   for (let checks = 0; checks < 2; checks++) {
-    await cluster.time.standStill(300_000);
+    await cluster.time.stall(300_000);
     await cluster.time.advance(1_000);
   }
   const resource = { type: "topic", name: "flights" } as const;
   const changes = [{ resource, key: "cleanup.policy", value: "compact" }];
   cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
   for (const key of ["b", "z"]) {
-    await producer.send(1, keyedBatch({ [key]: "of somebody else" }));
+    await producer.send(1, keyedBatch({ [key]: "from another producer" }));
     await cluster.time.advance(5);
   }
   await whenCleaned(cluster, [1]);
@@ -164,7 +164,7 @@ test("a producer that was forgotten is not known by an earlier batch after a res
   expect((await read(cluster.at(1), flights)).at(-1)).toBe("4:a=2");
 });
 
-test("a follower that is told a high watermark in one of its holes deletes up to it", async () => {
+test("a follower can delete up to a high watermark that is in an offset gap", async () => {
   const cluster = await TestCluster.start([1, 2]);
   const retained = { "cleanup.policy": "compact,delete", "retention.ms": "-1" };
   const configs = { ...retained, "segment.ms": "1000", "min.insync.replicas": "2" };
@@ -176,11 +176,11 @@ test("a follower that is told a high watermark in one of its holes deletes up to
   await producer.send(1, keyedBatch({ z: "active" }));
   await whenCleaned(cluster, [1, 2]);
   await cluster.shutdown(2);
-  const asked = { ...flights, leaderEpoch: -1, beforeOffset: 2 };
-  void cluster.broker(1).deleteRecords([asked], callFrom("test"));
+  const request = { ...flights, leaderEpoch: -1, beforeOffset: 2 };
+  void cluster.broker(1).deleteRecords([request], callFrom("test"));
   await cluster.time.until(() => logOf(cluster, 1).logStart === 2);
 
-  // Alone it knows of nothing that is committed but for what is deleted.
+  // Restarted alone, the leader has a high watermark equal to its log start offset.
   await cluster.shutdown(1);
   await cluster.startBroker(1);
   await cluster.startBroker(2);
@@ -210,12 +210,12 @@ test("a replica that was copied from a cleaned log knows where each epoch ended"
   await cluster.time.until(() => cluster.state(flights).isr.length === 2);
   await cluster.shutdown(1);
 
-  // Who had read all of that epoch is not told that it was lost.
+  // A consumer that has read that whole epoch must not get a divergence error.
   const partitions = [{ ...flights, leaderEpoch: -1, offset: 3, lastEpoch, bytesMax: 1 << 20 }];
   expect(await cluster.at(2).fetch(flights, { partitions })).toMatchObject({ highWatermark: 5 });
 });
 
-test("an idle producer goes on at a replica that was copied from a cleaned log", async () => {
+test("an idle producer can continue on a replica that was copied from a cleaned log", async () => {
   const cluster = await TestCluster.start([1, 2]);
   configure(cluster, "producer.id.expiration.ms", "60000");
   const configs = { "cleanup.policy": "compact", "segment.ms": "1200000" };
@@ -224,9 +224,9 @@ test("an idle producer goes on at a replica that was copied from a cleaned log",
   const producer = new KeyedProducer(cluster, flights);
   await producer.produce(1, { a: "1" });
   await producer.produce(1, { b: "1" });
-  await producer.send(1, keyedBatch({ b: "of somebody else" }));
+  await producer.send(1, keyedBatch({ b: "from another producer" }));
   for (let checks = 0; checks < 4; checks++) {
-    await cluster.time.standStill(300_000);
+    await cluster.time.stall(300_000);
     await cluster.time.advance(1_000);
   }
   await producer.send(1, keyedBatch({ z: "active" }));
@@ -238,18 +238,20 @@ test("an idle producer goes on at a replica that was copied from a cleaned log",
   expect((await read(cluster.at(2), flights)).at(-1)).toBe("4:a=2");
 });
 
-test("a producer whose last five batches are cut away is known by the one before", async () => {
+test("a producer's earlier batch is known after its last five are truncated", async () => {
   const cluster = await TestCluster.start([1, 2]);
   const configs = { ...compacted, "segment.ms": "1000", "min.insync.replicas": "2" };
   const flights = await cluster.topic("flights", { replicas: [1, 2], configs });
   const producer = new KeyedProducer(cluster, flights);
   await producer.produce(1, { a: "1" });
   await producer.produce(1, { b: "1" });
-  await producer.send(1, keyedBatch({ b: "of somebody else" }));
+  await producer.send(1, keyedBatch({ b: "from another producer" }));
   await cluster.time.advance(2_000);
   for (const other of [2, 101, 102]) cluster.network.cut(1, other);
   for (let baseSequence = 2; baseSequence < 7; baseSequence++) {
-    cluster.at(1).sendBatches(flights, keyedBatch({ c: "cut" }, { id: 7, epoch: 0, baseSequence }));
+    cluster
+      .at(1)
+      .sendBatches(flights, keyedBatch({ c: "lost" }, { id: 7, epoch: 0, baseSequence }));
   }
   await cluster.time.advance(100);
   await whenCleaned(cluster, [1]);
@@ -266,7 +268,7 @@ test("a producer whose last five batches are cut away is known by the one before
 });
 
 test.each([1, 1 << 20])(
-  "a consumer gets no empty batches at %i bytes a fetch",
+  "a consumer gets no empty batches with a fetch limit of %i bytes",
   async (bytesMax) => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights", { replicas: [1], configs: compacted });
@@ -284,7 +286,7 @@ test.each([1, 1 << 20])(
       const partitions = [{ ...flights, leaderEpoch: -1, offset, lastEpoch: -1, bytesMax }];
       const result = await cluster.at(1).fetch(flights, { partitions });
       if ("error" in result) throw new Error(result.message);
-      const batches = result.runs.flatMap((run) => [...iterateBatches(run)]);
+      const batches = result.runs.flatMap((bytes) => [...iterateBatches(bytes)]);
       baseOffsets.push(...batches.map(({ header }) => header.baseOffset));
       offset = result.nextOffset;
     }
@@ -303,7 +305,7 @@ test("a follower that missed an expired producer's last batches refuses its next
   await producer.produce(1, { a: "1" });
   cluster.killAndFence(2);
   await producer.produce(1, { b: "2" });
-  await cluster.time.standStill(300_000);
+  await cluster.time.stall(300_000);
   await cluster.time.advance(1_000);
   await producer.send(1, keyedBatch({ c: "3" }));
   await cluster.time.advance(backoffMs + 1_000);

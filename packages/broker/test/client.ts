@@ -12,25 +12,25 @@ import {
 import type { Broker } from "../src/broker.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
-/** Somebody at that address, who says nothing of himself. */
+/** Returns an anonymous caller with this address. */
 export function callerAt(address: string): Caller {
   return { address, listener: "CLIENTS", clientId: "", principal: anonymousPrincipal };
 }
 
-/** What such a caller asks, with time enough. */
+/** Returns the context of a request from that caller. */
 export function callFrom(address: string, timeoutMs = 60_000): Call {
   return { caller: callerAt(address), timeoutMs };
 }
 
 export interface ProduceOptions {
-  /** An address. */
+  /** The caller's address. */
   readonly caller?: string;
   readonly acks?: Acks | number;
   readonly timeoutMs?: number;
   readonly leaderEpoch?: number;
 }
 
-/** Speaks to one broker as a listener would, and waits in virtual time. */
+/** Calls one broker as a listener would, and waits in virtual time. */
 export class TestClient {
   readonly #broker: Broker;
   readonly #time: VirtualTime;
@@ -40,30 +40,30 @@ export class TestClient {
     this.#time = time;
   }
 
-  /** Sends one batch; the result appears in the object once it is there. */
+  /** Sends one batch without waiting. The response is added to the returned object. */
   send(ref: PartitionRef, values: readonly string[], options: ProduceOptions = {}): Sent {
     return this.sendBatches(ref, batchOf(values), options);
   }
 
   sendBatches(ref: PartitionRef, batches: Uint8Array, options: ProduceOptions = {}): Sent {
     const { caller = "test", acks = -1, timeoutMs = 5000, leaderEpoch = -1 } = options;
-    const sent: Sent = { answers: [] };
+    const sent: Sent = { responses: [] };
     this.#broker.produce(
       { caller: callerAt(caller), acks, timeoutMs, partitions: [{ ...ref, leaderEpoch, batches }] },
-      (_, result) => sent.answers.push(result),
+      (_, result) => sent.responses.push(result),
     );
     return sent;
   }
 
-  /** Sends and waits for the answer. */
+  /** Sends one batch and waits for the response. */
   async produce(
     ref: PartitionRef,
     values: readonly string[],
     options: ProduceOptions = {},
   ): Promise<ProduceSuccess | PartitionFailure> {
     const sent = this.send(ref, values, options);
-    await this.#time.until(() => sent.answers.length > 0);
-    return sent.answers[0]!;
+    await this.#time.until(() => sent.responses.length > 0);
+    return sent.responses[0]!;
   }
 
   /** Fetches without waiting for data. */
@@ -76,7 +76,7 @@ export class TestClient {
     return pending.response![0]!;
   }
 
-  /** A fetch whose response appears once it is there. */
+  /** Starts a fetch without waiting. The response is added to the returned object. */
   poll(
     ref: PartitionRef,
     request: Partial<FetchRequest> & { offset?: number; leaderEpoch?: number } = {},
@@ -96,13 +96,13 @@ export class TestClient {
     return pending;
   }
 
-  /** All committed records of a partition from an offset on, as the broker serves them. */
+  /** Reads the values of all committed records of a partition, starting at `from`. */
   async read(ref: PartitionRef, from = 0): Promise<string[]> {
     const values: string[] = [];
     for (let offset = from; ; ) {
       const result = await this.fetch(ref, { offset });
       if ("error" in result) throw new Error(`${result.error}: ${result.message}`);
-      for (const run of result.runs) values.push(...valuesOf(run));
+      for (const bytes of result.runs) values.push(...valuesOf(bytes));
       if (result.nextOffset === offset) return values;
       offset = result.nextOffset;
     }
@@ -110,7 +110,7 @@ export class TestClient {
 }
 
 export interface Sent {
-  readonly answers: (ProduceSuccess | PartitionFailure)[];
+  readonly responses: (ProduceSuccess | PartitionFailure)[];
 }
 
 export interface Poll {
@@ -134,9 +134,9 @@ export function batchOf(
   return builder.build(producer === undefined ? { crc32c } : { crc32c, producer });
 }
 
-export function valuesOf(run: Uint8Array): string[] {
-  return [...iterateBatches(run)].flatMap((batch) =>
-    [...iterateRecords(recordBytesOf(run, batch), batch.header)].map(({ value }) =>
+export function valuesOf(bytes: Uint8Array): string[] {
+  return [...iterateBatches(bytes)].flatMap((batch) =>
+    [...iterateRecords(recordBytesOf(bytes, batch), batch.header)].map(({ value }) =>
       new TextDecoder().decode(value ?? undefined),
     ),
   );

@@ -20,7 +20,7 @@ import { logConfigOf } from "../src/maintenance/replica-logs.ts";
 import { callerAt, TestClient } from "./client.ts";
 import { MemoryNetwork, replicationListener } from "./memory-network.ts";
 import { ScriptedController } from "./scripted-controller.ts";
-import { FactLog, VirtualTime } from "./virtual-time.ts";
+import { MemoryLog, VirtualTime } from "./virtual-time.ts";
 
 const controllerIds = [101, 102];
 export const retentionCheckMs = 300_000;
@@ -31,23 +31,23 @@ export interface TopicOptions {
   readonly configs?: Readonly<Record<string, string>>;
 }
 
-/** Brokers of the production code over memory disks, a memory network and virtual time. */
+/** Real brokers on in-memory disks, with an in-memory network and virtual time. */
 export class TestCluster {
   readonly time = new VirtualTime();
   readonly network = new MemoryNetwork(this.time);
   readonly controller = new ScriptedController();
-  readonly facts = new FactLog();
+  readonly log = new MemoryLog();
   readonly inspector = new TestInspector();
   readonly disks = new Map<NodeId, MemoryFiles>();
-  /** Where brokers are; with any, readers are sent to the one in theirs. */
+  /** The rack of each broker. If any is set, consumers are redirected by rack. */
   readonly #racks: Readonly<Record<NodeId, string>>;
-  /** Brokers that gave up since another process has their id, and why. */
+  /** The brokers that stopped because another process has their id, with the reason. */
   readonly replaced: string[] = [];
-  /** Brokers whose full disk has room again. */
-  readonly withRoom: NodeId[] = [];
-  /** `max.connections` of each broker that was told of new settings. */
+  /** The brokers that have reported free space after a full disk. */
+  readonly withFreeSpace: NodeId[] = [];
+  /** The `max.connections` of each broker that has reported new settings. */
   readonly connectionsMax = new Map<NodeId, number>();
-  /** Who was told to be fenced or not, in order. */
+  /** All fencing and unfencing events, in order. */
   readonly fencing: [id: NodeId, fenced: boolean][] = [];
   readonly #rng = new Prng(1);
   readonly #clusterId = randomUuid(this.#rng);
@@ -71,14 +71,14 @@ export class TestCluster {
     return this.network.brokers.get(id) as Broker;
   }
 
-  /** Starts the broker on its disk, and waits until it may lead. */
+  /** Starts the broker on its existing disk, and waits until it is unfenced. */
   async startBroker(id: NodeId): Promise<Broker> {
     const broker = await this.launch(id);
     await this.time.until(() => !broker.isFenced);
     return broker;
   }
 
-  /** Starts the broker; it may take its time to register. */
+  /** Starts the broker without waiting for it to register. */
   async launch(id: NodeId): Promise<Broker> {
     const ports = this.#ports;
     const broker = new Broker({
@@ -100,8 +100,8 @@ export class TestCluster {
       },
       directories: [(events) => this.#openDirectory(id, events)],
       peers: this.network.peersOf(id),
-      onReplaced: (why) => this.replaced.push(`${id}: ${why}`),
-      onRoom: () => this.withRoom.push(id),
+      onReplaced: (reason) => this.replaced.push(`${id}: ${reason}`),
+      onRoom: () => this.withFreeSpace.push(id),
       onSettings: (metadata) => this.connectionsMax.set(id, metadata.setting("max.connections")),
       onFencing: (fenced) => this.fencing.push([id, fenced]),
       matchTopics: (pattern, names) =>
@@ -119,7 +119,7 @@ export class TestCluster {
   }
 
   get #ports(): Omit<StoragePorts, "files"> {
-    const { time, facts: log, inspector } = this;
+    const { time, log, inspector } = this;
     return { clock: time, timers: time, crc32c, log, inspector };
   }
 
@@ -152,19 +152,19 @@ export class TestCluster {
     await changing;
   }
 
-  /** SIGKILL: what was written stays on the disk. */
+  /** Simulates SIGKILL. Everything that was written stays on the disk. */
   kill(id: NodeId): void {
     this.network.kill(id);
     this.disks.set(id, (this.disks.get(id) as MemoryFiles).kill());
   }
 
-  /** SIGKILL, noticed by the controller. */
+  /** Kills the broker and makes the controller fence it. */
   killAndFence(id: NodeId): void {
     this.kill(id);
     this.controller.fence(id);
   }
 
-  /** A controlled shutdown, to its end. */
+  /** Runs a controlled shutdown to completion. */
   async shutdown(id: NodeId, boundMs = 30_000): Promise<void> {
     let isDone = false;
     void this.broker(id)
@@ -174,7 +174,7 @@ export class TestCluster {
     this.network.brokers.delete(id);
   }
 
-  /** The machine loses power: what was not synced may be gone. */
+  /** Simulates a power loss. Writes that were not synced may be lost. */
   losePower(id: NodeId): void {
     this.network.kill(id);
     this.disks.set(id, (this.disks.get(id) as MemoryFiles).losePower(this.#rng));
@@ -211,7 +211,7 @@ export class TestCluster {
     return partitionOf(this.controller.image, ref) as PartitionState;
   }
 
-  /** A client of one broker. */
+  /** Returns a client of one broker. */
   at(id: NodeId): TestClient {
     return new TestClient(this.broker(id), this.time);
   }

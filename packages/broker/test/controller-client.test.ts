@@ -16,19 +16,17 @@ const notController = (controllerId = -1): Redirect => ({
   ...failure("NOT_CONTROLLER", "another one is active"),
   controllerId,
 });
-const lost: Redirect = { ...failure("REQUEST_TIMED_OUT", "no answer"), controllerId: -1 };
+const lost: Redirect = { ...failure("REQUEST_TIMED_OUT", "no response"), controllerId: -1 };
 const unreachable: Redirect = { ...failure("BROKER_NOT_AVAILABLE", "refused"), controllerId: -1 };
 
-/**
- * Submits `command` to controllers 1, 2, 3 that answer as scripted, in the order of being asked.
- */
-async function ask(command: Command, answers: readonly (CommandReply | Redirect)[]) {
+/** Submits `command` to controllers 1, 2 and 3, which send the scripted responses in order. */
+async function submit(command: Command, responses: readonly (CommandReply | Redirect)[]) {
   const time = new VirtualTime();
-  const asked: number[] = [];
+  const contacted: number[] = [];
   const peers = {
     submit: ({ nodeId }: ControllerAddress) => {
-      asked.push(nodeId);
-      return Promise.resolve(answers[Math.min(asked.length, answers.length) - 1]);
+      contacted.push(nodeId);
+      return Promise.resolve(responses[Math.min(contacted.length, responses.length) - 1]);
     },
   } as unknown as Peers;
   const active = new ActiveController(
@@ -39,54 +37,54 @@ async function ask(command: Command, answers: readonly (CommandReply | Redirect)
   let reply: object | undefined;
   void client.submit(command, 1000).then((settled) => (reply = settled));
   await time.advance(2000);
-  return { asked, reply, known: active.known };
+  return { contacted, reply, known: active.known };
 }
 
 describe("a command", () => {
-  test("goes to the controller that a redirect names", async () => {
-    const { asked, reply, known } = await ask(create, [notController(3), created]);
-    expect([asked, reply, known]).toEqual([[1, 3], created, 3]);
+  test("follows a redirect to the named controller", async () => {
+    const { contacted, reply, known } = await submit(create, [notController(3), created]);
+    expect([contacted, reply, known]).toEqual([[1, 3], created, 3]);
   });
 
-  test("goes round while nobody is active or can be reached", async () => {
-    const { asked, reply } = await ask(create, [
+  test("rotates through the controllers while none is active or reachable", async () => {
+    const { contacted, reply } = await submit(create, [
       notController(),
       unreachable,
       unreachable,
       created,
     ]);
-    expect([asked, reply]).toEqual([[1, 2, 3, 1], created]);
+    expect([contacted, reply]).toEqual([[1, 2, 3, 1], created]);
   });
 
-  test("is not sent twice when the first may have been carried out", async () => {
-    const { asked, reply } = await ask(create, [lost, created]);
-    expect([asked, reply]).toEqual([[1], lost]);
+  test("is not resent if the first copy may have taken effect", async () => {
+    const { contacted, reply } = await submit(create, [lost, created]);
+    expect([contacted, reply]).toEqual([[1], lost]);
   });
 
-  test("about an ISR least of all: a second copy's refusal says little (B35)", async () => {
+  test("is not resent if it changes an ISR, as a rejection would prove nothing (B35)", async () => {
     const propose: Command = { kind: "alterPartition", ...broker, changes: [] };
     const refused: CommandReply = { kind: "alterPartition", results: [] };
-    const { asked, reply } = await ask(propose, [lost, refused]);
-    expect([asked, reply]).toEqual([[1], lost]);
+    const { contacted, reply } = await submit(propose, [lost, refused]);
+    expect([contacted, reply]).toEqual([[1], lost]);
   });
 
-  test("is not sent twice when a late copy may undo what another changed (I12)", async () => {
+  test("is not resent if a late copy could undo another client's change (I12)", async () => {
     const alter: Command = { kind: "alterConfigs", changes: [], validateOnly: false };
     const elect: Command = { kind: "electLeaders", election: "unclean", partitions: null };
-    expect((await ask(alter, [lost, created])).asked).toEqual([1]);
-    expect((await ask(elect, [lost, created])).asked).toEqual([1]);
+    expect((await submit(alter, [lost, created])).contacted).toEqual([1]);
+    expect((await submit(elect, [lost, created])).contacted).toEqual([1]);
   });
 
-  test("is sent again when a copy takes nothing from anybody", async () => {
-    const { asked, reply } = await ask(ids, [lost, block]);
-    expect([asked, reply]).toEqual([[1, 2], block]);
+  test("is resent if a duplicate is harmless", async () => {
+    const { contacted, reply } = await submit(ids, [lost, block]);
+    expect([contacted, reply]).toEqual([[1, 2], block]);
   });
 
-  test("ends when its time is over, and says why", async () => {
-    const { reply } = await ask(create, [unreachable]);
+  test("times out with the last error and a likely cause", async () => {
+    const { reply } = await submit(create, [unreachable]);
     expect(reply).toMatchObject({ error: "REQUEST_TIMED_OUT" });
     expect(reply).toHaveProperty("message", expect.stringContaining("refused"));
-    // Most often other controllers are down, and this one cannot lead alone.
+    // The usual cause is that the other controllers are down.
     expect(reply).toHaveProperty(
       "message",
       expect.stringContaining("may have lost their majority"),

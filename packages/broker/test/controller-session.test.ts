@@ -13,7 +13,7 @@ describe("the session", () => {
     expect(broker.metadata.controllerId).toBe(102);
   });
 
-  test("is opened again at once when it breaks, under the same broker epoch", async () => {
+  test("reconnects immediately after a break and keeps its broker epoch", async () => {
     const cluster = await TestCluster.start([1]);
     const { brokerEpoch } = cluster.broker(1);
     cluster.network.moveController(102);
@@ -21,7 +21,7 @@ describe("the session", () => {
     expect(cluster.broker(1).brokerEpoch).toBe(brokerEpoch);
   });
 
-  test("waits for a controller as long as it takes, and registers then", async () => {
+  test("waits indefinitely for a controller and then registers", async () => {
     const cluster = new TestCluster();
     cluster.network.activeController = -1;
     const broker = await cluster.launch(1);
@@ -31,12 +31,13 @@ describe("the session", () => {
     await cluster.time.until(() => !broker.isFenced, 500);
   });
 
-  test("waiting for a controller is told within seconds, rarely, and when it is over", async () => {
+  test("logs a wait for a controller promptly, rarely, and when it ends", async () => {
     const cluster = new TestCluster();
     cluster.network.activeController = -1;
     const broker = await cluster.launch(1);
-    const told = (fact: string) => cluster.facts.facts.filter((each) => each.fact === fact);
-    const waits = () => told("Waiting to register with the active controller");
+    const logged = (message: string) =>
+      cluster.log.lines.filter((each) => each.message === message);
+    const waits = () => logged("Waiting to register with the active controller");
     await cluster.time.advance(3_500);
     expect(waits()).toHaveLength(1);
     const errors = ["101@controller:101: another one", "102@controller:102: another one"];
@@ -46,24 +47,24 @@ describe("the session", () => {
     cluster.network.activeController = 101;
     await cluster.time.until(() => !broker.isFenced, 500);
     await cluster.time.advance(1_500);
-    expect(told("Registered with the active controller")).toHaveLength(1);
+    expect(logged("Registered with the active controller")).toHaveLength(1);
   });
 
-  test("metadata that this broker cannot read is asked for again, and not at once", async () => {
+  test("requests undecodable metadata again with a backoff", async () => {
     const cluster = await TestCluster.start([1]);
     const newer = { kind: "of a newer version", v: 1 } as unknown as MetadataRecord;
     const offset = cluster.controller.entries.length + 1;
     cluster.controller.entries.push({ offset, epoch: 1, records: encodeRecords([newer]) });
     cluster.network.moveController(102);
     await cluster.time.advance(10_000);
-    const read = cluster.facts.facts.filter(
-      ({ fact }) => fact === "Cannot decode the metadata from the controller",
+    const read = cluster.log.lines.filter(
+      ({ message }) => message === "Cannot decode the metadata from the controller",
     );
     expect(read.length).toBeGreaterThan(10);
     expect(read.length).toBeLessThan(200);
   });
 
-  test("a broker that was fenced for its silence comes back by itself", async () => {
+  test("recovers by itself after the broker was fenced for missing heartbeats", async () => {
     const cluster = await TestCluster.start([1, 2]);
     const flights = await cluster.topic("flights", { replicas: [1, 2] });
     cluster.network.cut(1, 101);
@@ -76,17 +77,17 @@ describe("the session", () => {
     expect(cluster.broker(1).isFenced).toBe(false);
   });
 
-  test("time in which the broker itself stood still is not the controller's silence", async () => {
+  test("does not time out because the broker itself was stalled", async () => {
     const cluster = await TestCluster.start([1]);
-    await cluster.time.standStill(60_000);
+    await cluster.time.stall(60_000);
     await cluster.time.advance(5_000);
-    const broken = cluster.facts.facts.filter(
-      ({ fact }) => fact === "Lost the session with the active controller",
+    const broken = cluster.log.lines.filter(
+      ({ message }) => message === "Lost the session with the active controller",
     );
     expect(broken).toEqual([]);
   });
 
-  test("being unfenced is an event, once", async () => {
+  test("reports the unfencing exactly once", async () => {
     const cluster = new TestCluster();
     cluster.network.activeController = -1;
     await cluster.launch(1);
@@ -98,7 +99,7 @@ describe("the session", () => {
     expect(cluster.fencing).toEqual([[1, false]]);
   });
 
-  test("a new process takes no role from before its own registration", async () => {
+  test("gives a restarted broker no role from before its new registration", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
     await cluster.at(1).produce(flights, ["a"]);
@@ -111,7 +112,7 @@ describe("the session", () => {
     expect(await cluster.at(1).produce(flights, ["b"])).toMatchObject({ baseOffset: 1 });
   });
 
-  test("whoever finds another process in its place gives up: no taking turns", async () => {
+  test("stops if another process has taken over the broker id", async () => {
     const cluster = await TestCluster.start([1]);
     const first = cluster.broker(1);
     cluster.controller.rejection = duplicate;
@@ -120,11 +121,11 @@ describe("the session", () => {
     expect(cluster.replaced).toEqual(["1: another process is broker 1"]);
     cluster.controller.rejection = null;
     await cluster.time.advance(5000);
-    expect(first.isFenced).toBe(false); // as it was said last: it does not ask any more
+    expect(first.isFenced).toBe(false); // The last known state, since it has stopped.
     expect(cluster.replaced).toHaveLength(1);
   });
 
-  test("whoever starts waits for the end of its predecessor, but not for ever", async () => {
+  test("waits a limited time for the session of a previous process to expire", async () => {
     const cluster = new TestCluster();
     cluster.controller.rejection = duplicate;
     const patient = await cluster.launch(1);

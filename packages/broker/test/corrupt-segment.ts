@@ -3,8 +3,8 @@ import type { PartitionRef } from "@sordini/metadata";
 import { batchLengthAtByte, batchSizeAt } from "@sordini/records";
 import type { TestCluster } from "./cluster.ts";
 
-/** A bit of the length that the second batch claims flips on the broker's disk. */
-export async function rot(
+/** Flips a bit in the length field of the second batch on the broker's disk. */
+export async function corruptSegment(
   cluster: TestCluster,
   id: NodeId,
   { topicId, partition }: PartitionRef,

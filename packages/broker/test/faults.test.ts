@@ -8,16 +8,16 @@ const brokerIds: readonly NodeId[] = [1, 2, 3];
 const seeds = Array.from({ length: 40 }, (_, i) => i + 1);
 
 /**
- * A seeded walk through kills, losses of power, cut networks and a controller that is away, under
- * load; then everything heals. Whatever was acknowledged is there, once, at its offset, on every
- * replica (I16, I20, I23, I24; liveness L2, L3).
+ * Runs a seeded sequence of kills, power losses, network partitions and controller outages under
+ * load, and then heals everything. Every acknowledged record must be on every replica, exactly once
+ * and at its offset (I16, I20, I23, I24; liveness L2, L3).
  */
 test.each(seeds)("seed %i: nothing acknowledged is lost", async (seed) => {
-  const walk = await Walk.start(seed);
-  for (let i = 0; i < 80; i++) await walk.step();
-  await walk.heal();
-  for (const ref of walk.partitions) expect(await walk.violations(ref)).toEqual([]);
-  expect(walk.acknowledged()).toBeGreaterThan(0);
+  const run = await FaultRun.start(seed);
+  for (let i = 0; i < 80; i++) await run.step();
+  await run.heal();
+  for (const ref of run.partitions) expect(await run.violations(ref)).toEqual([]);
+  expect(run.acknowledged()).toBeGreaterThan(0);
 });
 
 interface Attempt {
@@ -26,7 +26,7 @@ interface Attempt {
   readonly sent: Sent;
 }
 
-class Walk {
+class FaultRun {
   readonly cluster: TestCluster;
   readonly partitions: readonly PartitionRef[];
   readonly #rng: Prng;
@@ -39,18 +39,19 @@ class Walk {
     this.partitions = [topic, { ...topic, partition: 1 }];
   }
 
-  static async start(seed: number): Promise<Walk> {
+  static async start(seed: number): Promise<FaultRun> {
     const cluster = await TestCluster.start(brokerIds);
     const topic = await cluster.topic("flights", {
       partitions: 2,
       replicas: [1, 2, 3],
       configs: { "min.insync.replicas": "2" },
     });
-    return new Walk(seed, cluster, topic);
+    return new FaultRun(seed, cluster, topic);
   }
 
   acknowledged(): number {
-    return this.#attempts.filter(({ sent }) => sent.answers.some((a) => "baseOffset" in a)).length;
+    return this.#attempts.filter(({ sent }) => sent.responses.some((a) => "baseOffset" in a))
+      .length;
   }
 
   async step(): Promise<void> {
@@ -67,23 +68,23 @@ class Walk {
     else if (dice < 90) cluster.network.cut(this.#anyBroker(), this.#anyBroker());
     else if (dice < 95) cluster.network.heal();
     else if (dice < 97) cluster.network.moveController(101 + randomBelow(this.#rng, 2));
-    else cluster.controller.alterPartitions = dice === 97 ? "hold" : "answer";
+    else cluster.controller.alterPartitions = dice === 97 ? "hold" : "respond";
     await cluster.time.advance(randomBelow(this.#rng, 30) / 10);
     if (dice % 10 === 0) await cluster.time.advance(randomBelow(this.#rng, 2000));
   }
 
-  /** All faults end; all brokers come back, and every replica catches up. */
+  /** Ends all faults, restarts all brokers, and waits until every replica has caught up. */
   async heal(): Promise<void> {
     const { cluster } = this;
     cluster.network.heal();
-    cluster.controller.alterPartitions = "answer";
+    cluster.controller.alterPartitions = "respond";
     for (const id of [...this.#down]) await cluster.startBroker(id);
     const inSync = () => this.partitions.every((ref) => cluster.state(ref).isr.length === 3);
     await cluster.time.until(inSync, 60_000);
-    await cluster.time.advance(6000); // every producer has its answer by now
+    await cluster.time.advance(6000); // Every produce request completes in this time.
   }
 
-  /** What does not hold, in words; first at the leader, then wherever leadership is moved to. */
+  /** Returns the violations on the current leader, and on two more after moving leadership. */
   async violations(ref: PartitionRef): Promise<readonly string[]> {
     const { cluster } = this;
     await cluster.at(cluster.state(ref).leader).produce(ref, ["last"]);
@@ -91,13 +92,13 @@ class Walk {
     const found = this.#attempts
       .filter((attempt) => attempt.ref === ref)
       .flatMap((attempt) => violationOf(attempt, values) ?? []);
-    if (new Set(values).size !== values.length) found.push("a record is there twice");
+    if (new Set(values).size !== values.length) found.push("a record is stored twice");
     for (let i = 0; i < 2; i++) {
       cluster.controller.fence(cluster.state(ref).leader);
       await cluster.time.until(() => cluster.state(ref).isr.length === 3, 20_000);
       const { leader } = cluster.state(ref);
       const copy = await cluster.at(leader).read(ref);
-      if (copy.join() !== values.join()) found.push(`broker ${leader} has another log`);
+      if (copy.join() !== values.join()) found.push(`broker ${leader} has a different log`);
     }
     return found;
   }
@@ -133,9 +134,9 @@ class Walk {
 }
 
 function violationOf({ value, sent }: Attempt, values: readonly string[]): string | null {
-  const [answer, ...more] = sent.answers;
-  if (answer === undefined) return `${value} was never answered`;
-  if (more.length > 0) return `${value} was answered more than once`;
-  if ("error" in answer || values[answer.baseOffset] === value) return null;
-  return `${value} was acknowledged at ${answer.baseOffset} and is lost`;
+  const [response, ...more] = sent.responses;
+  if (response === undefined) return `${value} got no response`;
+  if (more.length > 0) return `${value} got more than one response`;
+  if ("error" in response || values[response.baseOffset] === value) return null;
+  return `${value} was acknowledged at ${response.baseOffset} and is lost`;
 }

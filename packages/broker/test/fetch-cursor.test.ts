@@ -19,7 +19,7 @@ const round: FetchRound = {
   isolation: "readCommitted",
 };
 
-/** One broker and a topic of so many partitions. */
+/** Starts one broker with a topic that has this many partitions. */
 async function start(partitions = 1) {
   const cluster = await TestCluster.start([1]);
   const topic = await cluster.topic("flights", { partitions });
@@ -33,15 +33,15 @@ function opened(cluster: TestCluster, caller: string): FetchCursor<FetchPartitio
   return cursor;
 }
 
-function place(ref: PartitionRef, offset = 0, bytesMax = 1 << 20): FetchPartition {
+function fetchAt(ref: PartitionRef, offset = 0, bytesMax = 1 << 20): FetchPartition {
   return { ...ref, leaderEpoch: -1, offset, bytesMax };
 }
 
-/** Begins a round; its results appear once they are there. */
-function begin(cursor: FetchCursor<FetchPartition>, asked = round): { results?: Results } {
-  const begun: { results?: Results } = {};
-  cursor.next(asked, (results) => (begun.results = results));
-  return begun;
+/** Starts a round. Its results are added to the returned object. */
+function begin(cursor: FetchCursor<FetchPartition>, request = round): { results?: Results } {
+  const pending: { results?: Results } = {};
+  cursor.next(request, (results) => (pending.results = results));
+  return pending;
 }
 
 function valuesIn(results: Results | undefined): string[] {
@@ -55,136 +55,136 @@ function bytesIn(results: Results): number {
 }
 
 describe("a cursor", () => {
-  test("goes on where its last round ended", async () => {
+  test("continues where its last round ended", async () => {
     const { cluster, at, open } = await start();
     const cursor = open();
-    cursor.assign(place(at(0)));
+    cursor.assign(fetchAt(at(0)));
     for (const value of ["a", "b"]) {
-      const begun = begin(cursor);
+      const pending = begin(cursor);
       await cluster.at(1).produce(at(0), [value]);
       await cluster.time.settle();
-      expect(valuesIn(begun.results)).toEqual([value]);
+      expect(valuesIn(pending.results)).toEqual([value]);
     }
   });
 
-  test("looks at what has news and at nothing else", async () => {
+  test("reads only the partitions that have changed", async () => {
     const { cluster, at, open } = await start(50);
     const cursor = open();
-    for (let i = 0; i < 50; i++) cursor.assign(place(at(i)));
-    const begun = begin(cursor);
+    for (let i = 0; i < 50; i++) cursor.assign(fetchAt(at(i)));
+    const pending = begin(cursor);
     await cluster.time.settle();
     const reads = countReads(cluster);
     await cluster.at(1).produce(at(7), ["a"]);
     await cluster.time.settle();
-    expect([valuesIn(begun.results), reads()]).toEqual([["a"], 1]);
+    expect([valuesIn(pending.results), reads()]).toEqual([["a"], 1]);
   });
 
-  test("a partition that is added while it waits is served, and costs one look", async () => {
+  test("serves a partition that is added during a wait, with one read", async () => {
     const { cluster, at, open } = await start(50);
     await cluster.at(1).produce(at(49), ["a"]);
     const cursor = open();
-    for (let i = 0; i < 49; i++) cursor.assign(place(at(i)));
-    const begun = begin(cursor);
+    for (let i = 0; i < 49; i++) cursor.assign(fetchAt(at(i)));
+    const pending = begin(cursor);
     await cluster.time.settle();
     const reads = countReads(cluster);
-    cursor.assign(place(at(49)));
+    cursor.assign(fetchAt(at(49)));
     await cluster.time.settle();
-    expect([valuesIn(begun.results), reads()]).toEqual([["a"], 1]);
+    expect([valuesIn(pending.results), reads()]).toEqual([["a"], 1]);
   });
 
-  test("a partition that is forgotten is not answered, nor is what was read of it", async () => {
+  test("omits a removed partition, including the batches already read from it", async () => {
     const { cluster, at, open } = await start(2);
     const cursor = open();
-    cursor.assign(place(at(0)));
-    cursor.assign(place(at(1)));
-    const begun = begin(cursor, { ...round, minBytes: 100 });
+    cursor.assign(fetchAt(at(0)));
+    cursor.assign(fetchAt(at(1)));
+    const pending = begin(cursor, { ...round, minBytes: 100 });
     await cluster.at(1).produce(at(0), ["a"]);
     await cluster.time.settle();
     cursor.forget(at(0));
     await cluster.at(1).produce(at(1), ["b".repeat(100)]);
     await cluster.time.settle();
-    expect(valuesIn(begun.results)).toEqual(["b".repeat(100)]);
+    expect(valuesIn(pending.results)).toEqual(["b".repeat(100)]);
   });
 
-  test("keeps what it read until there is enough, and reads no batch twice", async () => {
+  test("accumulates batches until minBytes, and reads none twice", async () => {
     const { cluster, at, open } = await start();
     const cursor = open();
-    cursor.assign(place(at(0)));
-    const begun = begin(cursor, { ...round, minBytes: 200 });
+    cursor.assign(fetchAt(at(0)));
+    const pending = begin(cursor, { ...round, minBytes: 200 });
     await cluster.time.settle();
     const reads = countReads(cluster);
     for (const value of ["a", "b", "c"]) {
       await cluster.at(1).produce(at(0), [value]);
       await cluster.time.settle();
     }
-    expect([valuesIn(begun.results), reads()]).toEqual([["a", "b", "c"], 3]);
+    expect([valuesIn(pending.results), reads()]).toEqual([["a", "b", "c"], 3]);
   });
 
-  test("when the time is over it answers with what there is", async () => {
+  test("returns what it has when maxWaitMs has passed", async () => {
     const { cluster, at, open } = await start();
     const cursor = open();
-    cursor.assign(place(at(0)));
-    const begun = begin(cursor, { ...round, minBytes: 1000, maxWaitMs: 300 });
+    cursor.assign(fetchAt(at(0)));
+    const pending = begin(cursor, { ...round, minBytes: 1000, maxWaitMs: 300 });
     await cluster.at(1).produce(at(0), ["a"]);
     await cluster.time.advance(250);
-    expect(begun.results).toBeUndefined();
+    expect(pending.results).toBeUndefined();
     await cluster.time.advance(70);
-    expect(valuesIn(begun.results)).toEqual(["a"]);
+    expect(valuesIn(pending.results)).toEqual(["a"]);
   });
 
-  test("everybody has a turn when one partition alone could fill each answer", async () => {
+  test("rotates its partitions when one alone could fill every response", async () => {
     const { cluster, at, open } = await start(2);
     for (let i = 0; i < 3; i++) await cluster.at(1).produce(at(0), [`${i}`]);
     await cluster.at(1).produce(at(1), ["other"]);
     const cursor = open();
-    cursor.assign(place(at(0), 0, 1)); // one batch a round
-    cursor.assign(place(at(1), 0, 1));
+    cursor.assign(fetchAt(at(0), 0, 1)); // One batch per round.
+    cursor.assign(fetchAt(at(1), 0, 1));
     const seen: string[][] = [];
     for (let i = 0; i < 4; i++) {
-      const begun = begin(cursor, { ...round, bytesMax: 1 });
+      const pending = begin(cursor, { ...round, bytesMax: 1 });
       await cluster.time.settle();
-      seen.push(valuesIn(begun.results));
+      seen.push(valuesIn(pending.results));
     }
     expect(seen).toEqual([["0"], ["other"], ["1"], ["2"]]);
   });
 
-  test("an answer that a disk has half filled is not filled up batch by batch", async () => {
+  test("fills a response from the disk with one read, not batch by batch", async () => {
     const { cluster, at, open } = await start();
     const values = ["a", "b", "c", "d"].map((letter) => letter.repeat(300_000));
     for (const value of values) await cluster.at(1).produce(at(0), [value]);
     readFromDisk(cluster);
     const reads = countReads(cluster);
     const cursor = open();
-    cursor.assign(place(at(0)));
-    const begun = begin(cursor);
+    cursor.assign(fetchAt(at(0)));
+    const pending = begin(cursor);
     await cluster.time.settle();
-    expect(valuesIn(begun.results)).toEqual(values.slice(0, 3));
+    expect(valuesIn(pending.results)).toEqual(values.slice(0, 3));
     expect(reads()).toBe(1);
   });
 
-  test("an answer into which many small logs of a disk fit is filled with them", async () => {
+  test("fills a response with disk reads from many small logs", async () => {
     const { cluster, at, open } = await start(20);
     for (let i = 0; i < 20; i++) await cluster.at(1).produce(at(i), [`${i}`]);
     readFromDisk(cluster);
     const cursor = open();
-    for (let i = 0; i < 20; i++) cursor.assign(place(at(i)));
-    const begun = begin(cursor);
+    for (let i = 0; i < 20; i++) cursor.assign(fetchAt(at(i)));
+    const pending = begin(cursor);
     await cluster.time.settle();
-    expect(valuesIn(begun.results)).toEqual(Array.from({ length: 20 }, (_, i) => `${i}`));
+    expect(valuesIn(pending.results)).toEqual(Array.from({ length: 20 }, (_, i) => `${i}`));
   });
 
-  test("a partition that fails is answered and forgotten", async () => {
+  test("reports a failed partition and then removes it", async () => {
     const { cluster, at, open } = await start();
     const cursor = open();
-    cursor.assign(place(at(9)));
-    cursor.assign(place(at(0)));
-    const begun = begin(cursor);
+    cursor.assign(fetchAt(at(9)));
+    cursor.assign(fetchAt(at(0)));
+    const pending = begin(cursor);
     await cluster.time.advance(1);
-    expect(valuesIn(begun.results)).toEqual(["UNKNOWN_TOPIC_OR_PARTITION"]);
+    expect(valuesIn(pending.results)).toEqual(["UNKNOWN_TOPIC_OR_PARTITION"]);
     expect(cursor.size).toBe(1);
   });
 
-  test("a partition that failed is not looked at again before that is answered", async () => {
+  test("does not read a failed partition again before reporting it", async () => {
     const { cluster, at, open } = await start(2);
     await cluster.at(1).produce(at(0), ["a"]);
     for (const { ref, log } of cluster.broker(1).replicas) {
@@ -192,8 +192,8 @@ describe("a cursor", () => {
     }
     const reads = countReads(cluster);
     const cursor = open();
-    cursor.assign(place(at(0), 0, 1000));
-    cursor.assign(place(at(1), 1));
+    cursor.assign(fetchAt(at(0), 0, 1000));
+    cursor.assign(fetchAt(at(1), 1));
     begin(cursor);
     await cluster.time.settle();
     await cluster.at(1).produce(at(1), ["a", "b"]);
@@ -201,15 +201,15 @@ describe("a cursor", () => {
     expect(reads()).toBe(1);
   });
 
-  test("a wide one is looked at in turns", async () => {
+  test("with many partitions is spread over several ticks", async () => {
     const { cluster, at, open } = await start(3);
     const cursor = open();
     const unknown = { topicId: "x".repeat(22) };
     for (let i = 0; i < 2 * fetchLooksPerTurnMax; i++) {
-      cursor.assign(place({ ...unknown, partition: i }));
+      cursor.assign(fetchAt({ ...unknown, partition: i }));
     }
     const other = open("other");
-    other.assign(place(at(0)));
+    other.assign(fetchAt(at(0)));
     const order: string[] = [];
     await cluster.at(1).produce(at(0), ["a"]);
     cursor.next(round, () => order.push("wide"));
@@ -220,7 +220,7 @@ describe("a cursor", () => {
 });
 
 describe("cursors are bounded", () => {
-  test("so many a caller, then it is refused and the others are not", async () => {
+  test("a caller with too many cursors is refused, and others are not", async () => {
     const { cluster, open } = await start();
     const cursors = Array.from({ length: fetchCursorsPerCallerMax }, () => open("greedy"));
     const refused = cluster.broker(1).openCursor(callerAt("greedy"));
@@ -230,28 +230,29 @@ describe("cursors are bounded", () => {
     open("greedy");
   });
 
-  test("a caller that does not read what it was answered is read no more", async () => {
+  test("reads stop for a caller that does not consume its responses", async () => {
     const { cluster, at, open } = await start();
     const batch = "x".repeat(900_000);
     await cluster.at(1).produce(at(0), [batch]);
-    const answers: number[] = [];
+    const responses: number[] = [];
     for (let i = 0; i < 40; i++) {
       const cursor = open("greedy");
-      cursor.assign(place(at(0)));
-      cursor.next(round, (results) => answers.push(results.length)); // and never asks again
+      cursor.assign(fetchAt(at(0)));
+      // The responses are never sent.
+      cursor.next(round, (results) => responses.push(results.length));
     }
     await cluster.time.advance(1000);
-    expect(answers.length * batch.length).toBeLessThanOrEqual(
+    expect(responses.length * batch.length).toBeLessThanOrEqual(
       fetchHeldBytesPerCallerMax + 2 * batch.length,
     );
     const modest = open("modest");
-    modest.assign(place(at(0)));
-    const begun = begin(modest);
+    modest.assign(fetchAt(at(0)));
+    const pending = begin(modest);
     await cluster.time.settle();
-    expect(valuesIn(begun.results)).toEqual([batch]);
+    expect(valuesIn(pending.results)).toEqual([batch]);
   });
 
-  test("what is being read from a disk counts before it is there", async () => {
+  test("a disk read counts towards the memory limit while it is in progress", async () => {
     const { cluster, at, open } = await start();
     await cluster.at(1).produce(at(0), ["x".repeat(900_000)]);
     const [replica] = cluster.broker(1).replicas;
@@ -259,86 +260,86 @@ describe("cursors are bounded", () => {
     const reads = countReads(cluster);
     for (let i = 0; i < 40; i++) {
       const cursor = open("greedy");
-      cursor.assign(place(at(0)));
+      cursor.assign(fetchAt(at(0)));
       begin(cursor);
     }
     await cluster.time.settle();
     expect(reads()).toBe(fetchHeldBytesPerCallerMax / round.bytesMax);
   });
 
-  // Also one who was sent all that he may have and asks for no more for long: a paused consumer.
+  // "sent" covers a paused consumer, which receives its response but requests no more.
   test.each(["close", "sent"] as const)(
-    "those who wait for room go on when there is some (%s)",
+    "cursors that wait for memory continue when it is released (%s)",
     async (how) => {
       const { cluster, at, open } = await start();
       await cluster.at(1).produce(at(0), ["x".repeat(900_000)]);
       const cursors = Array.from({ length: 40 }, () => open("greedy"));
-      let answered = 0;
+      let responseCount = 0;
       for (const cursor of cursors) {
-        cursor.assign(place(at(0)));
+        cursor.assign(fetchAt(at(0)));
         cursor.next({ ...round, maxWaitMs: 60_000 }, (results) => {
-          answered += 1;
+          responseCount += 1;
           const bytes = bytesIn(results);
           cluster.time.after(10, () => (how === "sent" ? cursor.sent(bytes) : cursor.close()));
         });
       }
       await cluster.time.advance(1000);
-      expect(answered).toBe(40);
+      expect(responseCount).toBe(40);
       for (const cursor of cursors) cursor.close();
     },
   );
 });
 
-test("what was answered counts until it has left, in the next rounds too", async () => {
+test("a response counts towards the memory limit until it is sent, across rounds", async () => {
   const { cluster, at, open } = await start();
   const cursor = open("greedy");
-  cursor.assign(place(at(0)));
-  const answers: number[] = [];
+  cursor.assign(fetchAt(at(0)));
+  const responses: number[] = [];
   for (let count = 0; count < 2 + fetchHeldBytesPerCallerMax / 900_000; count++) {
     await cluster.at(1).produce(at(0), ["x".repeat(900_000)]);
   }
   const next = (): void =>
     cursor.next(round, (results) => {
-      answers.push(bytesIn(results));
+      responses.push(bytesIn(results));
       next();
     });
   next();
   await cluster.time.settle();
-  const heldBytes = answers.reduce((sum, bytes) => sum + bytes, 0);
+  const heldBytes = responses.reduce((sum, bytes) => sum + bytes, 0);
   expect(heldBytes).toBeGreaterThanOrEqual(fetchHeldBytesPerCallerMax);
-  expect(heldBytes - (answers.at(-1) ?? 0)).toBeLessThan(fetchHeldBytesPerCallerMax);
-  const before = answers.length;
-  cursor.sent(answers[0] as number);
+  expect(heldBytes - (responses.at(-1) ?? 0)).toBeLessThan(fetchHeldBytesPerCallerMax);
+  const before = responses.length;
+  cursor.sent(responses[0] as number);
   await cluster.time.settle();
-  expect(answers).toHaveLength(before + 1);
+  expect(responses).toHaveLength(before + 1);
   cursor.close();
 });
 
-test("what was read of a partition that then fails is held by nobody", async () => {
+test("the memory of batches is released if their partition then fails", async () => {
   const { cluster, at, open } = await start();
   const cursor = open("greedy");
   const size = 900_000;
   for (let i = 0; i * size <= fetchHeldBytesPerCallerMax; i++) {
     const name = `passing-${i}`;
     const passing = await cluster.topic(name);
-    cursor.assign(place(passing));
-    const begun = begin(cursor, { ...round, minBytes: round.bytesMax });
+    cursor.assign(fetchAt(passing));
+    const pending = begin(cursor, { ...round, minBytes: round.bytesMax });
     await cluster.at(1).produce(passing, ["x".repeat(size)]);
     await cluster.time.settle();
-    expect(begun.results).toBeUndefined(); // there is not enough yet
+    expect(pending.results).toBeUndefined(); // Still below minBytes.
     cluster.controller.run({ kind: "deleteTopics", names: [name], topicIds: [] });
     await cluster.time.advance(20);
-    expect(valuesIn(begun.results)).toEqual(["UNKNOWN_TOPIC_ID"]);
+    expect(valuesIn(pending.results)).toEqual(["UNKNOWN_TOPIC_ID"]);
   }
   await cluster.at(1).produce(at(0), ["a"]);
-  cursor.assign(place(at(0)));
-  const begun = begin(cursor);
+  cursor.assign(fetchAt(at(0)));
+  const pending = begin(cursor);
   await cluster.time.settle();
-  expect(valuesIn(begun.results)).toEqual(["a"]);
+  expect(valuesIn(pending.results)).toEqual(["a"]);
   cursor.close();
 });
 
-/** From now on nothing of the broker's logs is there at once. */
+/** Makes all further reads of the broker's logs asynchronous, like disk reads. */
 function readFromDisk(cluster: TestCluster): void {
   for (const { log } of cluster.broker(1).replicas) {
     if (log === null) continue;
@@ -347,7 +348,7 @@ function readFromDisk(cluster: TestCluster): void {
   }
 }
 
-/** Counts what is read of the broker's logs from now on. */
+/** Returns a counter of further reads of the broker's logs. */
 function countReads(cluster: TestCluster): () => number {
   let count = 0;
   for (const { log } of cluster.broker(1).replicas) {
@@ -361,7 +362,7 @@ function countReads(cluster: TestCluster): () => number {
   return () => count;
 }
 
-test("a reader whose records are deleted while they come from the disk is told so", async () => {
+test("a fetch fails if its records are deleted during the disk read", async () => {
   const { cluster, at, open } = await start();
   for (const value of ["a", "b"]) await cluster.at(1).produce(at(0), [value]);
   await cluster.shutdown(1);
@@ -374,15 +375,15 @@ test("a reader whose records are deleted while they come from the disk is told s
     return new Promise<void>((resolve) => void cluster.time.after(200, resolve));
   };
   const cursor = open();
-  cursor.assign(place(at(0)));
-  const begun = begin(cursor);
+  cursor.assign(fetchAt(at(0)));
+  const pending = begin(cursor);
   await cluster.time.settle();
-  const asked = { ...at(0), leaderEpoch: -1, beforeOffset: 1 };
-  void cluster.broker(1).deleteRecords([asked], callFrom("test"));
-  await cluster.time.until(() => begun.results !== undefined);
+  const request = { ...at(0), leaderEpoch: -1, beforeOffset: 1 };
+  void cluster.broker(1).deleteRecords([request], callFrom("test"));
+  await cluster.time.until(() => pending.results !== undefined);
   const next = begin(cursor);
   await cluster.time.until(() => next.results !== undefined);
-  expect([begun, next].flatMap(({ results }) => valuesIn(results))).toEqual([
+  expect([pending, next].flatMap(({ results }) => valuesIn(results))).toEqual([
     "OFFSET_OUT_OF_RANGE",
   ]);
 });

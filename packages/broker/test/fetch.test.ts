@@ -10,7 +10,7 @@ async function withRecords(values: readonly string[]) {
 }
 
 describe("fetch", () => {
-  test("gives whole batches from the one that holds the offset", async () => {
+  test("returns whole batches, starting with the one that contains the offset", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
     await cluster.at(1).produce(flights, ["a", "b", "c"]);
@@ -20,12 +20,12 @@ describe("fetch", () => {
     expect("runs" in result && result.runs.flatMap(valuesOf)).toEqual(["a", "b", "c", "d"]);
   });
 
-  test("the first batch comes whole however little was asked for (KIP-74), no more", async () => {
+  test("returns only the first batch if it exceeds the size limit (KIP-74)", async () => {
     const { cluster, flights } = await withRecords(["a", "b"]);
     expect(await cluster.at(1).fetch(flights, { bytesMax: 1 })).toMatchObject({ nextOffset: 1 });
   });
 
-  test("at the end there is nothing, beyond it an error", async () => {
+  test("returns nothing at the log end, and an error outside the log", async () => {
     const { cluster, flights } = await withRecords(["a", "b"]);
     expect(await cluster.at(1).fetch(flights, { offset: 2 })).toMatchObject({
       runs: [],
@@ -46,7 +46,7 @@ describe("fetch", () => {
     expect(await fetch(leaderEpoch - 2)).toMatchObject({ error: "FENCED_LEADER_EPOCH" });
   });
 
-  test("a broker without the replica is no source (B39)", async () => {
+  test("a broker without a replica refuses the fetch (B39)", async () => {
     const cluster = await TestCluster.start([1, 2]);
     const flights = await cluster.topic("flights", { replicas: [2] });
     expect(await cluster.at(1).fetch(flights)).toMatchObject({
@@ -65,7 +65,7 @@ describe("fetch", () => {
     expect(await cluster.at(1).fetch(flights, { offset: 2 })).toMatchObject({ runs: [] });
   });
 
-  test("reads older than the memory come from the disk", async () => {
+  test("records that are no longer cached are read from the disk", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
     const values = Array.from({ length: 60 }, (_, i) => `${i}`.padEnd(100_000, "."));
@@ -75,7 +75,7 @@ describe("fetch", () => {
 });
 
 describe("long poll", () => {
-  test("waits for the first record, and no longer", async () => {
+  test("returns as soon as a record arrives", async () => {
     const { cluster, flights } = await withRecords([]);
     const poll = cluster.at(1).poll(flights, { maxWaitMs: 5000 });
     await cluster.time.advance(100);
@@ -85,7 +85,7 @@ describe("long poll", () => {
     expect(poll.response).toMatchObject([{ nextOffset: 1, highWatermark: 1 }]);
   });
 
-  test("answers with nothing when the time is over, not before", async () => {
+  test("returns an empty response after maxWaitMs, and not earlier", async () => {
     const { cluster, flights } = await withRecords([]);
     const poll = cluster.at(1).poll(flights, { maxWaitMs: 300 });
     await cluster.time.advance(299);
@@ -94,7 +94,7 @@ describe("long poll", () => {
     expect(poll.response).toMatchObject([{ sizeBytes: 0, nextOffset: 0 }]);
   });
 
-  test("waits for as many bytes as were asked for", async () => {
+  test("waits for minBytes", async () => {
     const { cluster, flights } = await withRecords([]);
     const size = batchOf(["a"]).length;
     const poll = cluster.at(1).poll(flights, { minBytes: 3 * size, maxWaitMs: 5000 });
@@ -106,14 +106,14 @@ describe("long poll", () => {
     expect(poll.response).toMatchObject([{ sizeBytes: 3 * size, nextOffset: 3 }]);
   });
 
-  test("what was asked for at least is never more than at most", async () => {
+  test("caps minBytes at the response's size limit", async () => {
     const { cluster, flights } = await withRecords(["a"]);
     const poll = cluster.at(1).poll(flights, { minBytes: 1000, bytesMax: 10, maxWaitMs: 5000 });
     await cluster.time.settle();
     expect(poll.response).toMatchObject([{ nextOffset: 1 }]);
   });
 
-  test("an error on one partition answers for all of them at once", async () => {
+  test("returns immediately if one partition has an error", async () => {
     const { cluster, flights } = await withRecords([]);
     const handle = cluster.broker(1).fetch({
       caller: callerAt("test"),
@@ -133,7 +133,7 @@ describe("long poll", () => {
     ]);
   });
 
-  test("a cancelled one is never answered", async () => {
+  test("never responds after it is cancelled", async () => {
     const { cluster, flights } = await withRecords([]);
     const poll = cluster.at(1).poll(flights, { maxWaitMs: 300 });
     poll.cancel();
@@ -142,7 +142,7 @@ describe("long poll", () => {
     expect(poll.response).toBeUndefined();
   });
 
-  test("a deleted topic answers it", async () => {
+  test("returns an error when its topic is deleted", async () => {
     const { cluster, flights } = await withRecords([]);
     const poll = cluster.at(1).poll(flights, { maxWaitMs: 5000 });
     cluster.controller.run({ kind: "deleteTopics", names: ["flights"], topicIds: [] });
@@ -151,8 +151,8 @@ describe("long poll", () => {
   });
 });
 
-describe("a reader that says of which epoch its last record is (KIP-595)", () => {
-  test("hears where the log parts from what it was given", async () => {
+describe("a consumer that sends the epoch of its last record (KIP-595)", () => {
+  test("learns where the log diverges from what it has read", async () => {
     const cluster = await TestCluster.start([1, 2]);
     const flights = await cluster.topic("flights", { replicas: [1, 2] });
     await cluster.at(1).produce(flights, ["a"]);
@@ -172,7 +172,7 @@ describe("a reader that says of which epoch its last record is (KIP-595)", () =>
     expect(await read(9)).toMatchObject({ error: "OFFSET_OUT_OF_RANGE", diverging });
   });
 
-  test("reads on in later epochs", async () => {
+  test("continues to read records of later epochs", async () => {
     const cluster = await TestCluster.start([1, 2]);
     const flights = await cluster.topic("flights", { replicas: [1, 2] });
     await cluster.at(1).produce(flights, ["a"]);
@@ -198,8 +198,8 @@ describe("list offsets", () => {
     await cluster.at(1).produce(flights, ["a", "b"]); // timestamps 1000, 1001
     await cluster.at(1).produce(flights, ["c"]); // 1000
     const { leaderEpoch } = cluster.state(flights);
-    const asked = [-1, -2, -3, 0, 1001, 1002].map((each) => ({ ...flights, ...at(each) }));
-    expect(await cluster.broker(1).listOffsets(asked, callFrom("test"))).toEqual([
+    const requests = [-1, -2, -3, 0, 1001, 1002].map((each) => ({ ...flights, ...at(each) }));
+    expect(await cluster.broker(1).listOffsets(requests, callFrom("test"))).toEqual([
       { offset: 3, timestampMs: -1, leaderEpoch },
       { offset: 0, timestampMs: -1, leaderEpoch },
       { offset: 1, timestampMs: 1001, leaderEpoch },
@@ -209,12 +209,12 @@ describe("list offsets", () => {
     ]);
   });
 
-  test("a new leader says so until it knows what is committed (I15, KIP-207, B38)", async () => {
+  test("a new leader never reports a stale high watermark (I15, KIP-207, B38)", async () => {
     const cluster = await TestCluster.start([1, 2, 3]);
     const flights = await cluster.topic("flights", { replicas: [1, 2, 3] });
-    cluster.network.holdsSinks = true; // the followers get "a", but no news of its commit
+    cluster.network.hasBackpressure = true; // The followers get "a", but not its commit.
     await cluster.at(1).produce(flights, ["a"]);
-    cluster.network.cut(2, 3); // a new leader cannot hear from the other member of its ISR
+    cluster.network.cut(2, 3); // The new leader cannot reach the other ISR member.
     cluster.killAndFence(1);
     await cluster.time.advance(50);
     const { leader } = cluster.state(flights);
@@ -226,7 +226,7 @@ describe("list offsets", () => {
     const poll = cluster.at(leader).poll(flights, { maxWaitMs: 5000 });
     await cluster.time.advance(50);
     expect(poll.response).toBeUndefined();
-    cluster.network.holdsSinks = false;
+    cluster.network.hasBackpressure = false;
     cluster.network.heal();
     await cluster.time.until(() => poll.response !== undefined);
     expect(poll.response).toMatchObject([{ nextOffset: 1 }]);

@@ -5,14 +5,14 @@ import { offsetsDelayForReadersMsMax } from "../src/limits.ts";
 import { callFrom, valuesOf } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 
-/** Broker 1 leads in rack a; 2 follows in rack b, 3 in rack c. */
+/** Broker 1 leads in rack a. Brokers 2 and 3 follow in racks b and c. */
 async function start() {
   const cluster = await TestCluster.start([1, 2, 3], { 1: "a", 2: "b", 3: "c" });
   const flights = await cluster.topic("flights", { replicas: [1, 2, 3] });
   return { cluster, flights };
 }
 
-/** Records that all replicas have, and of which all know that they are committed. */
+/** Produces records and waits until all replicas know that they are committed. */
 async function produce(cluster: TestCluster, ref: PartitionRef, values: readonly string[]) {
   for (const value of values) await cluster.at(1).produce(ref, [value]);
   await cluster.time.advance(50);
@@ -21,16 +21,16 @@ async function produce(cluster: TestCluster, ref: PartitionRef, values: readonly
 const here = { rack: "b" };
 
 describe("a leader (KIP-392)", () => {
-  test("sends a reader to the follower in his rack, with no record", async () => {
+  test("redirects a consumer to the follower in its rack, without records", async () => {
     const { cluster, flights } = await start();
     await produce(cluster, flights, ["a", "b"]);
     for (const offset of [0, 2]) {
-      const sentOn = await cluster.at(1).fetch(flights, { ...here, offset, maxWaitMs: 5000 });
-      expect(sentOn).toMatchObject({ preferredReplica: 2, runs: [], nextOffset: offset });
+      const redirected = await cluster.at(1).fetch(flights, { ...here, offset, maxWaitMs: 5000 });
+      expect(redirected).toMatchObject({ preferredReplica: 2, runs: [], nextOffset: offset });
     }
   });
 
-  test("serves who is in its own rack, in none, or in one without a replica", async () => {
+  test("serves consumers in its own rack, in no rack, or in a rack without a replica", async () => {
     const { cluster, flights } = await start();
     await produce(cluster, flights, ["a"]);
     for (const rack of ["a", "", "d"]) {
@@ -40,7 +40,7 @@ describe("a leader (KIP-392)", () => {
     }
   });
 
-  test("serves whoever the follower could not serve yet", async () => {
+  test("serves a consumer whose follower is disconnected", async () => {
     const { cluster, flights } = await start();
     await produce(cluster, flights, ["a"]);
     cluster.network.cut(1, 2);
@@ -48,7 +48,7 @@ describe("a leader (KIP-392)", () => {
     expect(await cluster.at(1).fetch(flights, here)).toMatchObject({ nextOffset: 1 });
   });
 
-  test("sends nobody to a broker that is fenced", async () => {
+  test("does not redirect to a fenced broker", async () => {
     const { cluster, flights } = await start();
     await produce(cluster, flights, ["a"]);
     cluster.killAndFence(2);
@@ -56,7 +56,7 @@ describe("a leader (KIP-392)", () => {
     expect(await cluster.at(1).fetch(flights, here)).toMatchObject({ nextOffset: 1 });
   });
 
-  test("answers an offset out of range itself", async () => {
+  test("reports an offset out of range instead of redirecting", async () => {
     const { cluster, flights } = await start();
     await produce(cluster, flights, ["a"]);
     const refused = await cluster.at(1).fetch(flights, { ...here, offset: 5 });
@@ -65,7 +65,7 @@ describe("a leader (KIP-392)", () => {
 });
 
 describe("a follower (KIP-392)", () => {
-  test("serves the readers of its rack, and no others", async () => {
+  test("serves only the consumers in its rack", async () => {
     const { cluster, flights } = await start();
     await produce(cluster, flights, ["a", "b"]);
     const served = (await cluster.at(2).fetch(flights, here)) as FetchedPartition;
@@ -80,10 +80,10 @@ describe("a follower (KIP-392)", () => {
     }
   });
 
-  test("serves nothing above its high watermark (I24), and wakes who waits there", async () => {
+  test("serves nothing above its high watermark, and wakes waiting fetches (I24)", async () => {
     const { cluster, flights } = await start();
     await produce(cluster, flights, ["a"]);
-    cluster.network.cut(1, 3); // what follows is with 2, and not committed
+    cluster.network.cut(1, 3); // The next record reaches broker 2 but is not committed.
     cluster.at(1).send(flights, ["b"]);
     await cluster.time.advance(50);
     const [replica] = cluster.broker(2).replicas;
@@ -96,7 +96,7 @@ describe("a follower (KIP-392)", () => {
     expect(poll.response).toMatchObject([{ nextOffset: 2, highWatermark: 2 }]);
   });
 
-  test("serves what is committed nearly as soon as its leader does", async () => {
+  test("serves a committed record shortly after the leader does", async () => {
     const { cluster, flights } = await start();
     await produce(cluster, flights, ["a"]);
     const poll = cluster.at(2).poll(flights, { ...here, offset: 1, maxWaitMs: 5000 });
@@ -106,7 +106,7 @@ describe("a follower (KIP-392)", () => {
     expect(poll.response).toMatchObject([{ nextOffset: 2 }]);
   });
 
-  test("lets who is ahead of it wait, and then go elsewhere", async () => {
+  test("holds a fetch that is ahead of it, then returns OFFSET_NOT_AVAILABLE", async () => {
     const { cluster, flights } = await start();
     await produce(cluster, flights, ["a"]);
     for (const offset of [2, 9]) {
@@ -122,7 +122,7 @@ describe("a follower (KIP-392)", () => {
     expect(poll.response).toMatchObject([{ nextOffset: 3 }]);
   });
 
-  test("that is cut off from its leader keeps nobody", async () => {
+  test("returns OFFSET_NOT_AVAILABLE when it is disconnected from its leader", async () => {
     const { cluster, flights } = await start();
     await produce(cluster, flights, ["a"]);
     const poll = cluster.at(2).poll(flights, { ...here, offset: 1, maxWaitMs: 500 });
@@ -132,22 +132,22 @@ describe("a follower (KIP-392)", () => {
     expect(poll.response).toMatchObject([{ error: "OFFSET_NOT_AVAILABLE" }]);
   });
 
-  test("says that records are gone only where its leader has none either", async () => {
+  test("returns OFFSET_OUT_OF_RANGE only if the leader has also deleted the records", async () => {
     const { cluster, flights } = await start();
     await produce(cluster, flights, ["a", "b", "c"]);
     const [replica] = cluster.broker(2).replicas;
-    void replica?.log?.raiseLogStart(2); // as its own retention does
+    void replica?.log?.raiseLogStart(2); // Simulates the follower's own retention.
     await cluster.time.advance(50);
     const first = () => cluster.at(2).fetch(flights, here);
     expect(await first()).toMatchObject({ error: "OFFSET_NOT_AVAILABLE" });
     expect(await cluster.at(1).fetch(flights, here)).toMatchObject({ logStart: 0, nextOffset: 3 });
-    const asked = [{ ...flights, leaderEpoch: -1, beforeOffset: 2 }];
-    void cluster.broker(1).deleteRecords(asked, callFrom("test"));
+    const request = [{ ...flights, leaderEpoch: -1, beforeOffset: 2 }];
+    void cluster.broker(1).deleteRecords(request, callFrom("test"));
     await cluster.time.advance(50);
     expect(await first()).toMatchObject({ error: "OFFSET_OUT_OF_RANGE" });
   });
 
-  test("fences readers of another leader epoch (I22)", async () => {
+  test("fences consumers with another leader epoch (I22)", async () => {
     const { cluster, flights } = await start();
     await produce(cluster, flights, ["a"]);
     const { leaderEpoch } = cluster.state(flights);
@@ -157,7 +157,7 @@ describe("a follower (KIP-392)", () => {
     expect(await fetch(leaderEpoch - 2)).toMatchObject({ error: "FENCED_LEADER_EPOCH" });
   });
 
-  test("goes on serving under the next leader, or as that", async () => {
+  test("keeps serving a fetch after a leader change, even if it becomes the leader", async () => {
     const { cluster, flights } = await start();
     await produce(cluster, flights, ["a"]);
     const polls = [2, 3].map((id) =>

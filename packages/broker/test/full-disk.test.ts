@@ -2,7 +2,7 @@ import { FileError } from "@sordini/storage";
 import { describe, expect, test } from "vitest";
 import { TestCluster } from "./cluster.ts";
 
-/** The disk of that broker is full from now on. */
+/** Makes the broker's disk full. */
 function fill(cluster: TestCluster, broker = 1): void {
   const disk = cluster.disks.get(broker)!;
   disk.free = 0;
@@ -23,13 +23,13 @@ async function fullOn(brokers: readonly number[]) {
   await cluster.at(1).produce(flights, ["a"]);
   fill(cluster);
   const refused = cluster.at(1).send(flights, ["b"]);
-  await cluster.time.until(() => refused.answers.length > 0);
-  expect(refused.answers).toMatchObject([{ error: "KAFKA_STORAGE_ERROR" }]);
+  await cluster.time.until(() => refused.responses.length > 0);
+  expect(refused.responses).toMatchObject([{ error: "KAFKA_STORAGE_ERROR" }]);
   return { cluster, flights };
 }
 
 describe("a broker whose disk is full", () => {
-  test("leads what nobody else can lead, for readers, and is not fenced", async () => {
+  test("keeps serving reads as the only replica, and is not fenced", async () => {
     const { cluster, flights } = await fullOn([1]);
     await cluster.time.advance(10_000);
     expect(cluster.broker(1).isFenced).toBe(false);
@@ -40,7 +40,7 @@ describe("a broker whose disk is full", () => {
     });
   });
 
-  test("hands over what others can lead", async () => {
+  test("hands leadership over to another replica", async () => {
     const { cluster, flights } = await fullOn([1, 2]);
     await cluster.time.until(() => cluster.state(flights).leader === 2);
     await cluster.time.advance(50);
@@ -49,7 +49,7 @@ describe("a broker whose disk is full", () => {
     expect(values.filter((value) => value !== "b")).toEqual(["a", "c"]);
   });
 
-  test("that is made leader serves readers, where the disks of all are full", async () => {
+  test("serves reads as a new leader when all disks are full", async () => {
     const brokers = [1, 2, 3];
     const cluster = await TestCluster.start(brokers);
     const flights = await cluster.topic("flights", { replicas: brokers });
@@ -60,7 +60,7 @@ describe("a broker whose disk is full", () => {
     await cluster.time.advance(10_000);
     const { leader, leaderEpoch } = cluster.state(flights);
     expect(leaderEpoch).toBeGreaterThan(0);
-    // What is committed beyond "a", if anything, nobody can find out now.
+    // The leader cannot tell whether anything after "a" is committed.
     expect(await cluster.at(leader).fetch(flights)).toMatchObject({ nextOffset: 1 });
     expect(await cluster.at(leader).produce(flights, ["c"])).toMatchObject({
       error: "KAFKA_STORAGE_ERROR",
@@ -75,12 +75,12 @@ describe("a broker whose disk is full", () => {
     expect(paths.filter((path) => path.includes(flights.topicId))).toEqual([]);
   });
 
-  test("wants to start anew once there is room, and has everything then", async () => {
+  test("requests a restart once space is free, and loses no acknowledged record", async () => {
     const { cluster, flights } = await fullOn([1]);
     await cluster.time.advance(5_000);
-    expect(cluster.withRoom).toEqual([]);
+    expect(cluster.withFreeSpace).toEqual([]);
     free(cluster);
-    await cluster.time.until(() => cluster.withRoom.length > 0, 5_000);
+    await cluster.time.until(() => cluster.withFreeSpace.length > 0, 5_000);
     expect(await cluster.at(1).read(flights)).toEqual(["a"]);
     await cluster.shutdown(1, 100);
     await cluster.startBroker(1);
@@ -91,12 +91,13 @@ describe("a broker whose disk is full", () => {
     expect(values.filter((value) => value !== "b")).toEqual(["a", "c"]);
   });
 
-  test("tries nothing again once it has stopped", async () => {
+  test("stops retrying the creation of logs when it shuts down", async () => {
     const { cluster } = await fullOn([1]);
     await cluster.topic("trains", { replicas: [1] });
     free(cluster);
-    await cluster.time.until(() => cluster.withRoom.length > 0, 5_000);
-    const tries = () => cluster.facts.facts.filter(({ fact }) => fact === "Failed to create a log");
+    await cluster.time.until(() => cluster.withFreeSpace.length > 0, 5_000);
+    const tries = () =>
+      cluster.log.lines.filter(({ message }) => message === "Failed to create a log");
     expect(tries().length).toBeGreaterThan(0);
     await cluster.shutdown(1, 100);
     const before = tries().length;

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { callFrom } from "./client.ts";
 import { type MemberSession, memberTakeOverGraceMs, partitionOfGroup } from "../src/index.ts";
 import { TestCluster } from "./cluster.ts";
-import { rot } from "./corrupt-segment.ts";
+import { corruptSegment } from "./corrupt-segment.ts";
 import { commitOf, GroupClient, GroupMember } from "./group-member.ts";
 
 const offsetsTopic = "__consumer_offsets";
@@ -222,7 +222,7 @@ test("a coordinator whose log has rotted leaves it to another, and may come back
     expect(await outcome(cluster, client.commit("flights", offset))).toBeNull();
   }
   const { next, ref } = await nextCoordinator(cluster, client);
-  await rot(cluster, next, ref);
+  await corruptSegment(cluster, next, ref);
   cluster.killAndFence(client.coordinator);
   const led = () => cluster.state(ref).leader;
   await cluster.time.until(() => led() === next);

@@ -42,10 +42,10 @@ test("requests wait for the log of a new leader, and appends keep their order", 
   const client = cluster.at(1);
   const sent = [0, 1, -1].map((acks) => client.send(ref, [`acks ${acks}`], { acks }));
   const fetched = client.poll(ref);
-  const asked = [{ ...ref, leaderEpoch: -1, timestampMs: -2 }];
-  const listed = watch(cluster.broker(1).listOffsets(asked, call));
+  const request = [{ ...ref, leaderEpoch: -1, timestampMs: -2 }];
+  const listed = watch(cluster.broker(1).listOffsets(request, call));
   await cluster.time.advance(100);
-  expect(sent.flatMap(({ answers }) => answers)).toEqual([]);
+  expect(sent.flatMap(({ responses }) => responses)).toEqual([]);
   expect([fetched.response, listed.isSettled]).toEqual([undefined, false]);
 
   release();
@@ -62,11 +62,11 @@ test("the wait for a log is bounded, holds up no other partition, and stores not
   await client.produce(open, ["creates the segment"]);
   const release = holdLogCreation(cluster, 1);
   const opening = await cluster.topic("opening");
-  const { answers } = client.send(opening, ["late"], { timeoutMs: 60_000 });
+  const { responses } = client.send(opening, ["late"], { timeoutMs: 60_000 });
   expect(await client.produce(open, ["x"])).toMatchObject({ baseOffset: 1 });
-  expect(answers).toEqual([]);
+  expect(responses).toEqual([]);
   await cluster.time.advance(leaderWaitMsMax + 50);
-  expect(answers).toMatchObject([{ error: "NOT_LEADER_OR_FOLLOWER" }]);
+  expect(responses).toMatchObject([{ error: "NOT_LEADER_OR_FOLLOWER" }]);
   release();
   await cluster.time.advance(20);
   expect(await client.read(opening)).toEqual([]);
@@ -82,11 +82,11 @@ test("a leader that has not replayed a new topic or partition catches up first",
   const sent = [created, { ...old, partition: 1 }].map((ref) => cluster.at(2).send(ref, ["x"]));
   const byName = watch(cluster.broker(2).awaitLeaders([{ name: "new", partitions: [0] }], call));
   await cluster.time.advance(100);
-  expect([sent.flatMap(({ answers }) => answers), byName.isSettled]).toEqual([[], false]);
+  expect([sent.flatMap(({ responses }) => responses), byName.isSettled]).toEqual([[], false]);
 
   cluster.controller.resumeMetadata();
   await cluster.time.advance(20);
-  expect(sent.map(({ answers }) => answers)).toMatchObject([
+  expect(sent.map(({ responses }) => responses)).toMatchObject([
     [{ baseOffset: 0 }],
     [{ baseOffset: 0 }],
   ]);
@@ -94,7 +94,7 @@ test("a leader that has not replayed a new topic or partition catches up first",
   expect(cluster.broker(2).awaitLeaders([{ name: "new", partitions: [0] }], call)).toBeNull();
 });
 
-test("a batch that could be appended at once stays behind its caller's waiting one", async () => {
+test("a batch does not overtake an earlier waiting batch of the same caller", async () => {
   const cluster = await TestCluster.start([1]);
   const ref = await cluster.topic("t");
   cluster.controller.pauseMetadata(1);
@@ -112,17 +112,17 @@ test("a batch that could be appended at once stays behind its caller's waiting o
 test("a partition that does not exist is refused after one round trip", async () => {
   const cluster = await TestCluster.start([1]);
   const ref = await cluster.topic("t");
-  const { answers } = cluster.at(1).send({ ...ref, partition: 7 }, ["x"]);
+  const { responses } = cluster.at(1).send({ ...ref, partition: 7 }, ["x"]);
   await cluster.time.advance(1);
-  expect(answers).toMatchObject([{ error: "UNKNOWN_TOPIC_OR_PARTITION" }]);
+  expect(responses).toMatchObject([{ error: "UNKNOWN_TOPIC_OR_PARTITION" }]);
 });
 
 test("a broker that cannot catch up refuses within the bound", async () => {
   const cluster = await TestCluster.start([1]);
   cluster.controller.pauseMetadata(1);
-  const { answers } = cluster.at(1).send(commitTopic(cluster, "t"), ["x"]);
+  const { responses } = cluster.at(1).send(commitTopic(cluster, "t"), ["x"]);
   await cluster.time.advance(metadataSyncMsMax + 1);
-  expect(answers).toMatchObject([{ error: "UNKNOWN_TOPIC_ID" }]);
+  expect(responses).toMatchObject([{ error: "UNKNOWN_TOPIC_ID" }]);
 });
 
 test("a change of topics succeeds only when the forwarding broker has replayed it", async () => {

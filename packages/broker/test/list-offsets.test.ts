@@ -11,88 +11,89 @@ import { TestCluster } from "./cluster.ts";
 
 type Listed = readonly (ListedOffset | PartitionFailure)[];
 
-/** A broker whose look-ups by time take until the test says so. */
-async function slowLookUps() {
+/** Starts a broker whose timestamp lookups block until the test releases them. */
+async function slowLookups() {
   const cluster = await TestCluster.start([1]);
   const flights = await cluster.topic("flights");
   await cluster.at(1).produce(flights, ["a"]);
   cluster.inspector.isLarge = () => true;
-  const answers: { readonly caller: string; readonly listed: Listed }[] = [];
-  const ask = (caller: string, { lookUps = 1, timeoutMs = 60_000 } = {}): void => {
-    const asked = Array.from({ length: lookUps }, () => {
+  const responses: { readonly caller: string; readonly listed: Listed }[] = [];
+  const send = (caller: string, { lookups = 1, timeoutMs = 60_000 } = {}): void => {
+    const partitions = Array.from({ length: lookups }, () => {
       return { ...flights, timestampMs: -3, leaderEpoch: -1 };
     });
     void cluster
       .broker(1)
-      .listOffsets(asked, callFrom(caller, timeoutMs))
-      .then((listed) => answers.push({ caller, listed }));
+      .listOffsets(partitions, callFrom(caller, timeoutMs))
+      .then((listed) => responses.push({ caller, listed }));
   };
-  /** Lets each look-up that is under way end, until none is any more. */
+  /** Releases the blocked lookups until none remain. */
   const finish = async (): Promise<void> => {
     for (await cluster.time.settle(); cluster.inspector.heldCount > 0; ) {
-      cluster.inspector.answer();
+      cluster.inspector.release();
       await cluster.time.settle();
     }
   };
-  return { cluster, answers, ask, finish };
+  return { cluster, responses, send, finish };
 }
 
-describe("look-ups by time", () => {
-  test("of one caller, however many, keep out nobody else", async () => {
-    const { cluster, answers, ask } = await slowLookUps();
-    for (let i = 0; i < timeLookupsWaitingMax; i++) ask("greedy");
-    ask("modest");
+describe("timestamp lookups", () => {
+  test("of one caller do not block other callers", async () => {
+    const { cluster, responses, send } = await slowLookups();
+    for (let i = 0; i < timeLookupsWaitingMax; i++) send("greedy");
+    send("modest");
     await cluster.time.settle();
-    expect(answers.filter(({ caller }) => caller === "modest")).toEqual([]);
+    expect(responses.filter(({ caller }) => caller === "modest")).toEqual([]);
     expect(cluster.inspector.heldCount).toBe(2);
-    cluster.inspector.answer(1);
+    cluster.inspector.release(1);
     await cluster.time.settle();
-    expect(answers.at(-1)).toMatchObject({ caller: "modest", listed: [{ offset: 0 }] });
+    expect(responses.at(-1)).toMatchObject({ caller: "modest", listed: [{ offset: 0 }] });
   });
 
-  test("what waits is bounded, and who asks for more is told", async () => {
-    const { answers, ask, finish } = await slowLookUps();
-    for (let i = 0; i < timeLookupsPerCallerMax + 2; i++) ask("greedy");
+  test("are throttled when too many are queued", async () => {
+    const { responses, send, finish } = await slowLookups();
+    for (let i = 0; i < timeLookupsPerCallerMax + 2; i++) send("greedy");
     await finish();
-    const refused = answers.filter(({ listed }) => "error" in listed[0]!);
+    const refused = responses.filter(({ listed }) => "error" in listed[0]!);
     expect(refused).toHaveLength(2);
     expect(refused[0]?.listed).toMatchObject([{ error: "THROTTLING_QUOTA_EXCEEDED" }]);
-    expect(answers).toHaveLength(timeLookupsPerCallerMax + 2);
+    expect(responses).toHaveLength(timeLookupsPerCallerMax + 2);
   });
 
-  test("of requests for many, on every place there is, keep out no other request", async () => {
-    const { answers, ask, finish } = await slowLookUps();
-    for (let i = 0; i < timeLookupsMax; i++)
-      ask(`greedy ${i}`, { lookUps: 10 * timeLookupsPerTurnMax });
-    ask("modest");
+  test("of large requests yield their slots to other requests", async () => {
+    const { responses, send, finish } = await slowLookups();
+    for (let i = 0; i < timeLookupsMax; i++) {
+      send(`greedy ${i}`, { lookups: 10 * timeLookupsPerTurnMax });
+    }
+    send("modest");
     await finish();
-    expect(answers.map(({ caller }) => caller)[0]).toBe("modest");
-    expect(answers).toHaveLength(timeLookupsMax + 1);
-    expect(answers.at(-1)?.listed).toHaveLength(10 * timeLookupsPerTurnMax);
+    expect(responses.map(({ caller }) => caller)[0]).toBe("modest");
+    expect(responses).toHaveLength(timeLookupsMax + 1);
+    expect(responses.at(-1)?.listed).toHaveLength(10 * timeLookupsPerTurnMax);
   });
 
-  test("for somebody who has stopped waiting are not made", async () => {
-    const { cluster, answers, ask, finish } = await slowLookUps();
-    ask("patient");
-    ask("patient", { timeoutMs: 1_000 });
+  test("are skipped if their request has timed out", async () => {
+    const { cluster, responses, send, finish } = await slowLookups();
+    send("patient");
+    send("patient", { timeoutMs: 1_000 });
     await cluster.time.advance(2_000);
     expect(cluster.inspector.heldCount).toBe(1);
     await finish();
-    expect(answers.map(({ listed }) => listed[0])).toMatchObject([
+    expect(responses.map(({ listed }) => listed[0])).toMatchObject([
       { offset: 0 },
       { error: "REQUEST_TIMED_OUT" },
     ]);
   });
 
-  test("are made a few at once, callers in turn, and each answered", async () => {
-    const { cluster, answers, ask, finish } = await slowLookUps();
+  test("run a few at a time, round robin between callers, and all complete", async () => {
+    const { cluster, responses, send, finish } = await slowLookups();
     const callers = ["a", "b", "c", "d", "e", "f"];
-    for (const caller of callers) for (let i = 0; i < 3; i++) ask(caller);
+    for (const caller of callers) for (let i = 0; i < 3; i++) send(caller);
     await cluster.time.settle();
     expect(cluster.inspector.heldCount).toBe(timeLookupsMax);
     await finish();
-    const first = answers.slice(0, 10).map(({ caller }) => caller);
+    const first = responses.slice(0, 10).map(({ caller }) => caller);
     expect([...new Set(first)]).toEqual(callers);
-    expect(answers).toHaveLength(18);
+    expect(responses).toHaveLength(18);
   });
 });

@@ -26,17 +26,17 @@ interface Connection extends Ends {
   readonly onBroken: (reason: string) => void;
 }
 
-/** Connects brokers with each other and with controllers; messages take `latencyMs`, in order. */
+/** Connects brokers and controllers. Messages arrive in order after `latencyMs`. */
 export class MemoryNetwork {
   readonly brokers = new Map<NodeId, Broker>();
   readonly controllers = new Map<NodeId, ScriptedController>();
-  /** The controller that answers; the others redirect to it. -1: none. */
+  /** The active controller, to which the others redirect, or -1. */
   activeController: NodeId = -1;
   latencyMs = 0.1;
   pushMessages = 0;
   pushes = 0;
-  /** Set: a sink that says "full" after every message, until `drain`. */
-  holdsSinks = false;
+  /** If true, replication streams report a full buffer after every message, until `drain`. */
+  hasBackpressure = false;
   readonly #time: VirtualTime;
   readonly #connections = new Set<Connection>();
   readonly #cut = new Set<string>();
@@ -46,7 +46,7 @@ export class MemoryNetwork {
     this.#time = time;
   }
 
-  /** Breaks what goes between two nodes, both ways, and keeps it broken. */
+  /** Breaks all connections between two nodes, in both directions, until `heal`. */
   cut(a: NodeId, b: NodeId): void {
     this.#cut.add(`${a}-${b}`).add(`${b}-${a}`);
     this.#breakWhere(({ from, to }) => !this.#isUp(from, to), "cut");
@@ -56,14 +56,14 @@ export class MemoryNetwork {
     this.#cut.clear();
   }
 
-  /** The process is gone: its connections break, and nobody answers there. */
+  /** Stops the node and resets its connections. */
   kill(node: NodeId): void {
     this.brokers.get(node)?.stop();
     this.brokers.delete(node);
     this.#breakWhere(({ from, to }) => from === node || to === node, "reset");
   }
 
-  /** The active controller changes, and its streams break. */
+  /** Changes the active controller and breaks the streams to the old one. */
   moveController(node: NodeId): void {
     const old = this.activeController;
     this.activeController = node;
@@ -81,16 +81,16 @@ export class MemoryNetwork {
       openSession: (controller, registration, events) =>
         this.#openSession({ from: node, to: controller.nodeId }, registration, events),
       submit: (controller, command, timeoutMs) => {
-        const answer = () => this.#active().answer(command);
-        const asked = this.#ask({ from: node, to: controller.nodeId }, timeoutMs, answer);
-        return asked as Promise<CommandReply | Redirect>;
+        const respond = () => this.#active().respond(command);
+        const response = this.#request({ from: node, to: controller.nodeId }, timeoutMs, respond);
+        return response as Promise<CommandReply | Redirect>;
       },
       describeQuorum: (controller, timeoutMs) => {
         const highWatermark = () => this.#active().entries.length + 1;
         const quorum = { leaderId: controller, leaderEpoch: 1, voters: [], observers: [] };
-        const answer = () => ({ ...quorum, highWatermark: highWatermark() });
-        const asked = this.#ask({ from: node, to: controller.nodeId }, timeoutMs, answer);
-        return asked as Promise<QuorumDescription | Redirect>;
+        const respond = () => ({ ...quorum, highWatermark: highWatermark() });
+        const response = this.#request({ from: node, to: controller.nodeId }, timeoutMs, respond);
+        return response as Promise<QuorumDescription | Redirect>;
       },
       changeQuorum: () => Promise.resolve(this.#redirect()),
     };
@@ -104,14 +104,14 @@ export class MemoryNetwork {
     });
     const stream: SenderStream = {
       push: (pushes) => {
-        if (this.holdsSinks) this.#drains.push(() => sender?.onDrain());
+        if (this.hasBackpressure) this.#drains.push(() => sender?.onDrain());
         return this.#push(connection, pushes, events);
       },
       close: (why) => this.#break(connection, why.message),
     };
     this.#deliver(connection, () => {
       const accepted = this.brokers.get(ends.to)?.acceptReplication(hello, stream);
-      if (accepted === undefined) this.#break(connection, "nobody there");
+      if (accepted === undefined) this.#break(connection, "connection refused");
       else if (isFailure<SenderEvents>(accepted)) this.#break(connection, accepted.message);
       else sender = accepted;
     });
@@ -155,26 +155,26 @@ export class MemoryNetwork {
     return { ...failure("NOT_CONTROLLER", "another one"), controllerId: this.activeController };
   }
 
-  #ask({ from, to }: Ends, timeoutMs: number, answer: () => object | null): Promise<object> {
+  #request({ from, to }: Ends, timeoutMs: number, respond: () => object | null): Promise<object> {
     return new Promise((resolve) => {
-      const lost = { ...failure("REQUEST_TIMED_OUT", "no answer"), controllerId: -1 };
+      const lost = { ...failure("REQUEST_TIMED_OUT", "no response"), controllerId: -1 };
       this.#time.after(timeoutMs, () => resolve(lost));
       this.#time.after(this.latencyMs, () => {
         if (!this.#isUp(from, to)) return;
-        const reply = to === this.activeController ? answer() : this.#redirect();
+        const reply = to === this.activeController ? respond() : this.#redirect();
         if (reply === null) return;
         this.#time.after(this.latencyMs, () => resolve({ controllerId: -1, ...reply }));
       });
     });
   }
 
-  /** What crosses a network is a copy, and one block. */
+  /** Delivers a copy of the pushes with each one's batches joined, as a real transport does. */
   #push(connection: Connection, pushes: readonly ReplicaPush[], events: ReceiverEvents): boolean {
     this.pushMessages += 1;
     this.pushes += pushes.length;
     const copies = pushes.map((push) => ({ ...push, runs: copied(push.runs) }));
     this.#deliver(connection, () => events.onPushes(copies));
-    return !this.holdsSinks;
+    return !this.hasBackpressure;
   }
 
   #isUp(from: NodeId, to: NodeId): boolean {
@@ -217,13 +217,13 @@ export class MemoryNetwork {
 }
 
 function copied(runs: readonly Uint8Array[]): readonly Uint8Array[] {
-  const size = runs.reduce((sum, run) => sum + run.length, 0);
+  const size = runs.reduce((sum, chunk) => sum + chunk.length, 0);
   if (size === 0) return [];
   const whole = new Uint8Array(size);
   let position = 0;
-  for (const run of runs) {
-    whole.set(run, position);
-    position += run.length;
+  for (const chunk of runs) {
+    whole.set(chunk, position);
+    position += chunk.length;
   }
   return [whole];
 }

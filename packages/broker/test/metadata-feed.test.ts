@@ -29,7 +29,7 @@ function newFeed() {
   return { feed, seen, unreadable };
 }
 
-test("entries of one message are one step; those known before are passed over (I12)", () => {
+test("a message is applied as one change, and known entries are skipped (I12)", () => {
   const { feed, seen } = newFeed();
   feed.onEntries([entry(1, "a"), entry(2), entry(3, "b")]);
   expect([feed.nextOffset, seen]).toEqual([4, [["a", "b"]]]);
@@ -38,10 +38,10 @@ test("entries of one message are one step; those known before are passed over (I
   expect([feed.nextOffset, seen.at(-1)]).toEqual([5, ["a", "b", "c"]]);
 });
 
-test("a committed record that no node can read is passed over and told, the rest counts", () => {
+test("an undecodable record is skipped and reported, and the others are applied", () => {
   const { feed, seen, unreadable } = newFeed();
-  const wild = { kind: "featureLevel", v: 1, feature: 7, level: 1 };
-  const records = utf8Encode(JSON.stringify([feature("a"), wild, feature("b")]));
+  const invalid = { kind: "featureLevel", v: 1, feature: 7, level: 1 };
+  const records = utf8Encode(JSON.stringify([feature("a"), invalid, feature("b")]));
   feed.onEntries([{ offset: 1, epoch: 1, records }]);
   expect([feed.nextOffset, seen]).toEqual([2, [["a", "b"]]]);
   const what = "metadata record 1 (featureLevel): feature is 7, not text";
@@ -55,13 +55,13 @@ test("a gap is refused", () => {
   expect(feed.nextOffset).toBe(2);
 });
 
-test("a snapshot counts once it is whole (B25), and never takes us back (I12)", () => {
+test("a snapshot is applied only when complete (B25), and never if it is older (I12)", () => {
   const { feed, seen } = newFeed();
   const part = (name: string, nextOffset: number, more: boolean) =>
     feed.onSnapshot({ nextOffset, records: encodeRecords([feature(name)]), more });
   part("a", 10, true);
   expect([feed.nextOffset, seen]).toEqual([0, []]);
-  feed.beginSession(); // the stream broke in the middle
+  feed.beginSession(); // The stream broke in the middle of the snapshot.
   part("b", 12, true);
   part("c", 12, false);
   expect([feed.nextOffset, seen]).toEqual([12, [["b", "c"]]]);

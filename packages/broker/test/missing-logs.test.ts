@@ -2,13 +2,13 @@ import { utf8Decode } from "@sordini/base";
 import { describe, expect, test } from "vitest";
 import { TestCluster } from "./cluster.ts";
 
-/** All that is left of the broker's folder is the name of whose it is, and what `stays` says. */
+/** Deletes all of the broker's files except meta.properties and those that `stays` selects. */
 function loseFiles(cluster: TestCluster, id: number, stays: (path: string) => boolean): void {
   const disk = cluster.disks.get(id)!;
   const lost = disk
     .paths()
     .filter((path) => !path.endsWith("/meta.properties") && !stays(path))
-    .map((path) => path.split("/").slice(0, 3).join("/")); // a log's whole folder
+    .map((path) => path.split("/").slice(0, 3).join("/")); // A log's whole directory.
   for (const path of new Set(lost)) disk.unlink(path);
 }
 
@@ -23,12 +23,12 @@ async function written(brokers: readonly number[]) {
 
 const reason = /^flights-0 is offline on broker 1: the log is not in .data, .* is missing\./;
 
-describe("a log directory that lost track of its logs", () => {
+describe("a log directory that has lost its list of logs", () => {
   test.each([
-    ["stopped, and only its name is left", nothing, true],
-    ["killed, and only its name is left", nothing, false],
-    ["killed, and its checkpoint is left", (path: string) => path.endsWith("checkpoint"), false],
-  ])("%s: the only replica is damaged, not new", async (_, stays, isClean) => {
+    ["stopped, with only meta.properties left", nothing, true],
+    ["killed, with only meta.properties left", nothing, false],
+    ["killed, with its checkpoint left", (path: string) => path.endsWith("checkpoint"), false],
+  ])("%s: the only replica is treated as corrupt, not as new", async (_, stays, isClean) => {
     const { cluster, flights } = await written([1]);
     if (isClean) await cluster.shutdown(1, 100);
     else cluster.killAndFence(1);
@@ -39,14 +39,14 @@ describe("a log directory that lost track of its logs", () => {
       error: "KAFKA_STORAGE_ERROR",
       message: expect.stringMatching(reason),
     });
-    // Not at the next start either, when a checkpoint is there again.
+    // The same holds after the next restart, when a checkpoint exists again.
     cluster.killAndFence(1);
     await cluster.startBroker(1);
     await cluster.time.advance(50);
     expect(await cluster.at(1).fetch(flights)).toMatchObject({ error: "KAFKA_STORAGE_ERROR" });
   });
 
-  test("takes nothing from the replicas that follow it", async () => {
+  test("does not make the followers truncate their logs", async () => {
     const { cluster, flights } = await written([1, 2]);
     await cluster.shutdown(2, 100);
     await cluster.at(1).produce(flights, ["c"]);
@@ -59,7 +59,7 @@ describe("a log directory that lost track of its logs", () => {
     expect(replica?.log?.logEnd).toBe(2);
   });
 
-  test("that may be filled anew by a leader is", async () => {
+  test("copies its logs from the leader if there is one", async () => {
     const { cluster, flights } = await written([1, 2]);
     cluster.killAndFence(2);
     loseFiles(cluster, 2, nothing);
@@ -70,7 +70,7 @@ describe("a log directory that lost track of its logs", () => {
     expect(await cluster.at(2).read(flights)).toEqual(["a", "b"]);
   });
 
-  test("knows its logs again once the metadata has named them all", async () => {
+  test("rebuilds the list once it has checked every log in the metadata", async () => {
     const { cluster } = await written([1]);
     cluster.killAndFence(1);
     loseFiles(cluster, 1, nothing);
@@ -81,7 +81,7 @@ describe("a log directory that lost track of its logs", () => {
     );
   });
 
-  test("takes new topics", async () => {
+  test("accepts new topics", async () => {
     const { cluster } = await written([1]);
     cluster.killAndFence(1);
     loseFiles(cluster, 1, nothing);
@@ -92,15 +92,16 @@ describe("a log directory that lost track of its logs", () => {
   });
 });
 
-test("a log directory that is new on a broker that had another one is told of, once", async () => {
+test("a known broker with an empty log directory logs one warning", async () => {
   const { cluster } = await written([1, 2]);
-  const told = () => cluster.facts.facts.filter(({ fact }) => /log directory is new/.test(fact));
+  const warnings = () =>
+    cluster.log.lines.filter(({ message }) => /log directory is new/.test(message));
   cluster.killAndFence(2);
   await cluster.startBroker(2);
-  expect(told()).toEqual([]);
+  expect(warnings()).toEqual([]);
   cluster.killAndFence(2);
-  cluster.disks.delete(2); // the next start finds nothing
+  cluster.disks.delete(2); // The next start finds an empty disk.
   await cluster.startBroker(2);
   await cluster.time.advance(1_000);
-  expect(told()).toMatchObject([{ level: "warn", fields: { replicas: 1 } }]);
+  expect(warnings()).toMatchObject([{ level: "warn", fields: { replicas: 1 } }]);
 });

@@ -15,18 +15,18 @@ import type { LeaderReplica } from "../src/replicas/leader-replica.ts";
 import { batchOf, type TestClient } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 
-/** Offsets that nobody has: before a batch, and behind its only record. */
-interface Holes {
+/** The number of unused offsets before a batch, and after its only record. */
+interface Gaps {
   readonly before: number;
-  readonly behind: number;
+  readonly after: number;
 }
 
-/** Appends as a follower of a compacted log does. */
-function appendSparse(log: PartitionLog, layout: readonly Holes[]): void {
-  for (const [index, { before, behind }] of layout.entries()) {
+/** Appends batches with offset gaps, as a follower of a compacted log does. */
+function appendSparse(log: PartitionLog, layout: readonly Gaps[]): void {
+  for (const [index, { before, after }] of layout.entries()) {
     const bytes = batchOf([`v${index}`]);
     const view = new DataView(bytes.buffer, bytes.byteOffset);
-    view.setInt32(lastOffsetDeltaAtByte, behind);
+    view.setInt32(lastOffsetDeltaAtByte, after);
     view.setUint32(crcAtByte, crc32c(bytes.subarray(attributesAtByte)));
     const { logEnd: baseOffset, epochs } = log;
     stampBatch(bytes, 0, { baseOffset: baseOffset + before, leaderEpoch: epochs.lastEpoch });
@@ -34,7 +34,7 @@ function appendSparse(log: PartitionLog, layout: readonly Holes[]): void {
   }
 }
 
-/** What is read from each offset on. */
+/** Returns the values that a consumer reads from each starting offset. */
 async function suffixes(client: TestClient, ref: PartitionRef): Promise<string[][]> {
   const found: string[][] = [];
   for (let offset = 0; ; offset++) {
@@ -44,8 +44,8 @@ async function suffixes(client: TestClient, ref: PartitionRef): Promise<string[]
   }
 }
 
-test("a log with holes is replicated as it is, and read from any offset", async () => {
-  const check = async (layout: readonly Holes[]): Promise<void> => {
+test("a log with offset gaps is replicated unchanged and is readable from any offset", async () => {
+  const check = async (layout: readonly Gaps[]): Promise<void> => {
     const cluster = await TestCluster.start([1, 2]);
     const flights = await cluster.topic("flights", { replicas: [1, 2] });
     await cluster.at(1).produce(flights, ["first"]);
@@ -66,8 +66,8 @@ test("a log with holes is replicated as it is, and read from any offset", async 
       baseOffset: expected.length,
     });
   };
-  const holes = fc.record({ before: fc.nat(5), behind: fc.nat(5) });
-  const layouts = fc.array(holes, { minLength: 1, maxLength: 6 });
+  const gaps = fc.record({ before: fc.nat(5), after: fc.nat(5) });
+  const layouts = fc.array(gaps, { minLength: 1, maxLength: 6 });
   await fc.assert(fc.asyncProperty(layouts, check), { numRuns: 15 });
 });
 

@@ -19,7 +19,7 @@ const dataFiles = (cluster: TestCluster, id: number, topicId: string) =>
 const segmentOf = (cluster: TestCluster, id: number, topicId: string) =>
   dataFiles(cluster, id, topicId).find((path) => path.endsWith(".log"))!;
 
-/** Metadata of a topic that nobody holds yet. */
+/** Returns the metadata records of a new topic with one replica. */
 function oneReplicaOn(brokerId: number): MetadataRecord[] {
   const topicId = "AAAAAAAAAAAAAAAAAAAAbA";
   const state = { replicas: [brokerId], isr: [brokerId], leader: brokerId };
@@ -29,7 +29,7 @@ function oneReplicaOn(brokerId: number): MetadataRecord[] {
   ];
 }
 
-describe("topics come and go", () => {
+describe("topic creation and deletion", () => {
   test("the files of a deleted topic are gone", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
@@ -38,14 +38,14 @@ describe("topics come and go", () => {
     const waiting = cluster.at(1).send(flights, ["b"]);
     cluster.controller.run({ kind: "deleteTopics", names: ["flights"], topicIds: [] });
     await cluster.time.advance(50);
-    expect(waiting.answers).toHaveLength(1);
+    expect(waiting.responses).toHaveLength(1);
     expect(dataFiles(cluster, 1, flights.topicId)).toEqual([]);
     expect(await cluster.at(1).produce(flights, ["c"])).toMatchObject({
       error: "UNKNOWN_TOPIC_ID",
     });
   });
 
-  test("a topic that comes and goes in one turn leaves no work that never ends", async () => {
+  test("a topic that is created and deleted in the same tick is cleaned up", async () => {
     const cluster = await TestCluster.start([1]);
     const deletes = vi.spyOn(ReplicaLogs.prototype, "delete");
     onTestFinished(() => deletes.mockRestore());
@@ -66,7 +66,7 @@ describe("topics come and go", () => {
     expect(dataFiles(cluster, 1, topicId)).toEqual([]);
   });
 
-  test("a topic of the same name is another one (I46)", async () => {
+  test("a recreated topic starts empty (I46)", async () => {
     const cluster = await TestCluster.start([1]);
     const before = await cluster.topic("flights");
     await cluster.at(1).produce(before, ["old"]);
@@ -76,7 +76,7 @@ describe("topics come and go", () => {
     expect(await cluster.at(1).read(after)).toEqual(["new"]);
   });
 
-  test("whoever asks by the id of an earlier topic of that name is told so (I46)", async () => {
+  test("requests with a deleted topic id fail, even if the name is reused (I46)", async () => {
     const cluster = await TestCluster.start([1]);
     const before = await cluster.topic("flights");
     await cluster.at(1).produce(before, ["old"]);
@@ -90,15 +90,19 @@ describe("topics come and go", () => {
     const fetched = cluster.at(1).poll(before, { maxWaitMs: 0 });
     await cluster.time.advance(10);
     expect(fetched.response).toMatchObject([unknown]);
-    const asked = [-1, -2, 0].map((timestampMs) => ({ ...before, timestampMs, leaderEpoch: -1 }));
-    const listed = cluster.broker(1).listOffsets(asked, callFrom("test"));
+    const requests = [-1, -2, 0].map((timestampMs) => ({
+      ...before,
+      timestampMs,
+      leaderEpoch: -1,
+    }));
+    const listed = cluster.broker(1).listOffsets(requests, callFrom("test"));
     await cluster.time.advance(1);
     expect(await listed).toMatchObject([unknown, unknown, unknown]);
     expect(cluster.broker(1).metadata.topicById(before.topicId)).toMatchObject(unknown);
     expect(await cluster.at(1).read(after)).toEqual(["new"]);
   });
 
-  test("what went while the broker was down is moved aside, never deleted (B25)", async () => {
+  test("the log of a topic deleted during downtime is quarantined, not deleted (B25)", async () => {
     const cluster = await TestCluster.start([1]);
     const gone = await cluster.topic("gone");
     const kept = await cluster.topic("kept");
@@ -111,11 +115,11 @@ describe("topics come and go", () => {
     const left = dataFiles(cluster, 1, gone.topicId);
     expect(left).toEqual([expect.stringMatching(/-0\.\d+-stray\/0{20}\.log$/)]);
     expect(await cluster.at(1).read(kept)).toEqual(["a"]);
-    const fact = cluster.facts.facts.find((each) => each.fact === "Quarantined a stray log");
-    expect(fact?.fields).toMatchObject({ topicId: gone.topicId, endOffset: 1 });
+    const message = cluster.log.lines.find((each) => each.message === "Quarantined a stray log");
+    expect(message?.fields).toMatchObject({ topicId: gone.topicId, endOffset: 1 });
   });
 
-  test("no restart makes a broker believe controllers that lost the metadata (B25)", async () => {
+  test("a broker never trusts controllers that have lost the metadata (B25)", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
     await cluster.at(1).produce(flights, ["a"]);
@@ -124,7 +128,7 @@ describe("topics come and go", () => {
       const { controllers: all } = cluster.network;
       for (const id of all.keys()) all.set(id, each);
     };
-    const empty = new ScriptedController(); // they came back without their disks
+    const empty = new ScriptedController(); // The controllers restart with empty disks.
     empty.commit(oneReplicaOn(1));
     controllers(empty);
     for (let restarts = 0; restarts < 2; restarts += 1) {
@@ -134,7 +138,7 @@ describe("topics come and go", () => {
     }
     expect(empty.image.brokers.has(1)).toBe(false);
     expect(dataFiles(cluster, 1, flights.topicId)).toEqual(held);
-    expect(cluster.facts.facts.map(({ fact }) => fact)).toContain(
+    expect(cluster.log.lines.map(({ message }) => message)).toContain(
       "The controller rejected this broker's registration",
     );
     controllers(cluster.controller);
@@ -142,7 +146,7 @@ describe("topics come and go", () => {
     expect(await cluster.at(1).read(flights)).toEqual(["a"]);
   });
 
-  test("the last topic's logs are moved aside like any other's", async () => {
+  test("stray logs are quarantined even if no topic is left", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
     await cluster.at(1).produce(flights, ["a"]);
@@ -155,7 +159,7 @@ describe("topics come and go", () => {
     expect(others).toEqual([]);
   });
 
-  test("added partitions are led, changed settings hold at once", async () => {
+  test("added partitions get a leader, and config changes apply immediately", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
     const grown = { name: "flights", count: 3, assignments: [] };
@@ -200,7 +204,7 @@ test("a config change reaches many partitions over several event-loop ticks", as
   expect(countReconfigured()).toBe(replicas.length);
 });
 
-test("a broker is told of new settings, its own and the cluster's, however late", async () => {
+test("a broker reports changes of broker and cluster settings, also after a restart", async () => {
   const cluster = await TestCluster.start([1, 2]);
   const set = (type: "broker" | "cluster", name: string, value: string | null) =>
     cluster.controller.run({
@@ -240,8 +244,8 @@ describe("the disk fails (I26)", () => {
   test("leadership moves, nothing acknowledged is lost, the directory stays offline", async () => {
     const { cluster, flights } = await brokenLeader();
     const failed = cluster.at(1).send(flights, ["b"]);
-    await cluster.time.until(() => failed.answers.length > 0);
-    expect(failed.answers).toMatchObject([{ error: "KAFKA_STORAGE_ERROR" }]);
+    await cluster.time.until(() => failed.responses.length > 0);
+    expect(failed.responses).toMatchObject([{ error: "KAFKA_STORAGE_ERROR" }]);
     await cluster.time.until(() => cluster.state(flights).leader !== 1);
     const { leader } = cluster.state(flights);
     await cluster.time.advance(50);
@@ -251,34 +255,34 @@ describe("the disk fails (I26)", () => {
     expect(cluster.controller.heartbeats.get(1)?.offlineDirectoryIds).toHaveLength(1);
   });
 
-  test("whatever comes after the error is refused before it is appended (B37)", async () => {
+  test("later batches are refused before they are appended (B37)", async () => {
     const { cluster, flights } = await brokenLeader();
-    cluster.network.moveController(-1); // so that nobody takes over
+    cluster.network.moveController(-1); // No other replica can be elected.
     let touched = 0;
     cluster.disks.get(1)!.onOperation = ({ kind }) => {
       if (kind !== "write" && kind !== "sync") return;
       touched += 1;
-      if (touched === 1) throw new FileError("EIO", "it broke"); // what is tried again works
+      if (touched === 1) throw new FileError("EIO", "it broke"); // Only the first operation fails.
     };
     const together = ["b", "c"].map((value) => cluster.at(1).send(flights, [value]));
-    const answered = () => together.every(({ answers }) => answers.length > 0);
-    await cluster.time.until(answered);
+    const haveResponses = () => together.every(({ responses }) => responses.length > 0);
+    await cluster.time.until(haveResponses);
     await cluster.time.advance(10);
     const before = touched;
     const after = ["d", "e"].map((value) => cluster.at(1).send(flights, [value], { acks: 1 }));
     await cluster.time.advance(100);
-    for (const { answers } of [...together, ...after]) {
-      expect(answers).toMatchObject([{ error: "KAFKA_STORAGE_ERROR" }]);
+    for (const { responses } of [...together, ...after]) {
+      expect(responses).toMatchObject([{ error: "KAFKA_STORAGE_ERROR" }]);
     }
     expect(touched).toBe(before);
     expect(await cluster.at(1).read(flights)).toEqual(["a"]);
   });
 
-  test("reads go on until another one leads", async () => {
+  test("reads continue until another replica is the leader", async () => {
     const { cluster, flights } = await brokenLeader();
     cluster.network.moveController(-1);
     const failed = cluster.at(1).send(flights, ["b"]);
-    await cluster.time.until(() => failed.answers.length > 0);
+    await cluster.time.until(() => failed.responses.length > 0);
     expect(await cluster.at(1).produce(flights, ["c"])).toMatchObject({
       error: "KAFKA_STORAGE_ERROR",
     });
@@ -297,7 +301,7 @@ describe("a follower whose segment was emptied while it was down", () => {
     return { cluster, flights, files };
   }
 
-  test("is thrown away and filled anew by its leader", async () => {
+  test("is replaced with a copy from the leader", async () => {
     const { cluster, flights } = await emptiedFollower();
     await cluster.startBroker(2);
     await cluster.time.until(() => cluster.state(flights).isr.includes(2));
@@ -306,24 +310,25 @@ describe("a follower whose segment was emptied while it was down", () => {
     expect(await cluster.at(2).read(flights)).toEqual(["a", "b"]);
   });
 
-  // Found by simulation: the broker tried to replace the replica again and again without a pause.
-  test("stays as it is where its directory fails too", async () => {
+  // The simulator found that the broker retried the replacement in a tight loop.
+  test("is not replaced repeatedly if its directory fails too", async () => {
     const { cluster, flights, files } = await emptiedFollower();
     await cluster.launch(2);
     files.onOperation = ({ kind, path }) => {
-      if (kind !== "write" || path.includes("meta.properties")) return; // the replica's files
+      // Only the replica's files fail.
+      if (kind !== "write" || path.includes("meta.properties")) return;
       throw new FileError("ENOSPC", `${path}: no space left on device`);
     };
     await cluster.time.advance(5_000);
-    const attempts = cluster.facts.facts.filter(({ fact }) =>
-      fact.startsWith("Replacing a corrupt"),
+    const attempts = cluster.log.lines.filter(({ message }) =>
+      message.startsWith("Replacing a corrupt"),
     );
     expect(attempts).toHaveLength(1);
     expect(await cluster.at(1).read(flights)).toEqual(["a", "b"]);
   });
 });
 
-/** The first batch that broker `id` holds of the topic now claims an offset that others have. */
+/** Corrupts the base offset of the topic's first batch on broker `id`. */
 function flipBit(cluster: TestCluster, id: number, topicId: string): void {
   const files = cluster.disks.get(id)!;
   const segment = segmentOf(cluster, id, topicId);
@@ -332,7 +337,7 @@ function flipBit(cluster: TestCluster, id: number, topicId: string): void {
   files.plant(segment, bytes);
 }
 
-/** Without a snapshot the next start would replay the log, and find any corruption at once. */
+/** Without a snapshot, the next start would replay the log and find the corruption immediately. */
 async function snapshotProducers(cluster: TestCluster, id: number): Promise<void> {
   await cluster.time.advance(100);
   for (const { log, producers } of cluster.broker(id).replicas) {
@@ -343,7 +348,7 @@ async function snapshotProducers(cluster: TestCluster, id: number): Promise<void
 }
 
 describe("a bit flip on one disk", () => {
-  test("of the only replica: what is lost is said, and what can be done", async () => {
+  test("of the only replica produces errors that say what is corrupt and what to do", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
     for (const value of ["a", "b", "c"]) await cluster.at(1).produce(flights, [value]);
@@ -354,12 +359,12 @@ describe("a bit flip on one disk", () => {
     await cluster.time.advance(50);
     const first = await cluster.at(1).fetch(flights);
     await cluster.time.advance(50);
-    const said = [first, await cluster.at(1).produce(flights, ["d"])] as { message: string }[];
-    expect(said.map((each) => each.message)).toEqual([
+    const errors = [first, await cluster.at(1).produce(flights, ["d"])] as { message: string }[];
+    expect(errors.map((each) => each.message)).toEqual([
       expect.stringMatching(/^Cannot read flights-0: .* byte 69 /),
       expect.stringMatching(/^flights-0 is offline on broker 1: .* byte 69 /),
     ]);
-    expect(said[1]?.message).toContain(
+    expect(errors[1]?.message).toContain(
       "There is no other replica. Stop broker 1 and run `sordini log repair`",
     );
   });
@@ -378,7 +383,7 @@ describe("a bit flip on one disk", () => {
     });
   });
 
-  test("is found when that broker leads, and mended from another one (B41)", async () => {
+  test("is found when that broker leads, and is repaired from another replica (B41)", async () => {
     const cluster = await TestCluster.start([1, 2]);
     const flights = await cluster.topic("flights", { replicas: [1, 2] });
     const values = Array.from({ length: 30 }, (_, i) => `v${i}`);
@@ -402,7 +407,7 @@ describe("a bit flip on one disk", () => {
     expect(await cluster.at(2).read(flights)).toEqual(values);
   });
 
-  test("is never mended from nothing: the last one in sync keeps what it has (B41)", async () => {
+  test("of the last ISR member never leads to an empty replacement (B41)", async () => {
     const cluster = await TestCluster.start([1, 2]);
     const flights = await cluster.topic("flights", { replicas: [1, 2] });
     for (const value of ["a", "b"]) await cluster.at(1).produce(flights, [value]);
@@ -421,8 +426,8 @@ describe("a bit flip on one disk", () => {
   });
 });
 
-describe("clean stops", () => {
-  test("a controlled shutdown gives its leadership away first", async () => {
+describe("controlled shutdown", () => {
+  test("moves leadership away first", async () => {
     const cluster = await TestCluster.start([1, 2]);
     const flights = await cluster.topic("flights", { replicas: [1, 2] });
     await cluster.at(1).produce(flights, ["a"]);
@@ -433,7 +438,7 @@ describe("clean stops", () => {
     await cluster.time.until(() => cluster.state(flights).isr.length === 2);
   });
 
-  test("without a controller it ends all the same, long before its bound", async () => {
+  test("ends long before its timeout if there is no controller", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
     await cluster.at(1).produce(flights, ["a"]);
@@ -448,8 +453,8 @@ describe("clean stops", () => {
   });
 });
 
-describe("what listeners read of the metadata", () => {
-  test("topics, brokers, endpoints, settings", async () => {
+describe("the metadata view", () => {
+  test("describes topics, brokers, endpoints and configs", async () => {
     const cluster = await TestCluster.start([1, 2]);
     const flights = await cluster.topic("flights", {
       replicas: [2, 1],

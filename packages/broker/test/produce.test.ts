@@ -21,19 +21,19 @@ describe("one broker", () => {
     expect(await cluster.at(1).read(flights)).toEqual(["a", "b", "c", "d"]);
   });
 
-  test("acks=0 is answered before produce returns, acks=1 and -1 are not", async () => {
+  test("acks=0 completes synchronously, but acks=1 and acks=all do not", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
-    expect(cluster.at(1).send(flights, ["a"], { acks: 0 }).answers).toHaveLength(1);
+    expect(cluster.at(1).send(flights, ["a"], { acks: 0 }).responses).toHaveLength(1);
     const written = cluster.at(1).send(flights, ["b"], { acks: 1 });
     const durable = cluster.at(1).send(flights, ["c"]);
-    expect([...written.answers, ...durable.answers]).toEqual([]);
+    expect([...written.responses, ...durable.responses]).toEqual([]);
     await cluster.time.settle();
-    expect(written.answers).toMatchObject([{ baseOffset: 1 }]);
-    expect(durable.answers).toMatchObject([{ baseOffset: 2 }]);
+    expect(written.responses).toMatchObject([{ baseOffset: 1 }]);
+    expect(durable.responses).toMatchObject([{ baseOffset: 2 }]);
   });
 
-  test("batches in a row get one base offset after the other", async () => {
+  test("several batches in one request get consecutive offsets", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
     const [a, b] = [batchOf(["a", "b"]), batchOf(["c"])];
@@ -42,11 +42,11 @@ describe("one broker", () => {
     both.set(b, a.length);
     const sent = cluster.at(1).sendBatches(flights, both);
     await cluster.time.settle();
-    expect(sent.answers).toMatchObject([{ baseOffset: 0, logStart: 0 }]);
+    expect(sent.responses).toMatchObject([{ baseOffset: 0, logStart: 0 }]);
     expect(await cluster.at(1).read(flights)).toEqual(["a", "b", "c"]);
   });
 
-  test("what is acknowledged survives a loss of power", async () => {
+  test("acknowledged records survive a power loss", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
     await cluster.at(1).produce(flights, ["a", "b"]);
@@ -61,14 +61,14 @@ describe("one broker", () => {
 
 describe("produce is refused", () => {
   const refusals: [string, string, Parameters<typeof attempt>[1]][] = [
-    ["acks that are none", "INVALID_REQUIRED_ACKS", { acks: 2 }],
+    ["an invalid acks value", "INVALID_REQUIRED_ACKS", { acks: 2 }],
     ["an older leader epoch", "FENCED_LEADER_EPOCH", { leaderEpoch: -5 }],
     ["a newer leader epoch", "UNKNOWN_LEADER_EPOCH", { leaderEpoch: 99 }],
-    ["a topic that is not", "UNKNOWN_TOPIC_ID", { topicId: "AAAAAAAAAAAAAAAAAAAAAA" }],
-    ["a partition that is not", "UNKNOWN_TOPIC_OR_PARTITION", { partition: 7 }],
+    ["an unknown topic", "UNKNOWN_TOPIC_ID", { topicId: "AAAAAAAAAAAAAAAAAAAAAA" }],
+    ["an unknown partition", "UNKNOWN_TOPIC_OR_PARTITION", { partition: 7 }],
     ["a batch that is too large", "MESSAGE_TOO_LARGE", { value: "x".repeat(2000) }],
-    ["a batch with a flipped bit", "CORRUPT_MESSAGE", { damage: 66 }],
-    ["a batch that is cut", "CORRUPT_MESSAGE", { cut: 65 }],
+    ["a batch with a flipped bit", "CORRUPT_MESSAGE", { flipAt: 66 }],
+    ["a truncated batch", "CORRUPT_MESSAGE", { cut: 65 }],
     ["no batch", "INVALID_RECORD", { cut: 0 }],
   ];
 
@@ -84,15 +84,15 @@ describe("produce is refused", () => {
       topicId?: string;
       partition?: number;
       value?: string;
-      damage?: number;
+      flipAt?: number;
       cut?: number;
     },
   ): Promise<object[]> {
-    const { acks = -1, leaderEpoch = -1, value = "v", damage, cut, ...ref } = how;
+    const { acks = -1, leaderEpoch = -1, value = "v", flipAt, cut, ...ref } = how;
     const cluster = await TestCluster.start([1]);
     const topic = await cluster.topic("flights", { configs: { "max.message.bytes": "1000" } });
     const batch = batchOf([value]);
-    if (damage !== undefined) batch[damage]! ^= 1;
+    if (flipAt !== undefined) batch[flipAt]! ^= 1;
     const sent = cluster.at(1).sendBatches({ ...topic, ...ref }, batch.subarray(0, cut), {
       acks,
       leaderEpoch,
@@ -100,10 +100,12 @@ describe("produce is refused", () => {
     await cluster.time.advance(1);
     const log = await cluster.at(1).fetch(topic);
     expect(log).toMatchObject({ highWatermark: 0 });
-    return sent.answers.map((answer) => ("error" in answer ? { error: answer.error } : answer));
+    return sent.responses.map((response) =>
+      "error" in response ? { error: response.error } : response,
+    );
   }
 
-  test("a broker that is no leader names the one that is", async () => {
+  test("by a broker that is not the leader, which names the current leader", async () => {
     const cluster = await TestCluster.start([1, 2]);
     const flights = await cluster.topic("flights", { replicas: [2, 1] });
     const elsewhere = await cluster.topic("elsewhere", { replicas: [2] });
@@ -116,8 +118,8 @@ describe("produce is refused", () => {
   });
 });
 
-describe("a broker that starts", () => {
-  test("denies no topic before it knows them all (B24)", async () => {
+describe("a broker that is starting", () => {
+  test("reports no topic as unknown until it has caught up with the metadata (B24)", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
     cluster.kill(1);
@@ -138,14 +140,14 @@ describe("a broker that starts", () => {
 });
 
 describe("idempotent producers", () => {
-  test("a retry gets the first answer, a gap and an old epoch are refused (I27)", async () => {
+  test("a retry gets the original offset; a gap and an old epoch are refused (I27)", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
     const send = async (baseSequence: number, values: string[], epoch = 0) => {
       const batch = batchOf(values, { id: 7, epoch, baseSequence });
       const sent = cluster.at(1).sendBatches(flights, batch);
-      await cluster.time.until(() => sent.answers.length > 0);
-      return sent.answers[0];
+      await cluster.time.until(() => sent.responses.length > 0);
+      return sent.responses[0];
     };
     expect(await send(0, ["a", "b"])).toMatchObject({ baseOffset: 0 });
     expect(await send(2, ["c"])).toMatchObject({ baseOffset: 2 });
@@ -157,19 +159,19 @@ describe("idempotent producers", () => {
     expect(await cluster.at(1).read(flights)).toEqual(["a", "b", "c", "x"]);
   });
 
-  test("other records at a place that is taken are refused, not lost (I27)", async () => {
+  test("different records with a used sequence number are refused, not lost (I27)", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
     const send = async (value: string, { baseSequence = 0, timestampMs = 1_000 } = {}) => {
       const batch = batchOf([value], { id: 7, epoch: 0, baseSequence }, timestampMs);
       const sent = cluster.at(1).sendBatches(flights, batch);
-      await cluster.time.until(() => sent.answers.length > 0);
-      return sent.answers[0];
+      await cluster.time.until(() => sent.responses.length > 0);
+      return sent.responses[0];
     };
     const refused = { error: "OUT_OF_ORDER_SEQUENCE_NUMBER" };
     expect(await send("a")).toMatchObject({ baseOffset: 0 });
     expect(await send("b")).toMatchObject(refused);
-    // kafkajs dates its records each time that it sends them.
+    // kafkajs sets new timestamps on every attempt.
     expect(await send("a", { timestampMs: 1_001 })).toMatchObject({ baseOffset: 0 });
     cluster.kill(1);
     await cluster.startBroker(1);
@@ -180,7 +182,7 @@ describe("idempotent producers", () => {
     expect(await cluster.at(1).read(flights)).toEqual(["a", "b"]);
   });
 
-  test("a producer is never forgotten by what its records are dated (B47)", async () => {
+  test("record timestamps never make a producer expire (B47)", async () => {
     const cluster = await TestCluster.start([1]);
     const dayMs = 86_400_000;
     const configs = { "message.timestamp.after.max.ms": `${3 * dayMs}` };
@@ -189,8 +191,8 @@ describe("idempotent producers", () => {
     const send = async (id: number, baseSequence: number, timestampMs: number) => {
       const batch = batchOf(["x"], { id, epoch: 0, baseSequence }, timestampMs);
       const sent = cluster.at(1).sendBatches(flights, batch);
-      await cluster.time.until(() => sent.answers.length > 0);
-      return sent.answers[0];
+      await cluster.time.until(() => sent.responses.length > 0);
+      return sent.responses[0];
     };
     expect(await send(7, 0, now)).toMatchObject({ baseOffset: 0 });
     expect(await send(8, 0, now - 3 * dayMs)).toMatchObject({ baseOffset: 1 });
@@ -200,7 +202,7 @@ describe("idempotent producers", () => {
     expect(await send(7, 0, now)).toMatchObject({ baseOffset: 0 });
   });
 
-  test("one answer has one offset: a run stored in part or in pieces is refused", async () => {
+  test("a retry of batches that are partly stored or not consecutive is refused", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
     const send = async (id: number, ...sequences: number[]) => {
@@ -208,8 +210,8 @@ describe("idempotent producers", () => {
         batchOf([`${id}/${baseSequence}`], { id, epoch: 0, baseSequence }),
       );
       const sent = cluster.at(1).sendBatches(flights, Buffer.concat(batches));
-      await cluster.time.until(() => sent.answers.length > 0);
-      return sent.answers[0];
+      await cluster.time.until(() => sent.responses.length > 0);
+      return sent.responses[0];
     };
     expect(await send(7, 0, 1)).toMatchObject({ baseOffset: 0 });
     expect(await send(8, 0)).toMatchObject({ baseOffset: 2 });
@@ -221,15 +223,15 @@ describe("idempotent producers", () => {
     expect(await cluster.at(1).read(flights)).toEqual(["7/0", "7/1", "8/0", "7/2"]);
   });
 
-  test("a retry is known whatever its topic allows by now", async () => {
+  test("a retry is acknowledged even if the topic no longer allows the batch", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
     const large = "x".repeat(1_000);
     const send = async (baseSequence: number) => {
       const batch = batchOf([large], { id: 7, epoch: 0, baseSequence });
       const sent = cluster.at(1).sendBatches(flights, batch);
-      await cluster.time.until(() => sent.answers.length > 0);
-      return sent.answers[0];
+      await cluster.time.until(() => sent.responses.length > 0);
+      return sent.responses[0];
     };
     expect(await send(0)).toMatchObject({ baseOffset: 0 });
     const resource = { type: "topic", name: "flights" } as const;
@@ -244,7 +246,7 @@ describe("idempotent producers", () => {
     expect(await send(0)).toMatchObject({ baseOffset: 0 });
   });
 
-  test("after a restart they are learnt before the first of them is judged (I28)", async () => {
+  test("a restarted leader loads its producer state before any append (I28)", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
     const batch = () => batchOf(["a"], { id: 7, epoch: 0, baseSequence: 0 });
@@ -256,21 +258,21 @@ describe("idempotent producers", () => {
     const next = () => batchOf(["b"], { id: 7, epoch: 0, baseSequence: 1 });
     const sent = [batch(), next()].map((bytes) => cluster.at(1).sendBatches(flights, bytes));
     await cluster.time.advance(10);
-    expect(sent.map(({ answers }) => answers[0])).toMatchObject([
+    expect(sent.map(({ responses }) => responses[0])).toMatchObject([
       { baseOffset: 0 },
       { baseOffset: 1 },
     ]);
     expect(await cluster.at(1).read(flights)).toEqual(["a", "b"]);
   });
 
-  test("who is idle for as long as the cluster says is forgotten (I30)", async () => {
+  test("a producer expires after producer.id.expiration.ms (I30)", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
     const send = async () => {
       const batch = batchOf(["a"], { id: 7, epoch: 0, baseSequence: 0 });
       const sent = cluster.at(1).sendBatches(flights, batch);
-      await cluster.time.until(() => sent.answers.length > 0);
-      return sent.answers[0];
+      await cluster.time.until(() => sent.responses.length > 0);
+      return sent.responses[0];
     };
     expect(await send()).toMatchObject({ baseOffset: 0 });
     await cluster.time.advance(3 * retentionCheckMs);
@@ -285,7 +287,7 @@ describe("idempotent producers", () => {
 });
 
 describe("memory is bounded", () => {
-  test("bytes that are not written yet use up the credit (I47)", async () => {
+  test("unwritten bytes count towards the produce memory limit (I47)", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
     const broker = cluster.broker(1);
@@ -296,28 +298,28 @@ describe("memory is bounded", () => {
     let isAccepting = false;
     broker.onceAccepting(callerAt("a"), () => (isAccepting = true));
     sent.push(...["a", "a", "b", "b"].map(send));
-    expect(cluster.at(1).send(flights, ["y"]).answers).toMatchObject([
+    expect(cluster.at(1).send(flights, ["y"]).responses).toMatchObject([
       { error: "THROTTLING_QUOTA_EXCEEDED" },
     ]);
     await cluster.time.until(() => isAccepting);
-    await cluster.time.until(() => sent.every(({ answers }) => answers.length === 1));
+    await cluster.time.until(() => sent.every(({ responses }) => responses.length === 1));
     expect(broker.canAccept(callerAt("a"))).toBe(true);
   });
 
-  test("one caller cannot use it all up: the others produce on", async () => {
+  test("one caller cannot use all of it, so others can still produce", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
     const large = "x".repeat(300_000);
     const greedy = () => cluster.at(1).send(flights, [large], { caller: "greedy" });
     const sent = Array.from({ length: 6 }, greedy);
-    expect(sent[5]?.answers).toMatchObject([{ error: "THROTTLING_QUOTA_EXCEEDED" }]);
+    expect(sent[5]?.responses).toMatchObject([{ error: "THROTTLING_QUOTA_EXCEEDED" }]);
     expect(cluster.broker(1).canAccept(callerAt("modest"))).toBe(true);
     const modest = cluster.at(1).send(flights, ["x"], { caller: "modest" });
-    await cluster.time.until(() => modest.answers.length === 1);
-    expect(modest.answers).toMatchObject([{ logStart: 0 }]);
+    await cluster.time.until(() => modest.responses.length === 1);
+    expect(modest.responses).toMatchObject([{ logStart: 0 }]);
   });
 
-  test("appends that wait for their commit are counted, however small they are", async () => {
+  test("uncommitted appends count towards it, however small they are", async () => {
     const cluster = await TestCluster.start([1, 2]);
     const flights = await cluster.topic("flights", { replicas: [1, 2] });
     cluster.network.cut(1, 2);

@@ -7,77 +7,92 @@ import { TestCluster } from "./cluster.ts";
 
 const blockSize = 1_000;
 
-/** Controllers that give out blocks, or none. */
+/** A fake controller that allocates blocks of ids while it is available. */
 class Blocks {
-  given = 0;
-  asked = 0;
-  areThere = true;
+  nextId = 0;
+  requestCount = 0;
+  isAvailable = true;
 
   readonly ids = new ProducerIds({
     allocate: async () => {
-      this.asked += 1;
-      if (!this.areThere) return failure("REQUEST_TIMED_OUT", "no active controller took it");
-      const firstProducerId = this.given;
-      this.given += blockSize;
+      this.requestCount += 1;
+      if (!this.isAvailable) return failure("REQUEST_TIMED_OUT", "no active controller");
+      const firstProducerId = this.nextId;
+      this.nextId += blockSize;
       return { kind: "allocateProducerIds", firstProducerId, count: blockSize };
     },
-    nextProducerId: () => this.given,
+    nextProducerId: () => this.nextId,
   });
 
   async take(count: number): Promise<number[]> {
-    const named = await Promise.all(Array.from({ length: count }, () => this.ids.init(null)));
-    return named.map((named) => (isFailure<ProducerIdentity>(named) ? -1 : named.producerId));
+    const result = await Promise.all(Array.from({ length: count }, () => this.ids.init(null)));
+    return result.map((result) => (isFailure<ProducerIdentity>(result) ? -1 : result.producerId));
   }
 }
 
 describe("producer ids", () => {
-  test("are given once each, over the ends of blocks", async () => {
+  test("are unique across blocks", async () => {
     const blocks = new Blocks();
     const ids = await blocks.take(3 * blockSize);
     expect(new Set(ids).size).toBe(3 * blockSize);
     expect(Math.min(...ids)).toBe(0);
   });
 
-  test("are there without a controller, as the next block is asked for early", async () => {
+  test("are available during a controller outage, because blocks are prefetched", async () => {
     const blocks = new Blocks();
     await blocks.take(blockSize - producerIdsLeftMin + 1);
-    expect(blocks.asked).toBe(2);
-    blocks.areThere = false;
+    expect(blocks.requestCount).toBe(2);
+    blocks.isAvailable = false;
     expect(await blocks.take(blockSize)).not.toContain(-1);
   });
 
-  test("are refused for now when there is none, and given once there is", async () => {
+  test("fail with a retriable error until a block can be allocated", async () => {
     const blocks = new Blocks();
-    blocks.areThere = false;
+    blocks.isAvailable = false;
     expect(await blocks.ids.init(null)).toMatchObject({ error: "COORDINATOR_LOAD_IN_PROGRESS" });
-    blocks.areThere = true;
+    blocks.isAvailable = true;
     expect(await blocks.ids.init(null)).toEqual({ producerId: 0, producerEpoch: 0 });
   });
 
   test.each([
-    { known: "a known producer gets its next epoch", id: 7, epoch: 3, named: [7, 4] },
-    { known: "one whose epochs are used up a new id", id: 7, epoch: 0x7fff, named: [0, 0] },
-    { known: "and so does one of another cluster", id: blockSize, epoch: 0, named: [0, 0] },
-    { known: "and one that makes no sense", id: -1, epoch: -1, named: [0, 0] },
-  ])("$known", async ({ id, epoch, named }) => {
+    { known: "a known producer gets its next epoch", id: 7, epoch: 3, result: [7, 4] },
+    {
+      known: "a producer whose epochs are exhausted gets a new id",
+      id: 7,
+      epoch: 0x7fff,
+      result: [0, 0],
+    },
+    {
+      known: "a producer from another cluster gets a new id",
+      id: blockSize,
+      epoch: 0,
+      result: [0, 0],
+    },
+    {
+      known: "a producer with an invalid identity gets a new id",
+      id: -1,
+      epoch: -1,
+      result: [0, 0],
+    },
+  ])("$known", async ({ id, epoch, result }) => {
     const blocks = new Blocks();
     blocks.ids.prepare();
     const identity = await blocks.ids.init({ producerId: id, producerEpoch: epoch });
-    expect(identity).toEqual({ producerId: named[0], producerEpoch: named[1] });
+    expect(identity).toEqual({ producerId: result[0], producerEpoch: result[1] });
   });
 });
 
-test("no two brokers, and no broker after a restart, name a producer as another one", async () => {
+test("producer ids are unique across brokers and restarts", async () => {
   const cluster = await TestCluster.start([1, 2]);
   const ids: number[] = [];
   const take = async (broker: number): Promise<void> => {
-    let named: object | undefined;
+    let result: object | undefined;
     void cluster
       .broker(broker)
       .initProducer(null)
-      .then((answer) => (named = answer));
-    await cluster.time.until(() => named !== undefined);
-    ids.push((named as ProducerIdentity).producerId);
+      .then((response) => (result = response));
+    await cluster.time.until(() => result !== undefined);
+    ids.push((result as ProducerIdentity).producerId);
   };
   for (const broker of [1, 2, 1]) await take(broker);
   cluster.losePower(1);

@@ -13,10 +13,10 @@ import { expect, inject, test } from "vitest";
 import { loggedBatchOf } from "../src/replicas/producer-replay.ts";
 import { ProducerStateManager } from "../src/replicas/producer-state-manager.ts";
 import { TestInspector } from "./test-inspector.ts";
-import { FactLog, VirtualTime } from "./virtual-time.ts";
+import { MemoryLog, VirtualTime } from "./virtual-time.ts";
 
-// The law of I28: whatever became of a log, what is learnt of its producers from a snapshot and the
-// rest is what all batches said that it ever had.
+// Checks I28: after any appends, truncations, deletions and crashes, the producer state loaded from
+// a snapshot and the later batches equals the state that all batches of the log would give.
 
 const id = { topicId: "AAAAAAAAAAAAAAAAAAAAAQ", partition: 0 };
 const config: LogConfig = {
@@ -28,10 +28,13 @@ const config: LogConfig = {
   retentionBytes: -1,
   compaction: null,
 };
-/** Small, so that most reads are from the disk. */
+/** The limits are small, so that most reads go to the disk. */
 const limits = {
-  ...{ tailBytesMax: 1_000, journalFileCount: 2, journalFileBytes: 16 << 10 },
-  ...{ reserveBytes: 1_024, reopenFreeBytesMin: 4_096 },
+  tailBytesMax: 1_000,
+  journalFileCount: 2,
+  journalFileBytes: 16 << 10,
+  reserveBytes: 1_024,
+  reopenFreeBytesMin: 4_096,
 };
 const soon: Timers["soon"] = (callback) => void Promise.resolve().then(callback);
 
@@ -43,16 +46,16 @@ interface Written {
 }
 
 /** One log and its producer state, across restarts. */
-class Life {
+class LogUnderTest {
   readonly #rng: Prng;
   readonly #time = new VirtualTime();
   #files = new MemoryFiles();
   #directory: LogDirectory | undefined;
   #producers!: ProducerStateManager;
   #leaderEpoch = 0;
-  /** Nothing below it is ever cut away. */
+  /** Records below it are never truncated. */
   #highWatermark = 0;
-  /** Batches of one record each, as the log has them. */
+  /** The batches in the log, each with one record. */
   #written: Written[] = [];
   snapshots = 0;
 
@@ -66,7 +69,7 @@ class Life {
 
   async open(): Promise<void> {
     const files = this.#files;
-    const log = new FactLog();
+    const log = new MemoryLog();
     const inspector = new TestInspector();
     const opened = await openLogDirectory({
       ports: { files, clock: this.#time, timers: { soon, after: never }, crc32c, log, inspector },
@@ -74,7 +77,7 @@ class Life {
       directory: "/data",
       clusterId: "WW5Yn0CuTfGkTVYnAAAAAA",
       nodeId: 1,
-      events: { onProgress: () => this.#keep(files), onOffline: never },
+      events: { onProgress: () => this.#onLogProgress(files), onOffline: never },
       config,
       limits,
     });
@@ -87,7 +90,7 @@ class Life {
       budget: { update: () => undefined },
       replays: new Budget<null>({ total: 1 }),
     });
-    this.#leaderEpoch += 1; // as after each start of a leader
+    this.#leaderEpoch += 1; // A restarted leader always has a new epoch.
   }
 
   async work(steps: number): Promise<void> {
@@ -102,7 +105,7 @@ class Life {
     }
   }
 
-  /** Another process finds the disk as a kill or a loss of power leaves it. */
+  /** Simulates a kill or a power loss, and reopens the log. */
   async crash(): Promise<void> {
     const isKilled = randomBelow(this.#rng, 2) === 0;
     this.#files = isKilled ? this.#files.kill() : this.#files.losePower(this.#rng);
@@ -111,10 +114,10 @@ class Life {
   }
 
   /**
-   * Where the state differs from what was written: each of a producer's last five batches is
-   * known, also when they are deleted, and its next one expected.
+   * Returns the differences from the expected state. Each producer's last five batches must be
+   * duplicates, even if they were deleted, and only its next sequence number may be accepted.
    */
-  async mistakes(): Promise<string[]> {
+  async differences(): Promise<string[]> {
     await this.#producers.load({ asLeader: true });
     this.snapshots += this.#files.paths().filter((path) => path.endsWith(".producers")).length;
     return [...new Set(this.#written.map((written) => written.id))].flatMap((producer) => {
@@ -131,13 +134,13 @@ class Life {
   }
 
   #differs(written: Written, expected: string): string[] {
-    const verdict = this.#producers.table?.check(loggedBatchOf(headerOf(written)));
-    if (verdict === undefined) return ["nothing is known"];
-    const found = isFailure<ProducerCheckResult>(verdict)
-      ? verdict.error
-      : verdict.kind === "append"
+    const result = this.#producers.table?.check(loggedBatchOf(headerOf(written)));
+    if (result === undefined) return ["the producer state is not loaded"];
+    const found = isFailure<ProducerCheckResult>(result)
+      ? result.error
+      : result.kind === "append"
         ? "append"
-        : `at ${verdict.baseOffset}`;
+        : `at ${result.baseOffset}`;
     if (found === expected) return [];
     return [`${written.id}/${written.baseSequence}: ${found}, expected ${expected}`];
   }
@@ -146,7 +149,7 @@ class Life {
     return this.#directory?.get(id);
   }
 
-  #keep(files: MemoryFiles): void {
+  #onLogProgress(files: MemoryFiles): void {
     const log = this.#log;
     if (files !== this.#files || log === undefined) return;
     if (randomBelow(this.#rng, 2) === 0) this.#highWatermark = log.durableEnd;
@@ -164,7 +167,9 @@ class Life {
     const producer = randomBelow(this.#rng, 4);
     const last = this.#written.findLast((written) => written.id === producer);
     const written = {
-      ...{ id: producer, epoch: 0, offset: log.logEnd },
+      id: producer,
+      epoch: 0,
+      offset: log.logEnd,
       baseSequence: (last?.baseSequence ?? -1) + 1,
     };
     const bytes = bytesOf(written);
@@ -174,9 +179,9 @@ class Life {
     log.append({ bytes, baseOffset: log.logEnd, nextOffset: log.logEnd + 1 });
   }
 
-  /** What a new leader asks for. */
+  /** Truncates uncommitted records, as a follower of a new leader would. */
   async #truncate(log: PartitionLog): Promise<void> {
-    await this.#directory?.flush(); // nothing is committed while a log is cut
+    await this.#directory?.flush(); // Nothing is committed during a truncation.
     const end = this.#between(this.#highWatermark, log.logEnd);
     await this.#producers.whileTruncating(() => log.truncateTo(end));
     this.#written = this.#written.filter(({ offset }) => offset < end);
@@ -189,7 +194,7 @@ class Life {
 }
 
 function never(): never {
-  throw new Error("nobody asks for this");
+  throw new Error("unexpected call");
 }
 
 function bytesOf({ id: producer, epoch, baseSequence }: Omit<Written, "offset">): Uint8Array {
@@ -204,20 +209,20 @@ function headerOf(written: Omit<Written, "offset">): BatchHeader {
   return located.header;
 }
 
-test("a snapshot and the rest of the log say what the whole log says (I28, B45)", async () => {
+test("a snapshot plus the later batches equals a replay of the whole log (I28, B45)", async () => {
   let snapshots = 0;
-  const law = fc.asyncProperty(fc.integer({ min: 0 }), async (seed) => {
-    const life = new Life(seed);
-    await life.open();
+  const property = fc.asyncProperty(fc.integer({ min: 0 }), async (seed) => {
+    const subject = new LogUnderTest(seed);
+    await subject.open();
     for (let times = 0; times < 4; times++) {
-      await life.work(60);
-      expect(await life.mistakes()).toEqual([]);
-      await life.crash();
-      expect(await life.mistakes()).toEqual([]);
+      await subject.work(60);
+      expect(await subject.differences()).toEqual([]);
+      await subject.crash();
+      expect(await subject.differences()).toEqual([]);
     }
-    snapshots += life.snapshots;
+    snapshots += subject.snapshots;
   });
-  // The example wrote the same table twice, and died the second time.
-  await fc.assert(law, { numRuns: 60 * inject("runsFactor"), examples: [[639381145]] });
+  // This example once stored the same snapshot twice and crashed on the second write.
+  await fc.assert(property, { numRuns: 60 * inject("runsFactor"), examples: [[639381145]] });
   expect(snapshots).toBeGreaterThan(0);
 });

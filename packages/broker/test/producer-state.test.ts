@@ -18,7 +18,7 @@ interface Batch {
   readonly id: number;
   readonly sequence?: number;
   readonly value?: string;
-  /** One record for each. */
+  /** The batch has one record for each timestamp. */
   readonly timestamps?: readonly number[];
 }
 
@@ -29,9 +29,9 @@ function bytesOf({ id, sequence = 0, value = "x", timestamps = [1000] }: Batch):
 }
 
 async function send(cluster: TestCluster, ref: PartitionRef, batch: Batch) {
-  const { answers } = cluster.at(cluster.state(ref).leader).sendBatches(ref, bytesOf(batch));
-  await cluster.time.until(() => answers.length > 0);
-  return answers[0];
+  const { responses } = cluster.at(cluster.state(ref).leader).sendBatches(ref, bytesOf(batch));
+  await cluster.time.until(() => responses.length > 0);
+  return responses[0];
 }
 
 function configure(cluster: TestCluster, key: string, value: number): Promise<void> {
@@ -48,7 +48,7 @@ function producersOn(cluster: TestCluster, nodeId: number): number[] {
 
 /** Skips to the end of the next retention check without running every heartbeat before it. */
 async function nextCheck(cluster: TestCluster): Promise<void> {
-  await cluster.time.standStill(checkMs);
+  await cluster.time.stall(checkMs);
   await cluster.time.advance(1_000);
 }
 
@@ -59,7 +59,7 @@ async function restart(cluster: TestCluster, nodeId: number): Promise<void> {
 }
 
 function logLines(cluster: TestCluster, start: string): unknown[] {
-  return cluster.facts.facts.filter(({ fact }) => fact.startsWith(start));
+  return cluster.log.lines.filter(({ message }) => message.startsWith(start));
 }
 
 describe("at the bound of the producer state", () => {
@@ -77,7 +77,7 @@ describe("at the bound of the producer state", () => {
     expect(logLines(cluster, "Refusing new idempotent producers")).toHaveLength(1);
   });
 
-  test("a batch does not overtake the refused one before it", async () => {
+  test("a batch does not overtake an earlier batch that was refused", async () => {
     const cluster = await TestCluster.start([1]);
     const a = await cluster.topic("a");
     await configure(cluster, "sordini.producer.state.max.entries", 1);
@@ -155,7 +155,7 @@ describe("expiry (I30)", () => {
     await nextCheck(cluster);
     await send(cluster, a, { id: 2 });
     cluster.kill(1);
-    await cluster.time.standStill(100 * checkMs);
+    await cluster.time.stall(100 * checkMs);
     await cluster.startBroker(1);
     await nextCheck(cluster);
     expect(producersOn(cluster, 1)).toEqual([1, 2]);

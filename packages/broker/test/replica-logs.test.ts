@@ -6,18 +6,23 @@ import { expect, test } from "vitest";
 import { logConfigOf, ReplicaLogs } from "../src/maintenance/replica-logs.ts";
 import { batchOf } from "./client.ts";
 import { TestInspector } from "./test-inspector.ts";
-import { FactLog, VirtualTime } from "./virtual-time.ts";
+import { MemoryLog, VirtualTime } from "./virtual-time.ts";
 
 const config = logConfigOf(topicConfig(emptyImage, "none", { staticConfigs: new Map() }));
 
 async function opened(): Promise<{ time: VirtualTime; logs: ReplicaLogs }> {
   const time = new VirtualTime();
   const rng = new Prng(1);
-  const world = { clock: time, timers: time, crc32c, log: new FactLog() };
+  const world = { clock: time, timers: time, crc32c, log: new MemoryLog() };
   const events = { onProgress: () => undefined, onOffline: () => undefined };
   const directory = openLogDirectory({
     ports: { ...world, inspector: new TestInspector(), files: new MemoryFiles() },
-    ...{ rng, directory: "/data", clusterId: randomUuid(rng), nodeId: 1, events, config },
+    rng,
+    directory: "/data",
+    clusterId: randomUuid(rng),
+    nodeId: 1,
+    events,
+    config,
   });
   const logs = await done(time, directory);
   if (isFailure(logs)) throw new Error(logs.message);
@@ -31,7 +36,7 @@ async function done<T>(time: VirtualTime, promise: Promise<T>): Promise<T> {
   return promise;
 }
 
-test("a log that is about to be deleted is not found, and the next one begins empty", async () => {
+test("a log that is being deleted is not found, and its successor starts empty", async () => {
   const { time, logs } = await opened();
   const id = { topicId: "AAAAAAAAAAAAAAAAAAAAbA", partition: 0 };
   const old = (await done(time, logs.create(id, config))) as PartitionLog;

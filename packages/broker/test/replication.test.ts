@@ -6,7 +6,7 @@ import { TestCluster } from "./cluster.ts";
 const rf3 = { replicas: [1, 2, 3], configs: { "min.insync.replicas": "2" } };
 
 describe("three brokers", () => {
-  test("acks=all waits for the followers, who then hold the records", async () => {
+  test("acks=all waits until the followers have the records", async () => {
     const cluster = await TestCluster.start([1, 2, 3]);
     const flights = await cluster.topic("flights", rf3);
     expect(await cluster.at(1).produce(flights, ["a", "b"])).toMatchObject({ baseOffset: 0 });
@@ -27,7 +27,7 @@ describe("three brokers", () => {
     for (let i = 0; i < 50; i++) {
       const sent = cluster.at(1).send(flights, [`v${i}`]);
       await cluster.time.advance(0.05);
-      if (sent.answers.some((answer) => "baseOffset" in answer)) acknowledged.push(`v${i}`);
+      if (sent.responses.some((response) => "baseOffset" in response)) acknowledged.push(`v${i}`);
     }
     cluster.killAndFence(1);
     const { leader } = cluster.state(flights);
@@ -45,7 +45,7 @@ describe("three brokers", () => {
     expect(new Set(values).size).toBe(values.length);
   });
 
-  test("a follower cuts what a deposed leader wrote alone (I20, B26)", async () => {
+  test("a former leader truncates the records that only it has (I20, B26)", async () => {
     const cluster = await TestCluster.start([1, 2, 3]);
     const flights = await cluster.topic("flights", rf3);
     await cluster.at(1).produce(flights, ["a"]);
@@ -56,13 +56,13 @@ describe("three brokers", () => {
     cluster.kill(1);
     cluster.controller.fence(1);
     cluster.network.heal();
-    expect(alone.answers).toMatchObject([{ error: "NOT_LEADER_OR_FOLLOWER" }]);
+    expect(alone.responses).toMatchObject([{ error: "NOT_LEADER_OR_FOLLOWER" }]);
     await cluster.time.advance(100);
     const { leader } = cluster.state(flights);
     await cluster.at(leader).produce(flights, ["b", "c"]);
     await cluster.startBroker(1);
     await cluster.time.until(() => cluster.state(flights).isr.includes(1));
-    expect(cluster.facts.facts.map(({ fact }) => fact)).toContain(
+    expect(cluster.log.lines.map(({ message }) => message)).toContain(
       "Truncating the log to match the leader",
     );
     const back = { topic: "flights", partition: 0 };
@@ -71,7 +71,7 @@ describe("three brokers", () => {
     expect(await cluster.at(1).read(flights)).toEqual(["a", "b", "c"]);
   });
 
-  test("a deposed leader fails those who wait, and names the new one (I22)", async () => {
+  test("a deposed leader fails waiting requests and names the new leader (I22)", async () => {
     const cluster = await TestCluster.start([1, 2, 3]);
     const flights = await cluster.topic("flights", rf3);
     cluster.network.cut(1, 2);
@@ -79,28 +79,28 @@ describe("three brokers", () => {
     const waiting = cluster.at(1).send(flights, ["a"]);
     const poll = cluster.at(1).poll(flights, { maxWaitMs: 5000 });
     await cluster.time.advance(50);
-    expect(waiting.answers).toEqual([]);
+    expect(waiting.responses).toEqual([]);
     cluster.controller.fence(1);
     await cluster.time.advance(1);
     const { leader, leaderEpoch } = cluster.state(flights);
-    const why = {
+    const error = {
       error: "NOT_LEADER_OR_FOLLOWER",
       currentLeader: { leaderId: leader, leaderEpoch },
     };
-    expect(waiting.answers).toMatchObject([why]);
-    expect(poll.response).toMatchObject([why]);
+    expect(waiting.responses).toMatchObject([error]);
+    expect(poll.response).toMatchObject([error]);
   });
 
-  test("a follower that lags leaves the ISR, and comes back when it caught up", async () => {
+  test("a lagging follower leaves the ISR and rejoins once it has caught up", async () => {
     const cluster = await TestCluster.start([1, 2, 3]);
     const flights = await cluster.topic("flights", rf3);
     await cluster.at(1).produce(flights, ["a"]);
     cluster.network.cut(1, 3);
     const waiting = cluster.at(1).send(flights, ["b"], { timeoutMs: 5000 });
     await cluster.time.advance(500);
-    expect(waiting.answers).toEqual([]);
-    await cluster.time.until(() => waiting.answers.length > 0);
-    expect(waiting.answers).toMatchObject([{ baseOffset: 1 }]);
+    expect(waiting.responses).toEqual([]);
+    await cluster.time.until(() => waiting.responses.length > 0);
+    expect(waiting.responses).toMatchObject([{ baseOffset: 1 }]);
     expect(cluster.state(flights).isr).toEqual([1, 2]);
     cluster.network.heal();
     await cluster.time.until(() => cluster.state(flights).isr.length === 3);
@@ -124,7 +124,7 @@ describe("three brokers", () => {
     expect(await cluster.at(1).read(flights)).toEqual(["a"]); // KIP-966: "c" is not committed
   });
 
-  test("the last one in sync loses power, and what was acknowledged is there (B36)", async () => {
+  test("acknowledged records survive a power loss of the last ISR member (B36)", async () => {
     const cluster = await TestCluster.start([1, 2, 3]);
     const flights = await cluster.topic("flights", rf3);
     const acknowledged: string[] = [];
@@ -133,15 +133,15 @@ describe("three brokers", () => {
       const { leader } = cluster.state(flights);
       const values = Array.from({ length: 10 }, (_, i) => `v${round}.${i}`);
       const sent = values.map((value) => cluster.at(leader).send(flights, [value]));
-      await cluster.time.until(() => sent.every(({ answers }) => answers.length > 0));
-      expect(sent.every(({ answers: [answer] }) => "baseOffset" in answer!)).toBe(true);
+      await cluster.time.until(() => sent.every(({ responses }) => responses.length > 0));
+      expect(sent.every(({ responses: [response] }) => "baseOffset" in response!)).toBe(true);
       acknowledged.push(...values);
       const others = [1, 2, 3].filter((id) => id !== leader);
       for (const id of others) cluster.killAndFence(id);
       cluster.losePower(leader);
       cluster.controller.fence(leader);
       expect(cluster.state(flights)).toMatchObject({ leader: -1, isr: [leader] });
-      await cluster.startBroker(leader); // it leads again, since nobody else may
+      await cluster.startBroker(leader); // It is the only electable replica.
       for (const id of others) await cluster.startBroker(id);
       await cluster.time.until(inSync(3), 10_000);
       await cluster.time.advance(10);
@@ -158,45 +158,45 @@ describe("three brokers", () => {
     const waiting = cluster.at(1).send(flights, ["b"], { timeoutMs: 60_000 });
     await cluster.time.advance(10_000);
     expect(cluster.controller.proposals.length).toBeGreaterThan(1);
-    expect(waiting.answers).toEqual([]);
-    cluster.controller.alterPartitions = "answer";
-    await cluster.time.until(() => waiting.answers.length > 0);
-    expect(waiting.answers).toMatchObject([{ baseOffset: 1 }]);
+    expect(waiting.responses).toEqual([]);
+    cluster.controller.alterPartitions = "respond";
+    await cluster.time.until(() => waiting.responses.length > 0);
+    expect(waiting.responses).toMatchObject([{ baseOffset: 1 }]);
   });
 
-  test("a refusal with a newer partition epoch shrinks no maximal ISR (I19, B35)", async () => {
+  test("a rejection with a newer partition epoch keeps the maximal ISR (I19, B35)", async () => {
     const cluster = await TestCluster.start([1, 2, 3]);
     const flights = await cluster.topic("flights", rf3);
     await cluster.at(1).produce(flights, ["a"]);
     cluster.network.cut(1, 3);
     const late = cluster.at(1).send(flights, ["b"], { timeoutMs: 5000 });
-    await cluster.time.until(() => late.answers.length > 0);
+    await cluster.time.until(() => late.responses.length > 0);
     expect(cluster.state(flights).isr).toEqual([1, 2]);
-    // Follower 3 joins: that commits, but leader 1 is told that some other change came before.
+    // Adding follower 3 commits, but the leader receives a rejection.
     cluster.controller.alterPartitions = "contradict";
     cluster.network.heal();
     await cluster.time.until(() => cluster.state(flights).isr.length === 3);
     cluster.network.cut(1, 3);
     const waiting = cluster.at(1).send(flights, ["c"], { timeoutMs: 60_000 });
     await cluster.time.advance(10_000);
-    expect(waiting.answers).toEqual([]);
-    // Once the metadata log says who is in sync, follower 3 can be voted out.
-    cluster.controller.alterPartitions = "answer";
+    expect(waiting.responses).toEqual([]);
+    // Once the metadata log delivers the new ISR, follower 3 can be removed again.
+    cluster.controller.alterPartitions = "respond";
     await cluster.topic("more", rf3);
-    await cluster.time.until(() => waiting.answers.length > 0);
+    await cluster.time.until(() => waiting.responses.length > 0);
     expect(cluster.state(flights).isr).toEqual([1, 2]);
   });
 
-  test("a wait that is too long says what is missing", async () => {
+  test("acks=all times out if a follower does not acknowledge", async () => {
     const cluster = await TestCluster.start([1, 2, 3]);
     const flights = await cluster.topic("flights", rf3);
     cluster.controller.alterPartitions = "hold";
     cluster.network.cut(1, 3);
     const waiting = cluster.at(1).send(flights, ["b"], { timeoutMs: 300 });
     await cluster.time.advance(299);
-    expect(waiting.answers).toEqual([]);
+    expect(waiting.responses).toEqual([]);
     await cluster.time.advance(30);
-    expect(waiting.answers).toMatchObject([{ error: "REQUEST_TIMED_OUT" }]);
+    expect(waiting.responses).toMatchObject([{ error: "REQUEST_TIMED_OUT" }]);
   });
 });
 
@@ -217,18 +217,18 @@ describe("streams", () => {
   test("a full transport holds pushes back until it drains", async () => {
     const cluster = await TestCluster.start([1, 2]);
     const flights = await cluster.topic("flights", { replicas: [1, 2] });
-    cluster.network.holdsSinks = true;
+    cluster.network.hasBackpressure = true;
     await cluster.at(1).produce(flights, ["a"], { acks: 1 });
     const sent = cluster.at(1).send(flights, ["b"]);
     await cluster.time.advance(200);
-    expect(sent.answers).toEqual([]);
-    cluster.network.holdsSinks = false;
+    expect(sent.responses).toEqual([]);
+    cluster.network.hasBackpressure = false;
     cluster.network.drain();
     await cluster.time.advance(20);
-    expect(sent.answers).toMatchObject([{ baseOffset: 1 }]);
+    expect(sent.responses).toMatchObject([{ baseOffset: 1 }]);
   });
 
-  test("a broken stream is opened again, and nothing is lost or doubled", async () => {
+  test("a broken stream is reopened without losing or duplicating records", async () => {
     const cluster = await TestCluster.start([1, 2]);
     const flights = await cluster.topic("flights", { replicas: [1, 2] });
     const values: string[] = [];
@@ -243,24 +243,24 @@ describe("streams", () => {
     expect(await cluster.at(1).read(flights)).toEqual([...values, "end"]);
   });
 
-  // Found by chaos: the report was dropped, and without new records there was no other one, so that
-  // producers waited until the follower had left the ISR for its lag.
-  test("what becomes durable while a follower attaches again is reported", async () => {
+  // A chaos test found that this report was dropped. Without new records no other report followed,
+  // so producers waited until the follower was removed from the ISR for lagging.
+  test("a follower reports records that become durable while it attaches again", async () => {
     const cluster = await TestCluster.start([1, 2]);
     const flights = await cluster.topic("flights", { replicas: [1, 2] });
     const disk = cluster.disks.get(2) as MemoryFiles;
     const synced = Promise.withResolvers<void>();
     disk.onOperation = ({ kind }) => (kind === "sync" ? synced.promise : undefined);
     const sent = cluster.at(1).send(flights, ["a"]);
-    await cluster.time.advance(20); // appended on both, durable on one
+    await cluster.time.advance(20); // Appended on both replicas, but durable on only one.
     cluster.network.cut(1, 2);
     cluster.network.heal();
     const [{ replica }] = [...cluster.broker(2).replicas] as [Partition];
     const phase = (): string | null => (replica.role === "follower" ? replica.phase : null);
     await cluster.time.until(() => phase() === "attaching");
     synced.resolve();
-    await cluster.time.advance(500); // half of what makes a follower leave for its lag
-    expect(sent.answers).toMatchObject([{ baseOffset: 0 }]);
+    await cluster.time.advance(500); // Half of replica.lag.time.max.ms.
+    expect(sent.responses).toMatchObject([{ baseOffset: 0 }]);
     expect(cluster.state(flights).isr).toEqual([1, 2]);
   });
 
@@ -278,7 +278,7 @@ describe("streams", () => {
     expect(await cluster.at(1).produce(other, ["a"])).toMatchObject({ baseOffset: 0 });
   });
 
-  test("a thousand idle partitions cost nothing, one that is busy costs only itself", async () => {
+  test("a thousand idle partitions cause no pushes while another one is busy", async () => {
     const cluster = await TestCluster.start([1, 2]);
     const many = await cluster.topic("many", { partitions: 1000, replicas: [1, 2] });
     const one = { ...many, partition: 0 };
@@ -300,8 +300,8 @@ describe("streams", () => {
     const sent = Array.from({ length: 500 }, (_, i) =>
       cluster.at(1).send({ ...many, partition: 2 * i }, ["v"]),
     );
-    await cluster.time.until(() => sent.every(({ answers }) => answers.length === 1));
-    expect(sent.every(({ answers: [answer] }) => "baseOffset" in answer!)).toBe(true);
+    await cluster.time.until(() => sent.every(({ responses }) => responses.length === 1));
+    expect(sent.every(({ responses: [response] }) => "baseOffset" in response!)).toBe(true);
     expect(cluster.network.pushMessages - before).toBeLessThan(30);
   });
 });

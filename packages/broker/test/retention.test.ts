@@ -1,17 +1,17 @@
 import { expect, test } from "vitest";
 import { TestCluster } from "./cluster.ts";
 
-// Batches of 500 kB in segments of 1 MiB, two in each; one segment is kept.
+// Each 1 MiB segment holds two batches of 500 kB, and retention keeps one segment.
 const small = { "segment.bytes": `${1 << 20}`, "retention.bytes": `${1 << 20}` };
 const value = "x".repeat(500_000);
 
-test("a follower that retention overtakes starts over, and its leader lives", async () => {
+test("a follower restarts its log if retention deletes what is being read for it", async () => {
   const cluster = await TestCluster.start([1, 2]);
   const flights = await cluster.topic("flights", { replicas: [1, 2], configs: small });
   cluster.network.cut(1, 2);
   for (let i = 0; i < 24; i++) await cluster.at(1).produce(flights, [value], { acks: 1 });
   const slow = (ms: number) => new Promise<void>((resolve) => void cluster.time.after(ms, resolve));
-  // A slow disk: the follower is in the middle of its reads when the segments go.
+  // The disk is slow, so that the segments are deleted during the reads for the follower.
   cluster.disks.get(1)!.onOperation = ({ kind, path }) => {
     if (kind === "read" && path.endsWith(".log")) return slow(40);
     if (kind === "remove") return slow(10);

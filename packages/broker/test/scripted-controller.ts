@@ -16,7 +16,7 @@ import {
 } from "@sordini/metadata";
 import type { SessionEvents } from "../src/ports.ts";
 
-/** What the controller knows of one broker's session. */
+/** One broker's session. */
 interface Session {
   readonly registration: Registration;
   readonly events: SessionEvents;
@@ -24,8 +24,8 @@ interface Session {
 }
 
 /**
- * An active controller without a quorum: every command is planned by the production code and
- * committed at once. The test decides when brokers are fenced and which proposals are answered.
+ * An active controller without a quorum. It plans commands with the production code and commits
+ * them immediately. The test decides when brokers are fenced and which proposals get a response.
  */
 export class ScriptedController {
   image: Image = emptyImage;
@@ -34,18 +34,18 @@ export class ScriptedController {
   readonly proposals: Extract<Command, { kind: "alterPartition" }>[] = [];
   readonly heartbeats = new Map<NodeId, SessionHeartbeat>();
   /**
-   * `hold`: alterPartition is neither carried out nor answered. `contradict`: it is committed, but
-   * the answer is that to a second copy, and the committed entry is slow.
+   * How alterPartition is handled. "hold" neither applies it nor responds. "contradict" commits it,
+   * but responds with the rejection that a second copy would get and delays the metadata.
    */
-  alterPartitions: "answer" | "hold" | "contradict" = "answer";
-  /** Every registration is answered with this. */
+  alterPartitions: "respond" | "hold" | "contradict" = "respond";
+  /** If set, every registration is rejected with this error. */
   rejection: Failure | null = null;
   /** Brokers to which no metadata is pushed until `resumeMetadata`. */
   readonly #lagging = new Set<NodeId>();
   readonly #sessions = new Map<NodeId, Session>();
   readonly #rng = new Prng(7);
 
-  /** Carries a command out as if an administrator or the controller itself had asked. */
+  /** Runs a command for the test, and throws if it fails. */
   run<C extends Command>(command: C): ReplyTo<C> {
     const reply = this.submit(command);
     if (isFailure(reply)) throw new Error(`${command.kind}: ${reply.error}, ${reply.message}`);
@@ -71,7 +71,7 @@ export class ScriptedController {
     for (const session of this.#sessions.values()) this.#pump(session);
   }
 
-  /** A broker's stream arrives. */
+  /** Handles a broker's new session. */
   open(registration: Registration, events: SessionEvents): void {
     const {
       brokerId,
@@ -142,7 +142,7 @@ export class ScriptedController {
     this.run({ kind: "fenceBroker", brokerId, brokerEpoch });
   }
 
-  answer(command: Command): CommandReply | Failure | null {
+  respond(command: Command): CommandReply | Failure | null {
     if (command.kind === "alterPartition" && this.alterPartitions === "hold") {
       this.proposals.push(command);
       return null;
@@ -162,7 +162,7 @@ export class ScriptedController {
     return { kind: "alterPartition", results };
   }
 
-  /** A session that only some of the committed entries reached catches up. */
+  /** Sends a session the committed entries that it lacks. */
   #pump(session: Session): void {
     if (this.#lagging.has(session.registration.brokerId)) return;
     const entries = this.entries.slice(session.next - 1);

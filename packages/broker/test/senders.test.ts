@@ -24,8 +24,12 @@ const rng = new Prng(1);
 const [clusterId, directoryId, other, topicId] = Array.from({ length: 4 }, () =>
   randomUuid(rng),
 ) as [string, string, string, string];
-const truth: ReplicationHello = {
-  ...{ clusterId, followerId: 2, brokerEpoch: 5, leaderId: 1, directoryIds: [directoryId] },
+const validHello: ReplicationHello = {
+  clusterId,
+  followerId: 2,
+  brokerEpoch: 5,
+  leaderId: 1,
+  directoryIds: [directoryId],
 };
 const attach = {
   positions: [
@@ -45,7 +49,7 @@ const attach = {
   creditBytes: 1 << 20,
 };
 
-/** What a leader tells its followers, as the metadata knows broker 2 in that epoch. */
+/** The senders of broker 1, whose metadata has broker 2 registered with the given epoch. */
 class World {
   readonly time = new VirtualTime();
   readonly closed: Failure[] = [];
@@ -67,7 +71,7 @@ class World {
   });
   readonly stream: SenderStream = {
     push: (pushes) => this.pushes.push(...pushes) > 0,
-    close: (why) => this.closed.push(why),
+    close: (error) => this.closed.push(error),
   };
 
   constructor(brokerEpoch: number | null) {
@@ -81,25 +85,32 @@ class World {
     this.senders.onBrokers([{ brokerId: 2, before, after }]);
   }
 
-  /** Broker 1 leads the partition, in an epoch that is later than the one that is asked for. */
+  /** Makes broker 1 the leader, in a newer epoch than the attach request has. */
   lead(partition: number): void {
-    const why = failure("FENCED_LEADER_EPOCH", "a later epoch has begun");
-    const followers = { logEnd: 0, attach: () => ({ kind: "refused", failure: why }) };
+    const error = failure("FENCED_LEADER_EPOCH", "a later epoch has begun");
+    const followers = { logEnd: 0, attach: () => ({ kind: "refused", failure: error }) };
     this.senders.onLeadershipStarted({
       ref: { topicId, partition },
       followers,
     } as unknown as LeaderReplica);
   }
 
-  greet(hello: ReplicationHello): SenderEvents | Failure {
+  accept(hello: ReplicationHello): SenderEvents | Failure {
     return this.senders.accept(hello, this.stream);
   }
 }
 
 function registered(image: Image, brokerEpoch: number): Image {
   return replay(image, {
-    ...{ kind: "brokerRegistered", v: 1, brokerId: 2, brokerEpoch, directoryIds: [directoryId] },
-    ...{ incarnationId: other, endpoints: [], rack: null, fenced: false },
+    kind: "brokerRegistered",
+    v: 1,
+    brokerId: 2,
+    brokerEpoch,
+    directoryIds: [directoryId],
+    incarnationId: other,
+    endpoints: [],
+    rack: null,
+    fenced: false,
     inControlledShutdown: false,
   });
 }
@@ -109,22 +120,22 @@ function sessionOf(accepted: SenderEvents | Failure): SenderEvents {
   return accepted;
 }
 
-describe("a follower is believed as the metadata knows it", () => {
+describe("a follower's hello is checked against the metadata", () => {
   const refused: [string, Partial<ReplicationHello>, string][] = [
-    ["of another cluster", { clusterId: other }, "INCONSISTENT_CLUSTER_ID"],
-    ["that looks for another leader", { leaderId: 9 }, "NOT_LEADER_OR_FOLLOWER"],
-    ["in an epoch that is over", { brokerEpoch: 4 }, "STALE_BROKER_EPOCH"],
+    ["from another cluster", { clusterId: other }, "INCONSISTENT_CLUSTER_ID"],
+    ["for another leader", { leaderId: 9 }, "NOT_LEADER_OR_FOLLOWER"],
+    ["with a stale broker epoch", { brokerEpoch: 4 }, "STALE_BROKER_EPOCH"],
     ["with other directories", { directoryIds: [other] }, "INELIGIBLE_REPLICA"],
-    ["with one directory more", { directoryIds: [directoryId, other] }, "INELIGIBLE_REPLICA"],
-    ["with none", { directoryIds: [] }, "INELIGIBLE_REPLICA"],
+    ["with an extra directory", { directoryIds: [directoryId, other] }, "INELIGIBLE_REPLICA"],
+    ["without directories", { directoryIds: [] }, "INELIGIBLE_REPLICA"],
   ];
-  test.each(refused)("not one %s", (_, part, error) => {
-    expect(new World(5).greet({ ...truth, ...part })).toMatchObject({ error });
+  test.each(refused)("a hello %s is refused", (_, part, error) => {
+    expect(new World(5).accept({ ...validHello, ...part })).toMatchObject({ error });
   });
 
-  test("the one that is registered is answered", async () => {
+  test("a registered follower's early attach gets a response once this broker leads", async () => {
     const world = new World(5);
-    sessionOf(world.greet(truth)).onUpdate(attach);
+    sessionOf(world.accept(validHello)).onUpdate(attach);
     await world.time.advance(1);
     expect(world.pushes).toEqual([]);
     world.lead(0);
@@ -132,9 +143,9 @@ describe("a follower is believed as the metadata knows it", () => {
     expect(world.pushes).toMatchObject([{ attachId: 1, error: "FENCED_LEADER_EPOCH" }]);
   });
 
-  test("who takes an early attach back is not answered", async () => {
+  test("an early attach gets no response if the follower has detached", async () => {
     const world = new World(5);
-    const session = sessionOf(world.greet(truth));
+    const session = sessionOf(world.accept(validHello));
     session.onUpdate(attach);
     session.onUpdate({ positions: [], detach: [{ topicId, partition: 0 }], creditBytes: 0 });
     world.lead(0);
@@ -144,29 +155,32 @@ describe("a follower is believed as the metadata knows it", () => {
 });
 
 describe("a hello that is ahead of the metadata", () => {
-  test.each([4, null])("waits for it, and keeps what was said meanwhile (%s)", async (known) => {
-    const world = new World(known);
-    sessionOf(world.greet(truth)).onUpdate(attach);
-    await world.time.advance(waitingFollowerMs / 2);
-    expect(world.pushes).toEqual([]);
-    world.register(5);
-    world.lead(0);
-    await world.time.advance(waitingFollowerMs);
-    expect(world.pushes).toMatchObject([{ attachId: 1 }]);
-    expect(world.closed).toEqual([]);
-  });
+  test.each([4, null])(
+    "waits for the registration and buffers its messages (known epoch: %s)",
+    async (known) => {
+      const world = new World(known);
+      sessionOf(world.accept(validHello)).onUpdate(attach);
+      await world.time.advance(waitingFollowerMs / 2);
+      expect(world.pushes).toEqual([]);
+      world.register(5);
+      world.lead(0);
+      await world.time.advance(waitingFollowerMs);
+      expect(world.pushes).toMatchObject([{ attachId: 1 }]);
+      expect(world.closed).toEqual([]);
+    },
+  );
 
-  test("is refused when the metadata says otherwise", () => {
+  test("is refused if the registration does not match it", () => {
     const world = new World(4);
-    sessionOf(world.greet({ ...truth, directoryIds: [other] }));
+    sessionOf(world.accept({ ...validHello, directoryIds: [other] }));
     world.register(5);
     expect(world.closed).toMatchObject([{ error: "INELIGIBLE_REPLICA" }]);
   });
 
-  test("does not wait for ever, and does not end the stream of the one that is known", async () => {
+  test("times out without closing the stream of the registered follower", async () => {
     const world = new World(4);
-    const known = sessionOf(world.greet({ ...truth, brokerEpoch: 4 }));
-    sessionOf(world.greet({ ...truth, brokerEpoch: 1_000_000 }));
+    const known = sessionOf(world.accept({ ...validHello, brokerEpoch: 4 }));
+    sessionOf(world.accept({ ...validHello, brokerEpoch: 1_000_000 }));
     await world.time.advance(waitingFollowerMs + 1);
     expect(world.closed).toMatchObject([{ error: "BROKER_ID_NOT_REGISTERED" }]);
     known.onUpdate(attach);
@@ -175,32 +189,32 @@ describe("a hello that is ahead of the metadata", () => {
     expect(world.pushes).toMatchObject([{ attachId: 1 }]);
   });
 
-  test("has a bound: of such hellos, and of what each may say", () => {
+  test("is limited in number, and in the messages that it may send", () => {
     const world = new World(4);
-    const first = sessionOf(world.greet(truth));
-    for (let i = 1; i < waitingFollowersMax; i++) sessionOf(world.greet(truth));
-    expect(world.greet(truth)).toMatchObject({ error: "BROKER_ID_NOT_REGISTERED" });
+    const first = sessionOf(world.accept(validHello));
+    for (let i = 1; i < waitingFollowersMax; i++) sessionOf(world.accept(validHello));
+    expect(world.accept(validHello)).toMatchObject({ error: "BROKER_ID_NOT_REGISTERED" });
     for (let i = 0; i <= waitingUpdatesMax; i++) first.onUpdate(attach);
     expect(world.closed).toMatchObject([{ error: "INVALID_REQUEST" }]);
-    sessionOf(world.greet(truth)).onClosed();
-    sessionOf(world.greet(truth));
+    sessionOf(world.accept(validHello)).onClosed();
+    sessionOf(world.accept(validHello));
   });
 
-  test("has a bound: of the positions that all of them may say, given back when they end", () => {
+  test("shares a limit on buffered positions, which is released when streams end", () => {
     const world = new World(4);
     const [position] = attach.positions;
-    const wide = { ...attach, positions: Array.from({ length: 10_000 }, () => position!) };
+    const large = { ...attach, positions: Array.from({ length: 10_000 }, () => position!) };
     const sessions = Array.from({ length: 40 }, (_, id) =>
-      sessionOf(world.greet({ ...truth, followerId: 100 + id })),
+      sessionOf(world.accept({ ...validHello, followerId: 100 + id })),
     );
-    for (const session of sessions) for (let i = 0; i < 3; i++) session.onUpdate(wide);
+    for (const session of sessions) for (let i = 0; i < 3; i++) session.onUpdate(large);
     const kept = sessions.length - world.closed.length;
     expect(kept * 3 * 10_000).toBeLessThanOrEqual(waitingPositionsMax + 10_000);
     expect(world.closed[0]).toMatchObject({ error: "INVALID_REQUEST" });
-    world.senders.closeAll(failure("NETWORK_EXCEPTION", "they end"));
+    world.senders.closeAll(failure("NETWORK_EXCEPTION", "closed by the test"));
     world.closed.length = 0;
-    const next = sessionOf(world.greet({ ...truth, followerId: 100 }));
-    for (let i = 0; i < 3; i++) next.onUpdate(wide);
+    const next = sessionOf(world.accept({ ...validHello, followerId: 100 }));
+    for (let i = 0; i < 3; i++) next.onUpdate(large);
     expect(world.closed).toEqual([]);
   });
 });

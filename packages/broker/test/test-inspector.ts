@@ -8,11 +8,11 @@ import {
 } from "@sordini/records";
 import type { RecordInspector } from "@sordini/storage";
 
-/** Looks into batches at once, until it is told to hold its answers back. */
+/** Inspects batches synchronously, except for those that a test declares to be large. */
 export class TestInspector implements RecordInspector {
-  /** Which batches are large, so that their answers wait for `answerNext`. */
+  /** Selects the batches whose results are held back until `release` is called. */
   isLarge: (batch: OpaqueBatch) => boolean = () => false;
-  unpack: Decompression = noDecompression;
+  decompression: Decompression = noDecompression;
   readonly #held: (() => void)[] = [];
 
   get heldCount(): number {
@@ -21,14 +21,14 @@ export class TestInspector implements RecordInspector {
 
   inspect<Q extends RecordsQuery>(
     batch: OpaqueBatch,
-    question: Q,
+    query: Q,
   ): RecordsQueryResult<Q> | Promise<RecordsQueryResult<Q>> {
-    const answer = inspectRecords(batch, question, this.unpack);
-    if (!this.isLarge(batch)) return answer;
-    return new Promise((resolve) => this.#held.push(() => resolve(answer)));
+    const result = inspectRecords(batch, query, this.decompression);
+    if (!this.isLarge(batch)) return result;
+    return new Promise((resolve) => this.#held.push(() => resolve(result)));
   }
 
-  answer(index = 0): void {
+  release(index = 0): void {
     const [held] = this.#held.splice(index, 1);
     held?.();
   }

@@ -13,7 +13,7 @@ const retentionMs = 500;
 const removalMs = 4 * retentionMs + 10 * backoffMs;
 const warning = "Tombstones are kept until every replica has compacted past them";
 
-/** A compacted partition on all `replicas`. By default a pause of 5 ms starts a new segment. */
+/** Creates a compacted partition. By default, a pause of 5 ms starts a new segment. */
 async function start(replicas: readonly NodeId[], more: Readonly<Record<string, string>> = {}) {
   const cluster = await TestCluster.start(replicas);
   const resource = { type: "cluster", name: "" } as const;
@@ -33,9 +33,9 @@ async function start(replicas: readonly NodeId[], more: Readonly<Record<string, 
     const builder = new BatchBuilder({ bytesMax: 1 << 20 });
     builder.append({ key, value }, 1000);
     const leader = cluster.at(cluster.state(ref).leader);
-    const { answers } = leader.sendBatches(ref, builder.build({ crc32c }));
-    await cluster.time.until(() => answers.length > 0);
-    expect(answers[0]).not.toHaveProperty("error");
+    const { responses } = leader.sendBatches(ref, builder.build({ crc32c }));
+    await cluster.time.until(() => responses.length > 0);
+    expect(responses[0]).not.toHaveProperty("error");
     await cluster.time.advance(5);
   };
 
@@ -46,9 +46,9 @@ async function start(replicas: readonly NodeId[], more: Readonly<Record<string, 
     const text = (bytes: Uint8Array | null) => bytes && new TextDecoder().decode(bytes);
     for (let offset = log.logStart; offset < log.logEnd; ) {
       const read = await log.read({ offset, bytesMax: 1 << 20, end: log.logEnd });
-      for (const run of read.runs) {
-        for (const batch of iterateBatches(run)) {
-          for (const { key, value } of iterateRecords(recordBytesOf(run, batch), batch.header)) {
+      for (const chunk of read.runs) {
+        for (const batch of iterateBatches(chunk)) {
+          for (const { key, value } of iterateRecords(recordBytesOf(chunk, batch), batch.header)) {
             found.push(`${text(key)}=${text(value)}`);
           }
         }
@@ -79,7 +79,7 @@ async function startWithAbsentReplica() {
 test("a tombstone stays while a replica is absent, and the leader logs which one", async () => {
   const { cluster, contents, rejoin } = await startWithAbsentReplica();
   for (const id of [1, 2]) expect(await contents(id)).toEqual(["gone=null", "other=1"]);
-  const warnings = cluster.facts.facts.filter(({ fact }) => fact === warning);
+  const warnings = cluster.log.lines.filter(({ message }) => message === warning);
   const advice = expect.stringContaining("Start the brokers");
   expect(warnings).toMatchObject([{ fields: { partition: "flights-0", waitingFor: [3], advice } }]);
 
@@ -115,7 +115,7 @@ test("a replica that has the tombstone in its active segment rolls it", async ()
   cluster.killAndFence(2);
   await write("gone", "old");
   await write("gone", null);
-  await cluster.time.standStill(61_000);
+  await cluster.time.stall(61_000);
   await cluster.time.advance(2_000);
   await write("other", "1");
   await rejoin(2); // It copies everything into one segment, and the partition is idle from now on.
@@ -145,7 +145,7 @@ test("a replica that is rebuilt from empty has to clean again", async () => {
   expect(await contents(1)).toContain("gone=null");
 });
 
-test("an idle log drops its tombstones after a restart, then is left alone", async () => {
+test("an idle log drops its tombstones after a restart, and is not cleaned again", async () => {
   const { cluster, logOf, write, contents, rejoin } = await start([1]);
   await write("gone", null);
   await write("other", "1");
@@ -154,7 +154,8 @@ test("an idle log drops its tombstones after a restart, then is left alone", asy
   await rejoin(1);
   await cluster.time.advance(removalMs);
   expect(await contents(1)).toEqual(["other=1"]);
-  const passes = () => cluster.facts.facts.filter(({ fact }) => fact === "Cleaned a log").length;
+  const passes = () =>
+    cluster.log.lines.filter(({ message }) => message === "Cleaned a log").length;
   const before = passes();
   await cluster.time.advance(removalMs);
   expect(passes()).toBe(before);

@@ -8,15 +8,15 @@ interface Entry extends Timer {
 }
 
 /**
- * Time that stands still until a test moves it. Events run in the order of (time, arrival); between
- * two of them every promise that can settle does, so one seed gives one run.
+ * A clock that advances only when a test moves it. Events run in order of time, then of creation.
+ * All pending promises settle between two events, so runs are deterministic.
  */
 export class VirtualTime implements Clock, Timers {
   #now: Millis = 1000;
   #seq = 0;
   #timers: Entry[] = [];
   #soon: (() => void)[] = [];
-  /** Callbacks run so far: a measure of work that does not depend on the machine. */
+  /** The number of callbacks run so far, a machine-independent measure of work. */
   events = 0;
 
   monotonicMs(): Millis {
@@ -45,7 +45,7 @@ export class VirtualTime implements Clock, Timers {
     this.#soon.push(callback);
   }
 
-  /** Runs what is due now, and what follows from it, without moving the clock. */
+  /** Runs everything that is due now, including what that triggers, without moving the clock. */
   async settle(): Promise<void> {
     for (;;) {
       await new Promise((resolve) => setImmediate(resolve));
@@ -74,14 +74,14 @@ export class VirtualTime implements Clock, Timers {
     await this.settle();
   }
 
-  /** So much time passes in which nothing ran; what is due runs afterwards. */
-  async standStill(ms: Millis): Promise<void> {
+  /** Simulates a stalled process: moves the clock by `ms` first, and then runs the due events. */
+  async stall(ms: Millis): Promise<void> {
     await this.settle();
     this.#now += ms;
     await this.settle();
   }
 
-  /** Moves the clock until `condition` holds; throws when it does not within `msMax`. */
+  /** Moves the clock until `condition` holds. Throws if that takes longer than `msMax`. */
   async until(condition: () => boolean, msMax: Millis = 10_000): Promise<void> {
     const end = this.#now + msMax;
     for (;;) {
@@ -89,7 +89,7 @@ export class VirtualTime implements Clock, Timers {
       if (condition()) return;
       const next = this.#next();
       if (next === undefined || next.dueMs > end) {
-        throw new Error(`not so within ${msMax} virtual ms: ${condition.toString()}`);
+        throw new Error(`not true within ${msMax} virtual ms: ${condition.toString()}`);
       }
       this.#now = Math.max(this.#now, next.dueMs);
     }
@@ -114,20 +114,21 @@ export class VirtualTime implements Clock, Timers {
   }
 }
 
-/** Keeps facts for the assertions of a test. */
-export class FactLog implements LogSink {
-  readonly facts: { level: string; fact: string; fields: Readonly<Record<string, unknown>> }[] = [];
+/** Records log lines for a test's assertions. */
+export class MemoryLog implements LogSink {
+  readonly lines: { level: string; message: string; fields: Readonly<Record<string, unknown>> }[] =
+    [];
 
-  debug(fact: string, fields = {}): void {
-    this.facts.push({ level: "debug", fact, fields });
+  debug(message: string, fields = {}): void {
+    this.lines.push({ level: "debug", message, fields });
   }
-  info(fact: string, fields = {}): void {
-    this.facts.push({ level: "info", fact, fields });
+  info(message: string, fields = {}): void {
+    this.lines.push({ level: "info", message, fields });
   }
-  warn(fact: string, fields = {}): void {
-    this.facts.push({ level: "warn", fact, fields });
+  warn(message: string, fields = {}): void {
+    this.lines.push({ level: "warn", message, fields });
   }
-  error(fact: string, fields = {}): void {
-    this.facts.push({ level: "error", fact, fields });
+  error(message: string, fields = {}): void {
+    this.lines.push({ level: "error", message, fields });
   }
 }

@@ -38,7 +38,9 @@ export class FreeSpaceMonitor {
   }
 
   async #check(): Promise<void> {
-    const results = await Promise.all(this.#exhausted().map((directory) => directory.hasFreeSpace()));
+    const results = await Promise.all(
+      this.#exhausted().map((directory) => directory.hasFreeSpace()),
+    );
     this.#timer = undefined;
     // With no results, the directories have failed permanently in the meantime.
     if (this.#stopped || results.length === 0) return;

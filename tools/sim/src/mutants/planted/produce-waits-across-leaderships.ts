@@ -18,7 +18,7 @@ export default {
       file: "packages/broker/src/replicas/change-role.ts",
       fragment: "if (before === null) partition.setRole(leader, error);",
       replacement:
-        "kept.leader = leader;\n      if (partition.role !== leader) partition.setRole(leader, error);",
+        "kept.leader = leader;\nif (partition.role !== leader) partition.setRole(leader, error);",
     },
     {
       file: "packages/broker/src/replicas/leader-replica.ts",
