@@ -2,6 +2,8 @@ import type { ErrorCode } from "@sordini/client";
 
 type Advice = readonly [meaning: string, whatToDo: string];
 
+const grantPermission =
+  "Grant the permission that the message names. Without an authorizer it does not occur.";
 const handled = "Nothing: clients handle it.";
 const internal = "Nothing: nodes handle it among themselves.";
 const rejoins = "The client rejoins. If it repeats, look for slow or blocking handlers.";
@@ -88,6 +90,12 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
   INVALID_COMMIT_OFFSET_SIZE: [
     "An offset commit is too large to store.",
     "Commit fewer partitions at once, or less metadata.",
+  ],
+  TOPIC_AUTHORIZATION_FAILED: ["The caller lacks a permission on the topic.", grantPermission],
+  GROUP_AUTHORIZATION_FAILED: ["The caller lacks a permission on the group.", grantPermission],
+  TRANSACTIONAL_ID_AUTHORIZATION_FAILED: [
+    "The caller lacks a permission on the transactional id.",
+    grantPermission,
   ],
   CLUSTER_AUTHORIZATION_FAILED: [
     "The caller was not accepted as a node of this cluster.",

@@ -108,10 +108,11 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
     ["ports"],
   ],
   broker: [
-    ["maintenance"],
+    ["requests", "maintenance"],
     ["produce", "fetch", "replicate", "groups"],
     ["replicas"],
-    ["admission", "controller"],
+    ["controller"],
+    ["admission"],
   ],
   client: [
     ["run"],

@@ -1,4 +1,3 @@
-import type { ReplicationHello, SenderEvents, SenderStream } from "./replication-stream.ts";
 import type { Call, Caller } from "./admission/caller.ts";
 import type {
   Epoch,
@@ -11,111 +10,19 @@ import type {
   Uuid,
 } from "@sordini/base";
 import type {
-  Command,
   ConfigResource,
   DescribedConfig,
   DynamicKey,
   DynamicValue,
   PartitionRef,
   PartitionState,
-  QuorumChange,
-  QuorumDescription,
-  QuorumVoters,
-  ReplyTo,
 } from "@sordini/metadata";
 import type { DiskSpace } from "@sordini/storage";
 import type { RecordError } from "@sordini/records";
-import type { GroupsApi } from "./groups/api.ts";
 import type { Endpoint } from "./ports.ts";
-import type { LargeRequestLimits } from "./admission/large-requests.ts";
 
-// The broker core as its listeners see it. A listener translates its protocol into these values and
-// back; nothing here knows of gRPC, of Kafka's wire protocol or of a protocol version.
-
-/** What a listener may call. `Broker` is the one implementation; listeners' tests have others. */
-export interface BrokerApi {
-  /**
-   * Prepares a request whose protocol has no topic ids or no leader epochs, from which the broker
-   * could tell that the client has newer metadata. If a partition is not assigned to this broker,
-   * the broker first catches up with the controller; then it waits for the logs that it is opening.
-   * Both waits are bounded. Returns null when there is nothing to wait for. Never rejects.
-   *
-   * The listener resolves topic names afterwards. `produce`, cursors, `listOffsets` and
-   * `deleteRecords` wait in the same way for the topic ids and leader epochs that they are given.
-   */
-  awaitLeaders(topics: readonly RequestedTopic[], call: Call): Promise<void> | null;
-  /**
-   * Appends each partition's batches and calls `done` once for each of them, when they are as safe
-   * as `acks` asks or cannot become so. Takes the batches' memory over.
-   */
-  produce(request: ProduceRequest, done: ProduceDone): void;
-  /** False: grant the producer no further credit until `onceAccepting` calls back. */
-  canAccept(caller: Caller): boolean;
-  /**
-   * Never calls back from within the core. Memory is released in the middle of appends, and a
-   * request that a listener started there would overtake the batches being appended (I49).
-   */
-  onceAccepting(caller: Caller, callback: () => void): void;
-  /** One round of a reader that does not come back. */
-  fetch(request: FetchRequest): FetchHandle;
-  /**
-   * For a reader that fetches again and again. THROTTLING_QUOTA_EXCEEDED: the caller, or all of
-   * them together, have as many as there may be. `rack`: see `FetchRequest`.
-   */
-  openCursor<P extends FetchPartition>(caller: Caller, rack?: string): FetchCursor<P> | Failure;
-  /** Answers in the order of `partitions`. Never rejects. */
-  listOffsets(
-    partitions: readonly ListOffsetsPartition[],
-    call: Call,
-  ): Promise<readonly (ListedOffset | PartitionFailure)[]>;
-  /**
-   * The largest epoch of the partition's log that is not above `epoch`, and where it ends: a reader
-   * that was given more of it read what an unclean election lost (KIP-320).
-   */
-  endOfEpoch(requested: EpochPartition, caller: Caller): EpochEnd | PartitionFailure;
-  /**
-   * Deletes the records below an offset, for good, and answers when no replica that may lead has
-   * them any more. In the order of `partitions`. Never rejects. OFFSET_OUT_OF_RANGE: the offset
-   * lies above the high watermark (I43). POLICY_VIOLATION: the topic is only compacted.
-   * REQUEST_TIMED_OUT: they are deleted here, and not yet, or not for certain, on the others.
-   */
-  deleteRecords(
-    partitions: readonly DeleteRecordsPartition[],
-    call: Call,
-  ): Promise<readonly DeletedRecords[]>;
-  /**
-   * The idempotent producers that a partition remembers, those that wrote longest ago first. Never
-   * rejects.
-   */
-  producersOf(
-    requested: PartitionRef,
-    caller: Caller,
-  ): Promise<readonly ActiveProducer[] | PartitionFailure>;
-  /** The log directories of this broker. */
-  describeDirectories(caller: Caller): Promise<readonly DirectoryDescription[]>;
-  /**
-   * An identity for an idempotent producer: a new one, or the next epoch of `known`. Never rejects.
-   * COORDINATOR_LOAD_IN_PROGRESS: not now.
-   */
-  initProducer(known: ProducerIdentity | null, call: Call): Promise<ProducerIdentity | Failure>;
-  /** Consumer groups and their committed offsets. */
-  readonly groups: GroupsApi;
-  /** A follower broker has opened its replication stream to us. */
-  acceptReplication(hello: ReplicationHello, stream: SenderStream): SenderEvents | Failure;
-  /**
-   * Forwards a command to the active controller, and resolves when this broker's own metadata shows
-   * its effect. Never rejects.
-   */
-  submit<C extends Command>(command: C, call: Call): Promise<ReplyTo<C> | Failure>;
-  describeQuorum(call: Call): Promise<QuorumDescription | Failure>;
-  /** Adds or removes one of the controllers' voters. Never rejects. */
-  changeQuorum(change: QuorumChange, call: Call): Promise<QuorumVoters | Failure>;
-  readonly metadata: MetadataView;
-  /** Where listeners work at requests that name very much. */
-  readonly wide: LargeRequestLimits;
-  /** The same for those that the active controller answers, and may let wait. */
-  readonly wideCommands: LargeRequestLimits;
-}
+// The values that the listeners and the broker core exchange. None of them depends on gRPC, on
+// Kafka's wire protocol or on a protocol version. The operations are in `requests/`.
 
 /** The partitions of one topic that a request names. */
 export interface RequestedTopic {
@@ -127,32 +34,30 @@ export interface RequestedTopic {
   readonly allowsFollower?: boolean;
 }
 
-/** The cluster as this broker knows it: reads of its metadata image. */
+/** This broker's current view of the cluster's metadata. */
 export interface MetadataView {
   readonly clusterId: Uuid;
-  /** The active controller as far as known, else -1. */
+  /** The active controller, or -1 if this broker knows none. */
   readonly controllerId: NodeId;
-  /** The finalized level. */
+  /** The finalized level of `metadata.version`. */
   readonly metadataVersion: number;
-  /** Another object whenever anything has changed but `controllerId`. */
-  readonly version: object;
-  /** How much of the metadata log this view holds. */
+  /** The offset up to which this broker has replayed the metadata log. */
   readonly metadataOffset: Offset;
-  /** No controller has told this broker anything: it starts, or they refuse it. */
+  /** True until metadata arrives: the broker is starting, or the controllers refuse it. */
   readonly isEmpty: boolean;
   brokers(): readonly BrokerDescription[];
-  /** Sorted by name. */
+  /** Returns all topics, sorted by name. */
   topics(): readonly TopicState[];
   topicState(name: string): TopicState | Failure;
-  /** In the order of their numbers. */
+  /** Returns the topic's partitions, sorted by index. */
   partitionsOf(topic: TopicState): readonly PartitionDescription[];
   topic(name: string): TopicDescription | Failure;
-  topicById(topicId: TopicId): TopicDescription | Failure;
-  /** Undefined where there is no such topic. */
+  topicStateById(topicId: TopicId): TopicState | Failure;
+  /** Returns undefined if no topic has this id. */
   topicName(topicId: TopicId): string | undefined;
   /**
-   * Every setting in force and where it comes from; of the cluster those that are set there. A
-   * broker answers for no other one.
+   * Returns every effective config of the resource and its source. For the cluster it returns only
+   * the configs that are set. A broker cannot describe the configs of another broker.
    */
   configsOf(resource: ConfigResource): readonly DescribedConfig[] | Failure;
   /** The configs of a topic that overrides none of them. */
@@ -161,11 +66,11 @@ export interface MetadataView {
   readonly controllerListenerName: string;
   /** The groups that have at least one group config, sorted by name. */
   configuredGroups(): readonly string[];
-  /** How long a member of this consumer group (KIP-848) may be silent. */
+  /** Returns the session timeout of the members of a consumer group (KIP-848). */
   consumerSessionTimeoutMs(groupId: string): Millis;
-  /** A setting of this broker that may change at any time: ask each time that it is needed. */
+  /** Returns a dynamic setting of this broker. It may change at any time, so do not cache it. */
   setting<K extends DynamicKey>(key: K): DynamicValue<K>;
-  /** Where a broker listens under a listener name; undefined for one that does not. */
+  /** Returns a broker's endpoint on a listener, or undefined if it has no such listener. */
   endpointOf(nodeId: NodeId, listener: string): Endpoint | undefined;
 }
 
@@ -177,8 +82,8 @@ export interface BrokerDescription {
 }
 
 /**
- * A topic as it stands, until one of its partitions changes: then it is another object. So what was
- * made of it can be kept for as long as it is true.
+ * An immutable snapshot of a topic. A change to any of its partitions creates a new object, so the
+ * object can be the key of a cache.
  */
 export interface TopicState {
   readonly name: string;
@@ -190,11 +95,11 @@ export interface TopicDescription {
   readonly name: string;
   readonly topicId: TopicId;
   readonly partitions: readonly PartitionDescription[];
-  /** The topic's own settings, without the defaults. */
+  /** The topic's overrides, without the defaults. */
   readonly configs: ReadonlyMap<string, string>;
 }
 
-/** A partition of the metadata, as far as clients are told of it. */
+/** The part of a partition's metadata that clients see. */
 export type PartitionDescription = Pick<
   PartitionState,
   "partition" | "leader" | "leaderEpoch" | "replicas" | "isr"
@@ -202,20 +107,20 @@ export type PartitionDescription = Pick<
 
 export type Acks = -1 | 0 | 1;
 
-/** Who leads now; a listener adds the endpoint under its own name (`MetadataView.endpointOf`). */
+/** A partition's current leader. The listener adds its endpoint (`MetadataView.endpointOf`). */
 export interface CurrentLeader {
   readonly leaderId: NodeId;
   readonly leaderEpoch: Epoch;
 }
 
-/** A partition's error as a value; names the current leader when the client should go there. */
+/** The error of one partition. It names the current leader if the client should retry there. */
 export interface PartitionFailure extends Failure {
-  /** Of a batch that was refused: the records to blame. None of the others was taken either. */
+  /** The invalid records of a refused batch. The valid records were not appended either. */
   readonly recordErrors?: readonly RecordError[];
   readonly currentLeader?: CurrentLeader;
   /**
-   * Of a fetch: what the reader has is not what this log has there. They may agree up to the end of
-   * this epoch, the largest here that is not above the reader's.
+   * Set by a fetch if the consumer's records differ from this log. They can agree only up to the
+   * end of this epoch, which is the largest epoch of the log that is not above the consumer's.
    */
   readonly diverging?: EpochEnd;
   /** The offsets of the partition, present together with `diverging`. */
@@ -223,21 +128,21 @@ export interface PartitionFailure extends Failure {
 }
 
 export interface ProduceRequest extends Call {
-  /** Any other number than Acks is answered with INVALID_REQUIRED_ACKS. */
+  /** Any value outside `Acks` fails with INVALID_REQUIRED_ACKS. */
   readonly acks: Acks | number;
   readonly partitions: readonly ProducePartition[];
 }
 
 export interface ProducePartition extends PartitionRef {
-  /** -1: do not check. */
+  /** With -1 the epoch is not checked. */
   readonly leaderEpoch: Epoch;
   /** Whole record batches. The core stamps offset and epoch into these bytes and keeps them. */
   readonly batches: Uint8Array;
 }
 
 /**
- * By which an idempotent producer's batches are told from others. A partition takes the first batch
- * of an epoch with sequence 0, and after that none of an earlier epoch (I27).
+ * Identifies an idempotent producer. The first batch of an epoch must have sequence 0, and after it
+ * the partition refuses batches of earlier epochs (I27).
  */
 export interface ProducerIdentity {
   readonly producerId: number;
@@ -245,7 +150,7 @@ export interface ProducerIdentity {
 }
 
 export interface ActiveProducer extends ProducerIdentity {
-  /** Of its last record; -1: it has written none in this epoch. */
+  /** The sequence of its last record, or -1 if it has written none in this epoch. */
   readonly lastSequence: number;
   /** The largest record timestamp of its last batch; -1 if that is not known. */
   readonly lastTimestamp: Millis;
@@ -253,7 +158,7 @@ export interface ActiveProducer extends ProducerIdentity {
 
 export interface DirectoryDescription {
   readonly path: string;
-  /** False: its disk failed or is full. */
+  /** False if its disk has failed or is full. */
   readonly isOnline: boolean;
   /** The size of its file system; null if the disk has failed or does not respond. */
   readonly space: DiskSpace | null;
@@ -261,15 +166,15 @@ export interface DirectoryDescription {
 }
 
 export interface ProduceSuccess {
-  /** Of the first record; those of all batches follow each other from here. */
+  /** The offset of the first record. The records of all batches follow it without a gap. */
   readonly baseOffset: Offset;
   readonly logStart: Offset;
-  /** What all its records have as their time; -1: their producer's, or it was there already. */
+  /** The log append time of the records, or -1 if they keep their create time or are duplicates. */
   readonly appendTimeMs: Millis;
 }
 
 /**
- * Called exactly once for each partition of a produce request, in any order, perhaps before
+ * Is called exactly once for each partition of a produce request, in any order, and possibly before
  * `produce` returns.
  */
 export type ProduceDone = (index: number, result: ProduceSuccess | PartitionFailure) => void;
@@ -277,8 +182,8 @@ export type ProduceDone = (index: number, result: ProduceSuccess | PartitionFail
 export interface FetchRequest {
   readonly caller: Caller;
   /**
-   * Where the reader is, if he wants to read nearby (KIP-392): then followers in his rack serve
-   * him, too, and a leader elsewhere may name one (`preferredReplica`).
+   * The consumer's rack (KIP-392). Followers in that rack serve the consumer too, and a leader in
+   * another rack may redirect it to one (`preferredReplica`).
    */
   readonly rack?: string;
   readonly partitions: readonly FetchPartition[];
@@ -294,13 +199,15 @@ export interface FetchRequest {
   readonly isolation: Isolation;
 }
 
-/** How far a reader may read: to the high watermark, or only what no open transaction holds up. */
+/** Whether a consumer reads up to the high watermark or only up to the last stable offset. */
 export type Isolation = "readUncommitted" | "readCommitted";
 
 export interface FetchPartition extends PartitionRef {
   readonly leaderEpoch: Epoch;
   readonly offset: Offset;
-  /** Epoch of the record before `offset`, where the reader knows it (KIP-595): see `diverging`. */
+  /**
+   * The epoch of the record before `offset`, if the consumer knows it (KIP-595). See `diverging`.
+   */
   readonly lastEpoch?: Epoch;
   readonly bytesMax: number;
   /**
@@ -312,49 +219,55 @@ export interface FetchPartition extends PartitionRef {
 
 export interface FetchedPartition {
   readonly highWatermark: Offset;
-  /** Where `readCommitted` ends: the high watermark, until there are transactions. */
+  /**
+   * The last stable offset. It equals the high watermark, because there are no transactions yet.
+   */
   readonly lastStable: Offset;
   readonly logStart: Offset;
-  /** Whole batches below the high watermark, views that must not be changed. */
+  /**
+   * Whole batches below the high watermark. They are views of shared memory: do not modify them.
+   */
   readonly runs: readonly Uint8Array[];
   readonly sizeBytes: number;
-  /** Where the next fetch continues. */
+  /** The offset at which the next fetch continues. */
   readonly nextOffset: Offset;
-  /** A follower in the reader's rack has it, too: go on there. Here there are no batches then. */
+  /** A follower in the consumer's rack to fetch from instead. If set, there are no batches. */
   readonly preferredReplica?: NodeId;
 }
 
 /** Results in the order of the request's partitions. */
 export type FetchResponse = readonly (FetchedPartition | PartitionFailure)[];
 
-/** A fetch that may be parked; `cancel` drops it without an answer (the connection went away). */
+/** A fetch that may be waiting for records. After `cancel` its promise never settles. */
 export interface FetchHandle {
   readonly response: Promise<FetchResponse>;
   cancel(): void;
 }
 
 /**
- * The fetches of one reader. It knows what has news, so that a round costs what changed and not
- * what is assigned.
+ * The fetch state of one consumer. It tracks which partitions have changed, so the cost of a round
+ * does not depend on how many are assigned.
  */
 export interface FetchCursor<P extends FetchPartition> {
   readonly size: number;
-  /** False: neither this caller nor all together may read more partitions. */
+  /** False if this connection or the whole broker has reached its limit of assigned partitions. */
   readonly hasCapacity: boolean;
-  /** Adds a partition, or moves it to another offset; its `bytesMax` is for one round. */
+  /** Adds a partition, or moves it to another offset. Its `bytesMax` applies to each round. */
   assign(partition: P): void;
+  /** Returns the assigned partitions. */
+  assigned(): P[];
   forget(partition: PartitionRef): void;
-  /** Where a partition stands, or why it cannot be read, without any of its batches. */
+  /** Returns the offsets of a partition or its error, without reading any batches. */
   standing(partition: P): FetchedPartition | PartitionFailure;
   /**
-   * Begins a round, one at a time, and calls `done` once, never before this has returned: with what
-   * there is to read and what failed, perhaps with nothing when the time is over. What failed is
-   * forgotten. What was answered counts as held until `sent` says that it is not.
+   * Starts a round; only one may run at a time. Calls `done` once, never synchronously, with the
+   * batches and errors that it found, or with nothing if `maxWaitMs` has passed. A partition that
+   * fails is unassigned. The returned bytes count against the caller's budget until `sent`.
    */
   next(round: FetchRound, done: (results: readonly CursorResult<P>[]) => void): void;
-  /** So many bytes of answers have left the memory: a reader that pauses then holds nothing. */
+  /** Releases bytes of earlier rounds from the budget once the listener has sent them. */
   sent(bytes: number): void;
-  /** Nothing is answered any more. */
+  /** Releases the cursor's resources. A running round never calls back. */
   close(): void;
 }
 
@@ -365,19 +278,22 @@ export interface FetchRound
 }
 
 export interface CursorResult<P extends FetchPartition> {
-  /** The very object that was assigned. */
+  /** The same object that was passed to `assign`. */
   readonly requested: P;
   readonly result: FetchedPartition | PartitionFailure;
 }
 
 export interface ListOffsetsPartition extends PartitionRef {
   readonly leaderEpoch: Epoch;
-  /** >= 0: first record at or after it; -1 latest, -2 earliest, -3 largest timestamp (KIP-734). */
+  /**
+   * A timestamp selects the first record at or after it. -1 selects the latest offset, -2 the
+   * earliest, and -3 the record with the largest timestamp (KIP-734).
+   */
   readonly timestampMs: Millis;
 }
 
 export interface ListedOffset {
-  /** -1 when no record is that new. */
+  /** -1 if no record has such a timestamp. */
   readonly offset: Offset;
   readonly timestampMs: Millis;
   readonly leaderEpoch: Epoch;
@@ -390,10 +306,10 @@ export interface EpochPartition extends PartitionRef {
 
 export interface DeleteRecordsPartition extends PartitionRef {
   readonly leaderEpoch: Epoch;
-  /** The first offset to keep; -1: the high watermark, so that all that is committed goes. */
+  /** The first offset to keep. -1 means the high watermark, which deletes all committed records. */
   readonly beforeOffset: Offset;
 }
 
 export type DeletedRecords =
-  /** KIP-107: every replica that may lead starts there or later. */
+  /** Every replica that may become the leader starts at or after this offset (KIP-107). */
   { readonly lowWatermark: Offset } | PartitionFailure;

@@ -15,32 +15,33 @@ import type { MatchTopics } from "./groups/resolved-patterns.ts";
 import type { MetadataView } from "./api.ts";
 import type { Peers } from "./ports.ts";
 import type { OpenLogDirectory } from "./maintenance/replica-logs.ts";
+import type { PipelineOptions } from "./requests/pipeline.ts";
 
 export interface BrokerConfig {
   readonly clusterId: Uuid;
   readonly nodeId: NodeId;
-  /** Random for each start of the process. */
+  /** A random id that changes with each start of the process. */
   readonly incarnationId: Uuid;
   readonly rack: string | null;
-  /** `replica.selector.class`: readers are sent to a follower in their rack, if there is one. */
+  /** `replica.selector.class`: consumers are redirected to a follower in their rack, if any. */
   readonly selectsByRack: boolean;
-  /** As advertised to clients and to other brokers. */
+  /** The endpoints that are advertised to clients and to other brokers. */
   readonly endpoints: readonly BrokerEndpoint[];
   /** The listener name under which brokers reach each other for replication. */
   readonly replicationListener: string;
-  /** `controller.quorum.voters`: where to look for the quorum at first. */
+  /** `controller.quorum.voters`: the controllers that the broker contacts first. */
   readonly controllers: readonly ControllerAddress[];
-  /** What server.properties says, by key. */
+  /** The settings of server.properties, by key. */
   readonly staticConfigs: ReadonlyMap<string, string>;
   /** `replica.lag.time.max.ms`. */
   readonly replicaLagMsMax: Millis;
-  /** Produced bytes that may wait to be written before listeners grant no more credit. */
+  /** Produced bytes that may wait to be written before the listeners stop accepting more. */
   readonly produceInFlightBytesMax: number;
   /** `log.retention.check.interval.ms`. */
   readonly retentionCheckMs: Millis;
 }
 
-export interface BrokerOptions {
+export interface BrokerOptions extends PipelineOptions {
   readonly config: BrokerConfig;
   readonly directories: readonly OpenLogDirectory[];
   readonly peers: Peers;
@@ -49,18 +50,18 @@ export interface BrokerOptions {
   readonly rng: Rng;
   readonly crc32c: Crc32c;
   readonly inspector: RecordInspector;
-  /** For groups that subscribe by a pattern. */
+  /** Matches topic names for groups that subscribe by a pattern. */
   readonly matchTopics: MatchTopics;
   readonly log: LogSink;
-  /** Another process has this broker's id: shut down. The log directories are sound. */
+  /** Another process has registered with this broker's id, so this one must shut down. */
   readonly onReplaced: (why: string) => void;
   /**
-   * A log directory was full, and has room again: start anew, so that its logs are recovered. Until
-   * then what they hold can be read.
+   * A full log directory has free space again. The process should restart to recover its logs;
+   * until then they are read-only.
    */
   readonly onRoom?: (why: string) => void;
-  /** A server's settings may have changed (`MetadataView.setting`). */
+  /** A dynamic setting may have changed (`MetadataView.setting`). */
   readonly onSettings?: (metadata: MetadataView) => void;
-  /** `isFenced` has changed; a broker starts fenced. */
+  /** `isFenced` has changed. A broker starts fenced. */
   readonly onFencing?: (fenced: boolean) => void;
 }

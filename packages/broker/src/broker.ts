@@ -1,196 +1,76 @@
-import type { SenderEvents, SenderStream, ReplicationHello } from "./replication-stream.ts";
-import type { Call, Caller } from "./admission/caller.ts";
 import {
   type BrokerEpoch,
   Budget,
-  type EpochEnd,
   type Failure,
   failure,
-  FairScheduler,
   isFailure,
   type Millis,
 } from "@sordini/base";
-import {
-  type Command,
-  type QuorumChange,
-  type QuorumDescription,
-  type QuorumVoters,
-  replicasOn,
-  type ReplyTo,
-  newestMetadataVersion,
-  type PartitionRef,
-} from "@sordini/metadata";
-import { type PartitionLog } from "@sordini/storage";
-import { ActiveController } from "./controller/active-controller.ts";
-import type {
-  ActiveProducer,
-  BrokerApi,
-  DeletedRecords,
-  DeleteRecordsPartition,
-  DirectoryDescription,
-  EpochPartition,
-  FetchCursor,
-  FetchHandle,
-  FetchPartition,
-  FetchRequest,
-  ListedOffset,
-  ListOffsetsPartition,
-  MetadataView,
-  PartitionFailure,
-  ProducerIdentity,
-  ProduceDone,
-  ProduceRequest,
-  RequestedTopic,
-} from "./api.ts";
+import { newestMetadataVersion, replicasOn } from "@sordini/metadata";
+import type { PartitionLog } from "@sordini/storage";
+import type { MetadataView } from "./api.ts";
 import type { BrokerOptions } from "./broker-options.ts";
-import { ControllerClient } from "./controller/controller-client.ts";
+import { type Components, createComponents } from "./components.ts";
 import { ControllerSession } from "./controller/controller-session.ts";
-import { DeadlineWheel } from "./admission/deadlines.ts";
-import { RecordDeleter } from "./replicas/delete-records.ts";
-import { type PartitionWithEpoch, findLeaderReplica } from "./replicas/find-leader.ts";
-import { LeaderWaits } from "./replicas/leader-waits.ts";
-import type { LeaderReplica } from "./replicas/leader-replica.ts";
-import { FetchPath } from "./fetch/fetch.ts";
-import type { GroupsApi } from "./groups/api.ts";
-import { Groups } from "./groups/groups.ts";
-import { IsrManager } from "./replicate/isr-manager.ts";
-import {
-  describeQuorumMsMax,
-  offsetsDelayForReadersMsMax,
-  offsetsDelayMsMax,
-  produceCallerShare,
-  produceCostPerTurn,
-  producerIdsWaitMsMax,
-  producerReplaysAtOnceMax,
-  shutdownMsMax,
-} from "./limits.ts";
-import { ReplicationReceivers } from "./replicate/receivers.ts";
-import { ReplicationSenders } from "./replicate/senders.ts";
-import { OffsetLister } from "./fetch/list-offsets.ts";
 import { MetadataFeed } from "./controller/metadata-feed.ts";
-import { MetadataSync } from "./controller/metadata-sync.ts";
-import { ClusterView } from "./controller/cluster-view.ts";
-import type { Partition, PartitionHost, ReplicaView } from "./replicas/partition.ts";
-import type { ReplicaHosts } from "./replicas/change-role.ts";
-import { PartitionManager } from "./maintenance/partition-manager.ts";
-import { PartitionTable } from "./replicas/partition-table.ts";
-import { ProducePath } from "./produce/produce.ts";
-import { ProducerIds } from "./produce/producer-ids.ts";
-import { ProducerBudget } from "./replicas/producer-budget.ts";
+import type { GroupsApi } from "./groups/api.ts";
+import { producerReplaysAtOnceMax, shutdownMsMax } from "./limits.ts";
+import { FreeSpaceMonitor } from "./maintenance/free-space-monitor.ts";
 import { LogCleaner } from "./maintenance/log-cleaner.ts";
+import { PartitionManager } from "./maintenance/partition-manager.ts";
 import { ReplicaLogs } from "./maintenance/replica-logs.ts";
 import { RetentionManager } from "./maintenance/retention-manager.ts";
-import { FreeSpaceMonitor } from "./maintenance/free-space-monitor.ts";
 import { startShutdownSnapshots } from "./maintenance/shutdown-snapshots.ts";
-import { createLargeRequestLimits, type LargeRequestLimits } from "./admission/large-requests.ts";
-import { type ProduceTarget, scheduleProduce } from "./produce/produce-slices.ts";
+import type { ReplicaHosts } from "./replicas/change-role.ts";
+import type { Partition, ReplicaView } from "./replicas/partition.ts";
+import type { ReplicationHello, SenderEvents, SenderStream } from "./replication-stream.ts";
+import { type BrokerApi, createBrokerApi } from "./requests/broker-api.ts";
 
-/** The broker core: wires its parts together, each of which is a file of its own. */
-export class Broker implements BrokerApi {
+/** A broker's lifecycle: it starts and stops the components. Requests go through `api`. */
+export class Broker {
+  /** What the listeners call. */
+  readonly api: BrokerApi;
   readonly #options: BrokerOptions;
-  readonly #partitions = new PartitionTable();
-  readonly #budget: Budget;
-  readonly #producerBudget: ProducerBudget;
-  readonly #view: ClusterView;
-  readonly #client: ControllerClient;
-  readonly #sync: MetadataSync;
-  readonly #waits: LeaderWaits;
-  readonly #active: ActiveController;
-  readonly #producerIds: ProducerIds;
-  readonly #produce: ProduceTarget;
-  readonly #fetch: FetchPath;
-  readonly #offsets: OffsetLister;
-  readonly #deleter: RecordDeleter;
-  readonly #groups: Groups;
-  readonly #wheel: DeadlineWheel;
-  readonly wide: LargeRequestLimits;
-  readonly wideCommands: LargeRequestLimits;
-  readonly #isr: IsrManager;
-  readonly #receivers: ReplicationReceivers;
-  readonly #senders: ReplicationSenders;
+  readonly #components: Components;
   readonly #retention: RetentionManager;
   readonly #cleaner: LogCleaner;
+  readonly #freeSpace: FreeSpaceMonitor;
   #logs: ReplicaLogs | undefined;
   #manager: PartitionManager | undefined;
   #session: ControllerSession | undefined;
-  readonly #room: FreeSpaceMonitor;
 
   constructor(options: BrokerOptions) {
+    const { config, clock, timers, rng, log } = options;
     this.#options = options;
-    const { config, clock, timers, rng, peers, log } = options;
-    const partitions = this.#partitions;
-    this.#budget = new Budget({
-      total: config.produceInFlightBytesMax,
-      perClient: config.produceInFlightBytesMax * produceCallerShare,
+    this.#components = createComponents(options, {
+      brokerEpoch: () => this.brokerEpoch,
+      hasSession: () => this.#session?.isInTouch === true,
+      logs: () => this.#logs,
     });
-    this.#active = new ActiveController(config.controllers);
-    const { nodeId: brokerId, staticConfigs } = config;
-    const view = new ClusterView(config.clusterId, this.#active, { brokerId, staticConfigs });
-    this.#view = view;
-    this.#wheel = new DeadlineWheel({ clock, timers });
-    this.wide = createLargeRequestLimits(options);
-    this.wideCommands = createLargeRequestLimits(options, 1);
-    this.#client = new ControllerClient({ peers, active: this.#active, clock, timers, rng });
-    const isInTouch = () => this.#session?.isInTouch === true;
-    this.#sync = new MetadataSync({ client: this.#client, clock, timers, hasSession: isInTouch });
-    const controller = { client: this.#client, sync: this.#sync };
-    const shared = { partitions, view, clock, timers, wheel: this.#wheel };
-    const waits = new LeaderWaits({ ...shared, nodeId: brokerId, sync: this.#sync });
-    this.#waits = waits;
-    this.#producerBudget = new ProducerBudget({ settings: view, clock, log });
-    const budgets = { budget: this.#budget, producerBudget: this.#producerBudget };
-    this.#produce = {
-      path: new ProducePath({ ...options, ...shared, ...budgets, waits }),
-      scheduler: new FairScheduler({ timers, costPerTick: produceCostPerTurn }),
-    };
-    const { rack, selectsByRack } = config;
-    this.#fetch = new FetchPath({ ...shared, waits, rack, selectsByRack });
-    this.#offsets = new OffsetLister({ partitions, view, clock, timers });
-    this.#deleter = new RecordDeleter(shared);
-    const { clusterId, nodeId, incarnationId, replicationListener } = config;
-    this.#groups = new Groups({ ...options, ...shared, ...controller, nodeId, isInTouch });
-    const brokerEpoch = (): BrokerEpoch => this.brokerEpoch;
-    this.#producerIds = new ProducerIds({
-      allocate: () => {
-        const sender = { brokerId: nodeId, brokerEpoch: this.brokerEpoch, incarnationId };
-        const command = { kind: "allocateProducerIds", ...sender } as const;
-        return this.#client.submit(command, producerIdsWaitMsMax);
-      },
-      nextProducerId: () => view.image.nextProducerId,
-    });
-    const identity = { nodeId, incarnationId, brokerEpoch };
-    this.#isr = new IsrManager({ ...identity, client: this.#client, timers });
-    this.#receivers = new ReplicationReceivers({
-      clusterId,
-      nodeId,
-      brokerEpoch,
-      directoryIds: () => this.#logs?.directoryIds ?? [],
-      endpointOf: (leader) => view.endpointOf(leader, replicationListener),
-      ...{ partitions, peers, timers, rng, log },
-    });
-    const offsetsDelayMs = selectsByRack ? offsetsDelayForReadersMsMax : offsetsDelayMsMax;
-    const feeding = { partitions, clock, timers, offsetsDelayMs };
-    this.#senders = new ReplicationSenders({ nodeId, view, ...feeding });
-    this.#room = new FreeSpaceMonitor({
+    this.api = createBrokerApi(this.#components, options);
+    const { partitions, view } = this.#components;
+    this.#freeSpace = new FreeSpaceMonitor({
       exhausted: () => this.#logs?.exhausted ?? [],
       timers,
       onRoom: () => options.onRoom?.("there is room again in a log directory that was full"),
     });
-    const kept = { partitions, view, timers, log };
     this.#retention = new RetentionManager({
-      ...kept,
+      partitions,
+      view,
+      timers,
+      log,
       checkMs: config.retentionCheckMs,
       onOffline: (partition) => this.#manager?.onPartitionIdle(partition),
     });
-    this.#cleaner = new LogCleaner({ ...kept, clock, rng });
+    this.#cleaner = new LogCleaner({ partitions, view, timers, log, clock, rng });
   }
 
-  /** -1 before the first session with a controller. */
+  /** The broker's epoch, or -1 before its first session with a controller. */
   get brokerEpoch(): BrokerEpoch {
     return this.#session?.brokerEpoch ?? -1;
   }
 
-  /** True while the active controller keeps this broker from leading; so at first. */
+  /** Whether the active controller keeps this broker from leading. A broker starts fenced. */
   get isFenced(): boolean {
     return this.#session?.fenced ?? true;
   }
@@ -200,22 +80,30 @@ export class Broker implements BrokerApi {
     return this.#logs?.offlinePaths ?? [];
   }
 
-  /** Opens and recovers the log directories, then registers. The first failure to open, or null. */
+  /** Opens and recovers the log directories, then registers. Returns the first error, or null. */
   async start(): Promise<Failure | null> {
-    const { config, peers, clock, timers, rng, log, ...listeners } = this.#options;
-    const { onReplaced, onFencing, onSettings } = listeners;
     const logs = await ReplicaLogs.open(this.#options.directories, {
       onProgress: (changed) => this.#onProgress(changed),
       onOffline: (reason) => this.#onOffline(reason),
     });
     if (isFailure<ReplicaLogs>(logs)) return logs;
-    const manager = this.#createManager(logs);
     this.#logs = logs;
-    this.#manager = manager;
-    this.#active.setVoters(logs.voters);
+    this.#manager = this.#createManager(logs);
+    this.#components.active.setVoters(logs.voters);
+    this.#session = this.#createSession(logs, this.#manager);
+    this.#session.start();
+    this.#retention.start();
+    this.#cleaner.start();
+    return null;
+  }
+
+  #createSession(logs: ReplicaLogs, manager: PartitionManager): ControllerSession {
+    const { config, peers, clock, timers, rng, log } = this.#options;
+    const { onReplaced, onFencing, onSettings } = this.#options;
+    const { active, view, sync, groups, receivers, producerIds } = this.#components;
     let isNew = logs.brokerEpoch === 0 && [...logs.all()].length === 0;
     const { clusterId, nodeId, incarnationId, endpoints, rack } = config;
-    this.#session = new ControllerSession({
+    return new ControllerSession({
       identity: {
         clusterId,
         brokerId: nodeId,
@@ -227,18 +115,18 @@ export class Broker implements BrokerApi {
         wasCleanShutdown: logs.wasCleanShutdown,
       },
       peers,
-      active: this.#active,
+      active,
       feed: new MetadataFeed(
         (change) => {
           manager.apply(change);
-          this.#groups.onMetadata(change);
+          groups.onMetadata(change);
           const { configs } = change.delta;
           if (configs.every(({ resource }) => resource.type === "topic")) return;
           this.#cleaner.onSettings();
-          onSettings?.(this.#view);
+          onSettings?.(view);
         },
         (record) => log.error("passes over a record that no node can read", { ...record }),
-        (nextOffset) => this.#sync.onReplayed(nextOffset),
+        (nextOffset) => sync.onReplayed(nextOffset),
       ),
       clock,
       timers,
@@ -249,32 +137,28 @@ export class Broker implements BrokerApi {
       recordedBrokerEpoch: () => logs.brokerEpoch,
       onNewBrokerEpoch: (brokerEpoch) => {
         logs.recordBrokerEpoch(brokerEpoch);
-        this.#receivers.onOwnEpoch();
+        receivers.onOwnEpoch();
       },
       onVoters: (voters) => {
-        this.#active.setVoters(voters);
+        active.setVoters(voters);
         logs.recordVoters(voters);
       },
       onCaughtUp: () => {
-        this.#view.isCaughtUp = true;
-        if (isNew) this.#tellOfReplicas();
+        view.isCaughtUp = true;
+        if (isNew) this.#warnOfLostReplicas();
         isNew = false;
         manager.caughtUp();
-        this.#producerIds.prepare();
+        producerIds.prepare();
       },
       onFencing: (fenced) => onFencing?.(fenced),
       onReplaced,
     });
-    this.#session.start();
-    this.#retention.start();
-    this.#cleaner.start();
-    return null;
   }
 
-  /** Of a broker whose log directory is new, but which had another one, as the metadata knows. */
-  #tellOfReplicas(): void {
+  /** Warns if the log directory is new although the metadata assigns replicas to this broker. */
+  #warnOfLostReplicas(): void {
     const { config, log } = this.#options;
-    const replicas = replicasOn(this.#view.image, config.nodeId).length;
+    const replicas = replicasOn(this.#components.view.image, config.nodeId).length;
     if (replicas === 0) return;
     const advice =
       "if a disk is not mounted there, stop this server, mount it and start again; else what " +
@@ -283,133 +167,62 @@ export class Broker implements BrokerApi {
   }
 
   /**
-   * Controlled shutdown: gives all leadership away (at most `boundMs` long), then stops and closes
-   * the log directories with their marks of a clean end.
+   * Performs a controlled shutdown. Waits up to `boundMs` for the controller to move all
+   * leaderships away, then stops and closes the log directories with a clean shutdown marker.
    */
   async shutdown(boundMs: Millis = shutdownMsMax): Promise<void> {
     await this.#session?.shutdown(boundMs);
-    const snapshots = await startShutdownSnapshots([...this.#partitions], this.#options.timers);
+    const snapshots = await startShutdownSnapshots(
+      [...this.#components.partitions],
+      this.#options.timers,
+    );
     this.stop();
     await Promise.all(snapshots);
     await this.#logs?.close();
   }
 
-  /** Stops at once and leaves the log directories as they are. */
+  /** Stops immediately, without closing the log directories. */
   stop(): void {
-    this.#room.stop();
+    this.#freeSpace.stop();
     this.#retention.stop();
     this.#cleaner.stop();
     this.#session?.stop();
     this.#manager?.stop();
-    this.#receivers.stop();
-    this.#isr.stop();
-    const why = failure("NOT_LEADER_OR_FOLLOWER", "this broker stops");
-    this.#senders.closeAll(why);
-    for (const partition of this.#partitions) partition.goOffline(why);
+    this.#components.receivers.stop();
+    this.#components.isr.stop();
+    const reason = failure("NOT_LEADER_OR_FOLLOWER", "this broker stops");
+    this.#components.senders.closeAll(reason);
+    for (const partition of this.#components.partitions) partition.goOffline(reason);
   }
 
-  canAccept({ address }: Caller): boolean {
-    return this.#budget.hasCapacity(address);
-  }
-
-  onceAccepting({ address }: Caller, callback: () => void): void {
-    this.#budget.onceAvailable(address, () => this.#options.timers.soon(callback));
-  }
-
-  awaitLeaders(topics: readonly RequestedTopic[], call: Call): Promise<void> | null {
-    return this.#waits.awaitLeaders(topics, call);
-  }
-
-  produce(request: ProduceRequest, done: ProduceDone): void {
-    scheduleProduce(this.#produce, request, done);
-  }
-
-  initProducer(known: ProducerIdentity | null): Promise<ProducerIdentity | Failure> {
-    return this.#producerIds.init(known);
-  }
-
-  fetch(request: FetchRequest): FetchHandle {
-    return this.#fetch.fetch(request);
-  }
-
-  openCursor<P extends FetchPartition>(caller: Caller, rack?: string): FetchCursor<P> | Failure {
-    return this.#fetch.openCursor(caller, rack);
-  }
-
-  async listOffsets(
-    asked: readonly ListOffsetsPartition[],
-    call: Call,
-  ): Promise<readonly (ListedOffset | PartitionFailure)[]> {
-    await this.#waits.waitForAll(asked, call);
-    return this.#offsets.list(asked, call);
-  }
-
-  endOfEpoch(asked: EpochPartition): EpochEnd | PartitionFailure {
-    const led = this.#find(asked);
-    if (isFailure<LeaderReplica>(led)) return led;
-    // A later epoch than the leader's belongs to another log, such as that of a deleted topic.
-    return asked.epoch > led.state.leaderEpoch ? { epoch: -1, end: -1 } : led.endOf(asked.epoch);
-  }
-
-  async deleteRecords(
-    partitions: readonly DeleteRecordsPartition[],
-    call: Call,
-  ): Promise<readonly DeletedRecords[]> {
-    await this.#waits.waitForAll(partitions, call);
-    return this.#deleter.delete(partitions, call);
-  }
-
-  async producersOf(asked: PartitionRef): Promise<readonly ActiveProducer[] | PartitionFailure> {
-    const led = this.#find({ ...asked, leaderEpoch: -1 });
-    return isFailure<LeaderReplica>(led) ? led : led.activeProducers();
-  }
-
-  async describeDirectories(): Promise<readonly DirectoryDescription[]> {
-    return this.#logs?.describe() ?? [];
-  }
-
+  /** Accepts the stream that a follower has opened. Only the inter-broker listener calls this. */
   acceptReplication(hello: ReplicationHello, stream: SenderStream): SenderEvents | Failure {
-    return this.#senders.accept(hello, stream);
+    return this.#components.senders.accept(hello, stream);
   }
 
+  /** The group coordinator, bypassing the request pipeline. For tests and the simulator. */
   get groups(): GroupsApi {
-    return this.#groups;
+    return this.#components.groups;
   }
 
-  submit<C extends Command>(command: C, { timeoutMs }: Call): Promise<ReplyTo<C> | Failure> {
-    return this.#sync.submit(command, timeoutMs);
-  }
-
-  describeQuorum({ timeoutMs }: Call): Promise<QuorumDescription | Failure> {
-    return this.#client.describeQuorum(Math.min(timeoutMs, describeQuorumMsMax));
-  }
-
-  changeQuorum(change: QuorumChange, { timeoutMs }: Call): Promise<QuorumVoters | Failure> {
-    return this.#client.changeQuorum(change, timeoutMs);
-  }
-
-  /** This broker's replicas: to look at, for descriptions and checkers. */
+  /** The replicas of this broker, for inspection by tests and the simulator. */
   get replicas(): Iterable<ReplicaView> {
-    return this.#partitions;
+    return this.#components.partitions;
   }
 
   get metadata(): MetadataView {
-    return this.#view;
-  }
-
-  #find(asked: PartitionWithEpoch): LeaderReplica | PartitionFailure {
-    return findLeaderReplica({ partitions: this.#partitions, view: this.#view }, asked);
+    return this.#components.view;
   }
 
   #onProgress(logs: ReadonlySet<PartitionLog>): void {
     for (const log of logs) {
-      const partition = this.#partitions.get(log.id);
+      const partition = this.#components.partitions.get(log.id);
       if (partition?.log === log) partition.onProgress();
     }
   }
 
-  /** After the read that found it: it goes on with what it has. */
-  #onDamaged(partition: Partition): void {
+  /** The reaction is deferred, so that the read which found the corruption can finish first. */
+  #onCorrupt(partition: Partition): void {
     this.#options.timers.soon(() => {
       this.#manager?.onPartitionIdle(partition);
       this.#session?.heartbeatNow();
@@ -420,45 +233,36 @@ export class Broker implements BrokerApi {
     const isExhausted = this.#logs !== undefined && this.#logs.exhausted.length > 0;
     const fact = isExhausted ? "log directory has no room" : "log directory offline";
     this.#options.log.error(fact, { reason });
-    if (isExhausted) this.#room.start();
+    if (isExhausted) this.#freeSpace.start();
     this.#manager?.directoryOffline();
     this.#session?.heartbeatNow();
   }
 
   #createManager(logs: ReplicaLogs): PartitionManager {
-    const { config, clock, timers, log } = this.#options;
+    const { config, log } = this.#options;
     const { nodeId, staticConfigs, replicaLagMsMax } = config;
-    const manager: PartitionManager = new PartitionManager({
+    return new PartitionManager({
+      ...this.#components,
       nodeId,
       brokerEpoch: () => this.brokerEpoch,
       staticConfigs,
       replicaLagMsMax,
-      view: this.#view,
-      partitions: this.#partitions,
       logs,
-      receivers: this.#receivers,
-      senders: this.#senders,
-      isr: this.#isr,
-      waits: this.#waits,
-      hosts: this.#createHosts((partition) => manager.onPartitionIdle(partition)),
-      clock,
-      timers,
+      hosts: this.#createHosts(),
       log,
     });
-    return manager;
   }
 
-  #createHosts(settled: PartitionHost["onIdle"]): ReplicaHosts {
+  #createHosts(): ReplicaHosts {
     const { clock, timers, crc32c, log } = this.#options;
     const replays = new Budget<null>({ total: producerReplaysAtOnceMax });
-    const isr = this.#isr;
-    const receivers = this.#receivers;
-    const senders = this.#senders;
+    const { isr, receivers, senders, groups, wheel, produceBudget, producerBudget } =
+      this.#components;
     return {
       partition: {
-        producerState: { clock, timers, replays, budget: this.#producerBudget },
-        onIdle: settled,
-        onCorrupt: (partition) => this.#onDamaged(partition),
+        producerState: { clock, timers, replays, budget: producerBudget },
+        onIdle: (partition) => this.#manager?.onPartitionIdle(partition),
+        onCorrupt: (partition) => this.#onCorrupt(partition),
         failed: (partition, reason) => {
           const fields = { partition: partition.name, reason: String(reason) };
           log.error("work on a log failed", fields);
@@ -466,22 +270,22 @@ export class Broker implements BrokerApi {
       },
       leader: {
         clock,
-        wheel: this.#wheel,
-        produceBudget: this.#budget,
-        onEpochStarted: (led) => {
-          isr.watch(led);
-          senders.onLeadershipStarted(led);
-          this.#groups.begun(led);
+        wheel,
+        produceBudget,
+        onEpochStarted: (leader) => {
+          isr.watch(leader);
+          senders.onLeadershipStarted(leader);
+          groups.begun(leader);
         },
-        watchIsr: (led) => isr.watch(led),
-        propose: (led, proposal) => isr.propose(led, proposal),
+        watchIsr: (leader) => isr.watch(leader),
+        propose: (leader, proposal) => isr.propose(leader, proposal),
       },
       follower: {
         crc32c,
         log,
-        follow: (followed) => receivers.follow(followed),
-        unfollow: (followed) => receivers.unfollow(followed),
-        report: (followed) => receivers.report(followed),
+        follow: (follower) => receivers.follow(follower),
+        unfollow: (follower) => receivers.unfollow(follower),
+        report: (follower) => receivers.report(follower),
       },
     };
   }

@@ -1,9 +1,9 @@
 export * from "./api.ts";
 export * from "./broker.ts";
 export type * from "./broker-options.ts";
-export * from "./admission/admin-commands.ts";
 export * from "./admission/caller.ts";
-export * from "./admission/large-requests.ts";
+export { admitCommand, controllerCommandLimits } from "./admission/admin-commands.ts";
+export type { Pause } from "./admission/large-requests.ts";
 export type * from "./ports.ts";
 export * from "./limits.ts";
 export type * from "./groups/api.ts";
@@ -12,3 +12,29 @@ export { offsetsTopic, partitionOfGroup } from "./groups/offsets-topic.ts";
 export type { ReplicaView } from "./replicas/partition.ts";
 export * from "./replication-stream.ts";
 export { logConfigOf } from "./maintenance/replica-logs.ts";
+export {
+  type AclOperation,
+  type Action,
+  type Authorizer,
+  cluster as clusterResource,
+  type Resource,
+} from "./requests/authorizer.ts";
+export {
+  type BrokerApi,
+  createBrokerApi,
+  type ListenerMetadata,
+  type ListenerSupport,
+  type OperationName,
+  operations,
+} from "./requests/broker-api.ts";
+export { fetchOnce } from "./requests/fetch-once.ts";
+export type { VisibleOffset } from "./requests/group-operations.ts";
+export type {
+  ClusterDescription,
+  ConfigReader,
+  MissingTopic,
+  TopicSelector,
+} from "./requests/metadata-operations.ts";
+export { chunksOf, mapInSlices, type RequestContext } from "./requests/operation.ts";
+export type { ClientCursor } from "./requests/partition-operations.ts";
+export type { CompletedRequest, PipelineOptions, RequestObserver } from "./requests/pipeline.ts";

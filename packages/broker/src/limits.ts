@@ -239,3 +239,8 @@ export const coordinatorWaitMsMax = 1_000;
 
 /** After a restart, a compacted log that needs no cleaning is checked for tombstones this soon. */
 export const tombstoneScanDelayMsMax = 3_600_000;
+
+/** Topics that are being created automatically at the same time. */
+export const topicCreationsMax = 100;
+/** How long a Metadata request waits for the automatic creation of a topic. */
+export const topicCreationMsMax = 2_000;

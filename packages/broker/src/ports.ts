@@ -1,10 +1,10 @@
 import type { ControllerAddress, Endpoint, Millis, Offset } from "@sordini/base";
 import type {
-  Command,
   CommandReply,
   CommittedEntry,
+  ForwardedCommand,
   HeartbeatReply,
-  QuorumChange,
+  LeaderCommand,
   QuorumDescription,
   QuorumVoters,
   Redirect,
@@ -12,44 +12,43 @@ import type {
   SessionAccepted,
   SessionHeartbeat,
 } from "@sordini/metadata";
+import type { Caller } from "./admission/caller.ts";
 import type { ReceiverEvents, ReceiverStream, ReplicationHello } from "./replication-stream.ts";
 
-/** How the broker reaches other nodes. gRPC in production, a simulated network in the simulator. */
+/** The broker's connections to other nodes: gRPC in production, a fake network in the simulator. */
 export interface Peers {
-  /**
-   * Opens the follower's stream to a leader broker. Events may come only after this has returned.
-   */
+  /** Opens a follower's stream to a leader broker. No event is delivered before this returns. */
   openReplication(
     target: Endpoint,
     hello: ReplicationHello,
     events: ReceiverEvents,
   ): ReceiverStream;
-  /** Opens the broker's session with one controller, active or not. */
+  /** Opens the broker's session with a controller, which may not be the active one. */
   openSession(
     controller: ControllerAddress,
     registration: Registration,
     events: SessionEvents,
   ): ControllerSessionStream;
   /**
-   * Sends one command to one controller; `controllerId` in a NOT_CONTROLLER answer says who to ask.
-   * Never rejects. NOT_CONTROLLER and BROKER_NOT_AVAILABLE say that the command was not submitted;
-   * after REQUEST_TIMED_OUT and NETWORK_EXCEPTION nobody knows.
+   * Sends a command to one controller. Never rejects. NOT_CONTROLLER, which may name the active
+   * controller, and BROKER_NOT_AVAILABLE mean that the command did not run. After
+   * REQUEST_TIMED_OUT or NETWORK_EXCEPTION its outcome is unknown.
    */
-  submit(
+  forward(
     controller: ControllerAddress,
-    command: Command,
+    request: ControllerRequest,
     timeoutMs: Millis,
-  ): Promise<CommandReply | Redirect>;
+  ): Promise<CommandReply | QuorumVoters | Redirect>;
   describeQuorum(
     controller: ControllerAddress,
     timeoutMs: Millis,
   ): Promise<QuorumDescription | Redirect>;
-  /** Asks one controller to change the voters; errors as those of `submit`. */
-  changeQuorum(
-    controller: ControllerAddress,
-    change: QuorumChange,
-    timeoutMs: Millis,
-  ): Promise<QuorumVoters | Redirect>;
+}
+
+export interface ControllerRequest {
+  readonly command: ForwardedCommand | LeaderCommand;
+  /** The client that sent the command, or null if the broker sends it on its own behalf. */
+  readonly caller: Caller | null;
 }
 
 export type { Endpoint };
@@ -63,8 +62,7 @@ export interface SessionEvents {
   onRejected(redirect: Redirect): void;
   onAccepted(accepted: SessionAccepted): void;
   /**
-   * Parts of one snapshot come in order; `more` is false on the last. `records` is the codec's
-   * form.
+   * The parts of a snapshot arrive in order, and `more` is false on the last. `records` is encoded.
    */
   onSnapshot(part: {
     readonly nextOffset: Offset;

@@ -177,7 +177,7 @@ test("a follower can delete up to a high watermark that is in an offset gap", as
   await whenCleaned(cluster, [1, 2]);
   await cluster.shutdown(2);
   const request = { ...flights, leaderEpoch: -1, beforeOffset: 2 };
-  void cluster.broker(1).deleteRecords([request], callFrom("test"));
+  void cluster.at(1).deleteRecords([request], callFrom("test"));
   await cluster.time.until(() => logOf(cluster, 1).logStart === 2);
 
   // Restarted alone, the leader has a high watermark equal to its log start offset.

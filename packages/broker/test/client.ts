@@ -1,15 +1,18 @@
 import type { PartitionRef } from "@sordini/metadata";
 import { anonymousPrincipal, type Call, type Caller } from "../src/admission/caller.ts";
-import { crc32c } from "@sordini/base";
+import { crc32c, type Failure, isFailure } from "@sordini/base";
 import { BatchBuilder, iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
 import {
   type Acks,
+  type DeleteRecordsPartition,
+  type ListOffsetsPartition,
   type FetchRequest,
   type FetchResponse,
   type PartitionFailure,
   type ProduceSuccess,
 } from "../src/api.ts";
 import type { Broker } from "../src/broker.ts";
+import { fetchOnce } from "../src/requests/fetch-once.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
 /** Returns an anonymous caller with this address. */
@@ -48,9 +51,10 @@ export class TestClient {
   sendBatches(ref: PartitionRef, batches: Uint8Array, options: ProduceOptions = {}): Sent {
     const { caller = "test", acks = -1, timeoutMs = 5000, leaderEpoch = -1 } = options;
     const sent: Sent = { responses: [] };
-    this.#broker.produce(
-      { caller: callerAt(caller), acks, timeoutMs, partitions: [{ ...ref, leaderEpoch, batches }] },
-      (_, result) => sent.responses.push(result),
+    const partitions = [{ ...ref, leaderEpoch, batches }];
+    void this.#broker.api.produce(
+      { acks, partitions, onResult: (_, result) => sent.responses.push(result) },
+      callFrom(caller, timeoutMs),
     );
     return sent;
   }
@@ -82,7 +86,7 @@ export class TestClient {
     request: Partial<FetchRequest> & { offset?: number; leaderEpoch?: number } = {},
   ): Poll {
     const { offset = 0, leaderEpoch = -1, ...rest } = request;
-    const handle = this.#broker.fetch({
+    const handle = fetchOnce(this.#broker.api, {
       caller: callerAt("test"),
       partitions: [{ ...ref, leaderEpoch, offset, bytesMax: 1 << 20 }],
       isolation: "readUncommitted",
@@ -96,6 +100,14 @@ export class TestClient {
     return pending;
   }
 
+  async listOffsets(partitions: readonly ListOffsetsPartition[], call: Call) {
+    return admitted(await this.#broker.api.listOffsets(partitions, call));
+  }
+
+  async deleteRecords(partitions: readonly DeleteRecordsPartition[], call: Call) {
+    return admitted(await this.#broker.api.deleteRecords(partitions, call));
+  }
+
   /** Reads the values of all committed records of a partition, starting at `from`. */
   async read(ref: PartitionRef, from = 0): Promise<string[]> {
     const values: string[] = [];
@@ -107,6 +119,11 @@ export class TestClient {
       offset = result.nextOffset;
     }
   }
+}
+
+function admitted<T extends object>(response: T | Failure): T {
+  if (isFailure<T>(response)) throw new Error(response.message);
+  return response;
 }
 
 export interface Sent {

@@ -1,10 +1,12 @@
 import { type ControllerAddress, failure, Prng } from "@sordini/base";
-import type { Command, CommandReply, Redirect } from "@sordini/metadata";
+import type { AdminCommand, CommandReply, LeaderCommand, Redirect } from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
 import { ActiveController } from "../src/controller/active-controller.ts";
 import { ControllerClient } from "../src/controller/controller-client.ts";
 import type { Peers } from "../src/ports.ts";
 import { VirtualTime } from "./virtual-time.ts";
+
+type Command = AdminCommand | LeaderCommand;
 
 const create: Command = { kind: "createTopics", topics: [], validateOnly: false };
 const broker = { brokerId: 1, brokerEpoch: 1, incarnationId: "AAAAAAAAAAAAAAAAAAAAAA" };
@@ -24,7 +26,7 @@ async function submit(command: Command, responses: readonly (CommandReply | Redi
   const time = new VirtualTime();
   const contacted: number[] = [];
   const peers = {
-    submit: ({ nodeId }: ControllerAddress) => {
+    forward: ({ nodeId }: ControllerAddress) => {
       contacted.push(nodeId);
       return Promise.resolve(responses[Math.min(contacted.length, responses.length) - 1]);
     },

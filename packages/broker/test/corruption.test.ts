@@ -60,7 +60,7 @@ test("corruption found by a timestamp lookup is repaired", async () => {
   const request = { ...flights, timestampMs: 1000, leaderEpoch: -1 };
   const lookUp = async () => {
     const responses = await Promise.all([
-      cluster.broker(cluster.state(flights).leader).listOffsets([request], callFrom("test")),
+      cluster.at(cluster.state(flights).leader).listOffsets([request], callFrom("test")),
       cluster.time.advance(10),
     ]);
     return responses[0][0];
@@ -136,7 +136,7 @@ test("DeleteRecords is refused on a corrupt log, which an operator may still rep
   const before = cluster.disks.get(1)!.paths();
   const request = { ...flights, leaderEpoch: -1, beforeOffset: -1 };
   const [responses] = await Promise.all([
-    cluster.broker(1).deleteRecords([request], callFrom("test")),
+    cluster.at(1).deleteRecords([request], callFrom("test")),
     cluster.time.advance(100),
   ]);
   expect(responses).toMatchObject([{ error: "KAFKA_STORAGE_ERROR" }]);
@@ -153,6 +153,6 @@ test("a failed assertion is rethrown instead of being treated as a disk error", 
   Object.assign(replicaOf(cluster, 1, flights).log!, { read: broken, offsetForTimestamp: broken });
   await expect(cluster.at(1).fetch(flights)).rejects.toThrow("impossible state");
   const request = { ...flights, timestampMs: 1000, leaderEpoch: -1 };
-  const listed = cluster.broker(1).listOffsets([request], callFrom("test"));
+  const listed = cluster.at(1).listOffsets([request], callFrom("test"));
   await expect(listed).rejects.toThrow("impossible state");
 });

@@ -16,7 +16,7 @@ function startDeletion(
   const partitions = [{ ...ref, leaderEpoch: -1, beforeOffset }];
   const deletion: Deletion = { result: undefined };
   void cluster
-    .broker(at)
+    .at(at)
     .deleteRecords(partitions, callFrom("test", timeoutMs))
     .then(([result]) => (deletion.result = result));
   return deletion;
@@ -204,7 +204,7 @@ describe("DeleteRecords", () => {
     const args = [0, 1000, 1002, -2].map((timestampMs) => {
       return { ...flights, timestampMs, leaderEpoch: -1 };
     });
-    const listed = await cluster.broker(1).listOffsets(args, callFrom("test"));
+    const listed = await cluster.at(1).listOffsets(args, callFrom("test"));
     expect(listed).toMatchObject([{ offset: 1 }, { offset: 1 }, { offset: 2 }, { offset: 1 }]);
   });
 

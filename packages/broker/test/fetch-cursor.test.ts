@@ -28,9 +28,9 @@ async function start(partitions = 1) {
 }
 
 function opened(cluster: TestCluster, caller: string): FetchCursor<FetchPartition> {
-  const cursor = cluster.broker(1).openCursor<FetchPartition>(callerAt(caller));
-  if (isFailure<FetchCursor<FetchPartition>>(cursor)) throw new Error(cursor.message);
-  return cursor;
+  const cursor = cluster.broker(1).api.openCursor<FetchPartition>(callerAt(caller));
+  if (isFailure(cursor)) throw new Error(cursor.message);
+  return cursor as FetchCursor<FetchPartition>;
 }
 
 function fetchAt(ref: PartitionRef, offset = 0, bytesMax = 1 << 20): FetchPartition {
@@ -223,7 +223,7 @@ describe("cursors are bounded", () => {
   test("a caller with too many cursors is refused, and others are not", async () => {
     const { cluster, open } = await start();
     const cursors = Array.from({ length: fetchCursorsPerCallerMax }, () => open("greedy"));
-    const refused = cluster.broker(1).openCursor(callerAt("greedy"));
+    const refused = cluster.broker(1).api.openCursor(callerAt("greedy"));
     expect(refused).toMatchObject({ error: "THROTTLING_QUOTA_EXCEEDED" });
     open("other").close();
     cursors[0]?.close();
@@ -379,7 +379,7 @@ test("a fetch fails if its records are deleted during the disk read", async () =
   const pending = begin(cursor);
   await cluster.time.settle();
   const request = { ...at(0), leaderEpoch: -1, beforeOffset: 1 };
-  void cluster.broker(1).deleteRecords([request], callFrom("test"));
+  void cluster.at(1).deleteRecords([request], callFrom("test"));
   await cluster.time.until(() => pending.results !== undefined);
   const next = begin(cursor);
   await cluster.time.until(() => next.results !== undefined);

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { FetchRequest, FetchResponse } from "../src/api.ts";
+import { fetchOnce } from "../src/requests/fetch-once.ts";
 import { batchOf, callerAt, valuesOf } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 
@@ -34,9 +35,13 @@ async function start(values: readonly (readonly string[])[], { isOnDisk = false 
     }));
     const defaults = { minBytes: 1, maxWaitMs: 5000, bytesMax: 1 << 30 };
     const caller = callerAt("test");
-    const handle = cluster
-      .broker(1)
-      .fetch({ caller, isolation: "readCommitted", partitions, ...defaults, ...request });
+    const handle = fetchOnce(cluster.broker(1).api, {
+      caller,
+      isolation: "readCommitted",
+      partitions,
+      ...defaults,
+      ...request,
+    });
     const polled: { counts?: number[] } = {};
     void handle.response.then((response) => (polled.counts = batchCounts(response)));
     return polled;

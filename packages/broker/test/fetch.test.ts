@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { fetchOnce } from "../src/requests/fetch-once.ts";
 import { batchOf, callerAt, callFrom, valuesOf } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 
@@ -115,7 +116,7 @@ describe("long poll", () => {
 
   test("returns immediately if one partition has an error", async () => {
     const { cluster, flights } = await withRecords([]);
-    const handle = cluster.broker(1).fetch({
+    const handle = fetchOnce(cluster.broker(1).api, {
       caller: callerAt("test"),
       isolation: "readCommitted",
       minBytes: 1,
@@ -199,7 +200,7 @@ describe("list offsets", () => {
     await cluster.at(1).produce(flights, ["c"]); // 1000
     const { leaderEpoch } = cluster.state(flights);
     const requests = [-1, -2, -3, 0, 1001, 1002].map((each) => ({ ...flights, ...at(each) }));
-    expect(await cluster.broker(1).listOffsets(requests, callFrom("test"))).toEqual([
+    expect(await cluster.at(1).listOffsets(requests, callFrom("test"))).toEqual([
       { offset: 3, timestampMs: -1, leaderEpoch },
       { offset: 0, timestampMs: -1, leaderEpoch },
       { offset: 1, timestampMs: 1001, leaderEpoch },
@@ -219,7 +220,7 @@ describe("list offsets", () => {
     await cluster.time.advance(50);
     const { leader } = cluster.state(flights);
     const latest = async () =>
-      (await cluster.broker(leader).listOffsets([{ ...flights, ...at(-1) }], callFrom("test")))[0];
+      (await cluster.at(leader).listOffsets([{ ...flights, ...at(-1) }], callFrom("test")))[0];
     const notYet = { error: "OFFSET_NOT_AVAILABLE" };
     expect(await latest()).toMatchObject(notYet);
     expect(await cluster.at(leader).fetch(flights)).toMatchObject(notYet);

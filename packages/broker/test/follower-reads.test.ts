@@ -142,7 +142,7 @@ describe("a follower (KIP-392)", () => {
     expect(await first()).toMatchObject({ error: "OFFSET_NOT_AVAILABLE" });
     expect(await cluster.at(1).fetch(flights, here)).toMatchObject({ logStart: 0, nextOffset: 3 });
     const request = [{ ...flights, leaderEpoch: -1, beforeOffset: 2 }];
-    void cluster.broker(1).deleteRecords(request, callFrom("test"));
+    void cluster.at(1).deleteRecords(request, callFrom("test"));
     await cluster.time.advance(50);
     expect(await first()).toMatchObject({ error: "OFFSET_OUT_OF_RANGE" });
   });

@@ -58,7 +58,7 @@ test("clients may read what brokers keep of groups, and change nothing of it", a
   const refused = { error: "INVALID_TOPIC_EXCEPTION" };
   expect(await cluster.at(leader).produce(ref, ["x"])).toMatchObject(refused);
   const asked = { ...ref, leaderEpoch: -1, beforeOffset: -1 };
-  const deleted = cluster.broker(leader).deleteRecords([asked], callFrom("test"));
+  const deleted = cluster.at(leader).deleteRecords([asked], callFrom("test"));
   expect(await outcome(cluster, deleted)).toMatchObject([refused]);
   const names = { names: [offsetsTopic], topicIds: [] };
   const reply = cluster.controller.run({ kind: "deleteTopics", ...names });

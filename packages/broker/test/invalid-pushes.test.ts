@@ -82,7 +82,7 @@ test("a follower survives arbitrary pushes and then catches up", async () => {
   await cluster.time.advance(100);
   // A push may have raised the log start offset, so the first records may be gone.
   const request = [{ ...flights, leaderEpoch: -1, timestampMs: -2 }];
-  const [earliest] = await cluster.broker(2).listOffsets(request, callFrom("test"));
+  const [earliest] = await cluster.at(2).listOffsets(request, callFrom("test"));
   const { offset: logStart } = earliest as { offset: number };
   expect(await cluster.at(2).read(flights, logStart)).toEqual(
     ["a", "b", "c"].slice(logStart < 2 ? 0 : logStart),

@@ -43,7 +43,7 @@ test("requests wait for the log of a new leader, and appends keep their order", 
   const sent = [0, 1, -1].map((acks) => client.send(ref, [`acks ${acks}`], { acks }));
   const fetched = client.poll(ref);
   const request = [{ ...ref, leaderEpoch: -1, timestampMs: -2 }];
-  const listed = watch(cluster.broker(1).listOffsets(request, call));
+  const listed = watch(cluster.at(1).listOffsets(request, call));
   await cluster.time.advance(100);
   expect(sent.flatMap(({ responses }) => responses)).toEqual([]);
   expect([fetched.response, listed.isSettled]).toEqual([undefined, false]);
@@ -80,7 +80,9 @@ test("a leader that has not replayed a new topic or partition catches up first",
   const topics = [{ name: "old", count: 2, assignments: [{ partition: 1, replicas: [2] }] }];
   cluster.controller.run({ kind: "createPartitions", validateOnly: false, topics });
   const sent = [created, { ...old, partition: 1 }].map((ref) => cluster.at(2).send(ref, ["x"]));
-  const byName = watch(cluster.broker(2).awaitLeaders([{ name: "new", partitions: [0] }], call));
+  const byName = watch(
+    cluster.broker(2).api.awaitLeaders([{ name: "new", partitions: [0] }], call),
+  );
   await cluster.time.advance(100);
   expect([sent.flatMap(({ responses }) => responses), byName.isSettled]).toEqual([[], false]);
 
@@ -91,7 +93,7 @@ test("a leader that has not replayed a new topic or partition catches up first",
     [{ baseOffset: 0 }],
   ]);
   expect(byName.isSettled).toBe(true);
-  expect(cluster.broker(2).awaitLeaders([{ name: "new", partitions: [0] }], call)).toBeNull();
+  expect(cluster.broker(2).api.awaitLeaders([{ name: "new", partitions: [0] }], call)).toBeNull();
 });
 
 test("a batch does not overtake an earlier waiting batch of the same caller", async () => {
@@ -129,8 +131,8 @@ test("a change of topics succeeds only when the forwarding broker has replayed i
   const cluster = await TestCluster.start([1]);
   const broker = cluster.broker(1);
   cluster.controller.pauseMetadata(1);
-  const impatient = watch(broker.submit(createCommand("a"), callFrom("test", 50)));
-  const patient = watch(broker.submit(createCommand("b"), call));
+  const impatient = watch(broker.api.createTopics(createCommand("a"), callFrom("test", 50)));
+  const patient = watch(broker.api.createTopics(createCommand("b"), call));
   await cluster.time.advance(100);
   expect(impatient.value).toMatchObject({ error: "REQUEST_TIMED_OUT" });
   expect(patient.isSettled).toBe(false);
@@ -146,9 +148,10 @@ test("acks=1 on the only replica is acknowledged at the high watermark", async (
   const broker = cluster.broker(1);
   const highWatermarks: number[] = [];
   const partitions = [{ ...ref, leaderEpoch: -1, batches: batchOf(["x"]) }];
-  broker.produce({ ...call, acks: 1, partitions }, () => {
+  const onResult = () => {
     for (const { replica } of broker.replicas) highWatermarks.push(replica.highWatermark);
-  });
+  };
+  void broker.api.produce({ acks: 1, partitions, onResult }, call);
   await cluster.time.until(() => highWatermarks.length > 0);
   expect(highWatermarks).toEqual([1]);
 });

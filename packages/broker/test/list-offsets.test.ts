@@ -23,7 +23,7 @@ async function slowLookups() {
       return { ...flights, timestampMs: -3, leaderEpoch: -1 };
     });
     void cluster
-      .broker(1)
+      .at(1)
       .listOffsets(partitions, callFrom(caller, timeoutMs))
       .then((listed) => responses.push({ caller, listed }));
   };

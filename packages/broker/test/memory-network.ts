@@ -80,7 +80,8 @@ export class MemoryNetwork {
         this.#openReplication({ from: node, to: target.port }, hello, events),
       openSession: (controller, registration, events) =>
         this.#openSession({ from: node, to: controller.nodeId }, registration, events),
-      submit: (controller, command, timeoutMs) => {
+      forward: (controller, { command }, timeoutMs) => {
+        if ("peer" in command) return Promise.resolve(this.#redirect());
         const respond = () => this.#active().respond(command);
         const response = this.#request({ from: node, to: controller.nodeId }, timeoutMs, respond);
         return response as Promise<CommandReply | Redirect>;
@@ -92,7 +93,6 @@ export class MemoryNetwork {
         const response = this.#request({ from: node, to: controller.nodeId }, timeoutMs, respond);
         return response as Promise<QuorumDescription | Redirect>;
       },
-      changeQuorum: () => Promise.resolve(this.#redirect()),
     };
   }
 

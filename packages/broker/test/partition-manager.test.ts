@@ -95,10 +95,10 @@ describe("topic creation and deletion", () => {
       timestampMs,
       leaderEpoch: -1,
     }));
-    const listed = cluster.broker(1).listOffsets(requests, callFrom("test"));
+    const listed = cluster.at(1).listOffsets(requests, callFrom("test"));
     await cluster.time.advance(1);
     expect(await listed).toMatchObject([unknown, unknown, unknown]);
-    expect(cluster.broker(1).metadata.topicById(before.topicId)).toMatchObject(unknown);
+    expect(cluster.broker(1).metadata.topicStateById(before.topicId)).toMatchObject(unknown);
     expect(await cluster.at(1).read(after)).toEqual(["new"]);
   });
 
@@ -456,13 +456,13 @@ describe("controlled shutdown", () => {
 describe("the metadata view", () => {
   test("describes topics, brokers, endpoints and configs", async () => {
     const cluster = await TestCluster.start([1, 2]);
-    const flights = await cluster.topic("flights", {
+    await cluster.topic("flights", {
       replicas: [2, 1],
       configs: { "retention.ms": "1000" },
     });
     const { metadata } = cluster.broker(1);
     expect(metadata.topics()).toEqual([metadata.topicState("flights")]);
-    expect(metadata.topicById(flights.topicId)).toMatchObject({
+    expect(metadata.topic("flights")).toMatchObject({
       name: "flights",
       partitions: [{ partition: 0, leader: 2, replicas: [2, 1], isr: [1, 2] }],
     });

@@ -128,9 +128,9 @@ describe("a broker that is starting", () => {
     const notYet = { error: "LEADER_NOT_AVAILABLE" };
     const latest = { ...flights, leaderEpoch: -1, timestampMs: -1 };
     expect(await cluster.at(1).produce(flights, ["a"])).toMatchObject(notYet);
-    expect(await broker.listOffsets([latest], callFrom("test"))).toMatchObject([notYet]);
+    expect(await broker.api.listOffsets([latest], callFrom("test"))).toMatchObject([notYet]);
     expect(broker.metadata.topic("flights")).toMatchObject(notYet);
-    expect(broker.metadata.topicById(flights.topicId)).toMatchObject(notYet);
+    expect(broker.metadata.topicStateById(flights.topicId)).toMatchObject(notYet);
 
     cluster.network.activeController = 101;
     await cluster.time.until(() => !broker.isFenced);
@@ -294,16 +294,16 @@ describe("memory is bounded", () => {
     const large = "x".repeat(300_000);
     const send = (caller: string) => cluster.at(1).send(flights, [large], { caller });
     const sent = ["a", "a", "b", "b"].map(send);
-    expect(broker.canAccept(callerAt("a"))).toBe(false);
+    expect(broker.api.canAccept(callerAt("a"))).toBe(false);
     let isAccepting = false;
-    broker.onceAccepting(callerAt("a"), () => (isAccepting = true));
+    broker.api.onceAccepting(callerAt("a"), () => (isAccepting = true));
     sent.push(...["a", "a", "b", "b"].map(send));
     expect(cluster.at(1).send(flights, ["y"]).responses).toMatchObject([
       { error: "THROTTLING_QUOTA_EXCEEDED" },
     ]);
     await cluster.time.until(() => isAccepting);
     await cluster.time.until(() => sent.every(({ responses }) => responses.length === 1));
-    expect(broker.canAccept(callerAt("a"))).toBe(true);
+    expect(broker.api.canAccept(callerAt("a"))).toBe(true);
   });
 
   test("one caller cannot use all of it, so others can still produce", async () => {
@@ -313,7 +313,7 @@ describe("memory is bounded", () => {
     const greedy = () => cluster.at(1).send(flights, [large], { caller: "greedy" });
     const sent = Array.from({ length: 6 }, greedy);
     expect(sent[5]?.responses).toMatchObject([{ error: "THROTTLING_QUOTA_EXCEEDED" }]);
-    expect(cluster.broker(1).canAccept(callerAt("modest"))).toBe(true);
+    expect(cluster.broker(1).api.canAccept(callerAt("modest"))).toBe(true);
     const modest = cluster.at(1).send(flights, ["x"], { caller: "modest" });
     await cluster.time.until(() => modest.responses.length === 1);
     expect(modest.responses).toMatchObject([{ logStart: 0 }]);
@@ -324,10 +324,10 @@ describe("memory is bounded", () => {
     const flights = await cluster.topic("flights", { replicas: [1, 2] });
     cluster.network.cut(1, 2);
     const broker = cluster.broker(1);
-    for (let i = 0; broker.canAccept(callerAt("test")) && i < 10_000; i++) {
+    for (let i = 0; broker.api.canAccept(callerAt("test")) && i < 10_000; i++) {
       cluster.at(1).send(flights, ["x"]);
       if (i % 100 === 0) await cluster.time.advance(1);
     }
-    expect(broker.canAccept(callerAt("test"))).toBe(false);
+    expect(broker.api.canAccept(callerAt("test"))).toBe(false);
   });
 });

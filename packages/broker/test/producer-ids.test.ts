@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { ProducerIdentity } from "../src/api.ts";
 import { producerIdsLeftMin } from "../src/limits.ts";
 import { ProducerIds } from "../src/produce/producer-ids.ts";
+import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 
 const blockSize = 1_000;
@@ -89,7 +90,7 @@ test("producer ids are unique across brokers and restarts", async () => {
     let result: object | undefined;
     void cluster
       .broker(broker)
-      .initProducer(null)
+      .api.initProducer({ known: null, transactionalId: null }, callFrom("test"))
       .then((response) => (result = response));
     await cluster.time.until(() => result !== undefined);
     ids.push((result as ProducerIdentity).producerId);

@@ -182,7 +182,7 @@ describe("a retry with another CRC", () => {
     await send(cluster, a, { id: 1 });
     expect(await send(cluster, a, { id: 1, value: "y" })).toMatchObject(outOfOrder);
     const everything = { ...a, leaderEpoch: -1, beforeOffset: 1 };
-    void cluster.broker(1).deleteRecords([everything], callFrom("test"));
+    void cluster.at(1).deleteRecords([everything], callFrom("test"));
     await cluster.time.advance(100);
     expect(await send(cluster, a, { id: 1, value: "y" })).toMatchObject(outOfOrder);
     expect(await send(cluster, a, { id: 1 })).toMatchObject({ baseOffset: 0 });
@@ -205,8 +205,8 @@ test("the producers of a partition are described with their last timestamps", as
   const a = await cluster.topic("a");
   await send(cluster, a, { id: 1, timestamps: [1007, 1002] });
   await restart(cluster, 1);
-  expect(await cluster.broker(1).producersOf(a)).toEqual([
-    { producerId: 1, producerEpoch: 0, lastSequence: 1, lastTimestamp: 1007 },
+  expect(await cluster.broker(1).api.describeProducers([a], callFrom("test"))).toEqual([
+    [{ producerId: 1, producerEpoch: 0, lastSequence: 1, lastTimestamp: 1007 }],
   ]);
 });
 
@@ -239,7 +239,7 @@ test("a producer snapshot that is too large for a message is refused, not sent",
   cluster.killAndFence(2);
   await send(cluster, a, { id: 1 });
   const everything = { ...a, leaderEpoch: -1, beforeOffset: 1 };
-  void cluster.broker(1).deleteRecords([everything], callFrom("test"));
+  void cluster.at(1).deleteRecords([everything], callFrom("test"));
   await cluster.time.advance(100);
   const log = [...cluster.broker(1).replicas][0]?.log as PartitionLog;
   const content = new Uint8Array(pushedSnapshotBytesMax + 1);
@@ -267,7 +267,7 @@ async function startAfterUncleanElection({ isOldLogEmpty = false } = {}) {
   await nextCheck(cluster); // Broker 1 stores a snapshot that has producer 2.
   if (isOldLogEmpty) {
     const everything = { ...a, leaderEpoch: -1, beforeOffset: 2 };
-    void cluster.broker(1).deleteRecords([everything], callFrom("test"));
+    void cluster.at(1).deleteRecords([everything], callFrom("test"));
     await cluster.time.advance(100);
   }
   cluster.killAndFence(1);
@@ -302,7 +302,7 @@ test.each([
   await cluster.startBroker(1);
   await cluster.time.until(() => cluster.state(a).isr.length === 2);
   const everything = { ...a, leaderEpoch: -1, beforeOffset: 1 };
-  void cluster.broker(2).deleteRecords([everything], callFrom("test"));
+  void cluster.at(2).deleteRecords([everything], callFrom("test"));
   await cluster.time.advance(100);
   await send(cluster, a, { id: 3 });
   cluster.killAndFence(2);

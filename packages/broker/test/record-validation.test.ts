@@ -109,14 +109,16 @@ describe("nothing is stored that a consumer could not parse", () => {
     const partitions = Array.from({ length: 17 }, (_, partition) => {
       return { topicId, partition, leaderEpoch: -1, batches: batches.slice() };
     });
-    cluster
-      .broker(1)
-      .produce(
-        { caller: callerAt("test"), acks: -1, timeoutMs: 5000, partitions },
-        (index, result) => {
+    void cluster.broker(1).api.produce(
+      {
+        acks: -1,
+        partitions,
+        onResult: (index, result) => {
           responses[index] = "error" in result ? result.error : undefined;
         },
-      );
+      },
+      { caller: callerAt("test"), timeoutMs: 5000 },
+    );
     await cluster.time.until(() => responses.length === 17);
     expect(produceRequestBatchCountMax).toBe(16 * 1024);
     expect(responses).toEqual([...Array.from({ length: 16 }), "INVALID_RECORD"]);
@@ -209,8 +211,10 @@ describe("while a large batch is validated asynchronously", () => {
   test("a request that waited for memory does not overtake the batch that frees it", async () => {
     const { cluster, flights, client } = await slowBroker();
     const first = client.sendBatches(flights, of("x".repeat(600_000)));
-    expect(cluster.broker(1).canAccept(callerAt("test"))).toBe(false);
-    cluster.broker(1).onceAccepting(callerAt("test"), () => client.sendBatches(flights, of("b")));
+    expect(cluster.broker(1).api.canAccept(callerAt("test"))).toBe(false);
+    cluster
+      .broker(1)
+      .api.onceAccepting(callerAt("test"), () => client.sendBatches(flights, of("b")));
     cluster.inspector.release();
     await cluster.time.until(() => first.responses.length > 0);
     expect(first.responses).toMatchObject([{ baseOffset: 0 }]);
@@ -335,10 +339,10 @@ describe("while a large batch is validated asynchronously", () => {
     const { cluster, flights, client } = await slowBroker();
     const broker = cluster.broker(1);
     for (let i = 0; i < 300; i++) client.sendBatches(flights, of(large));
-    expect(broker.canAccept(callerAt("test"))).toBe(false);
+    expect(broker.api.canAccept(callerAt("test"))).toBe(false);
     while (cluster.inspector.heldCount > 0) cluster.inspector.release();
     await cluster.time.advance(100);
-    expect(broker.canAccept(callerAt("test"))).toBe(true);
+    expect(broker.api.canAccept(callerAt("test"))).toBe(true);
   });
 
   test("it is not appended if leadership is lost meanwhile", async () => {

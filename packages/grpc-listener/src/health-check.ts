@@ -2,7 +2,7 @@ import { type ServiceError, status as statusCode } from "@grpc/grpc-js";
 import { type Endpoint, formatEndpoint } from "@sordini/base";
 import { grpc, healthService, toCallError } from "@sordini/rpc";
 import { identify, type NodeIdentity } from "./identify.ts";
-import { callOnce } from "./one-call.ts";
+import { callOnce } from "./call-once.ts";
 
 export type { NodeRole } from "./identify.ts";
 

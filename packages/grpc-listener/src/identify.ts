@@ -1,7 +1,7 @@
 import type { NodeId, Uuid } from "@sordini/base";
 import type { Endpoint } from "@sordini/broker";
 import { nodeService } from "@sordini/rpc";
-import { callOnce } from "./one-call.ts";
+import { callOnce } from "./call-once.ts";
 
 /** What a listener is for: clients and replicas, or the controllers' business. */
 export type NodeRole = "broker" | "controller";

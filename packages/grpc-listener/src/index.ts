@@ -1,12 +1,12 @@
 export { type Budgets, createBudgets } from "./connections/budgets.ts";
-export { DataPath } from "./data-path.ts";
+export { DataPath } from "./input-guard.ts";
 export { identify, type NodeIdentity } from "./identify.ts";
 export { createGrpcPeers, type GrpcPeers } from "./peers/grpc-peers.ts";
 export { GrpcRaftTransport } from "./peers/raft-transport.ts";
 export { GrpcServer } from "./server.ts";
 export { brokerAdminHandlers } from "./services/admin.ts";
 export { clientHandlers } from "./services/client.ts";
-export { controllerHandlers, forwardedAdminHandlers } from "./services/controller.ts";
+export { controllerHandlers, quorumHandlers } from "./services/controller.ts";
 export { groupHandlers } from "./services/group.ts";
 export { Health } from "./services/health.ts";
 export { nodeHandlers } from "./services/node.ts";

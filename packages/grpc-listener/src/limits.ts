@@ -93,8 +93,6 @@ export const sessionIntervalMsMin = 1;
 export const sessionIntervalMsMax = 86_400_000;
 /** What one step of a long answer looks at or encodes, before others may have their turn. */
 export const partitionsPerStep = 500;
-/** Offsets that are looked up together, of a request for many. */
-export const offsetsPerStep = 100;
 /** Longest time that an admin request may give itself. */
 export const requestTimeoutMsMax = 300_000;
 /** What is asked of a group waits this long for its commit; then its client asks again. */
@@ -103,3 +101,5 @@ export const groupCallMs = 5_000;
 export const sessionAnswersUnsentMax = 8;
 /** Addresses of other controllers to which a controller keeps connections. */
 export const raftLinksMax = 128;
+/** JSON values in one forwarded command. The largest valid command has about 300,000. */
+export const forwardedValuesMax = 400_000;

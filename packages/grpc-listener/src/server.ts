@@ -15,6 +15,7 @@ import type { Handlers, Method, ServerStream } from "@sordini/rpc";
 import {
   adminService,
   clientService,
+  controllerService,
   implementation,
   messageBytesMax,
   raftService,
@@ -23,7 +24,7 @@ import {
 import { type Budgets, createBudgets } from "./connections/budgets.ts";
 import { type Accepted, Connection } from "./connections/connection.ts";
 import { compressionUnsupported, StreamGuard } from "./connections/stream-guard.ts";
-import { DataPath, silentLog } from "./data-path.ts";
+import { DataPath, silentLog } from "./input-guard.ts";
 import {
   consumeMessageBytesMax,
   controlMessageBytesMax,
@@ -46,6 +47,7 @@ setLogVerbosity(logVerbosity.NONE);
 const messageLimits: ReadonlyMap<string, number> = new Map([
   [clientService.produce.path, messageBytesMax],
   [clientService.consume.path, consumeMessageBytesMax],
+  [controllerService.forward.path, consumeMessageBytesMax],
   [raftService.deliver.path, messageBytesMax],
 ]);
 

@@ -1,5 +1,5 @@
 import { AssertionError, MalformedError } from "@sordini/base";
-import type { Caller } from "@sordini/broker";
+import type { Caller, OperationName } from "@sordini/broker";
 import {
   type Api,
   decodeRequest,
@@ -20,56 +20,62 @@ import { checkTopicNameLengths } from "./translate/topic-names.ts";
 const produceKey = 0;
 const apiVersionsKey = 18;
 
-/** What the handlers are given of one connection. */
-export interface Surroundings
-  extends Omit<Context, "caller" | "version" | "handlers" | "onceSent" | "pipelining"> {
-  /** Who asks, by what the client calls itself in this request. */
+/** The part of a request's context that all requests of one connection share. */
+export interface ConnectionContext
+  extends Pick<
+    Context<OperationName>,
+    "broker" | "timers" | "isClosed" | "fetchSessions" | "pending"
+  > {
+  /** Returns the caller for the client id in a request's header. */
   readonly callerOf: (clientId: string) => Caller;
 }
 
 /**
- * Finds the handler of one request, reads the request and writes the answer, all in its version.
- * Throws or rejects with a MalformedError where there is no such API or version, or the body makes
- * no sense: Kafka has no answer for that but to close the connection.
+ * Decodes a request, runs its handler and encodes the response. Throws or rejects with a
+ * MalformedError if the API key, the version or the body is invalid; as in Kafka, that closes the
+ * connection.
  */
 export function dispatch(
   frame: Uint8Array,
-  { callerOf, ...surroundings }: Surroundings,
+  { callerOf, ...shared }: ConnectionContext,
   pipelining: Pipelining,
 ): Promise<Answer | null> | Answer | null {
   const incoming = openRequest(frame);
   const { apiKey, apiVersion, clientId } = incoming.header;
   const handler = handlers.get(apiKey);
-  if (handler === undefined) throw new MalformedError(`there is no API ${apiKey} here`);
+  if (handler === undefined) throw new MalformedError(`API key ${apiKey} is not supported`);
   const [first, last] = handler.versions;
   if (apiVersion < first || apiVersion > last) return refuseVersion(incoming, handler);
   const request = decodeRequest(handler.api, incoming);
   let onSent: (() => void) | undefined;
-  const context: Context = {
-    ...surroundings,
-    ...{ handlers, version: apiVersion },
+  const context: Context<OperationName> = {
+    ...shared,
+    handlers,
+    version: apiVersion,
     pipelining,
+    timeoutMs: requestMsDefault,
     caller: callerOf(clientId ?? ""),
     onceSent: (callback) => {
       onSent = callback;
     },
   };
-  const toAnswer = (response: ResponseOf<Api> | null): Answer | null => {
+  return handleWhenReady(handler, request, context).then((response) => {
     if (response === null) return null;
-    const parts = written(handler.api, incoming, response);
+    const parts = encodeOrClose(handler.api, incoming, response);
     return onSent === undefined ? { parts } : { parts, onSent };
-  };
-  const response = handleWhenReady(handler, request, context);
-  return response instanceof Promise ? response.then(toAnswer) : toAnswer(response);
+  });
 }
 
 /** No later request of the connection starts during the wait, so the wait cannot reorder them. */
-function handleWhenReady(handler: Handler, request: RequestOf<Api>, context: Context) {
+function handleWhenReady(
+  handler: Handler,
+  request: RequestOf<Api>,
+  context: Context<OperationName>,
+) {
   const topics = handler.topicsOf?.(request);
   if (topics === undefined) return handler.handle(request, context);
   checkTopicNameLengths(topics);
-  const call = { caller: context.caller, timeoutMs: requestMsDefault };
-  const waiting = context.broker.awaitLeaders(topics, call);
+  const waiting = context.broker.awaitLeaders(topics, context);
   if (waiting === null) return handler.handle(request, context);
   return waiting.then(() => {
     // The handler of a closed connection would open a fetch session that nothing closes.
@@ -79,17 +85,22 @@ function handleWhenReady(handler: Handler, request: RequestOf<Api>, context: Con
 }
 
 /**
- * Answers repeat what strangers have said, perhaps by the other door or in another version, and
- * this one may have no way to say it. To write an answer changes nothing, so no invariant is at
- * stake: it costs its connection, with a line in the log, and not the process.
+ * A response may repeat a value that another client sent through gRPC or in another version, and
+ * that this version cannot encode. Encoding changes no state, so such a failure closes only the
+ * connection and does not end the process.
  */
-function written(api: Api, { header }: IncomingRequest, response: ResponseOf<Api>): Uint8Array[] {
+function encodeOrClose(
+  api: Api,
+  { header }: IncomingRequest,
+  response: ResponseOf<Api>,
+): Uint8Array[] {
   try {
     return encodeResponse(api, header, response);
   } catch (error) {
     if (!(error instanceof AssertionError)) throw error;
-    const what = `the answer to ${api.name} v${header.apiVersion}`;
-    throw new ClosingError(`${what} cannot be written: ${error.message}`);
+    throw new ClosingError(
+      `Cannot encode the response to ${api.name} v${header.apiVersion}: ${error.message}`,
+    );
   }
 }
 
@@ -98,11 +109,11 @@ export function isProduce(frame: Uint8Array): boolean {
   return frame[0] === 0 && frame[1] === produceKey;
 }
 
-/** KIP-511: who asks for the versions in one that is too new learns those that there are. */
+/** Only ApiVersions has a response for a version that is not supported (KIP-511). */
 function refuseVersion({ header }: IncomingRequest, handler: Handler): Answer {
   const { apiKey, apiVersion, correlationId } = header;
   if (apiKey !== apiVersionsKey) {
-    throw new MalformedError(`${handler.api.name} has no version ${apiVersion} here`);
+    throw new MalformedError(`${handler.api.name} v${apiVersion} is not supported`);
   }
   const parts = encodeResponse(
     handler.api,

@@ -22,10 +22,6 @@ export const requestsPerConnectionMax = 64;
 export const idleSweepMsMax = 5_000;
 /** Of connections that are closed for what came over them, one line in this time tells. */
 export const closingLogMsMin = 1_000;
-/** Topics that are being created since somebody named them; more are when they are named again. */
-export const topicCreationsMax = 100;
-/** How long such a client waits for its topic before it is told to ask again ... */
-export const topicCreationMsMax = 2_000;
 /** How long a broker that starts keeps such a client waiting, which may know others ... */
 export const startMsMax = 1_000;
 /** ... and how often is looked, here and there, whether the metadata has come. */

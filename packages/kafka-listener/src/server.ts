@@ -7,20 +7,12 @@ import {
   type Timer,
   type Timers,
 } from "@sordini/base";
-import {
-  anonymousPrincipal,
-  type BrokerApi,
-  brokerCommandLimits,
-  type Caller,
-  type CommandLimits,
-} from "@sordini/broker";
+import { anonymousPrincipal, type BrokerApi, type Caller } from "@sordini/broker";
 import { type Budgets, Connection, type Transport } from "./connections/connection.ts";
 import { dispatch, isProduce } from "./dispatch.ts";
 import { FetchSessions } from "./fetch/fetch-sessions.ts";
 import { FetchSessionCache } from "./fetch/session-cache.ts";
-import { GroupCalls } from "./groups/group-calls.ts";
 import * as limits from "./limits.ts";
-import { TopicCreator } from "./topic-creator.ts";
 
 export interface KafkaServerOptions {
   /** The listener's name. Clients are given the endpoints of the listener that they use. */
@@ -50,13 +42,6 @@ export function createRequestBudget(): Budget<object> {
   });
 }
 
-/** What all connections of the listener share. */
-interface Core {
-  readonly broker: BrokerApi;
-  readonly topicCreator: TopicCreator;
-  readonly commands: CommandLimits;
-}
-
 /** A connection that the server's acceptor has handed over. */
 export interface Accepted {
   readonly transport: Transport;
@@ -73,7 +58,7 @@ export class KafkaServer {
   readonly #fetchSessionCache = new FetchSessionCache();
   readonly #connections = new Set<Served>();
   #sweep: Timer;
-  #core: Core | null = null;
+  #broker: BrokerApi | null = null;
 
   constructor(options: KafkaServerOptions) {
     this.#options = options;
@@ -88,28 +73,23 @@ export class KafkaServer {
 
   /** Starts serving. Connections that arrive earlier are closed, and their clients reconnect. */
   open(broker: BrokerApi): void {
-    this.#core = {
-      broker,
-      topicCreator: new TopicCreator(broker),
-      commands: brokerCommandLimits(broker.wideCommands),
-    };
+    this.#broker = broker;
   }
 
   /** Serves a connection. The caller passes all input to `receive` and reports `closed`. */
   serve({ transport, address, onIdle }: Accepted): Pick<Connection, "receive" | "closed"> {
-    const core = this.#core;
-    if (core === null) {
+    const broker = this.#broker;
+    if (broker === null) {
       transport.destroy();
       return { receive: ignore, closed: ignore };
     }
     const { listener, requestBytesMax, budgets, clock, timers } = this.#options;
-    const { broker } = core;
     const callerOf = callersAt(address, listener);
     const caller = callerOf("");
     const fetchSessions = new FetchSessions(broker, caller, this.#fetchSessionCache);
-    const groupCalls = new GroupCalls(broker.groups);
+    const pending = new Set<{ cancel(): void }>();
     const isClosed = (): boolean => !this.#connections.has(served);
-    const surroundings = { ...core, fetchSessions, groupCalls, callerOf, timers, isClosed };
+    const surroundings = { broker, fetchSessions, pending, callerOf, timers, isClosed };
     const connection = new Connection({
       transport,
       budgets,
@@ -128,7 +108,7 @@ export class KafkaServer {
       },
       onClosed: () => {
         fetchSessions.close();
-        groupCalls.close();
+        for (const request of pending) request.cancel();
         this.#connections.delete(served);
       },
     });

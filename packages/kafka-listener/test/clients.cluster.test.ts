@@ -56,11 +56,16 @@ test("what kafkajs produces to a new topic is read by @platformatic/kafka", asyn
 
 test("what @platformatic/kafka produces is read by our own client, by the same port", async () => {
   const producer = new Producer({
-    ...{ clientId: "writer", bootstrapBrokers: brokers, autocreateTopics: true },
+    clientId: "writer",
+    bootstrapBrokers: brokers,
+    autocreateTopics: true,
     serializers: stringSerializers,
   });
   const messages: MessageToProduce<string, string, string, string>[] = values.map((value) => ({
-    ...{ topic: "by-platformatic", key: "k", value, headers: { a: "b" } },
+    topic: "by-platformatic",
+    key: "k",
+    value,
+    headers: { a: "b" },
   }));
   await producer.send({ messages });
   await producer.close();

@@ -5,16 +5,16 @@ import { ClosingError } from "../src/connections/closing-error.ts";
 import { dispatch } from "../src/dispatch.ts";
 import { overlongNamePartitionsMax } from "../src/limits.ts";
 
-test("an answer that cannot be written ends its connection, and not the process", async () => {
+test("a response that cannot be encoded closes only its connection", async () => {
   const groups = [
     { groupId: "€".repeat(11_000), protocolType: "", state: "Empty", type: "classic" },
   ];
-  const broker = { groups: { list: () => Promise.resolve(groups) } };
+  const broker = { listGroups: () => Promise.resolve(groups) };
   const header = { apiVersion: 0, correlationId: 1, clientId: "" };
   const frame = Buffer.concat(encodeRequest(apis.listGroups, header, {})).subarray(4);
-  const answer = dispatch(frame, { broker, callerOf: () => ({}) } as never, {} as never);
-  await expect(answer).rejects.toThrow(ClosingError);
-  await expect(answer).rejects.toThrow("ListGroups v0 cannot be written: a string of 33000 bytes");
+  const response = dispatch(frame, { broker, callerOf: () => ({}) } as never, {} as never);
+  await expect(response).rejects.toThrow(ClosingError);
+  await expect(response).rejects.toThrow("ListGroups v0: a string of 33000 bytes");
 });
 
 const name = "x".repeat(32_000);
@@ -37,7 +37,7 @@ test.each([
   const [, api, apiVersion, request] = row;
   const header = { apiVersion, correlationId: 1, clientId: "" };
   const frame = Buffer.concat(encodeRequest(api as Api, header, request as never)).subarray(4);
-  const surroundings = { broker: { awaitLeaders: () => null }, callerOf: () => ({}) };
-  const respond = async () => dispatch(frame, surroundings as never, {} as never);
+  const connection = { broker: { awaitLeaders: () => null }, callerOf: () => ({}) };
+  const respond = async () => dispatch(frame, connection as never, {} as never);
   await expect(respond()).rejects.toThrow(MalformedError);
 });

@@ -42,8 +42,12 @@ async function openClassic(groupId: string, onValue: (value: string) => void) {
 
 async function openRenewed(groupId: string, onValue: (value: string) => void) {
   const consumer = new Consumer({
-    ...{ groupId, clientId: "renewed", bootstrapBrokers: cluster.bootstrap.split(",") },
-    ...{ groupProtocol: "consumer", maxWaitTime: 500, deserializers: stringDeserializers },
+    groupId,
+    clientId: "renewed",
+    bootstrapBrokers: cluster.bootstrap.split(","),
+    groupProtocol: "consumer",
+    maxWaitTime: 500,
+    deserializers: stringDeserializers,
   });
   const stream = await consumer.consume({ topics: [topic], mode: "earliest" });
   stream.on("data", ({ value }) => onValue(value));

@@ -27,8 +27,8 @@ function startServer(): KafkaServer {
   };
   const options = { listener: "OUTSIDE", log, budgets, requestBytesMax: 1 << 25, idleMsMax };
   const server = new KafkaServer({ ...options, clock, timers });
-  const metadata = { metadataVersion: 1, metadataOffset: 0 };
-  server.open({ canAccept: () => true, metadata } as unknown as BrokerApi);
+  const describeCluster = async () => ({ metadataVersion: 1, metadataOffset: 0 });
+  server.open({ canAccept: () => true, describeCluster } as unknown as BrokerApi);
   return server;
 }
 
@@ -51,14 +51,14 @@ function connectTo(server: KafkaServer, bytes: Uint8Array) {
 /** An ApiVersions v0 request with an empty client id. */
 const apiVersions = Buffer.from("0000000a00120000000000010000", "hex");
 
-test("connections.max.idle.ms closes connections that send no complete request", () => {
+test("connections.max.idle.ms closes connections that complete no request", async () => {
   const server = startServer();
   const idle = connectTo(server, Buffer.alloc(0));
   const slow = connectTo(server, Buffer.of(1));
   const active = connectTo(server, apiVersions);
-  vi.advanceTimersByTime(idleMsMax / 2);
+  await vi.advanceTimersByTimeAsync(idleMsMax / 2);
   expect([idle, slow, active].map(({ isOpen }) => isOpen)).toEqual([true, true, true]);
-  vi.advanceTimersByTime(idleMsMax);
+  await vi.advanceTimersByTimeAsync(idleMsMax);
   expect([idle, slow, active].map(({ isOpen }) => isOpen)).toEqual([false, false, true]);
   server.close();
 });

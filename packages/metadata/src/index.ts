@@ -13,6 +13,7 @@ export {
   serverConfigValue,
 } from "./configs-in-force.ts";
 export * from "./delta.ts";
+export * from "./forwarded-commands.ts";
 export * from "./image.ts";
 export * from "./limits.ts";
 export * from "./metadata-version.ts";

@@ -33,3 +33,8 @@ export const topicNameLengthMax = 249;
 export const producerIdsPerBlock = 1_000;
 /** Fields of an unreadable value that an error message repeats. */
 export const shownFieldsMax = 4;
+
+/** Topics, partitions or configs that one forwarded command may list. */
+export const forwardedEntriesMax = 10_000;
+/** Replicas in all manual assignments of one forwarded command. */
+export const forwardedReplicasMax = 10 * forwardedEntriesMax;

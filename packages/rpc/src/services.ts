@@ -210,21 +210,8 @@ export const adminService = {
   }),
 } as const;
 
-/**
- * What a controller takes from brokers that forward: the same methods, without what a broker knows.
- */
-export const forwardedAdminService = {
-  createTopics: adminService.createTopics,
-  deleteTopics: adminService.deleteTopics,
-  createPartitions: adminService.createPartitions,
-  alterConfigs: adminService.alterConfigs,
-  electLeaders: adminService.electLeaders,
-  unregisterBroker: adminService.unregisterBroker,
-  finalizeMetadataVersion: adminService.finalizeMetadataVersion,
-  describeQuorum: adminService.describeQuorum,
-  addQuorumVoter: adminService.addQuorumVoter,
-  removeQuorumVoter: adminService.removeQuorumVoter,
-} as const;
+/** The one method of AdminService that controllers also serve. Brokers use it as a read barrier. */
+export const quorumService = { describeQuorum: adminService.describeQuorum } as const;
 
 export const replicationService = {
   replicate: {
@@ -262,6 +249,12 @@ export const controllerService = {
     ...path("sordini.peer.v1.ControllerService/AllocateProducerIds"),
     ...request(codec(peer.AllocateProducerIdsRequest)),
     ...response(codec(peer.AllocateProducerIdsResponse)),
+  },
+  forward: {
+    ...unary,
+    ...path("sordini.peer.v1.ControllerService/Forward"),
+    ...request(codec(peer.ForwardRequest)),
+    ...response(codec(peer.ForwardResponse)),
   },
 } as const;
 

@@ -54,12 +54,16 @@ const bounds: readonly Bound[] = [
   { method: createTopics, what: "by hand", max: partitions, of: inner(1, 4) },
   ...[true, false].flatMap((isPacked) => [
     {
-      ...{ method: createTopics, what: "replicas named by hand" },
-      ...{ max: limits.replicasPerRequestMax, of: replicas(1, 4, isPacked) },
+      method: createTopics,
+      what: "replicas named by hand",
+      max: limits.replicasPerRequestMax,
+      of: replicas(1, 4, isPacked),
     },
     {
-      ...{ method: createPartitions, what: "replicas named by hand" },
-      ...{ max: limits.replicasPerRequestMax, of: replicas(1, 3, isPacked) },
+      method: createPartitions,
+      what: "replicas named by hand",
+      max: limits.replicasPerRequestMax,
+      of: replicas(1, 3, isPacked),
     },
   ]),
   { method: createTopics, what: "settings", max: limits.configsPerRequestMax, of: inner(1, 5) },

@@ -108,7 +108,7 @@ export class BrokerNode {
       listeners.filter(({ name }) => name === config.replicationListener),
       log,
     );
-    const peers = createGrpcPeers(log);
+    const peers = createGrpcPeers(options.clusterId, log);
     const health = new Health();
     const { promise: ready, resolve: onReady } = Promise.withResolvers<void>();
     const onFencing = (fenced: boolean): void => {
@@ -164,10 +164,10 @@ function addServices(
   const offline = (): string[] => broker.offlineDirectories;
   server.add(nodeService, nodeHandlers(identity, offline));
   if (name !== config.ownListener?.name) {
-    server.add(clientService, clientHandlers(broker, name));
-    server.add(groupService, groupHandlers(broker, name));
-    server.add(adminService, brokerAdminHandlers(broker, name));
-    kafka?.open(broker);
+    server.add(clientService, clientHandlers(broker.api, name));
+    server.add(groupService, groupHandlers(broker.api, name));
+    server.add(adminService, brokerAdminHandlers(broker.api, name));
+    kafka?.open(broker.api);
   }
   // Who comes from outside has no business among the replicas.
   if (name === config.replicationListener) {

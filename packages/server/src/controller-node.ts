@@ -11,7 +11,7 @@ import {
 } from "@sordini/controller";
 import {
   controllerHandlers,
-  forwardedAdminHandlers,
+  quorumHandlers,
   GrpcRaftTransport,
   Health,
   nodeHandlers,
@@ -21,7 +21,7 @@ import { NewerRecordError } from "@sordini/metadata";
 import { defaultRaftOptions } from "@sordini/raft";
 import {
   controllerService,
-  forwardedAdminService,
+  quorumService,
   healthService,
   nodeService,
   raftService,
@@ -101,8 +101,11 @@ export class ControllerNode {
     warnOfOpenListeners(listeners, log);
     const health = new Health();
     for (const { server } of listeners) {
-      server.add(controllerService, controllerHandlers(controller, systemTimers));
-      server.add(forwardedAdminService, forwardedAdminHandlers(controller));
+      server.add(
+        controllerService,
+        controllerHandlers(controller, { clusterId, log, timers: systemTimers }),
+      );
+      server.add(quorumService, quorumHandlers(controller));
       server.add(
         raftService,
         raftHandlers({

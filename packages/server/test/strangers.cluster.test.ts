@@ -117,7 +117,7 @@ test.each(wrong)("%s is never registered", async (_, part) => {
     ...{ endpoints: [], rack: null, wasCleanShutdown: true, metadataOffset: 0 },
     ...{ previousBrokerEpoch: -1, recordedBrokerEpoch: 0, ...part },
   };
-  const peers = createGrpcPeers();
+  const peers = createGrpcPeers(clusterId());
   const { leaderId } = await client.admin().describeQuorum();
   const rejected = await new Promise((settle) => {
     peers.openSession(controllerAt(leaderId), registration, {
@@ -136,7 +136,7 @@ test("a forged broker epoch acknowledges nothing", async () => {
   const [description] = await client.admin().describeTopics(["t"]);
   const [partition] = description?.partitions ?? [];
   const leaderId = partition?.leader ?? -1;
-  const peers = createGrpcPeers();
+  const peers = createGrpcPeers(clusterId());
   const pushes: ReplicaPush[] = [];
   const forge = (followerId: number, place: { host: string; port: number }) => {
     const hello = { clusterId: clusterId(), followerId, brokerEpoch: 1_000, leaderId };

@@ -91,10 +91,6 @@ export class ClusterView implements MetadataView {
     }));
   }
 
-  get version(): object {
-    return this.image;
-  }
-
   topics(): readonly TopicState[] {
     if (this.#sorted?.topics !== this.image.topics) {
       this.#sorted = { topics: this.image.topics, states: topicsOf(this.image) };
@@ -116,10 +112,8 @@ export class ClusterView implements MetadataView {
     return this.#unknownTopic(name);
   }
 
-  topicById(topicId: TopicId): TopicDescription | Failure {
-    const topic = this.image.topics.get(topicId);
-    if (topic !== undefined) return this.#describe(topic);
-    return this.#unknownTopicId(topicId);
+  topicStateById(topicId: TopicId): TopicState | Failure {
+    return this.image.topics.get(topicId) ?? this.#unknownTopicId(topicId);
   }
 
   topicName(topicId: TopicId): string | undefined {

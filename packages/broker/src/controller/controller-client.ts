@@ -10,13 +10,16 @@ import {
   type Timers,
 } from "@sordini/base";
 import type {
+  AdminCommand,
   Command,
+  LeaderCommand,
   QuorumChange,
   QuorumDescription,
   QuorumVoters,
   Redirect,
   ReplyTo,
 } from "@sordini/metadata";
+import type { Call, Caller } from "../admission/caller.ts";
 import type { ActiveController } from "./active-controller.ts";
 import { Backoff } from "./backoff.ts";
 import {
@@ -59,13 +62,17 @@ export class ControllerClient {
   }
 
   /** Sends a command. Never rejects. After REQUEST_TIMED_OUT the command may still take effect. */
-  submit<C extends Command>(command: C, timeoutMs: Millis): Promise<ReplyTo<C> | Failure> {
+  submit<C extends AdminCommand | LeaderCommand>(
+    command: C,
+    timeoutMs: Millis,
+    caller: Caller | null = null,
+  ): Promise<ReplyTo<C> | Failure> {
     return this.#send<ReplyTo<C>>({
       timeoutMs,
       repeatable: isRepeatable(command),
       // The reply always matches the command's kind, but the port's type cannot express that.
       attempt: (node, attemptMs) =>
-        this.#peers.submit(node, command, attemptMs) as Promise<ReplyTo<C> | Redirect>,
+        this.#peers.forward(node, { command, caller }, attemptMs) as Promise<ReplyTo<C> | Redirect>,
     });
   }
 
@@ -78,12 +85,18 @@ export class ControllerClient {
   }
 
   /** Changes the voters. It is not resent if the outcome is unknown, since it is not idempotent. */
-  changeQuorum(change: QuorumChange, timeoutMs: Millis): Promise<QuorumVoters | Failure> {
+  changeQuorum(
+    command: QuorumChange,
+    { caller, timeoutMs }: Call,
+  ): Promise<QuorumVoters | Failure> {
     return this.#send({
       timeoutMs,
       repeatable: false,
       attemptMsMax: quorumChangeAttemptMsMax,
-      attempt: (node, attemptMs) => this.#peers.changeQuorum(node, change, attemptMs),
+      attempt: (node, attemptMs) =>
+        this.#peers.forward(node, { command, caller }, attemptMs) as Promise<
+          QuorumVoters | Redirect
+        >,
     });
   }
 

@@ -7,7 +7,8 @@ import {
   type Offset,
   type Timers,
 } from "@sordini/base";
-import type { Command, QuorumDescription, ReplyTo } from "@sordini/metadata";
+import type { AdminCommand, QuorumDescription, ReplyTo } from "@sordini/metadata";
+import type { Call } from "../admission/caller.ts";
 import { metadataSyncMsMax, metadataSyncRetryMs } from "../limits.ts";
 import type { ControllerClient } from "./controller-client.ts";
 
@@ -66,10 +67,13 @@ export class MetadataSync {
    * success the client could otherwise write to a topic that it has deleted. Other commands wait
    * only as long as `catchUp`, because operators send them to repair a broker that has no session.
    */
-  async submit<C extends Command>(command: C, timeoutMs: Millis): Promise<ReplyTo<C> | Failure> {
+  async submit<C extends AdminCommand>(
+    command: C,
+    { caller, timeoutMs }: Call,
+  ): Promise<ReplyTo<C> | Failure> {
     const { client, clock } = this.#options;
     const deadlineMs = clock.monotonicMs() + timeoutMs;
-    const reply = await client.submit(command, timeoutMs);
+    const reply = await client.submit(command, timeoutMs, caller);
     if (isFailure(reply) || ("validateOnly" in command && command.validateOnly)) return reply;
     if (!changesTopics(command)) {
       await this.catchUp();
@@ -125,6 +129,6 @@ interface Waiter {
   readonly end: (isCaughtUp: boolean) => void;
 }
 
-function changesTopics({ kind }: Command): boolean {
+function changesTopics({ kind }: AdminCommand): boolean {
   return kind === "createTopics" || kind === "deleteTopics" || kind === "createPartitions";
 }

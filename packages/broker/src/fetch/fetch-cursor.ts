@@ -121,6 +121,10 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     this.#onChanged(partition);
   }
 
+  assigned(): P[] {
+    return Array.from(this.#partitions.values(), (partition) => partition.asked);
+  }
+
   forget(ref: PartitionRef): void {
     const key = partitionKey(ref.topicId, ref.partition);
     const partition = this.#partitions.get(key);

@@ -1,20 +1,6 @@
 import type { Caller } from "../admission/caller.ts";
-import {
-  Budget,
-  type Failure,
-  failure,
-  FairScheduler,
-  isFailure,
-  type Timers,
-} from "@sordini/base";
-import type {
-  FetchCursor,
-  FetchHandle,
-  FetchPartition,
-  FetchRequest,
-  FetchResponse,
-  PartitionFailure,
-} from "../api.ts";
+import { Budget, type Failure, failure, FairScheduler, type Timers } from "@sordini/base";
+import type { FetchCursor, FetchPartition } from "../api.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { Cursor, type CursorHost } from "./fetch-cursor.ts";
 import { FetchReader, type FetchReaderOptions } from "./fetch-reader.ts";
@@ -78,26 +64,5 @@ export class FetchPath {
     }
     this.#cursors.acquire(caller, 1);
     return new Cursor<P>(caller, { rack, listener }, this.#host);
-  }
-
-  /** One round of a cursor that lives no longer. */
-  fetch(request: FetchRequest): FetchHandle {
-    const cursor = this.openCursor<FetchPartition>(request.caller, request.rack);
-    if (isFailure<FetchCursor<FetchPartition>>(cursor)) {
-      const refused: PartitionFailure = cursor;
-      return {
-        response: Promise.resolve(request.partitions.map(() => refused)),
-        cancel: () => {},
-      };
-    }
-    for (const partition of request.partitions) cursor.assign(partition);
-    const response = new Promise<FetchResponse>((resolve) => {
-      cursor.next(request, (results) => {
-        cursor.close();
-        const found = new Map(results.map(({ requested: asked, result }) => [asked, result]));
-        resolve(request.partitions.map((asked) => found.get(asked) ?? cursor.standing(asked)));
-      });
-    });
-    return { response, cancel: () => cursor.close() };
   }
 }

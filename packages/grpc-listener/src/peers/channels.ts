@@ -1,7 +1,7 @@
 import { Client, connectivityState, credentials } from "@grpc/grpc-js";
 import { type Endpoint, formatEndpoint } from "@sordini/base";
 import { channelOptions } from "@sordini/rpc";
-import type { DataPath } from "../data-path.ts";
+import type { DataPath } from "../input-guard.ts";
 
 /** What a stream to another node needs. */
 export interface Connections {

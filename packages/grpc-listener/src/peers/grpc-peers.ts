@@ -1,58 +1,36 @@
 import type { Client } from "@grpc/grpc-js";
-import { assert, errorName, type LogSink, type Millis } from "@sordini/base";
-import type { Peers } from "@sordini/broker";
-import type {
-  Command,
-  CommandKind,
-  CommandReply,
-  QuorumReplica,
-  Redirect,
-} from "@sordini/metadata";
 import {
-  adminService,
+  type ErrorName,
+  errorName,
+  failure,
+  type LogSink,
+  type Millis,
+  type Uuid,
+} from "@sordini/base";
+import type { ControllerRequest, Peers } from "@sordini/broker";
+import type { Redirect } from "@sordini/metadata";
+import {
   type CallErrorKind,
   callUnary,
+  controllerService,
   isStatusError,
   type Method,
-  type ReceivedResponseOf,
+  quorumService,
+  type RequestOf,
   toCallError,
 } from "@sordini/rpc";
-import { DataPath, silentLog } from "../data-path.ts";
-import {
-  alterConfigs,
-  electLeaders,
-  finalizeMetadataVersion,
-  unregisterBroker,
-} from "../translate/cluster.ts";
-import { allocateProducerIds, alterPartition } from "../translate/leader-commands.ts";
-import { createPartitions, createTopics, deleteTopics } from "../translate/topics.ts";
-import type { Translation } from "../translate/translation.ts";
+import { DataPath, silentLog } from "../input-guard.ts";
+import { decodeReply, encodeCommand, type ForwardedReply } from "../translate/forwarding.ts";
+import { toAlterPartitionReply } from "../translate/leader-commands.ts";
+import { toQuorumDescription } from "../translate/quorum.ts";
 import { Channels } from "./channels.ts";
 import { openReplication } from "./replication-stream.ts";
 import { openSessionStream } from "./session-stream.ts";
 
-type QuorumReplicaMessage = ReceivedResponseOf<
-  typeof adminService.describeQuorum
->["voters"][number];
-type Send = (client: Client, command: Command, timeoutMs: Millis) => Promise<CommandReply>;
-
-// The commands that travel; a controller gives the others to itself.
-const senders: Partial<Record<CommandKind, Send>> = {
-  createTopics: sender(createTopics),
-  deleteTopics: sender(deleteTopics),
-  createPartitions: sender(createPartitions),
-  alterConfigs: sender(alterConfigs),
-  electLeaders: sender(electLeaders),
-  unregisterBroker: sender(unregisterBroker),
-  finalizeMetadataVersion: sender(finalizeMetadataVersion),
-  alterPartition: sender(alterPartition),
-  allocateProducerIds: sender(allocateProducerIds),
-};
-
 export type GrpcPeers = Peers & { close(): void };
 
-/** The broker's way to other nodes, over gRPC. `close` ends every connection. */
-export function createGrpcPeers(log: LogSink = silentLog): GrpcPeers {
+/** Creates the broker's gRPC connections to other nodes. `close` ends all of them. */
+export function createGrpcPeers(clusterId: Uuid, log: LogSink = silentLog): GrpcPeers {
   const dataPath = new DataPath(log);
   const bulk = new Channels();
   const control = new Channels();
@@ -62,33 +40,13 @@ export function createGrpcPeers(log: LogSink = silentLog): GrpcPeers {
       openReplication({ channels: bulk, dataPath }, target, { hello, events }),
     openSession: (controller, registration, events) =>
       openSessionStream({ channels: control, dataPath }, controller, { registration, events }),
-    submit: (controller, command, timeoutMs) => {
-      const send = senders[command.kind];
-      assert(send !== undefined, `${command.kind} is not sent between nodes`);
-      return answered(() => send(control.to(controller), command, timeoutMs));
-    },
+    forward: (controller, request, timeoutMs) =>
+      send({ client: control.to(controller), timeoutMs }, request, clusterId).catch(toRedirect),
     describeQuorum: (controller, timeoutMs) =>
-      answered(async () => {
-        const options = { deadline: Date.now() + timeoutMs };
-        const call = { method: adminService.describeQuorum, request: {}, options };
-        const quorum = await callUnary(control.to(controller), call);
-        const { leaderId, leaderEpoch, highWatermark, voters, observers } = quorum;
-        return {
-          leaderId,
-          leaderEpoch,
-          highWatermark,
-          voters: voters.map(toReplica),
-          observers: observers.map(toReplica),
-          configuredVoterCount: quorum.configuredVoterCount,
-        };
-      }),
-    changeQuorum: (controller, { kind, peer, expectedEndpoints = [] }, timeoutMs) => {
-      const method =
-        kind === "addVoter" ? adminService.addQuorumVoter : adminService.removeQuorumVoter;
-      const options = { deadline: Date.now() + timeoutMs };
-      const request = { voter: peer, timeoutMs, expectedEndpoints: [...expectedEndpoints] };
-      return answered(() => callUnary(control.to(controller), { method, request, options }));
-    },
+      call({ client: control.to(controller), timeoutMs }, quorumService.describeQuorum, {}).then(
+        toQuorumDescription,
+        toRedirect,
+      ),
     close: () => {
       bulk.close();
       control.close();
@@ -96,40 +54,66 @@ export function createGrpcPeers(log: LogSink = silentLog): GrpcPeers {
   };
 }
 
-function sender<C extends Command, M extends Method>(translation: Translation<C, M>): Send {
-  return async (client, command, timeoutMs) => {
-    const request = translation.toRequest(command as C);
-    const options = { deadline: Date.now() + timeoutMs };
-    const { method } = translation;
-    return translation.toReply(await callUnary(client, { method, request, options }));
+interface Target {
+  readonly client: Client;
+  readonly timeoutMs: Millis;
+}
+
+/**
+ * ISR changes and producer id blocks have typed methods, because they must keep working between
+ * different versions during a rolling upgrade. Every other command uses Forward.
+ */
+async function send(
+  target: Target,
+  { command, caller }: ControllerRequest,
+  clusterId: Uuid,
+): Promise<ForwardedReply | Redirect> {
+  if (command.kind === "alterPartition") {
+    const changes = command.changes.map((change) => ({ ...change, isr: [...change.isr] }));
+    const request = { ...command, changes };
+    return toAlterPartitionReply(await call(target, controllerService.alterPartition, request));
+  }
+  if (command.kind === "allocateProducerIds") {
+    const block = await call(target, controllerService.allocateProducerIds, command);
+    return { kind: command.kind, firstProducerId: block.firstProducerId, count: block.count };
+  }
+  const { reply } = await call(target, controllerService.forward, {
+    clusterId,
+    caller,
+    command: encodeCommand(command),
+    timeoutMs: Math.max(1, Math.ceil(target.timeoutMs)),
+  });
+  return decodeReply(reply, command) ?? malformedReply;
+}
+
+const malformedReply: Redirect = {
+  ...failure("NETWORK_EXCEPTION", "The controller sent a malformed reply"),
+  controllerId: -1,
+};
+
+function call<M extends Method>({ client, timeoutMs }: Target, method: M, request: RequestOf<M>) {
+  return callUnary(client, { method, request, options: { deadline: Date.now() + timeoutMs } });
+}
+
+/** Converts an error of the controller or the network. Any other error is a bug and is rethrown. */
+function toRedirect(error: unknown): Redirect {
+  if (!isStatusError(error)) throw error;
+  const { failure: refusal, kind, message } = toCallError(error);
+  if (refusal !== null) {
+    return { error: errorName(refusal.errorCode), message, controllerId: refusal.controllerId };
+  }
+  return {
+    error: transportErrors[kind] ?? "NETWORK_EXCEPTION",
+    message: kind === "unknownMethod" ? olderController : message,
+    controllerId: -1,
   };
 }
 
-/** What the controller or the network says is an answer. A mistake of our own is thrown on. */
-async function answered<R>(ask: () => Promise<R>): Promise<R | Redirect> {
-  try {
-    return await ask();
-  } catch (error) {
-    if (!isStatusError(error)) throw error;
-    return toRedirect(error);
-  }
-}
+const olderController = "The controller runs an older version; finish the upgrade and retry";
 
-function toRedirect(error: Error): Redirect {
-  const { failure, kind, message } = toCallError(error);
-  if (failure !== null) {
-    return { error: errorName(failure.errorCode), message, controllerId: failure.controllerId };
-  }
-  return { error: transportError(kind), message, controllerId: -1 };
-}
-
-function transportError(kind: CallErrorKind) {
-  if (kind === "timedOut") return "REQUEST_TIMED_OUT";
-  return kind === "unreachable" ? "BROKER_NOT_AVAILABLE" : "NETWORK_EXCEPTION";
-}
-
-function toReplica(replica: QuorumReplicaMessage): QuorumReplica {
-  const { nodeId, directoryId, logEndOffset, lastContactMs, lastCaughtUpMs } = replica;
-  const endpoint = replica.endpoint && { host: replica.endpoint.host, port: replica.endpoint.port };
-  return { nodeId, directoryId, endpoint, logEnd: logEndOffset, lastContactMs, lastCaughtUpMs };
-}
+/** BROKER_NOT_AVAILABLE says that the command did not run, so the broker may send it again. */
+const transportErrors: Partial<Record<CallErrorKind, ErrorName>> = {
+  timedOut: "REQUEST_TIMED_OUT",
+  unreachable: "BROKER_NOT_AVAILABLE",
+  unknownMethod: "BROKER_NOT_AVAILABLE",
+};

@@ -7,7 +7,7 @@ import {
 } from "@sordini/base";
 import { newestMetadataVersion } from "@sordini/metadata";
 import { type ClientStream, openStream, raftService, toCallError } from "@sordini/rpc";
-import { DataPath } from "../data-path.ts";
+import { DataPath } from "../input-guard.ts";
 import { raftLinksMax, raftQueuedMessagesMax } from "../limits.ts";
 import { Channels } from "./channels.ts";
 import { watchStream } from "./stream-events.ts";

@@ -1,6 +1,6 @@
 import type { ServiceError } from "@grpc/grpc-js";
 import { type ClientStream, type Method, type ReceivedResponseOf, toCallError } from "@sordini/rpc";
-import type { DataPath, Source } from "../data-path.ts";
+import type { DataPath, Source } from "../input-guard.ts";
 
 export interface StreamEvents<M extends Method> {
   /** Where what the server answers is taken; and its name for the log. */

@@ -1,192 +1,93 @@
-import { type Failure, isFailure, type Millis, abbreviateDirectoryId } from "@sordini/base";
+import type { BrokerApi } from "@sordini/broker";
+import type { adminService, Handlers } from "@sordini/rpc";
 import {
-  admitCommand,
-  type BrokerApi,
-  brokerCommandLimits,
-  type CommandLimits,
-} from "@sordini/broker";
-import type {
-  Command,
-  CommandReply,
-  QuorumChange,
-  QuorumDescription,
-  QuorumVoters,
-  Redirect,
-} from "@sordini/metadata";
-import {
-  type adminService,
-  type Handlers,
-  type Method,
-  type Origin,
-  type ReceivedRequestOf,
-  type ResponseOf,
-} from "@sordini/rpc";
-import {
-  alterConfigs,
-  electLeaders,
-  finalizeMetadataVersion,
-  unregisterBroker,
-} from "../translate/cluster.ts";
-import { createPartitions, createTopics, deleteTopics } from "../translate/topics.ts";
-import type { Translation } from "../translate/translation.ts";
-import { toCallError } from "../translate/refuse.ts";
-import { requestTimeoutMsDefault, requestTimeoutMsMax } from "../limits.ts";
-import { callersBy } from "./callers.ts";
-import { describeClusterHandler } from "./describe-cluster.ts";
-import { describeConfigsHandler } from "./describe-configs.ts";
-import { describeLogDirsHandler } from "./describe-log-dirs.ts";
+  toAlterConfigs,
+  toCreatePartitions,
+  toCreateTopics,
+  toElectLeaders,
+  toQuorumChange,
+} from "../translate/admin-commands.ts";
+import { toQuorumResponse, toShownVoters } from "../translate/quorum.ts";
+import { orThrow } from "../translate/refuse.ts";
+import { outcome } from "../translate/results.ts";
+import { describeCluster, describeConfigs, describeLogDirs } from "./describe.ts";
 import { groupAdminHandlers } from "./group-admin.ts";
+import { type ContextOf, contextsOn } from "./request-context.ts";
 
-export interface CommandCall {
-  readonly timeoutMs: Millis;
-  readonly origin: Origin;
-}
+type AdminHandlers = Handlers<typeof adminService>;
 
-/** Where a command goes: the broker core, which forwards it, or the active controller itself. */
-export type Submit = (
-  command: Command,
-  call: CommandCall,
-) => Promise<CommandReply | Failure | Redirect>;
-
-export type CommandHandlers = Pick<
-  Handlers<typeof adminService>,
-  | "createTopics"
-  | "deleteTopics"
-  | "createPartitions"
-  | "alterConfigs"
-  | "electLeaders"
-  | "unregisterBroker"
-  | "finalizeMetadataVersion"
->;
-
-/** The part of AdminService that is commands, over either place that takes them. */
-export function commandHandlers(submit: Submit, underWay: CommandLimits): CommandHandlers {
-  const serve = <C extends Command, M extends Method>(translation: Translation<C, M>) => {
-    const answer = answerTo(submit, translation);
-    return async (request: ReceivedRequestOf<M>, origin: Origin): Promise<ResponseOf<M>> => {
-      const { timeoutMs } = request as { readonly timeoutMs?: number };
-      const asked = { caller: origin.getPeer(), timeoutMs: timeLimit(timeoutMs) };
-      const answered = await admitCommand(
-        underWay,
-        { ...asked, command: request as object },
-        (leftMs) => answer(request, { timeoutMs: leftMs, origin }) as Promise<object>,
-      );
-      if (isFailure(answered)) throw toCallError(answered);
-      return answered as ResponseOf<M>;
-    };
-  };
+/** Implements AdminService on one listener of a broker. */
+export function brokerAdminHandlers(broker: BrokerApi, listener: string): AdminHandlers {
+  const contextOf = contextsOn(listener);
   return {
-    createTopics: serve(createTopics),
-    deleteTopics: serve(deleteTopics),
-    createPartitions: serve(createPartitions),
-    alterConfigs: serve(alterConfigs),
-    electLeaders: serve(electLeaders),
-    unregisterBroker: serve(unregisterBroker),
-    finalizeMetadataVersion: serve(finalizeMetadataVersion),
+    ...topicHandlers(broker, contextOf),
+    ...clusterHandlers(broker, contextOf),
+    ...groupAdminHandlers(broker, contextOf),
+    describeCluster: (_, origin) => describeCluster(broker, contextOf(origin)),
+    describeConfigs: (request, origin) => describeConfigs(broker, request, contextOf(origin)),
+    describeLogDirs: (_, origin) => describeLogDirs(broker, contextOf(origin)),
   };
 }
 
-/** Serves a command method that says nothing of its time. */
-export function handle<C extends Command, M extends Method>(
-  submit: Submit,
-  translation: Translation<C, M>,
-) {
-  const answer = answerTo(submit, translation);
-  return (request: ReceivedRequestOf<M>, origin: Origin) =>
-    answer(request, { timeoutMs: requestTimeoutMsDefault, origin });
-}
-
-/** A failure of the whole command ends the call with its status. */
-function answerTo<C extends Command, M extends Method>(
-  submit: Submit,
-  translation: Translation<C, M>,
-) {
-  return async (request: ReceivedRequestOf<M>, call: CommandCall): Promise<ResponseOf<M>> => {
-    const command = translation.toCommand(request);
-    const reply = await submit(command, call);
-    if (isFailure(reply)) throw toCallError(reply);
-    return translation.toResponse(reply as never);
-  };
-}
-
-function timeLimit(askedMs = 0): number {
-  return Math.min(askedMs || requestTimeoutMsDefault, requestTimeoutMsMax);
-}
-
-/**
- * AdminService as a broker offers it: commands go on to the active controller, the rest it knows.
- */
-export function brokerAdminHandlers(
-  broker: BrokerApi,
-  listener: string,
-): Handlers<typeof adminService> {
-  const callerOf = callersBy(listener);
-  const callOf = ({ timeoutMs, origin }: CommandCall) => ({ caller: callerOf(origin), timeoutMs });
+function topicHandlers(broker: BrokerApi, contextOf: ContextOf) {
   return {
-    ...commandHandlers(
-      (command, call) => broker.submit(command, callOf(call)),
-      brokerCommandLimits(broker.wideCommands),
-    ),
-    describeCluster: describeClusterHandler(broker, listener),
-    describeConfigs: describeConfigsHandler(broker),
-    describeLogDirs: describeLogDirsHandler(broker, listener),
-    ...groupAdminHandlers(broker, listener),
-    describeQuorum: describeQuorumHandler((call) => broker.describeQuorum(callOf(call))),
-    ...quorumChangeHandlers((change, call) => broker.changeQuorum(change, callOf(call))),
-  };
+    async createTopics(request, origin) {
+      const context = contextOf(origin, request.timeoutMs);
+      const { topics } = orThrow(await broker.createTopics(toCreateTopics(request), context));
+      return { topics: topics.map((topic) => ({ ...topic, ...outcome(topic) })) };
+    },
+    async deleteTopics({ names, topicIds, timeoutMs }, origin) {
+      const command = { kind: "deleteTopics", names, topicIds } as const;
+      const { topics } = orThrow(await broker.deleteTopics(command, contextOf(origin, timeoutMs)));
+      return { topics: topics.map((topic) => ({ ...topic, ...outcome(topic) })) };
+    },
+    async createPartitions(request, origin) {
+      const context = contextOf(origin, request.timeoutMs);
+      const reply = orThrow(await broker.createPartitions(toCreatePartitions(request), context));
+      return { topics: reply.topics.map((topic) => ({ ...topic, ...outcome(topic) })) };
+    },
+    async alterConfigs(request, origin) {
+      const context = contextOf(origin, request.timeoutMs);
+      const { results } = orThrow(await broker.alterConfigs(toAlterConfigs(request), context));
+      return { results: results.map((result) => ({ ...result, ...outcome(result) })) };
+    },
+    async electLeaders(request, origin) {
+      const context = contextOf(origin, request.timeoutMs);
+      const { results } = orThrow(await broker.electLeaders(toElectLeaders(request), context));
+      return {
+        results: results.map((result) => ({
+          ...result,
+          ...outcome(result),
+          leaderId: "leader" in result ? result.leader : -1,
+        })),
+      };
+    },
+  } satisfies Partial<AdminHandlers>;
 }
 
-export function describeQuorumHandler(
-  describe: (call: CommandCall) => Promise<QuorumDescription | Failure>,
-) {
-  return async (
-    _: object,
-    origin: Origin,
-  ): Promise<ResponseOf<typeof adminService.describeQuorum>> => {
-    const quorum = await describe({ timeoutMs: requestTimeoutMsDefault, origin });
-    if (isFailure(quorum)) throw toCallError(quorum);
-    const { leaderId, leaderEpoch, highWatermark, voters, observers } = quorum;
-    return {
-      leaderId,
-      leaderEpoch,
-      highWatermark,
-      voters: voters.map(toReplica),
-      observers: observers.map(toReplica),
-      configuredVoterCount: quorum.configuredVoterCount,
-    };
-  };
-}
-
-/** Both changes of the voters, over either place that takes them. */
-export function quorumChangeHandlers(
-  changeQuorum: (
-    change: QuorumChange,
-    call: CommandCall,
-  ) => Promise<QuorumVoters | Failure | Redirect>,
-) {
-  const handler =
-    (kind: QuorumChange["kind"]) =>
-    async (
-      request: ReceivedRequestOf<
-        typeof adminService.addQuorumVoter | typeof adminService.removeQuorumVoter
-      >,
-      origin: Origin,
-    ) => {
-      const { voter, timeoutMs } = request;
-      const expected = "expectedEndpoints" in request ? request.expectedEndpoints : [];
-      const expectedEndpoints = expected.map(({ host, port }) => ({ host, port }));
-      const peer = { nodeId: voter?.nodeId ?? -1, directoryId: voter?.directoryId ?? "" };
-      const change = { kind, peer, expectedEndpoints };
-      const reply = await changeQuorum(change, { timeoutMs: timeLimit(timeoutMs), origin });
-      if (isFailure(reply)) throw toCallError(reply);
-      const voters = reply.voters.map(({ nodeId, directoryId }) => {
-        return { nodeId, directoryId: abbreviateDirectoryId(directoryId) };
-      });
-      return { voters };
-    };
-  return { addQuorumVoter: handler("addVoter"), removeQuorumVoter: handler("removeVoter") };
-}
-
-function toReplica({ logEnd, directoryId, ...rest }: QuorumDescription["voters"][number]) {
-  return { ...rest, directoryId: abbreviateDirectoryId(directoryId), logEndOffset: logEnd };
+function clusterHandlers(broker: BrokerApi, contextOf: ContextOf) {
+  return {
+    async unregisterBroker({ brokerId, timeoutMs }, origin) {
+      const command = { kind: "unregisterBroker", brokerId } as const;
+      orThrow(await broker.unregisterBroker(command, contextOf(origin, timeoutMs)));
+      return {};
+    },
+    async finalizeMetadataVersion({ level, validateOnly, timeoutMs }, origin) {
+      const command = { kind: "finalizeMetadataVersion", level, validateOnly } as const;
+      return orThrow(await broker.finalizeMetadataVersion(command, contextOf(origin, timeoutMs)));
+    },
+    async describeQuorum(_, origin) {
+      return toQuorumResponse(orThrow(await broker.describeQuorum(null, contextOf(origin))));
+    },
+    async addQuorumVoter(request, origin) {
+      const change = toQuorumChange("addVoter", request);
+      const context = contextOf(origin, request.timeoutMs);
+      return toShownVoters(orThrow(await broker.changeQuorum(change, context)));
+    },
+    async removeQuorumVoter(request, origin) {
+      const change = toQuorumChange("removeVoter", request);
+      const context = contextOf(origin, request.timeoutMs);
+      return toShownVoters(orThrow(await broker.changeQuorum(change, context)));
+    },
+  } satisfies Partial<AdminHandlers>;
 }

@@ -1,14 +1,12 @@
-import { FairScheduler, type Timers } from "@sordini/base";
+import { FairScheduler, isFailure, type Timers } from "@sordini/base";
 import type { BrokerApi } from "@sordini/broker";
 import type { clientService, Handlers } from "@sordini/rpc";
 import { produceResultsPerTurnMax } from "../limits.ts";
-import { failureFields } from "../translate/results.ts";
-import { callersBy } from "./callers.ts";
+import { failureFields, outcome } from "../translate/results.ts";
 import { ConsumeSession } from "./consume.ts";
-import { deleteRecords } from "./delete-records.ts";
-import { initProducer } from "./init-producer.ts";
-import { listOffsets } from "./list-offsets.ts";
-import { MetadataAnswers } from "./metadata-answers.ts";
+import { MetadataResponses } from "./metadata-responses.ts";
+import { deleteRecords, listOffsets } from "./offsets.ts";
+import { contextsOn } from "./request-context.ts";
 import { createResultBudget, ProduceSession } from "./produce.ts";
 
 type TurnEnd = Pick<Timers, "soon">;
@@ -31,17 +29,24 @@ export function clientHandlers(
   const failed = failureFields(broker, listener);
   const owed = createResultBudget();
   const scheduler = new FairScheduler({ timers, costPerTick: produceResultsPerTurnMax });
-  const metadata = new MetadataAnswers(broker, listener);
-  const callerOf = callersBy(listener);
+  const metadata = new MetadataResponses(broker);
+  const contextOf = contextsOn(listener);
 
   return {
     produce: (stream) =>
-      void new ProduceSession({ broker, scheduler, failed, owed }, stream, callerOf(stream)),
-    consume: (stream) => void new ConsumeSession({ broker, failed }, stream, callerOf(stream)),
-    initProducer: ({ known }, origin) => initProducer(broker, known, callerOf(origin)),
-    getMetadata: (request, origin) => metadata.answer(request, origin.getPeer()),
-    listOffsets: (request, origin) => listOffsets({ broker, failed }, request, callerOf(origin)),
+      void new ProduceSession(
+        { broker, scheduler, failed, owed },
+        stream,
+        contextOf(stream).caller,
+      ),
+    consume: (stream) => void new ConsumeSession({ broker, failed }, stream, contextOf(stream)),
+    async initProducer({ known }, origin) {
+      const result = await broker.initProducer({ known, transactionalId: null }, contextOf(origin));
+      return { ...outcome(result), producer: isFailure(result) ? null : result };
+    },
+    getMetadata: (request, origin) => metadata.respond(request, contextOf(origin)),
+    listOffsets: (request, origin) => listOffsets(broker, request, contextOf(origin)),
     deleteRecords: (request, origin) =>
-      deleteRecords({ broker, failed }, request, callerOf(origin)),
+      deleteRecords(broker, request, contextOf(origin, request.timeoutMs)),
   };
 }

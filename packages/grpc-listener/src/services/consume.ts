@@ -1,11 +1,11 @@
 import { type Failure, failure, isFailure } from "@sordini/base";
 import type {
   BrokerApi,
-  Caller,
+  ClientCursor,
   CursorResult,
-  FetchCursor,
   FetchedPartition,
   FetchPartition,
+  RequestContext,
 } from "@sordini/broker";
 import type {
   clientService,
@@ -26,45 +26,48 @@ import {
 import { refuseWith } from "../translate/refuse.ts";
 import { type FailedFields, type FailureFields, success } from "../translate/results.ts";
 
-// One consume stream: a cursor of the core. While the client's credit lasts and it reads what it
-// was sent, one round of the cursor is always under way, and what it brings is pushed. So a record
-// costs one hop, and the long poll lives in one place, the core, for every kind of listener. Small
-// answers do not wait until those before them have left, which takes a turn of the event loop or
-// more; large ones do, or a client that does not read would pile them up.
-
 type ConsumeStream = ServerStream<typeof clientService.consume>;
 type ConsumeRequest = ReceivedRequestOf<typeof clientService.consume>;
 
-/** One partition, in the form in which the core is asked for it. */
+/** A partition as it is assigned to the cursor. */
 interface Assigned extends FetchPartition {
   readonly assignmentId: number;
 }
 
+export interface ConsumeOptions {
+  readonly broker: Pick<BrokerApi, "openCursor" | "fetch">;
+  readonly failed: FailureFields;
+}
+
+/**
+ * Serves one consume stream from a cursor of the broker. While the client has credit and reads its
+ * responses, one fetch is always running and its results are pushed to the client.
+ *
+ * Small responses do not wait until the previous one has been sent, which takes at least one
+ * event-loop tick. Large ones do, or they would pile up behind a client that does not read.
+ */
 export class ConsumeSession {
+  readonly #broker: ConsumeOptions["broker"];
+  readonly #context: RequestContext;
   readonly #failed: FailureFields;
   readonly #stream: ConsumeStream;
-  readonly #cursor: FetchCursor<Assigned> | Failure;
-  #isUnderWay = false;
+  readonly #cursor: ClientCursor<Assigned> | Failure;
+  #isFetching = false;
   #creditBytes = 0;
   #minBytes = 1;
   #maxWaitMs = consumeWaitMsDefault;
   #bytesMax = consumeResponseBytesMax;
-  /** Answers that the transport has not sent yet, and the bytes of batches in them. */
-  #answersUnderWay = 0;
-  #bytesUnderWay = 0;
+  /** The responses that the transport has not sent yet, and the bytes of their batches. */
+  #unsentResponses = 0;
+  #unsentBytes = 0;
   #open = true;
 
-  constructor(
-    {
-      broker,
-      failed,
-    }: { readonly broker: Pick<BrokerApi, "openCursor">; readonly failed: FailureFields },
-    stream: ConsumeStream,
-    caller: Caller,
-  ) {
+  constructor({ broker, failed }: ConsumeOptions, stream: ConsumeStream, context: RequestContext) {
+    this.#broker = broker;
+    this.#context = context;
     this.#failed = failed;
     this.#stream = stream;
-    this.#cursor = broker.openCursor<Assigned>(caller);
+    this.#cursor = broker.openCursor<Assigned>(context.caller);
     stream.on("data", (request) => this.#onRequest(request));
     stream.on("end", () => {
       this.#close();
@@ -77,7 +80,7 @@ export class ConsumeSession {
   #onRequest(request: ConsumeRequest): void {
     if (!this.#open) return;
     const cursor = this.#cursor;
-    if (isFailure<FetchCursor<Assigned>>(cursor)) {
+    if (isFailure<ClientCursor<Assigned>>(cursor)) {
       this.#refuse(cursor);
       return;
     }
@@ -88,88 +91,95 @@ export class ConsumeSession {
     this.#bytesMax = Math.min(request.maxBytes || this.#bytesMax, consumeResponseBytesMax);
     for (const ref of request.unassign) cursor.forget(ref);
     for (const { topicId, partition, leaderEpoch, assignmentId, offset } of request.assign) {
-      const refusal = whyNotAnother(cursor);
+      const refusal = checkCapacity(cursor);
       if (refusal !== null) {
         this.#refuse(failure("INVALID_REQUEST", refusal));
         return;
       }
-      const place = { topicId, partition, leaderEpoch, assignmentId };
-      cursor.assign({ ...place, offset, bytesMax: consumeResponseBytesMax });
+      const bytesMax = consumeResponseBytesMax;
+      cursor.assign({ topicId, partition, leaderEpoch, assignmentId, offset, bytesMax });
     }
     this.#next(cursor);
   }
 
-  #next(cursor: FetchCursor<Assigned>): void {
-    if (!this.#open || this.#isUnderWay || this.#isBehind) return;
+  #next(cursor: ClientCursor<Assigned>): void {
+    if (!this.#open || this.#isFetching || this.#isBehind) return;
     if (this.#creditBytes <= 0 || cursor.size === 0) return;
-    this.#isUnderWay = true;
+    this.#isFetching = true;
     const round = {
       minBytes: this.#minBytes,
       maxWaitMs: this.#maxWaitMs,
       bytesMax: Math.min(this.#bytesMax, this.#creditBytes),
       isolation: "readCommitted",
     } as const;
-    cursor.next(round, (results) => {
-      this.#isUnderWay = false;
+    void this.#broker.fetch({ cursor, round }, this.#context).then((results) => {
+      this.#isFetching = false;
       if (!this.#open) return;
       if (results.length > 0) this.#push(cursor, results);
       this.#next(cursor);
     });
   }
 
-  /** The client does not read, or not so fast. */
+  /** Whether the client reads its responses too slowly. */
   get #isBehind(): boolean {
-    if (this.#answersUnderWay >= consumeAnswersUnderWayMax) return true;
-    return this.#bytesUnderWay >= consumeUnderWayBytesMax;
+    if (this.#unsentResponses >= consumeAnswersUnderWayMax) return true;
+    return this.#unsentBytes >= consumeUnderWayBytesMax;
   }
 
-  #push(cursor: FetchCursor<Assigned>, results: readonly CursorResult<Assigned>[]): void {
+  #push(cursor: ClientCursor<Assigned>, results: readonly CursorResult<Assigned>[]): void {
     let bytes = 0;
-    const partitions = results.map(({ requested: asked, result }) => {
-      if ("error" in result) return toFailed(asked, this.#failed(result));
+    const partitions = results.map(({ requested, result }) => {
+      if ("error" in result) return toFailed(requested, this.#failed(result));
       bytes += result.sizeBytes;
-      return toConsumed(asked, result);
+      return toConsumed(requested, result);
     });
     this.#creditBytes -= bytes;
-    this.#bytesUnderWay += bytes;
-    this.#answersUnderWay += 1;
+    this.#unsentBytes += bytes;
+    this.#unsentResponses += 1;
     this.#stream.write({ partitions }, () => {
-      this.#bytesUnderWay -= bytes;
-      this.#answersUnderWay -= 1;
+      this.#unsentBytes -= bytes;
+      this.#unsentResponses -= 1;
       cursor.sent(bytes);
       this.#next(cursor);
     });
   }
 
-  #refuse(why: Failure): void {
+  #refuse(reason: Failure): void {
     this.#close();
-    refuseWith(this.#stream, why);
+    refuseWith(this.#stream, reason);
   }
 
   #close(): void {
     this.#open = false;
-    if (!isFailure<FetchCursor<Assigned>>(this.#cursor)) this.#cursor.close();
+    if (!isFailure<ClientCursor<Assigned>>(this.#cursor)) this.#cursor.close();
   }
 }
 
-/** Null when one more partition is not too many. */
-function whyNotAnother(cursor: FetchCursor<Assigned>): string | null {
+/** Returns reason the cursor cannot take another partition, or null if it can. */
+function checkCapacity(cursor: ClientCursor<Assigned>): string | null {
   if (cursor.size >= consumePartitionsMax) {
-    return `a consume stream holds at most ${consumePartitionsMax} partitions`;
+    return `A consume stream can have at most ${consumePartitionsMax} partitions`;
   }
   if (cursor.hasCapacity) return null;
-  return "this broker's readers hold as many partitions as they may; read fewer on this connection";
+  return "Too many partitions are being consumed from this broker; assign fewer on this connection";
 }
 
 function toFailed(assigned: Assigned, failure: FailedFields): ConsumedPartitionMessage {
   const { topicId, partition, assignmentId } = assigned;
-  const nothing = { highWatermark: -1, logStartOffset: -1, runs: [] };
-  return { topicId, partition, assignmentId, ...failure, ...nothing };
+  const noRecords = { highWatermark: -1, logStartOffset: -1, runs: [] };
+  return { topicId, partition, assignmentId, ...failure, ...noRecords };
 }
 
 function toConsumed(assigned: Assigned, fetched: FetchedPartition): ConsumedPartitionMessage {
   const { topicId, partition, assignmentId } = assigned;
   const { highWatermark, logStart, runs } = fetched;
-  const place = { topicId, partition, assignmentId };
-  return { ...place, ...success, highWatermark, logStartOffset: logStart, runs };
+  return {
+    topicId,
+    partition,
+    assignmentId,
+    ...success,
+    highWatermark,
+    logStartOffset: logStart,
+    runs,
+  };
 }

@@ -1,59 +1,47 @@
-import { controllerCommandLimits } from "@sordini/broker";
-import { errorCode, isFailure, type Millis } from "@sordini/base";
-import type { SessionHandle, SessionSink } from "@sordini/controller";
+import { errorCode, isFailure } from "@sordini/base";
+import type { Controller, SessionHandle, SessionSink } from "@sordini/controller";
+import type { LeaderCommand, Registration, ReplyTo } from "@sordini/metadata";
 import type {
-  Command,
-  CommandReply,
-  QuorumChange,
-  QuorumDescription,
-  QuorumVoters,
-  Redirect,
-  Registration,
-} from "@sordini/metadata";
-import {
-  type controllerService,
-  type forwardedAdminService,
-  type Handlers,
-  type ReceivedRequestOf,
-  type ServerStream,
+  controllerService,
+  Handlers,
+  quorumService,
+  ReceivedRequestOf,
+  ServerStream,
 } from "@sordini/rpc";
 import { identifyPeer } from "../peer-identity.ts";
-import { allocateProducerIds, alterPartition } from "../translate/leader-commands.ts";
-import { refuse } from "../translate/refuse.ts";
+import { toAlterPartitionResponse } from "../translate/leader-commands.ts";
+import { toQuorumResponse } from "../translate/quorum.ts";
+import { orThrow, refuse } from "../translate/refuse.ts";
+import { forwardHandler, type ForwardOptions } from "./forward.ts";
 import { awaitHello, type HelloTimers } from "./hello.ts";
-import { commandHandlers, describeQuorumHandler, handle, quorumChangeHandlers } from "./admin.ts";
 
-/** What this listener needs of a controller. */
-export interface ControllerApi {
-  submit(command: Command): Promise<CommandReply | Redirect>;
-  openSession(registration: Registration, sink: SessionSink): SessionHandle;
-  describeQuorum(): Promise<QuorumDescription | Redirect>;
-  changeVoters(change: QuorumChange, timeoutMs: Millis): Promise<QuorumVoters | Redirect>;
-}
-
+type ControllerApi = Pick<Controller, "submit" | "openSession" | "describeQuorum" | "changeVoters">;
 type SessionStream = ServerStream<typeof controllerService.session>;
 type SessionRequest = ReceivedRequestOf<typeof controllerService.session>;
 
+/** Implements ControllerService. It must be served only on a controller listener. */
 export function controllerHandlers(
   controller: ControllerApi,
-  timers: HelloTimers,
+  options: ForwardOptions & { readonly timers: HelloTimers },
 ): Handlers<typeof controllerService> {
-  const submit = (command: Command) => controller.submit(command);
+  const submit = async <C extends LeaderCommand>(command: C) =>
+    orThrow(await controller.submit(command)) as ReplyTo<C>;
   return {
-    session: (stream) => serveSession({ controller, timers }, stream),
-    alterPartition: handle(submit, alterPartition),
-    allocateProducerIds: handle(submit, allocateProducerIds),
+    session: (stream) => serveSession({ controller, timers: options.timers }, stream),
+    async alterPartition({ brokerId, brokerEpoch, incarnationId, changes }) {
+      const broker = { brokerId, brokerEpoch, incarnationId };
+      return toAlterPartitionResponse(await submit({ kind: "alterPartition", ...broker, changes }));
+    },
+    allocateProducerIds: ({ brokerId, brokerEpoch, incarnationId }) =>
+      submit({ kind: "allocateProducerIds", brokerId, brokerEpoch, incarnationId }),
+    forward: forwardHandler(controller, options),
   };
 }
 
-/** The commands that brokers forward, answered by the controller itself. */
-export function forwardedAdminHandlers(
-  controller: ControllerApi,
-): Handlers<typeof forwardedAdminService> {
+/** Implements DescribeQuorum on a controller listener. */
+export function quorumHandlers(controller: ControllerApi): Handlers<typeof quorumService> {
   return {
-    ...commandHandlers((command) => controller.submit(command), controllerCommandLimits()),
-    describeQuorum: describeQuorumHandler(() => controller.describeQuorum()),
-    ...quorumChangeHandlers((change, { timeoutMs }) => controller.changeVoters(change, timeoutMs)),
+    describeQuorum: async () => toQuorumResponse(orThrow(await controller.describeQuorum())),
   };
 }
 
@@ -62,17 +50,17 @@ function serveSession(
   stream: SessionStream,
 ): void {
   let session: SessionHandle | null = null;
-  const noLongerWait = awaitHello(stream, timers);
+  const cancelHelloTimeout = awaitHello(stream, timers);
 
   stream.on("data", ({ registration, heartbeat }: SessionRequest) => {
-    noLongerWait();
+    cancelHelloTimeout();
     if (registration !== null && session === null) {
       session = openSession(controller, toRegistration(registration), sinkOf(stream));
     } else if (heartbeat !== null && session !== null) {
       const { metadataOffset, wantsUnfenced, wantsShutdown, offlineDirectoryIds } = heartbeat;
       session.heartbeat({ metadataOffset, wantsUnfenced, wantsShutdown, offlineDirectoryIds });
     } else {
-      refuse(stream, "a session is one registration and then heartbeats");
+      refuse(stream, "A session must start with one registration, followed by heartbeats");
     }
   });
   stream.on("drain", () => session?.onDrain());
@@ -84,7 +72,7 @@ function serveSession(
   stream.on("cancelled", closed);
 
   function closed(): void {
-    noLongerWait();
+    cancelHelloTimeout();
     session?.onClosed();
     session = null;
   }
@@ -107,8 +95,15 @@ function toRegistration(message: NonNullable<SessionRequest["registration"]>): R
   const { clusterId, brokerId, incarnationId, directoryIds, rack, wasCleanShutdown } = message;
   const { metadataOffset, previousBrokerEpoch, recordedBrokerEpoch, supportedLevel } = message;
   return {
-    ...{ clusterId, brokerId, incarnationId, directoryIds, wasCleanShutdown },
-    ...{ metadataOffset, previousBrokerEpoch, recordedBrokerEpoch, supportedLevel },
+    clusterId,
+    brokerId,
+    incarnationId,
+    directoryIds,
+    wasCleanShutdown,
+    metadataOffset,
+    previousBrokerEpoch,
+    recordedBrokerEpoch,
+    supportedLevel,
     rack: rack === "" ? null : rack,
     endpoints: message.endpoints.map(({ listener, host, port }) => ({ listener, host, port })),
   };

@@ -1,5 +1,5 @@
 import { type Failure, isFailure } from "@sordini/base";
-import type { BrokerApi, Call } from "@sordini/broker";
+import type { BrokerApi, RequestContext } from "@sordini/broker";
 import {
   type ConsumerGroupDescription,
   type GroupDescription,
@@ -13,41 +13,41 @@ import {
 import type { adminService, Handlers, Origin } from "@sordini/rpc";
 import { groupCallMs } from "../limits.ts";
 import { outcome } from "../translate/results.ts";
-import { callersBy } from "./callers.ts";
-import { inTurns, invalidRequest, refuseTwice } from "./wide-answers.ts";
+import { invalidRequest, orThrow, requireDistinct } from "../translate/refuse.ts";
+import type { ContextOf } from "./request-context.ts";
 
 type GroupAdminHandlers = Pick<
   Handlers<typeof adminService>,
   "listGroups" | "describeGroup" | "deleteGroup" | "alterGroupOffsets" | "deleteGroupOffsets"
 >;
 
-/** The coordinator takes such a commit only while the group has no members (I40). */
+/** The coordinator accepts such a commit only while the group has no members (I40). */
 const asNonMember = { memberId: "", instanceId: null, generation: -1, retentionMs: -1 };
 
-/** The part of AdminService that a group's coordinator answers. */
-export function groupAdminHandlers(broker: BrokerApi, listener: string): GroupAdminHandlers {
-  const callerOf = callersBy(listener);
-  const callOf = (origin: Origin): Call => ({ caller: callerOf(origin), timeoutMs: groupCallMs });
+/** Implements the methods of AdminService that a group's coordinator serves. */
+export function groupAdminHandlers(broker: BrokerApi, contextOf: ContextOf): GroupAdminHandlers {
+  const groupContextOf = (origin: Origin) => contextOf(origin, groupCallMs);
   return {
-    listGroups: ({ partitions }, origin) => listGroups(broker, partitions, callOf(origin)),
-    describeGroup: ({ groupId }, origin) => describeGroup(broker, groupId, callOf(origin)),
+    listGroups: ({ partitions }, origin) => listGroups(broker, partitions, groupContextOf(origin)),
+    describeGroup: ({ groupId }, origin) => describeGroup(broker, groupId, groupContextOf(origin)),
     deleteGroup: async ({ groupId }, origin) =>
-      outcome(await broker.groups.submit({ kind: "deleteGroup", groupId }, callOf(origin)).reply),
-    alterGroupOffsets: async ({ groupId, offsets: asked }, origin) => {
-      const offsets = asked.map(({ topic, partition, offset }) => {
+      outcome(await broker.deleteGroup({ kind: "deleteGroup", groupId }, groupContextOf(origin))),
+    alterGroupOffsets: async ({ groupId, offsets: requested }, origin) => {
+      const offsets = requested.map(({ topic, partition, offset }) => {
         if (!Number.isSafeInteger(offset) || offset < 0) {
-          throw invalidRequest(`${offset} is no offset: give a whole number from 0 on`);
+          throw invalidRequest(`Invalid offset ${offset}: use an integer of 0 or more`);
         }
         return { topic, partition, offset, leaderEpoch: -1, metadata: "" };
       });
       const command = { kind: "commitOffsets", groupId, offsets, ...asNonMember } as const;
-      const reply = await broker.groups.submit(command, callOf(origin)).reply;
+      const reply = await broker.commitOffsets(command, groupContextOf(origin));
       const hasMembers = isFailure(reply) && reply.error === "UNKNOWN_MEMBER_ID";
       return toResults(hasMembers ? notEmpty(groupId) : reply);
     },
-    deleteGroupOffsets: async ({ groupId, partitions: offsets }, origin) => {
+    deleteGroupOffsets: async ({ groupId, partitions }, origin) => {
+      const offsets = partitions.map(({ topic, partition }) => ({ topic, partition }));
       const command = { kind: "deleteOffsets", groupId, offsets } as const;
-      return toResults(await broker.groups.submit(command, callOf(origin)).reply);
+      return toResults(await broker.deleteOffsets(command, groupContextOf(origin)));
     },
   };
 }
@@ -57,26 +57,25 @@ function toResults(reply: { readonly offsets: readonly OffsetResult[] } | Failur
   return { results: reply.offsets.map(({ failure }) => outcome(failure ?? {})) };
 }
 
-async function listGroups({ groups, wide }: BrokerApi, asked: readonly number[], call: Call) {
-  refuseTwice(asked.map((partition) => `partition ${partition}`));
-  return inTurns({ wide, caller: call.caller.address, entries: asked.length }, async (pause) => {
-    const partitions = [];
-    for (const partition of asked) {
-      const listed = await groups.list(call, [partition]);
-      partitions.push(isFailure(listed) ? outcome(listed) : { groups: [...listed] });
-      await pause();
-    }
-    return { partitions };
-  });
+async function listGroups(broker: BrokerApi, indexes: readonly number[], context: RequestContext) {
+  requireDistinct(indexes.map((index) => `partition ${index}`));
+  const lists = orThrow(await broker.listGroupsByPartition(indexes, context));
+  return {
+    partitions: lists.map((groups) =>
+      isFailure(groups) ? outcome(groups) : { groups: [...groups] },
+    ),
+  };
 }
 
-/** One description for both protocols. Both are asked for at once: a group may change its type. */
-async function describeGroup(broker: BrokerApi, groupId: string, call: Call) {
+/** Requests the descriptions of both protocols together, because a group may change its type. */
+async function describeGroup(broker: BrokerApi, groupId: string, context: RequestContext) {
   const missing = noSuchGroup(groupId);
-  const [[group = missing], [consumerGroup = missing]] = await Promise.all([
-    broker.groups.describe([groupId], call),
-    broker.groups.describeConsumerGroups([groupId], call),
+  const [classic, consumer] = await Promise.all([
+    broker.describeGroups([groupId], context),
+    broker.describeConsumerGroups([groupId], context),
   ]);
+  const [group = missing] = orThrow(classic);
+  const [consumerGroup = missing] = orThrow(consumer);
   if (isFailure<GroupDescription>(group)) return outcome(group);
   const { type, state, protocolType } = group;
   if (state === "Dead") return outcome(missing);
@@ -99,7 +98,7 @@ function ofClassicGroup({ protocol, protocolType, members }: GroupDescription) {
 function ofConsumerGroup({ assignor, members }: ConsumerGroupDescription, { metadata }: BrokerApi) {
   const named = (topics: readonly TopicPartitions[]) =>
     topics.flatMap(({ topicId, partitions }) => {
-      const topic = metadata.topicName(topicId); // none: it was just deleted
+      const topic = metadata.topicName(topicId); // A topic may have just been deleted.
       return topic === undefined ? [] : [{ topic, partitions: [...partitions] }];
     });
   const described = members.map((member) => ({

@@ -1,10 +1,10 @@
 import { type Failure, failure, isFailure } from "@sordini/base";
 import {
   type BrokerApi,
-  type Call,
   excludeInternalTopics,
   memberGraceMs,
   type MemberSession,
+  type RequestContext,
 } from "@sordini/broker";
 import type { groupService, ReceivedRequestOf, ResponseOf, ServerStream } from "@sordini/rpc";
 import { sessionAnswersUnsentMax } from "../limits.ts";
@@ -14,7 +14,7 @@ import { outcome } from "../translate/results.ts";
 type SessionStream = ServerStream<typeof groupService.session>;
 type Request = ReceivedRequestOf<typeof groupService.session>;
 type Response = ResponseOf<typeof groupService.session>;
-type Said<Field extends keyof Request> = NonNullable<Request[Field]>;
+type Payload<Field extends keyof Request> = NonNullable<Request[Field]>;
 
 interface Member {
   readonly identity: {
@@ -25,23 +25,26 @@ interface Member {
   readonly session: MemberSession;
 }
 
-/** One member's stream. One request at a time keeps their order, and bounds what it may hold. */
+/**
+ * Serves the stream of one group member. It handles one request at a time, which keeps the
+ * requests in order and bounds their memory.
+ */
 export class GroupSession {
-  readonly #broker: Pick<BrokerApi, "groups" | "metadata">;
+  readonly #broker: BrokerApi;
   readonly #stream: SessionStream;
-  readonly #call: Call;
-  /** Null until its hello is answered. */
+  readonly #context: RequestContext;
+  /** Null until the hello has been accepted. */
   #member: Member | null = null;
-  #isAnswering = false;
-  /** The member knows that it is to send a heartbeat: more news would tell it nothing. */
+  #isHandling = false;
+  /** The member already knows that it must send a heartbeat, so it needs no further notice. */
   #owesHeartbeat = true;
-  #answersUnsent = 0;
+  #unsentResponses = 0;
   #isOpen = true;
 
-  constructor(broker: Pick<BrokerApi, "groups" | "metadata">, stream: SessionStream, call: Call) {
+  constructor(broker: BrokerApi, stream: SessionStream, context: RequestContext) {
     this.#broker = broker;
     this.#stream = stream;
-    this.#call = call;
+    this.#context = context;
     stream.on("data", (request) => void this.#onRequest(request));
     stream.on("end", () => {
       this.#close();
@@ -53,56 +56,60 @@ export class GroupSession {
 
   async #onRequest(request: Request): Promise<void> {
     if (!this.#isOpen) return;
-    if (this.#isAnswering || this.#answersUnsent >= sessionAnswersUnsentMax) {
+    if (this.#isHandling || this.#unsentResponses >= sessionAnswersUnsentMax) {
       return this.#refuse(tooEarly);
     }
-    this.#isAnswering = true;
-    const answer = await this.#answer(request);
-    this.#isAnswering = false;
-    if (isFailure<Response>(answer)) this.#refuse(answer);
-    else this.#write(answer);
+    this.#isHandling = true;
+    const response = await this.#handle(request);
+    this.#isHandling = false;
+    if (isFailure<Response>(response)) this.#refuse(response);
+    else this.#write(response);
   }
 
   /** A Failure ends the stream. */
-  #answer({ hello, heartbeat, commit }: Request): Promise<Response | Failure> | Failure {
+  #handle({ hello, heartbeat, commit }: Request): Promise<Response | Failure> | Failure {
     const member = this.#member;
-    if (member === null) return hello === null ? outOfPlace : this.#welcome(hello);
+    if (member === null) return hello === null ? outOfOrder : this.#welcome(hello);
     if (heartbeat !== null) return this.#heartbeat(member, heartbeat);
-    return commit === null ? outOfPlace : this.#commit(member, commit);
+    return commit === null ? outOfOrder : this.#commit(member, commit);
   }
 
-  async #welcome(hello: Said<"hello">): Promise<Response | Failure> {
-    const { groups, metadata } = this.#broker;
-    const session = await groups.openSession(hello, {
+  async #welcome(hello: Payload<"hello">): Promise<Response | Failure> {
+    const events = {
       onNews: () => {
         if (!this.#owesHeartbeat) this.#write({ hasNews: true });
         this.#owesHeartbeat = true;
       },
-      onEnded: (why) => this.#refuse(why),
-    });
+      onEnded: (reason: Failure) => this.#refuse(reason),
+    };
+    const member = { groupId: hello.groupId, memberId: hello.memberId, events };
+    const session = await this.#broker.openMemberSession(member, this.#context);
     if (isFailure<MemberSession>(session)) return session;
     if (!this.#isOpen) session.close();
     const { memberId } = session;
     const identity = { groupId: hello.groupId, memberId, instanceId: hello.instanceId || null };
     this.#member = { identity, session };
-    const sessionTimeoutMs = metadata.consumerSessionTimeoutMs(hello.groupId);
+    const sessionTimeoutMs = this.#broker.metadata.consumerSessionTimeoutMs(hello.groupId);
     return { welcome: { memberId, sessionTimeoutMs, graceMs: memberGraceMs } };
   }
 
-  async #heartbeat({ identity, session }: Member, said: Said<"heartbeat">): Promise<Response> {
+  async #heartbeat(
+    { identity, session }: Member,
+    payload: Payload<"heartbeat">,
+  ): Promise<Response> {
     this.#owesHeartbeat = false;
     const command = {
       kind: "consumerHeartbeat",
       ...identity,
-      memberEpoch: said.memberEpoch,
+      memberEpoch: payload.memberEpoch,
       rackId: null,
-      rebalanceTimeoutMs: Math.max(1, said.rebalanceTimeoutMs),
-      subscribedTopicNames: said.topics,
-      subscribedTopicRegex: excludeInternalTopics(said.topicPattern),
-      serverAssignor: said.assignor || null,
-      owned: said.owned,
+      rebalanceTimeoutMs: Math.max(1, payload.rebalanceTimeoutMs),
+      subscribedTopicNames: payload.topics,
+      subscribedTopicRegex: excludeInternalTopics(payload.topicPattern),
+      serverAssignor: payload.assignor || null,
+      owned: payload.owned,
     } as const;
-    const reply = await this.#broker.groups.submit(command, this.#call).reply;
+    const reply = await this.#broker.consumerHeartbeat(command, this.#context);
     if (isFailure(reply)) return outcome(reply);
     const topics = (reply.assignment ?? []).flatMap(({ topicId, partitions }) => {
       const topic = this.#broker.metadata.topicName(topicId);
@@ -113,9 +120,9 @@ export class GroupSession {
     return { assignment: { memberEpoch, heartbeatIntervalMs, topics, isSettled } };
   }
 
-  async #commit({ identity }: Member, said: Said<"commit">): Promise<Response | Failure> {
-    if (!said.offsets.every(({ offset }) => Number.isSafeInteger(offset))) return noOffset;
-    const offsets = said.offsets.flatMap(
+  async #commit({ identity }: Member, payload: Payload<"commit">): Promise<Response | Failure> {
+    if (!payload.offsets.every(({ offset }) => Number.isSafeInteger(offset))) return invalidOffset;
+    const offsets = payload.offsets.flatMap(
       ({ topicId, partition, offset, metadata, leaderEpoch }) => {
         const topic = this.#broker.metadata.topicName(topicId);
         return topic === undefined
@@ -126,29 +133,29 @@ export class GroupSession {
     const command = {
       kind: "commitOffsets",
       ...identity,
-      generation: said.memberEpoch,
+      generation: payload.memberEpoch,
       retentionMs: -1,
       offsets,
     } as const;
-    const reply = await this.#broker.groups.submit(command, this.#call).reply;
+    const reply = await this.#broker.commitOffsets(command, this.#context);
     if (isFailure(reply)) return outcome(reply);
-    // Of a topic that was deleted there is nothing to remember.
+    // An offset of a deleted topic need not be stored, so its error is ignored.
     const failures = reply.offsets.flatMap((each) => each.failure ?? []);
     return outcome(failures.find(({ error }) => error !== "UNKNOWN_TOPIC_ID") ?? reply);
   }
 
   #write(response: Response): void {
     if (!this.#isOpen) return;
-    this.#answersUnsent += 1;
+    this.#unsentResponses += 1;
     this.#stream.write(response, () => {
-      this.#answersUnsent -= 1;
+      this.#unsentResponses -= 1;
     });
   }
 
-  #refuse(why: Failure): void {
+  #refuse(reason: Failure): void {
     if (!this.#isOpen) return;
     this.#close();
-    refuseWith(this.#stream, why);
+    refuseWith(this.#stream, reason);
   }
 
   #close(): void {
@@ -157,9 +164,12 @@ export class GroupSession {
   }
 }
 
-const tooEarly = failure("INVALID_REQUEST", "a member reads each answer before it asks again");
-const outOfPlace = failure(
+const tooEarly = failure(
   "INVALID_REQUEST",
-  "a session is one hello, then heartbeats and commits",
+  "A member must read each response before its next request",
 );
-const noOffset = failure("INVALID_REQUEST", "an offset is a whole number below 2^53");
+const outOfOrder = failure(
+  "INVALID_REQUEST",
+  "A session must start with one hello, followed by heartbeats and commits",
+);
+const invalidOffset = failure("INVALID_REQUEST", "An offset must be an integer below 2^53");

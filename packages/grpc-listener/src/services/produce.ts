@@ -1,5 +1,11 @@
 import { Budget, createLease, type FairScheduler, type Lease } from "@sordini/base";
-import type { BrokerApi, Caller, PartitionFailure, ProduceSuccess } from "@sordini/broker";
+import type {
+  BrokerApi,
+  Caller,
+  PartitionFailure,
+  ProduceDone,
+  ProduceSuccess,
+} from "@sordini/broker";
 import type { clientService, ProduceRequestMessage, ResponseOf, ServerStream } from "@sordini/rpc";
 import {
   produceResultBytes,
@@ -79,18 +85,10 @@ export class ProduceSession {
     this.#countResults(partitions.length);
     if (!this.#open) return; // that was too much
     let waiting = partitions.length;
-    const request = {
-      caller: this.#caller,
-      acks,
-      timeoutMs,
-      partitions: partitions.map(({ topicId, partition, leaderEpoch, runs }) => {
-        return { topicId, partition, leaderEpoch, batches: runs[0] ?? noBytes };
-      }),
-    };
-    this.#context.broker.produce(request, (index, result) => {
+    const onResult: ProduceDone = (index, result) => {
       if (!this.#open) return;
       if (acks !== 0 || "error" in result) {
-        const place = request.partitions[index] as Place;
+        const place = partitions[index] as Place;
         this.#results.push(this.#toResult(requestId, place, result));
       } else {
         this.#countResults(-1);
@@ -98,7 +96,12 @@ export class ProduceSession {
       waiting--;
       if (waiting === 0) this.#onAnswered(bytes);
       this.#flushSoon();
+    };
+    const appends = partitions.map(({ topicId, partition, leaderEpoch, runs }) => {
+      return { topicId, partition, leaderEpoch, batches: runs[0] ?? noBytes };
     });
+    const context = { caller: this.#caller, timeoutMs };
+    void this.#context.broker.produce({ acks, partitions: appends, onResult }, context);
   }
 
   #onAnswered(bytes: number): void {

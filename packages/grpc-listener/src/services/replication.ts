@@ -1,6 +1,6 @@
 import { errorCode, type Failure, isFailure } from "@sordini/base";
 import type {
-  BrokerApi,
+  Broker,
   SenderEvents,
   ReplicaPosition,
   ReplicaPush,
@@ -31,7 +31,7 @@ export function replicationHandlers(
   return { replicate: (stream) => serveReplicate({ broker, timers }, stream) };
 }
 
-type Leader = Pick<BrokerApi, "acceptReplication">;
+type Leader = Pick<Broker, "acceptReplication">;
 
 function serveReplicate(
   { broker, timers }: { readonly broker: Leader; readonly timers: HelloTimers },

@@ -1,78 +1,36 @@
 import { errorName } from "@sordini/base";
-import type { AllocateProducerIds, AlterPartition, PartitionState } from "@sordini/metadata";
-import { controllerService } from "@sordini/rpc";
+import type { AlterPartitionReply, PartitionState } from "@sordini/metadata";
+import type { controllerService, ReceivedResponseOf, ResponseOf } from "@sordini/rpc";
 import { outcome } from "./results.ts";
-import type { Translation } from "./translation.ts";
 
-export const alterPartition: Translation<AlterPartition, typeof controllerService.alterPartition> =
-  {
-    method: controllerService.alterPartition,
-    toRequest: ({ brokerId, brokerEpoch, incarnationId, changes }) => ({
-      brokerId,
-      brokerEpoch,
-      incarnationId,
-      changes: changes.map((change) => ({ ...change, isr: [...change.isr] })),
-    }),
-    toCommand: ({ brokerId, brokerEpoch, incarnationId, changes }) => ({
-      kind: "alterPartition",
-      brokerId,
-      brokerEpoch,
-      incarnationId,
-      changes,
-    }),
-    toResponse: ({ results }) => ({
-      results: results.map((result) =>
-        "error" in result
-          ? {
-              ...(result.current === null ? {} : toStateFields(result.current)),
-              topicId: result.topicId,
-              partition: result.partition,
-              ...outcome(result),
-            }
-          : toStateFields(result),
-      ),
-    }),
-    toReply: ({ results }) => ({
-      kind: "alterPartition",
-      results: results.map((result) => {
-        const { topicId, partition, errorCode, errorMessage } = result;
-        // A partition's ISR is never empty: an empty one means that no state came along.
-        const state = result.isr.length === 0 ? null : toState(result);
-        if (errorCode === 0 && state !== null) return state;
-        return {
-          topicId,
-          partition,
-          error: errorName(errorCode),
-          message: errorMessage,
-          current: state,
-        };
-      }),
+type AlterPartition = typeof controllerService.alterPartition;
+
+/** Converts the controller's reply to an ISR change into the gRPC response. */
+export function toAlterPartitionResponse(reply: AlterPartitionReply): ResponseOf<AlterPartition> {
+  return {
+    results: reply.results.map((result) => {
+      if (!("error" in result)) return toStateFields(result);
+      const { topicId, partition, current } = result;
+      return { ...(current && toStateFields(current)), topicId, partition, ...outcome(result) };
     }),
   };
+}
 
-export const allocateProducerIds: Translation<
-  AllocateProducerIds,
-  typeof controllerService.allocateProducerIds
-> = {
-  method: controllerService.allocateProducerIds,
-  toRequest: ({ brokerId, brokerEpoch, incarnationId }) => ({
-    brokerId,
-    brokerEpoch,
-    incarnationId,
-  }),
-  toCommand: ({ brokerId, brokerEpoch, incarnationId }) => ({
-    kind: "allocateProducerIds",
-    brokerId,
-    brokerEpoch,
-    incarnationId,
-  }),
-  toResponse: ({ firstProducerId, count }) => ({ firstProducerId, count }),
-  toReply: ({ firstProducerId, count }) => ({
-    kind: "allocateProducerIds",
-    firstProducerId,
-    count,
-  }),
-};
+/** The inverse of `toAlterPartitionResponse`, for the broker that proposed the change. */
+export function toAlterPartitionReply(
+  response: ReceivedResponseOf<AlterPartition>,
+): AlterPartitionReply {
+  return {
+    kind: "alterPartition",
+    results: response.results.map((result) => {
+      const { topicId, partition, errorCode, errorMessage: message } = result;
+      // An ISR is never empty, so an empty list means that the result carries no state.
+      const current = result.isr.length === 0 ? null : toState(result);
+      if (errorCode === 0 && current !== null) return current;
+      return { topicId, partition, error: errorName(errorCode), message, current };
+    }),
+  };
+}
 
 function toStateFields(state: PartitionState) {
   const { leader, isr, replicas, ...rest } = state;

@@ -1,12 +1,22 @@
-import { errorCode, type Failure, failure } from "@sordini/base";
+import { bounded, errorCode, type Failure, failure, isFailure } from "@sordini/base";
+import type { ListenerSupport } from "@sordini/broker";
 import type { Redirect } from "@sordini/metadata";
-import { endWithFailure, type Method, type ServerStream, toServiceError } from "@sordini/rpc";
+import {
+  endWithFailure,
+  type Method,
+  type ServerStream,
+  toServiceError,
+  toStatusError,
+} from "@sordini/rpc";
 
-/** Ends a stream whose client broke the rules of the protocol. */
+// The ways in which a handler fails a whole call or stream.
+
+/** Ends a stream whose client has violated the protocol. */
 export function refuse(stream: Pick<ServerStream<Method>, "emit">, message: string): void {
   refuseWith(stream, failure("INVALID_REQUEST", message));
 }
 
+/** Ends a stream with the failure as its status. */
 export function refuseWith(
   stream: Pick<ServerStream<Method>, "emit">,
   { error, message }: Failure,
@@ -14,12 +24,41 @@ export function refuseWith(
   endWithFailure(stream, { errorCode: errorCode(error), message, controllerId: -1 });
 }
 
-/** The error by which a call as a whole has failed. */
-export function toCallError(failure: Failure | Redirect): Error {
-  const controllerId = "controllerId" in failure ? failure.controllerId : -1;
-  return toServiceError({
-    errorCode: errorCode(failure.error),
-    message: failure.message,
+/** Returns the result. If it is a failure, throws the error that ends the call with it. */
+export function orThrow<T extends object>(result: T | Failure | Redirect): T {
+  if (!isFailure<T>(result)) return result;
+  const controllerId = "controllerId" in result ? result.controllerId : -1;
+  throw toServiceError({
+    errorCode: errorCode(result.error),
+    message: result.message,
     controllerId,
   });
+}
+
+/** Returns the error that ends a call with INVALID_REQUEST. */
+export function invalidRequest(message: string): Error {
+  return toServiceError({ errorCode: errorCode("INVALID_REQUEST"), message, controllerId: -1 });
+}
+
+/** Throws INVALID_REQUEST for a repeated item, whose results the client could not tell apart. */
+export function requireDistinct(keys: Iterable<string>): void {
+  const seen = new Set<string>();
+  for (const key of keys) {
+    if (seen.has(key)) {
+      throw invalidRequest(`The request names ${bounded(key)} twice; name each once`);
+    }
+    seen.add(key);
+  }
+}
+
+/**
+ * Throws UNAVAILABLE while the broker has no metadata, so that the client tries another broker.
+ * Reporting that there are no brokers and no topics would be wrong.
+ */
+export function requireMetadata({ metadata }: Pick<ListenerSupport, "metadata">): void {
+  if (!metadata.isEmpty) return;
+  throw toStatusError(
+    "UNAVAILABLE",
+    "This broker has no metadata yet: it is starting, or no controller accepts it. Try another one",
+  );
 }

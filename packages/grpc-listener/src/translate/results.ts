@@ -1,8 +1,8 @@
 import { errorCode, isFailure } from "@sordini/base";
-import type { BrokerApi, PartitionFailure } from "@sordini/broker";
+import type { ListenerSupport, PartitionFailure } from "@sordini/broker";
 import type { CurrentLeaderMessage } from "@sordini/rpc";
 
-/** The fields by which a partition's result says that all went well. */
+/** The error fields of a partition that succeeded. */
 export const success = { errorCode: 0, errorMessage: "", currentLeader: null } as const;
 
 export interface FailedFields {
@@ -11,12 +11,12 @@ export interface FailedFields {
   readonly currentLeader: CurrentLeaderMessage | null;
 }
 
-/** Makes a partition's failure into Kafka's number, a sentence, and who leads now (KIP-951). */
+/** Converts a partition's failure to its error code, message and current leader (KIP-951). */
 export type FailureFields = (failure: PartitionFailure) => FailedFields;
 
-/** For the clients of one listener: they reach the leader where it listens under the same name. */
+/** Returns the converter for one listener. It reports the leader's endpoint on that listener. */
 export function failureFields(
-  broker: Pick<BrokerApi, "metadata">,
+  broker: Pick<ListenerSupport, "metadata">,
   listener: string,
 ): FailureFields {
   return ({ error, message, currentLeader }) => {
@@ -28,7 +28,7 @@ export function failureFields(
   };
 }
 
-/** `errorCode` and `errorMessage` of a reply that is a value or a Failure. */
+/** Returns the error fields of a result, which may be a Failure. */
 export function outcome(result: object): { errorCode: number; errorMessage: string } {
   return isFailure(result)
     ? { errorCode: errorCode(result.error), errorMessage: result.message }

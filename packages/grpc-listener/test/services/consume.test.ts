@@ -1,39 +1,37 @@
-import type { CursorResult, FetchCursor, FetchPartition } from "@sordini/broker";
+import { setImmediate as nextTick } from "node:timers/promises";
+import type { ClientCursor, FetchPartition } from "@sordini/broker";
 import { expect, test } from "vitest";
 import {
   consumeAnswersUnderWayMax,
   consumeCreditBytesMax,
   consumeUnderWayBytesMax,
 } from "../../src/limits.ts";
-import { callersBy } from "../../src/services/callers.ts";
-import { ConsumeSession } from "../../src/services/consume.ts";
+import { type ConsumeOptions, ConsumeSession } from "../../src/services/consume.ts";
+import { contextsOn } from "../../src/services/request-context.ts";
 
-// A partition that always has more, answered as often as it is asked for, and a client that reads
-// when the test says so.
-
-class Reader {
-  written = 0;
-  readonly taken: (() => void)[] = [];
+/** Consumes a partition that always has more records, and reads only when the test says so. */
+class Consumer {
+  writeCount = 0;
+  /** The callbacks that report each written response as sent. */
+  readonly unsent: (() => void)[] = [];
   sentBytes = 0;
-  hasRoom = true;
+  hasCapacity = true;
   isClosed = false;
   refusal: string | null = null;
-  /** Asks for another partition, with credit. */
-  readonly ask: () => void;
-  #soon: (() => void)[] = [];
+  #receive: (message: unknown) => void = () => undefined;
+  #assigned: FetchPartition[] = [];
 
-  constructor(answerBytes: number) {
-    let receive: (message: unknown) => void = () => undefined;
+  constructor(responseBytes: number) {
     const stream = {
       on: (event: string, listener: never) => {
-        if (event === "data") receive = listener;
+        if (event === "data") this.#receive = listener;
       },
-      write: (_message: unknown, taken: () => void) => {
-        this.written += 1;
-        this.taken.push(taken);
+      write: (_message: unknown, onSent: () => void) => {
+        this.writeCount += 1;
+        this.unsent.push(onSent);
         return false;
       },
-      getPeer: () => "reader:1",
+      getPeer: () => "consumer:1",
       metadata: { get: () => [] },
       end: () => undefined,
       emit: (_event: "error", error: Error) => {
@@ -41,68 +39,59 @@ class Reader {
         return true;
       },
     };
-    const openCursor = () => this.#cursor(answerBytes) as FetchCursor<never>;
-    const failed = () => ({ errorCode: 1, errorMessage: "no", currentLeader: null });
-    void new ConsumeSession(
-      { broker: { openCursor }, failed },
-      stream,
-      callersBy("CLIENTS")(stream),
-    );
-    const ref = { topicId: "t", partition: 0, leaderEpoch: -1, assignmentId: 1, offset: 0 };
-    this.ask = () => {
-      receive({ creditBytes: consumeCreditBytesMax, assign: [ref], unassign: [] });
-      this.turns();
-    };
-    this.ask();
+    const offsets = { highWatermark: 9, lastStable: 9, logStart: 0, nextOffset: 1 };
+    const result = { ...offsets, runs: [], sizeBytes: responseBytes };
+    const broker = {
+      openCursor: () => this.#cursor(),
+      fetch: async () => this.#assigned.map((requested) => ({ requested, result })),
+    } as ConsumeOptions["broker"];
+    const failed = () => ({ errorCode: 1, errorMessage: "failed", currentLeader: null });
+    void new ConsumeSession({ broker, failed }, stream, contextsOn("CLIENTS")(stream));
   }
 
-  turns(): void {
-    for (let turn = 0; turn < 100; turn++) for (const each of this.#soon.splice(0)) each();
+  /** Assigns the partition and grants credit, and lets the session write all that it may. */
+  async assign(): Promise<void> {
+    const partition = { topicId: "t", partition: 0, leaderEpoch: -1, assignmentId: 1, offset: 0 };
+    this.#receive({ creditBytes: consumeCreditBytesMax, assign: [partition], unassign: [] });
+    await nextTick();
   }
 
-  #cursor(sizeBytes: number): FetchCursor<FetchPartition> {
-    let asked: FetchPartition | null = null;
-    const bounds = { highWatermark: 9, lastStable: 9, logStart: 0 };
-    const result = { ...bounds, runs: [], sizeBytes, nextOffset: 1 };
-    const answer = (): CursorResult<FetchPartition>[] => [{ requested: asked as never, result }];
-    const hasRoom = () => this.hasRoom;
+  #cursor(): Partial<ClientCursor<FetchPartition>> {
+    const hasCapacity = () => this.hasCapacity;
     return {
       size: 1,
       get hasCapacity() {
-        return hasRoom();
+        return hasCapacity();
       },
-      assign: (partition) => (asked = partition),
-      forget: () => undefined,
-      standing: () => result,
-      next: (_round, done) => void this.#soon.push(() => done(answer())),
+      assign: (partition) => (this.#assigned = [partition]),
       sent: (bytes) => (this.sentBytes += bytes),
-      close: () => {
-        this.isClosed = true;
-      },
+      close: () => (this.isClosed = true),
     };
   }
 }
 
 test.each([
-  ["small ones do not wait for each other", 100, consumeAnswersUnderWayMax],
-  ["up to so many bytes", consumeUnderWayBytesMax / 4, 4],
-  ["one large one is under way at a time", consumeUnderWayBytesMax, 1],
-])("answers that have not left: %s", (_, answerBytes, underWay) => {
-  const reader = new Reader(answerBytes);
-  expect(reader.written).toBe(underWay);
-  reader.taken.shift()?.();
-  reader.turns();
-  expect([reader.written, reader.sentBytes]).toEqual([underWay + 1, answerBytes]);
+  ["small responses are limited by their number", 100, consumeAnswersUnderWayMax],
+  ["medium responses are limited by their bytes", consumeUnderWayBytesMax / 4, 4],
+  ["large responses are written one at a time", consumeUnderWayBytesMax, 1],
+])("while a client does not read, %s", async (_, responseBytes, unsentCount) => {
+  const consumer = new Consumer(responseBytes);
+  await consumer.assign();
+  expect(consumer.writeCount).toBe(unsentCount);
+  consumer.unsent.shift()?.();
+  await nextTick();
+  expect([consumer.writeCount, consumer.sentBytes]).toEqual([unsentCount + 1, responseBytes]);
 });
 
-test("a stream that is refused holds nothing from then on, and is heard no more", () => {
-  const reader = new Reader(consumeUnderWayBytesMax);
-  reader.hasRoom = false;
-  reader.ask();
-  expect(reader.refusal).toContain("hold as many partitions as they may");
-  expect(reader.isClosed).toBe(true);
-  reader.hasRoom = true;
-  for (const taken of reader.taken) taken();
-  reader.ask();
-  expect(reader.written).toBe(1);
+test("a refused stream closes its cursor and ignores later requests", async () => {
+  const consumer = new Consumer(consumeUnderWayBytesMax);
+  await consumer.assign();
+  consumer.hasCapacity = false;
+  await consumer.assign();
+  expect(consumer.refusal).toContain("Too many partitions");
+  expect(consumer.isClosed).toBe(true);
+  consumer.hasCapacity = true;
+  for (const onSent of consumer.unsent) onSent();
+  await consumer.assign();
+  expect(consumer.writeCount).toBe(1);
 });

@@ -4,7 +4,7 @@ import { adminService, type Method, type RequestOf } from "@sordini/rpc";
 import { startCluster } from "@sordini/testing";
 import kafkajs from "kafkajs";
 import { expect, test } from "vitest";
-import { callOnce } from "../../src/one-call.ts";
+import { callOnce } from "../../src/call-once.ts";
 
 test("the coordinator itself refuses what the SDK checks before it asks", async () => {
   const settings = { "offsets.topic.num.partitions": "1" };

@@ -3,6 +3,7 @@ import { Client, credentials } from "@grpc/grpc-js";
 import { controllerService, openStream, raftService, replicationService } from "@sordini/rpc";
 import { afterEach, expect, test } from "vitest";
 import { controllerHandlers, raftHandlers, replicationHandlers } from "../../src/index.ts";
+import { silentLog } from "../../src/input-guard.ts";
 import { GrpcServer } from "../../src/server.ts";
 import { serving } from "../serving.ts";
 
@@ -34,7 +35,10 @@ function servedBy(timers: Waits): GrpcServer {
   const self = { clusterId: "A".repeat(22), nodeId: 1 };
   server.add(raftService, raftHandlers({ ...raft, ...self }));
   server.add(replicationService, replicationHandlers({} as never, timers));
-  server.add(controllerService, controllerHandlers({} as never, timers));
+  server.add(
+    controllerService,
+    controllerHandlers({} as never, { ...self, log: silentLog, timers }),
+  );
   return server;
 }
 

@@ -8,7 +8,7 @@ import {
   produceResultsPerTurnMax,
   produceWindowBytesMax,
 } from "../../src/limits.ts";
-import { callersBy } from "../../src/services/callers.ts";
+import { contextsOn } from "../../src/services/request-context.ts";
 import { createResultBudget, ProduceSession } from "../../src/services/produce.ts";
 
 type Response = ResponseOf<typeof clientService.produce>;
@@ -29,7 +29,10 @@ class Client {
   constructor(owed = createResultBudget(), peer = "stranger:1") {
     this.owed = owed;
     const broker: Pick<BrokerApi, "produce" | "canAccept" | "onceAccepting"> = {
-      produce: (_request, done) => this.asked.push(done),
+      produce: ({ onResult }: { onResult: ProduceDone }) => {
+        this.asked.push(onResult);
+        return new Promise<never>(() => undefined);
+      },
       canAccept: () => true,
       onceAccepting: () => undefined,
     };
@@ -56,7 +59,7 @@ class Client {
     void new ProduceSession(
       { broker, scheduler, failed, owed },
       stream,
-      callersBy("CLIENTS")(stream),
+      contextsOn("CLIENTS")(stream).caller,
     );
     this.turn();
   }

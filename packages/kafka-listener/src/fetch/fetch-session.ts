@@ -1,30 +1,32 @@
 import { type Failure, isFailure, type Offset } from "@sordini/base";
 import type {
-  FetchCursor,
+  ClientCursor,
+  CursorResult,
   FetchedPartition,
   FetchPartition,
-  FetchRound,
   PartitionFailure,
 } from "@sordini/broker";
 import { fetchSessionPartitionsMax } from "../limits.ts";
 
 /** A partition as a request names it: by topic name or by topic id. The other field is empty. */
-export interface Named {
+export interface NamedPartition {
   readonly name: string;
   readonly topicId: string;
   readonly partition: number;
 }
 
 /** A partition with the fetch parameters that the client last sent for it. */
-export interface Wanted extends Named, Omit<FetchPartition, keyof Named> {}
+export interface WantedPartition
+  extends NamedPartition,
+    Omit<FetchPartition, keyof NamedPartition> {}
 
 /** A partition as it is assigned to the cursor. */
-export interface Asked extends FetchPartition {
+export interface AssignedPartition extends FetchPartition {
   readonly cached: CachedPartition;
 }
 
 export interface FetchResult {
-  readonly wanted: Wanted;
+  readonly wanted: WantedPartition;
   readonly result: FetchedPartition | PartitionFailure;
   /** The partition is not in the cluster's metadata, so no replica was consulted. */
   readonly isUnknown: boolean;
@@ -38,19 +40,24 @@ export interface SessionResponse {
 
 /** What a request adds to, updates in and removes from its session. */
 export interface Change {
-  readonly wanted: readonly Wanted[];
-  readonly forgotten: readonly Named[];
+  readonly wanted: readonly WantedPartition[];
+  readonly forgotten: readonly NamedPartition[];
 }
 
 /** Returns the topic id of a partition, or an error if the metadata has no such partition. */
-export type ResolvePartition = (partition: Named) => string | Failure;
+export type ResolvePartition = (partition: NamedPartition) => string | Failure;
+
+/** Runs one round of a cursor. */
+type Fetch = (
+  cursor: ClientCursor<AssignedPartition>,
+) => Promise<readonly CursorResult<AssignedPartition>[]>;
 
 interface CachedPartition {
-  wanted: Wanted;
+  wanted: WantedPartition;
   /** The position in the session's read order. */
   rank: number;
   /** Null while the cursor does not have the partition. */
-  asked: Asked | null;
+  assigned: AssignedPartition | null;
   /** The offsets that the client was last sent; -1 if it must be sent them again. */
   highWatermark: Offset;
   logStart: Offset;
@@ -69,7 +76,7 @@ export class FetchSession {
   readonly #partitions = new Map<string, CachedPartition>();
   /** The partitions that must be assigned to the cursor before the next read. */
   readonly #stale = new Set<CachedPartition>();
-  #cursor: FetchCursor<Asked> | null = null;
+  #cursor: ClientCursor<AssignedPartition> | null = null;
   #unknown: FetchResult[] = [];
   #nextRank = 0;
   /** The first response lists every partition; later ones list only what changed. */
@@ -86,7 +93,7 @@ export class FetchSession {
   }
 
   /** The partitions that were not in the cluster's metadata at the latest update. */
-  get unknownPartitions(): readonly Named[] {
+  get unknownPartitions(): readonly NamedPartition[] {
     return this.#unknown.map(({ wanted }) => wanted);
   }
 
@@ -95,7 +102,7 @@ export class FetchSession {
   }
 
   /** From now on the session reads through `cursor`, and closes it in `detach`. */
-  attach(cursor: FetchCursor<Asked>): void {
+  attach(cursor: ClientCursor<AssignedPartition>): void {
     this.#cursor = cursor;
   }
 
@@ -104,7 +111,7 @@ export class FetchSession {
     this.#cursor?.close();
     this.#cursor = null;
     for (const cached of this.#partitions.values()) {
-      cached.asked = null;
+      cached.assigned = null;
       this.#stale.add(cached);
     }
     this.#completeRead([]);
@@ -129,12 +136,12 @@ export class FetchSession {
   }
 
   /**
-   * Waits as `round` says, and returns the partitions of the response in order. As in Kafka,
-   * unknown partitions come last and do not end the wait of the others.
+   * Runs `fetch` on the cursor, and returns the partitions of the response in order. As in
+   * Kafka, unknown partitions come last and do not end the wait of the others.
    */
-  async read(round: FetchRound): Promise<SessionResponse> {
+  async read(fetch: Fetch): Promise<SessionResponse> {
     const cursor = this.#cursor;
-    const results = cursor === null ? [] : await this.#read(cursor, round);
+    const results = cursor === null ? [] : await this.#read(cursor, fetch);
     let bytes = 0;
     for (const { result } of results) {
       if (!isFailure<FetchedPartition>(result)) bytes += result.sizeBytes;
@@ -142,11 +149,12 @@ export class FetchSession {
     return { results, sent: () => cursor?.sent(bytes) };
   }
 
-  #read(cursor: FetchCursor<Asked>, round: FetchRound): Promise<readonly FetchResult[]> {
+  #read(cursor: ClientCursor<AssignedPartition>, fetch: Fetch): Promise<readonly FetchResult[]> {
     return new Promise((resolve) => {
       this.#complete = resolve;
-      cursor.next({ ...round, includesEmpty: true }, (read) => {
-        const results = new Map(read.map(({ requested: asked, result }) => [asked.cached, result]));
+      void fetch(cursor).then((read) => {
+        if (cursor !== this.#cursor) return; // `detach` has completed the read.
+        const results = new Map(read.map(({ requested, result }) => [requested.cached, result]));
         const known = this.#isIncremental ? this.#changed(results) : this.#all(results, cursor);
         this.#isIncremental = true;
         this.#completeRead([...known, ...this.#unknown]);
@@ -159,11 +167,11 @@ export class FetchSession {
     this.#complete = null;
   }
 
-  #put(wanted: Wanted): void {
+  #put(wanted: WantedPartition): void {
     const key = keyOf(wanted);
     let cached = this.#partitions.get(key);
     if (cached === undefined) {
-      cached = { wanted, rank: this.#nextRank++, asked: null, highWatermark: -1, logStart: -1 };
+      cached = { wanted, rank: this.#nextRank++, assigned: null, highWatermark: -1, logStart: -1 };
       this.#partitions.set(key, cached);
     }
     cached.wanted = wanted;
@@ -173,33 +181,34 @@ export class FetchSession {
   #remove(key: string): void {
     const cached = this.#partitions.get(key);
     if (cached === undefined) return;
-    if (cached.asked !== null) this.#cursor?.forget(cached.asked);
+    if (cached.assigned !== null) this.#cursor?.forget(cached.assigned);
     this.#partitions.delete(key);
     this.#stale.delete(cached);
   }
 
-  #assign(cached: CachedPartition, cursor: FetchCursor<Asked>): void {
+  #assign(cached: CachedPartition, cursor: ClientCursor<AssignedPartition>): void {
     const { wanted, rank } = cached;
     const topicId = this.#resolve(wanted);
     // The name may now belong to another topic, or to none.
-    if (cached.asked !== null && cached.asked.topicId !== topicId) cursor.forget(cached.asked);
+    if (cached.assigned !== null && cached.assigned.topicId !== topicId)
+      cursor.forget(cached.assigned);
     if (typeof topicId !== "string") {
-      cached.asked = null;
+      cached.assigned = null;
       cached.highWatermark = -1;
       this.#unknown.push({ wanted, result: topicId, isUnknown: true });
       return;
     }
-    cached.asked = { ...wanted, topicId, rank, cached };
-    cursor.assign(cached.asked);
+    cached.assigned = { ...wanted, topicId, rank, cached };
+    cursor.assign(cached.assigned);
     this.#stale.delete(cached);
   }
 
   /** The results of a full fetch. */
-  #all(results: Results, cursor: FetchCursor<Asked>): FetchResult[] {
+  #all(results: Results, cursor: ClientCursor<AssignedPartition>): FetchResult[] {
     const all: FetchResult[] = [];
     for (const cached of this.#partitions.values()) {
-      if (cached.asked === null) continue;
-      all.push(this.#report(cached, results.get(cached) ?? cursor.standing(cached.asked)));
+      if (cached.assigned === null) continue;
+      all.push(this.#report(cached, results.get(cached) ?? cursor.standing(cached.assigned)));
     }
     return all;
   }
@@ -244,6 +253,6 @@ function hasBatches(result: FetchedPartition | PartitionFailure): boolean {
   return !isFailure<FetchedPartition>(result) && result.sizeBytes > 0;
 }
 
-function keyOf({ name, topicId, partition }: Named): string {
+function keyOf({ name, topicId, partition }: NamedPartition): string {
   return `${name}/${topicId}/${partition}`;
 }

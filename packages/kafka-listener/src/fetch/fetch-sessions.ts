@@ -1,9 +1,14 @@
 import { type ErrorName, type Failure, failure, isFailure } from "@sordini/base";
-import type { BrokerApi, Caller, FetchCursor } from "@sordini/broker";
+import type { Caller, ClientCursor, ListenerSupport } from "@sordini/broker";
 import { topicNameLengthMax } from "@sordini/metadata";
 import { ClosingError } from "../connections/closing-error.ts";
 import { fetchSessionsPerConnectionMax, fetchSessionUnknownPartitionsMax } from "../limits.ts";
-import { type Asked, type Change, FetchSession, type Named } from "./fetch-session.ts";
+import {
+  type AssignedPartition,
+  type Change,
+  FetchSession,
+  type NamedPartition,
+} from "./fetch-session.ts";
 import type { CachedSession, FetchSessionCache, SessionOwner } from "./session-cache.ts";
 
 /** The fields of a Fetch request that select its session. */
@@ -21,7 +26,7 @@ export interface OpenSession {
   readonly session: FetchSession;
 }
 
-type Broker = Pick<BrokerApi, "openCursor" | "metadata">;
+type Broker = Pick<ListenerSupport, "openCursor" | "resolveTopic" | "isAllowed" | "metadata">;
 
 /** The epochs of a full fetch: one creates a session, the other does not. */
 const initialEpoch = 0;
@@ -69,7 +74,9 @@ export class FetchSessions implements SessionOwner {
   #openFull(request: SessionRequest, { wanted }: Change): OpenSession {
     const previous = this.#cache.get(request.sessionId);
     if (previous !== undefined) this.#cache.remove(previous);
-    const session = new FetchSession(resolvePartition.bind(null, this.#broker));
+    const session = new FetchSession((partition) =>
+      resolvePartition(this.#broker, this.#caller, partition),
+    );
     this.#attach(session, request);
     this.#update(session, { wanted, forgotten: [] });
     if (request.sessionEpoch === finalEpoch || !mayBeKept(session)) return { id: 0, session };
@@ -107,15 +114,15 @@ export class FetchSessions implements SessionOwner {
   }
 
   #attach(session: FetchSession, { rackId }: SessionRequest): void {
-    const cursor = this.#broker.openCursor<Asked>(this.#caller, rackId);
-    if (isFailure<FetchCursor<Asked>>(cursor)) throw new ClosingError(cursor.message);
+    const cursor = this.#broker.openCursor<AssignedPartition>(this.#caller, rackId);
+    if (isFailure<ClientCursor<AssignedPartition>>(cursor)) throw new ClosingError(cursor.message);
     session.attach(cursor);
     this.#attached.add(session);
   }
 
   #update(session: FetchSession, change: Change): void {
     if (session.update(change)) return;
-    throw new ClosingError("readers hold as many partitions as they may; read fewer at a time");
+    throw new ClosingError("Too many partitions are being fetched; fetch fewer at a time");
   }
 }
 
@@ -125,12 +132,14 @@ function mayBeKept({ unknownPartitions }: FetchSession): boolean {
   return unknownPartitions.every(({ name }) => name.length <= topicNameLengthMax);
 }
 
-function resolvePartition({ metadata }: Broker, named: Named): string | Failure {
+function resolvePartition(broker: Broker, caller: Caller, named: NamedPartition): string | Failure {
   const { name, topicId, partition } = named;
-  const topicName = name === "" ? metadata.topicName(topicId) : name;
+  const topicName = name === "" ? broker.metadata.topicName(topicId) : name;
   if (topicName === undefined) return failure("UNKNOWN_TOPIC_ID", `No topic has the id ${topicId}`);
-  const topic = metadata.topicState(topicName);
+  const topic = broker.resolveTopic(topicName, caller);
   if ("error" in topic) return topic;
   if (partition >= 0 && partition < topic.partitions.size) return topic.topicId;
+  // The fetch itself denies the topic. Any other error would reveal that the topic exists.
+  if (!broker.isAllowed(caller, "read", { type: "topic", name: topicName })) return topic.topicId;
   return failure("UNKNOWN_TOPIC_OR_PARTITION", `Topic ${topic.name} has no partition ${partition}`);
 }

@@ -3,7 +3,8 @@ import type { PartitionFailure, ProducePartition, ProduceSuccess } from "@sordin
 import { apis, type RequestOf } from "@sordini/wire";
 import { ClosingError } from "../connections/closing-error.ts";
 import { requestMsDefault } from "../limits.ts";
-import { byName, Failures, topicIdOf } from "../translate/failures.ts";
+import { byName, PartitionErrors } from "../translate/partition-errors.ts";
+import { topicIdOf } from "../translate/topic-ids.ts";
 import { checkProducedRecords } from "../translate/produced-records.ts";
 import { type Context, handler } from "./handler.ts";
 
@@ -12,16 +13,17 @@ type Topic = ProduceRequest["topicData"][number];
 type Result = ProduceSuccess | PartitionFailure;
 
 /**
- * Produce v3-13: record batches go to the core as they came. With acks=0 nothing is answered, and
- * an error closes the connection, which is how such a producer learns of it.
+ * Produce v3-13 passes record batches to the broker unchanged. With acks=0 there is no response, so
+ * an error closes the connection instead. Transactions are not supported yet.
  *
- * Announced from v0: librdkafka before 2.11.1 compresses nothing unless it sees that version
- * (KAFKA-18659). Not done: transactions.
+ * The API is announced from v0, because librdkafka before 2.11.1 compresses only if it sees that
+ * version (KAFKA-18659).
  */
 export const produce = handler({
   api: apis.produce,
   versions: [3, 13],
   announced: [0, 13],
+  operations: ["produce"],
   topicsOf: ({ topicData }) =>
     topicData.map(({ name, topicId, partitionData }) => ({
       name,
@@ -29,9 +31,9 @@ export const produce = handler({
       partitions: partitionData.map(({ index }) => index),
     })),
   async handle(request, context) {
-    const asked = request.topicData.flatMap((topic) => toPartitions(topic, context));
+    const entries = request.topicData.flatMap((topic) => toPartitions(topic, context));
     const expectsResponse = request.acks !== 0;
-    const appending = append(asked, request, context);
+    const appending = append(entries, request, context);
     context.pipelining.releaseNext({ expectsResponse });
     const results = await appending;
     return expectsResponse ? responseOf(request.topicData, results, context) : null;
@@ -39,13 +41,18 @@ export const produce = handler({
 });
 
 /** Returns each partition as the core takes it, or the error that refuses it. */
-function toPartitions(topic: Topic, { broker, version }: Context): (ProducePartition | Failure)[] {
-  const topicId = topicIdOf(broker, topic);
+function toPartitions(topic: Topic, context: Context): (ProducePartition | Failure)[] {
+  const topicId = topicIdOf(context, topic);
   return topic.partitionData.map(({ index: partition, records }) => {
     if (typeof topicId !== "string") return topicId;
     const batches = records ?? noRecords;
     return (
-      checkProducedRecords(batches, version) ?? { topicId, partition, leaderEpoch: -1, batches }
+      checkProducedRecords(batches, context.version) ?? {
+        topicId,
+        partition,
+        leaderEpoch: -1,
+        batches,
+      }
     );
   });
 }
@@ -53,28 +60,28 @@ function toPartitions(topic: Topic, { broker, version }: Context): (ProduceParti
 const noRecords = new Uint8Array(0);
 
 /**
- * Resolves to the results in the order of `asked`. The core has all batches when this returns.
+ * Resolves to the results in the order of `entries`. The core has all batches when this returns.
  * With acks=0 the first error rejects, which closes the connection.
  */
 function append(
-  asked: readonly (ProducePartition | Failure)[],
+  entries: readonly (ProducePartition | Failure)[],
   request: ProduceRequest,
-  { broker, caller }: Context,
+  { broker, caller }: Context<"produce">,
 ): Promise<readonly Result[]> {
   const { promise, resolve, reject } = Promise.withResolvers<readonly Result[]>();
   const results: Result[] = [];
-  let left = asked.length;
+  let remaining = entries.length;
   const finish = (position: number, result: Result): void => {
     if (request.acks === 0 && isFailure<ProduceSuccess>(result)) {
-      reject(new ClosingError(`a Produce request with acks=0 failed: ${result.message}`));
+      reject(new ClosingError(`A Produce request with acks=0 failed: ${result.message}`));
     }
     results[position] = result;
-    left -= 1;
-    if (left === 0) resolve(results);
+    remaining -= 1;
+    if (remaining === 0) resolve(results);
   };
   const positions: number[] = [];
   const partitions: ProducePartition[] = [];
-  for (const [position, each] of asked.entries()) {
+  for (const [position, each] of entries.entries()) {
     if (isFailure<ProducePartition>(each)) {
       finish(position, each);
     } else {
@@ -82,11 +89,11 @@ function append(
       partitions.push(each);
     }
   }
-  if (asked.length === 0) resolve(results);
+  if (entries.length === 0) resolve(results);
   if (partitions.length === 0) return promise;
-  broker.produce({ caller, ...completionOf(request), partitions }, (index, result) =>
-    finish(positions[index] as number, result),
-  );
+  const { acks, timeoutMs } = completionOf(request);
+  const onResult = (index: number, result: Result) => finish(positions[index] as number, result);
+  void broker.produce({ acks, partitions, onResult }, { caller, timeoutMs });
   return promise;
 }
 
@@ -101,25 +108,25 @@ function completionOf({ acks, timeoutMs }: ProduceRequest) {
 }
 
 function responseOf(topics: readonly Topic[], results: readonly Result[], context: Context) {
-  const failures = new Failures({ ...context, instead: context.version < 13 ? byName : {} });
+  const errors = new PartitionErrors(context.version < 13 ? byName : {});
   let next = 0;
   const responses = topics.map(({ name, topicId, partitionData }) => ({
     name,
     topicId,
     partitionResponses: partitionData.map(({ index }) => {
       const result = results[next++] as Result;
-      if (isFailure<ProduceSuccess>(result)) return { index, ...failedFields(result, failures) };
+      if (isFailure<ProduceSuccess>(result)) return { index, ...failedFields(result, errors) };
       const { baseOffset, logStart: logStartOffset, appendTimeMs: logAppendTimeMs } = result;
       return { index, errorCode: 0, baseOffset, logStartOffset, logAppendTimeMs };
     }),
   }));
-  return { responses, nodeEndpoints: failures.nodeEndpoints };
+  return { responses, nodeEndpoints: errors.nodeEndpoints(context) };
 }
 
-function failedFields(failed: PartitionFailure, failures: Failures) {
+function failedFields(failed: PartitionFailure, errors: PartitionErrors) {
   const recordErrors = (failed.recordErrors ?? []).map(({ index, message }) => ({
     batchIndex: index,
     batchIndexErrorMessage: message,
   }));
-  return { ...failures.fields(failed), baseOffset: -1, recordErrors, errorMessage: failed.message };
+  return { ...errors.fields(failed), baseOffset: -1, recordErrors, errorMessage: failed.message };
 }

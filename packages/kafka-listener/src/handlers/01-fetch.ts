@@ -2,22 +2,24 @@ import { errorCode, isFailure } from "@sordini/base";
 import type { FetchedPartition, PartitionFailure } from "@sordini/broker";
 import { apis, type RequestOf } from "@sordini/wire";
 import type { Change, FetchResult } from "../fetch/fetch-session.ts";
-import { byName, Failures } from "../translate/failures.ts";
+import { byName, PartitionErrors, type Substitutes } from "../translate/partition-errors.ts";
 import { checkTopicNameLengths } from "../translate/topic-names.ts";
 import { type Context, handler } from "./handler.ts";
 
 type FetchRequest = RequestOf<typeof apis.fetch>;
 
 /**
- * Fetch v4-17: a long poll over a cursor of the core, with sessions (KIP-227), topic ids (KIP-516),
- * leader hints (KIP-951), the epoch where reader and log part (KIP-595), and followers for the
- * clients of their rack (KIP-392).
+ * Fetch v4-17 is a long poll on a cursor of the broker. It supports sessions (KIP-227), topic ids
+ * (KIP-516), leader hints (KIP-951), diverging epochs (KIP-595) and fetching from followers
+ * (KIP-392).
  *
- * Aborted transactions are not implemented. Follower fields are ignored: brokers replicate by gRPC.
+ * Aborted transactions are not implemented. The fields for followers are ignored, because brokers
+ * replicate over gRPC.
  */
 export const fetch = handler({
   api: apis.fetch,
   versions: [4, 17],
+  operations: ["fetch"],
   topicsOf: ({ topics, rackId }) =>
     topics.map(({ topic, topicId, partitions }) => ({
       name: topic,
@@ -37,12 +39,16 @@ export const fetch = handler({
     }
     const { id: sessionId, session } = opened;
     const isReadCommitted = request.isolationLevel === 1;
-    const { results, sent } = await session.read({
+    const round = {
       minBytes: request.minBytes,
       maxWaitMs: request.maxWaitMs,
       bytesMax: request.maxBytes,
       isolation: isReadCommitted ? "readCommitted" : "readUncommitted",
-    });
+      includesEmpty: true,
+    } as const;
+    const { results, sent } = await session.read((cursor) =>
+      context.broker.fetch({ cursor, round }, context),
+    );
     context.onceSent(() => {
       sent();
       if (sessionId === 0) fetchSessions.release(session);
@@ -52,20 +58,20 @@ export const fetch = handler({
 });
 
 const topicIdsSince = 13;
-/** Until then clients do not know KAFKA_STORAGE_ERROR. */
+/** The first version whose clients know KAFKA_STORAGE_ERROR. */
 const storageErrorSince = 6;
 
 function changeOf({ topics, forgottenTopicsData }: FetchRequest): Change {
   return {
     wanted: topics.flatMap(({ topic: name, topicId, partitions }) =>
-      partitions.map((asked) => ({
+      partitions.map((each) => ({
         name,
         topicId: name === "" ? topicId : "",
-        partition: asked.partition,
-        leaderEpoch: asked.currentLeaderEpoch,
-        offset: asked.fetchOffset,
-        lastEpoch: asked.lastFetchedEpoch,
-        bytesMax: asked.partitionMaxBytes,
+        partition: each.partition,
+        leaderEpoch: each.currentLeaderEpoch,
+        offset: each.fetchOffset,
+        lastEpoch: each.lastFetchedEpoch,
+        bytesMax: each.partitionMaxBytes,
       })),
     ),
     forgotten: forgottenTopicsData.flatMap(({ topic: name, topicId, partitions }) =>
@@ -74,23 +80,18 @@ function changeOf({ topics, forgottenTopicsData }: FetchRequest): Change {
   };
 }
 
-/** Java's consumers stop at errors that they do not expect of a fetch. */
-const instead = {
-  LEADER_NOT_AVAILABLE: "NOT_LEADER_OR_FOLLOWER",
-  BROKER_NOT_AVAILABLE: "NOT_LEADER_OR_FOLLOWER",
-} as const;
-const insteadOfStorageError = { KAFKA_STORAGE_ERROR: "NOT_LEADER_OR_FOLLOWER" } as const;
+/** Java's consumer stops at any error that it does not expect from a fetch. */
+function substitutesFor(version: number): Substitutes {
+  return {
+    LEADER_NOT_AVAILABLE: "NOT_LEADER_OR_FOLLOWER",
+    BROKER_NOT_AVAILABLE: "NOT_LEADER_OR_FOLLOWER",
+    ...(version < topicIdsSince ? byName : {}),
+    ...(version < storageErrorSince ? { KAFKA_STORAGE_ERROR: "NOT_LEADER_OR_FOLLOWER" } : {}),
+  };
+}
 
 function responsesOf(results: readonly FetchResult[], context: Context, isReadCommitted: boolean) {
-  const { version } = context;
-  const failures = new Failures({
-    ...context,
-    instead: {
-      ...instead,
-      ...(version < topicIdsSince ? byName : {}),
-      ...(version < storageErrorSince ? insteadOfStorageError : {}),
-    },
-  });
+  const errors = new PartitionErrors(substitutesFor(context.version));
   const responses: { topic: string; topicId: string; partitions: PartitionResponse[] }[] = [];
   for (const each of results) {
     // The response keeps the read order, so it can list a topic more than once, as Kafka's does.
@@ -100,14 +101,14 @@ function responsesOf(results: readonly FetchResult[], context: Context, isReadCo
       last = { topic: name, topicId, partitions: [] };
       responses.push(last);
     }
-    last.partitions.push(toPartition(each, failures, isReadCommitted));
+    last.partitions.push(toPartition(each, errors, isReadCommitted));
   }
-  return { responses, nodeEndpoints: failures.nodeEndpoints };
+  return { responses, nodeEndpoints: errors.nodeEndpoints(context) };
 }
 
 type PartitionResponse = ReturnType<typeof toPartition>;
 
-function toPartition(each: FetchResult, failures: Failures, isReadCommitted: boolean) {
+function toPartition(each: FetchResult, errors: PartitionErrors, isReadCommitted: boolean) {
   const { wanted, result, isUnknown } = each;
   const partitionIndex = wanted.partition;
   if (isFailure<FetchedPartition>(result)) {
@@ -118,7 +119,7 @@ function toPartition(each: FetchResult, failures: Failures, isReadCommitted: boo
       abortedTransactions: isUnknown ? [] : null,
       records: noRecords,
     };
-    if (diverging === undefined) return { ...empty, ...failures.fields(result) };
+    if (diverging === undefined) return { ...empty, ...errors.fields(result) };
     const divergingEpoch = { epoch: diverging.epoch, endOffset: diverging.end };
     return { ...empty, errorCode: 0, divergingEpoch };
   }

@@ -1,69 +1,61 @@
 import { type Failure, failure, isFailure } from "@sordini/base";
 import type { ListedOffset, ListOffsetsPartition, PartitionFailure } from "@sordini/broker";
 import { apis, type RequestOf } from "@sordini/wire";
-import { requestMsDefault } from "../limits.ts";
-import { byName, Failures, topicIdOf } from "../translate/failures.ts";
+import { byName, PartitionErrors } from "../translate/partition-errors.ts";
+import { withTimeout } from "../translate/timeouts.ts";
+import { runForPartitions, topicIdOf } from "../translate/topic-ids.ts";
 import { type Context, handler } from "./handler.ts";
 
-type ListOffsetsRequest = RequestOf<typeof apis.listOffsets>;
-type Topic = ListOffsetsRequest["topics"][number];
-type Result = ListedOffset | PartitionFailure;
+type Topic = RequestOf<typeof apis.listOffsets>["topics"][number];
 
 /**
- * ListOffsets v1-11: offsets by time, and those that have a name: the latest (-1), the earliest
- * (-2, and -4 without tiered storage), that of the largest timestamp (-3), the latest in tiered
- * storage (-5) and the earliest that awaits upload (-6), neither of which exists.
+ * ListOffsets v1-11 finds offsets by timestamp. Negative timestamps select the latest offset (-1),
+ * the earliest (-2 and -4), and the record with the largest timestamp (-3). There is no tiered
+ * storage, so -5 and -6 find nothing.
  *
- * A name that is newer than the request's version is refused for its partition alone.
+ * A special timestamp that is newer than the request's version fails only its own partition.
  */
 export const listOffsets = handler({
   api: apis.listOffsets,
   versions: [1, 11],
+  operations: ["listOffsets"],
   topicsOf: ({ topics }) =>
     topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map(({ partitionIndex }) => partitionIndex),
     })),
   async handle({ topics, timeoutMs }, context) {
-    const { broker, caller, version } = context;
     const repeated = repeatedPartitions(topics);
-    const asked = topics.flatMap((topic) => toPartitions(topic, repeated, context));
-    const known = asked.filter((each) => "topicId" in each);
-    const call = { caller, timeoutMs: timeoutMs || requestMsDefault };
-    const listed = new Map<object, Result>();
-    for (const [index, result] of (await broker.listOffsets(known, call)).entries()) {
-      listed.set(known[index] as object, result);
-    }
-    const failures = new Failures({
-      ...context,
-      instead: version < notAvailableSince ? { ...byName, ...insteadOfNotAvailable } : byName,
-    });
-    let next = 0;
+    const results = await runForPartitions(
+      topics.flatMap((topic) => toPartitions(topic, repeated, context)),
+      (partitions: readonly ListOffsetsPartition[]) =>
+        context.broker.listOffsets(partitions, withTimeout(context, timeoutMs)),
+    );
+    const errors = new PartitionErrors(
+      context.version < notAvailableSince
+        ? { ...byName, OFFSET_NOT_AVAILABLE: "LEADER_NOT_AVAILABLE" }
+        : byName,
+    );
     return {
       topics: topics.map(({ name, partitions }) => ({
         name,
-        partitions: partitions.map(({ partitionIndex }) => {
-          const each = asked[next++] as Asked;
-          const result = listed.get(each) ?? (each as Result);
-          return { partitionIndex, ...resultFields(result, failures) };
-        }),
+        partitions: partitions.map(({ partitionIndex }) => ({
+          partitionIndex,
+          ...resultFields(results.next().value, errors),
+        })),
       })),
     };
   },
 });
 
-/** What the core is asked, or what is known without it. */
-type Asked = ListOffsetsPartition | ListedOffset | Failure;
-
 const notAvailableSince = 5;
-const insteadOfNotAvailable = { OFFSET_NOT_AVAILABLE: "LEADER_NOT_AVAILABLE" } as const;
 
 const largestTimestamp = -3;
 const earliestLocal = -4;
 const latestTiered = -5;
 const earliestPendingUpload = -6;
-/** The version from which on a name may be used. */
-const namedSince = new Map([
+/** The first version that may use each special timestamp. */
+const specialSince = new Map([
   [-1, 0],
   [-2, 0],
   [largestTimestamp, 7],
@@ -86,21 +78,24 @@ function repeatedPartitions(topics: readonly Topic[]): ReadonlySet<string> {
   return repeated;
 }
 
+/** Returns each partition as the broker takes it, or its result if that is already known. */
 function toPartitions(
   { name, partitions }: Topic,
   repeated: ReadonlySet<string>,
-  { broker, version }: Context,
-): Asked[] {
-  const topicId = topicIdOf(broker, { name, topicId: "" });
+  context: Context,
+): (ListOffsetsPartition | ListedOffset | Failure)[] {
+  const { version } = context;
+  const topicId = topicIdOf(context, { name });
   return partitions.map(({ partitionIndex: partition, currentLeaderEpoch, timestamp }) => {
     if (repeated.has(`${partition} ${name}`)) {
       return failure("INVALID_REQUEST", `The request names partition ${partition} more than once`);
     }
-    if (timestamp < 0 && version < (namedSince.get(timestamp) ?? Number.POSITIVE_INFINITY)) {
-      return failure("UNSUPPORTED_VERSION", `${timestamp} names no offset in version ${version}`);
+    if (timestamp < 0 && version < (specialSince.get(timestamp) ?? Number.POSITIVE_INFINITY)) {
+      return failure("UNSUPPORTED_VERSION", `Version ${version} has no timestamp ${timestamp}`);
     }
     if (typeof topicId !== "string") return topicId;
-    if (timestamp === latestTiered || timestamp === earliestPendingUpload) {
+    const isTiered = timestamp === latestTiered || timestamp === earliestPendingUpload;
+    if (isTiered && context.broker.isAllowed(context.caller, "describe", { type: "topic", name })) {
       return { offset: -1, timestampMs: -1, leaderEpoch: -1 };
     }
     const timestampMs = timestamp === earliestLocal ? -2 : timestamp;
@@ -108,8 +103,8 @@ function toPartitions(
   });
 }
 
-function resultFields(result: Result, failures: Failures) {
-  if (isFailure<ListedOffset>(result)) return { errorCode: failures.fields(result).errorCode };
+function resultFields(result: ListedOffset | PartitionFailure, errors: PartitionErrors) {
+  if (isFailure<ListedOffset>(result)) return { errorCode: errors.fields(result).errorCode };
   const { offset, timestampMs: timestamp, leaderEpoch } = result;
   return { errorCode: 0, offset, timestamp, leaderEpoch };
 }

@@ -3,25 +3,30 @@ import { apis } from "@sordini/wire";
 import { handler } from "./handler.ts";
 
 /**
- * JoinGroup v0-9: a member comes, or comes again, and is answered with the next generation: once
- * all others have come, too. Since v4 it is given an id first, with which it has to come again
- * (KIP-394); since v9 a leader may hear that all is shared out already (KIP-814).
+ * JoinGroup v0-9 adds a member to a classic group, or rejoins it. The response carries the next
+ * generation and waits until all other members have joined. Since v4 a new member first gets an id
+ * and must join again with it (KIP-394). Since v9 the leader may be told to skip the assignment
+ * (KIP-814).
  */
 export const joinGroup = handler({
   api: apis.joinGroup,
   versions: [0, 9],
-  async handle(request, { caller, groupCalls, version }) {
-    const { groupInstanceId: instanceId, reason: _, ...asked } = request;
+  operations: ["joinGroup"],
+  async handle(request, context) {
+    const { broker, version } = context;
+    const { groupInstanceId: instanceId, reason: _, ...fields } = request;
     const command = {
-      ...({ kind: "joinGroup", ...asked, instanceId } as const),
-      takesMemberId: version >= promisedIdsSince,
+      kind: "joinGroup" as const,
+      ...fields,
+      instanceId,
+      takesMemberId: version >= memberIdRequiredSince,
       canSkipAssignment: version >= skippingSince,
     };
-    const reply = await groupCalls.submit(command, caller);
+    const reply = await broker.joinGroup(command, context);
     if (isFailure(reply)) {
       const memberId = "memberId" in reply ? reply.memberId : request.memberId;
       const protocolName = version >= nullProtocolSince ? null : "";
-      return { ...nothing, memberId, protocolName, errorCode: errorCode(reply.error) };
+      return { ...noGeneration, memberId, protocolName, errorCode: errorCode(reply.error) };
     }
     return {
       errorCode: 0,
@@ -36,7 +41,7 @@ export const joinGroup = handler({
   },
 });
 
-const promisedIdsSince = 4;
+const memberIdRequiredSince = 4;
 const nullProtocolSince = 7;
 const skippingSince = 9;
-const nothing = { generationId: -1, leader: "", members: [] };
+const noGeneration = { generationId: -1, leader: "", members: [] };

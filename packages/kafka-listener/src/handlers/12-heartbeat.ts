@@ -1,16 +1,18 @@
-import { emptyGroupId } from "../groups/group-id.ts";
+import { emptyGroupId } from "../translate/group-id.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { apis } from "@sordini/wire";
 import { handler } from "./handler.ts";
 
-/** Heartbeat v0-4: a member is alive, and hears whether it has to join again. */
+/** Heartbeat v0-4 keeps a member in its group, and tells it when it must rejoin. */
 export const heartbeat = handler({
   api: apis.heartbeat,
   versions: [0, 4],
-  async handle(request, { caller, groupCalls }) {
+  operations: ["heartbeat"],
+  async handle(request, context) {
+    const { broker } = context;
     const { groupId, memberId, generationId: generation, groupInstanceId: instanceId } = request;
     if (groupId === "") return outcomeOf(emptyGroupId);
     const command = { kind: "heartbeat", groupId, memberId, instanceId, generation } as const;
-    return outcomeOf(await groupCalls.submit(command, caller));
+    return outcomeOf(await broker.heartbeat(command, context));
   },
 });

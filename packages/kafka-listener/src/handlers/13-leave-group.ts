@@ -1,26 +1,27 @@
 import { isFailure } from "@sordini/base";
 import { apis } from "@sordini/wire";
-import { emptyGroupId } from "../groups/group-id.ts";
+import { emptyGroupId } from "../translate/group-id.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { handler } from "./handler.ts";
 
 /**
- * LeaveGroup v0-5: a member goes, since v3 several, also by their instance ids.
- *
- * Not done: the reason that they may say (v5+) is not kept.
+ * LeaveGroup v0-5 removes a member from its group. Since v3 it removes several, also by instance
+ * id. The reason field (v5+) is ignored.
  */
 export const leaveGroup = handler({
   api: apis.leaveGroup,
   versions: [0, 5],
-  async handle({ groupId, memberId, members }, { caller, groupCalls, version }) {
+  operations: ["leaveGroup"],
+  async handle({ groupId, memberId, members }, context) {
+    const { broker, version } = context;
     if (groupId === "") return outcomeOf(emptyGroupId);
     const leaving =
       version < batchedSince
         ? [{ memberId, instanceId: null }]
         : members.map((each) => ({ memberId: each.memberId, instanceId: each.groupInstanceId }));
-    const reply = await groupCalls.submit(
+    const reply = await broker.leaveGroup(
       { kind: "leaveGroup", groupId, members: leaving },
-      caller,
+      context,
     );
     if (isFailure(reply)) return outcomeOf(reply);
     const left = reply.members.map(({ failure, instanceId, ...member }) => {

@@ -1,34 +1,46 @@
 import { failure, isFailure } from "@sordini/base";
 import { apis } from "@sordini/wire";
-import { emptyGroupId } from "../groups/group-id.ts";
+import { emptyGroupId } from "../translate/group-id.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { handler } from "./handler.ts";
 
 /**
- * SyncGroup v0-5: a member asks what it is to read, and is told once the leader has said so; the
- * leader brings the parts of all. Since v5 both say by which protocol.
+ * SyncGroup v0-5 returns a member's assignment. The leader's request carries the assignments of all
+ * members, and the other members wait for it. Since v5 the request must name the protocol.
  */
 export const syncGroup = handler({
   api: apis.syncGroup,
   versions: [0, 5],
-  async handle(request, { caller, groupCalls, version }) {
+  operations: ["syncGroup"],
+  async handle(request, context) {
+    const { broker, version } = context;
     const { groupId, memberId, groupInstanceId: instanceId, assignments } = request;
     const { protocolType, protocolName: protocol, generationId: generation } = request;
-    const isUnnamed = protocolType === null || protocol === null;
-    if (version >= protocolSince && isUnnamed) return { ...outcomeOf(unnamed), ...nothing };
-    if (groupId === "") return { ...outcomeOf(emptyGroupId), ...nothing };
-    const reply = await groupCalls.submit(
+    const lacksProtocol = protocolType === null || protocol === null;
+    if (version >= protocolSince && lacksProtocol)
+      return { ...outcomeOf(missingProtocol), ...noAssignment };
+    if (groupId === "") return { ...outcomeOf(emptyGroupId), ...noAssignment };
+    const reply = await broker.syncGroup(
       {
-        ...({ kind: "syncGroup", groupId, memberId, instanceId, generation } as const),
-        ...{ protocolType, protocol, assignments },
+        kind: "syncGroup",
+        groupId,
+        memberId,
+        instanceId,
+        generation,
+        protocolType,
+        protocol,
+        assignments,
       },
-      caller,
+      context,
     );
-    if (isFailure(reply)) return { ...outcomeOf(reply), ...nothing };
+    if (isFailure(reply)) return { ...outcomeOf(reply), ...noAssignment };
     return { errorCode: 0, ...reply, protocolName: reply.protocol };
   },
 });
 
 const protocolSince = 5;
-const unnamed = failure("INCONSISTENT_GROUP_PROTOCOL", "a member says by which protocol it syncs");
-const nothing = { assignment: new Uint8Array(0) };
+const missingProtocol = failure(
+  "INCONSISTENT_GROUP_PROTOCOL",
+  "The protocol type and name are required",
+);
+const noAssignment = { assignment: new Uint8Array(0) };

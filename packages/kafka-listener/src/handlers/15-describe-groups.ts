@@ -1,47 +1,47 @@
 import { type Failure, failure, isFailure, quoted } from "@sordini/base";
 import type { GroupDescription } from "@sordini/coordinators";
 import { apis, operationsNotAsked } from "@sordini/wire";
-import { requestMsDefault } from "../limits.ts";
-import { groupOperations } from "../translate/operations.ts";
-import { outcomeOf } from "../translate/outcome.ts";
+import { authorizedOperationsOn } from "../translate/authorized-operations.ts";
+import { outcomeOf, resultAt } from "../translate/outcome.ts";
 import { handler } from "./handler.ts";
 
 /**
- * DescribeGroups v0-6: classic groups and who is in them. One that there is not is "Dead", and
- * since v6 an error, too; so is one of the consumer protocol (69-consumer-group-describe.ts).
+ * DescribeGroups v0-6 describes classic groups and their members. A group that does not exist, or
+ * that uses the consumer protocol, has the state "Dead"; since v6 it also has an error.
  */
 export const describeGroups = handler({
   api: apis.describeGroups,
   versions: [0, 6],
-  async handle({ groups: asked, includeAuthorizedOperations }, { broker, caller, version }) {
-    const described = await broker.groups.describe(asked, { caller, timeoutMs: requestMsDefault });
-    const authorizedOperations = includeAuthorizedOperations ? groupOperations : operationsNotAsked;
-    const groups = described.map((group, index) => {
-      const known = { groupId: asked[index] as string, authorizedOperations };
-      if (isFailure<GroupDescription>(group)) return { ...nothing, ...known, ...outcomeOf(group) };
-      const isThere = group.type === "classic" && group.state !== "Dead";
-      if (isThere) return { ...known, ...toGroup(group) };
-      const outcome = outcomeOf(version < errorSince ? {} : notFound(group));
-      return { ...nothing, ...known, ...outcome, groupState: "Dead" };
-    });
+  operations: ["describeGroups"],
+  async handle({ groups: groupIds, includeAuthorizedOperations }, context) {
+    const results = await context.broker.describeGroups(groupIds, context);
+    const groups = groupIds.map((groupId, index) => ({
+      groupId,
+      authorizedOperations: includeAuthorizedOperations
+        ? authorizedOperationsOn({ type: "group", name: groupId }, context)
+        : operationsNotAsked,
+      ...toGroup(resultAt(results, index), context.version),
+    }));
     return { groups };
   },
 });
 
 const errorSince = 6;
-const nothing = { groupState: "", protocolType: "", protocolData: "", members: [] };
+const emptyGroup = { groupState: "", protocolType: "", protocolData: "", members: [] };
 
-function notFound({ type, groupId }: GroupDescription): Failure {
-  const name = quoted(groupId);
-  const message =
-    type === "classic" ? `there is no group ${name}` : `group ${name} is no classic one`;
-  return failure("GROUP_ID_NOT_FOUND", message);
-}
-
-function toGroup({ state, protocolType, protocol, members }: GroupDescription) {
+function toGroup(group: GroupDescription | Failure, version: number) {
+  if (isFailure<GroupDescription>(group)) return { ...emptyGroup, ...outcomeOf(group) };
+  const { type, state, protocolType, protocol, members } = group;
+  if (type !== "classic" || state === "Dead") {
+    const outcome = outcomeOf(version < errorSince ? {} : notFound(group));
+    return { ...emptyGroup, ...outcome, groupState: "Dead" };
+  }
   return {
-    ...{ errorCode: 0, errorMessage: null },
-    ...{ groupState: state, protocolType, protocolData: protocol },
+    errorCode: 0,
+    errorMessage: null,
+    groupState: state,
+    protocolType,
+    protocolData: protocol,
     members: members.map(({ instanceId, subscription, assignment, ...member }) => ({
       ...member,
       groupInstanceId: instanceId,
@@ -49,4 +49,11 @@ function toGroup({ state, protocolType, protocol, members }: GroupDescription) {
       memberAssignment: assignment,
     })),
   };
+}
+
+function notFound({ type, groupId }: GroupDescription): Failure {
+  const name = quoted(groupId);
+  const message =
+    type === "classic" ? `Group ${name} not found` : `Group ${name} is not a classic group`;
+  return failure("GROUP_ID_NOT_FOUND", message);
 }

@@ -1,27 +1,32 @@
 import { errorCode } from "@sordini/base";
+import type { ClusterDescription } from "@sordini/broker";
+import { orClose } from "../translate/outcome.ts";
 import { apis } from "@sordini/wire";
 import { featuresAt } from "../translate/features.ts";
 import { type Context, type Handler, handler } from "./handler.ts";
 
 /**
- * ApiVersions v0-4: which APIs this listener has, in which versions, computed from its handlers,
- * and (v3+) the supported and finalized features.
- *
- * One that is too high is answered, too, in the form of v0 (KIP-511), by `unsupportedVersion`:
- * such a request cannot be read.
+ * ApiVersions v0-4 lists the APIs and versions of all handlers, and since v3 the supported and
+ * finalized features. A request with a newer version cannot be decoded; it gets the v0 response of
+ * `unsupportedVersion` (KIP-511).
  */
 export const apiVersions = handler({
   api: apis.apiVersions,
   versions: [0, 4],
-  handle({ clientSoftwareName, clientSoftwareVersion }, { version, handlers, broker }) {
-    const isNamed = [clientSoftwareName, clientSoftwareVersion].every((name) => named.test(name));
-    if (version >= 3 && !isNamed) return { errorCode: errorCode("INVALID_REQUEST"), apiKeys: [] };
-    return { errorCode: 0, apiKeys: announcedBy(handlers), ...featuresOf(broker) };
+  operations: ["describeCluster"],
+  async handle({ clientSoftwareName, clientSoftwareVersion }, context) {
+    const { version, handlers, broker } = context;
+    const isValid = [clientSoftwareName, clientSoftwareVersion].every((name) =>
+      validName.test(name),
+    );
+    if (version >= 3 && !isValid) return { errorCode: errorCode("INVALID_REQUEST"), apiKeys: [] };
+    const cluster = orClose(await broker.describeCluster(null, context));
+    return { errorCode: 0, apiKeys: announcedBy(handlers), ...featuresOf(cluster) };
   },
 });
 
-/** KIP-511. Some clients fall back to v0 when they are refused for it. */
-const named = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;
+/** A valid software name or version (KIP-511). Some clients fall back to v0 if it is refused. */
+const validName = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;
 
 function announcedBy(handlers: Context["handlers"]) {
   const all = [...handlers.values()].sort((a, b) => a.api.key - b.api.key);
@@ -31,20 +36,20 @@ function announcedBy(handlers: Context["handlers"]) {
   });
 }
 
-function featuresOf({ metadata }: Context["broker"]) {
-  const features = featuresAt(metadata.metadataVersion);
+function featuresOf({ metadataVersion, metadataOffset }: ClusterDescription) {
+  const features = featuresAt(metadataVersion);
   return {
     supportedFeatures: features.map(({ name, minVersion, maxVersion }) => {
       return { name, minVersion, maxVersion };
     }),
-    finalizedFeaturesEpoch: metadata.metadataOffset,
+    finalizedFeaturesEpoch: metadataOffset,
     finalizedFeatures: features.map(({ name, finalized }) => {
       return { name, minVersionLevel: finalized, maxVersionLevel: finalized };
     }),
   };
 }
 
-/** To a client that knows newer versions than we do: by this it learns ours. */
+/** Returns the response that tells a newer client which versions of ApiVersions exist here. */
 export function unsupportedVersion({ api, versions: [minVersion, maxVersion] }: Handler) {
   const apiKeys = [{ apiKey: api.key, minVersion, maxVersion }];
   return { errorCode: errorCode("UNSUPPORTED_VERSION"), apiKeys };

@@ -1,39 +1,54 @@
-import { failure, isFailure, quoted } from "@sordini/base";
+import { errorCode, failure, isFailure, quoted } from "@sordini/base";
 import type { CreatedTopic, DescribedConfig, NamedFailure, NewTopic } from "@sordini/metadata";
 import { apis, type RequestOf, zeroUuid } from "@sordini/wire";
 import { toConfigEntry } from "../translate/configs.ts";
 import { outcomeOf } from "../translate/outcome.ts";
-import { submit } from "../translate/submit.ts";
+import { withTimeout } from "../translate/timeouts.ts";
 import { uniqueBy } from "../translate/unique.ts";
 import { handler } from "./handler.ts";
 
 type Topic = RequestOf<typeof apis.createTopics>["topics"][number];
 
 /**
- * CreateTopics v2-7: each topic is created or has its own error; with `validateOnly` all is checked
- * and nothing done. Answered once this broker knows the topics, so that who goes on with it finds
- * them, and with (v5+) the settings that are in force for them.
+ * CreateTopics v2-7 creates topics, each of which succeeds or fails on its own. It responds when
+ * this broker knows the topics, so the next request of the client finds them. Since v5 the response
+ * includes their effective configs.
  */
 export const createTopics = handler({
   api: apis.createTopics,
   versions: [2, 7],
+  operations: ["createTopics"],
   async handle({ topics, timeoutMs, validateOnly }, context) {
     const refused = topics.flatMap((topic) => checkConfigValues(topic) ?? []);
     const refusedNames = new Set(refused.map(({ name }) => name));
     const accepted = topics.filter(({ name }) => !refusedNames.has(name)).map(toNewTopic);
     const command = { kind: "createTopics", validateOnly, topics: accepted } as const;
-    const reply = await submit(context, command, timeoutMs);
+    const reply = await context.broker.createTopics(command, withTimeout(context, timeoutMs));
     if (isFailure(reply)) {
       return { topics: topics.map(({ name }) => ({ name, ...outcomeOf(reply) })) };
     }
     const configsByTopic = new Map(topics.map(({ name, configs }) => [name, configs]));
     const results = uniqueBy([...reply.topics, ...refused], ({ name }) => name);
     const defaults = context.broker.metadata.topicDefaults();
+    const { broker, caller } = context;
     return {
-      topics: results.map((each) => toResult(each, configsByTopic.get(each.name) ?? [], defaults)),
+      topics: results.map((each) => {
+        const result = toResult(each, configsByTopic.get(each.name) ?? [], defaults);
+        const topic = { type: "topic", name: each.name } as const;
+        if (isFailure(each) || broker.isAllowed(caller, "describeConfigs", topic)) return result;
+        return { ...result, ...hiddenConfigs };
+      }),
     };
   },
 });
+
+/** Replaces the details of a new topic if the caller may not describe its configs. */
+const hiddenConfigs = {
+  topicConfigErrorCode: errorCode("TOPIC_AUTHORIZATION_FAILED"),
+  numPartitions: -1,
+  replicationFactor: -1,
+  configs: [],
+};
 
 function checkConfigValues({ name, configs }: Topic): NamedFailure | null {
   const unset = configs.find(({ value }) => value === null);
@@ -44,9 +59,12 @@ function checkConfigValues({ name, configs }: Topic): NamedFailure | null {
 
 function toNewTopic({ name, numPartitions, replicationFactor, ...topic }: Topic): NewTopic {
   return {
-    ...{ name, partitions: numPartitions, replicationFactor },
+    name,
+    partitions: numPartitions,
+    replicationFactor,
     assignments: topic.assignments.map(({ partitionIndex: partition, brokerIds: replicas }) => ({
-      ...{ partition, replicas },
+      partition,
+      replicas,
     })),
     configs: topic.configs.map(({ name: key, value }) => ({ key, value })),
   };

@@ -2,27 +2,34 @@ import { type Failure, failure, isFailure } from "@sordini/base";
 import type { DeletedTopic, DeleteTopicFailure } from "@sordini/metadata";
 import { apis, type RequestOf, zeroUuid } from "@sordini/wire";
 import { outcomeOf } from "../translate/outcome.ts";
-import { submit } from "../translate/submit.ts";
+import { withTimeout } from "../translate/timeouts.ts";
 import { uniqueBy } from "../translate/unique.ts";
 import { handler } from "./handler.ts";
 
 type DeleteTopicsRequest = RequestOf<typeof apis.deleteTopics>;
-type Asked = DeleteTopicsRequest["topics"][number];
+type Topic = DeleteTopicsRequest["topics"][number];
 
-/** DeleteTopics v1-6: by name, since v6 also by id. Each topic goes or has its own error. */
+/**
+ * DeleteTopics v1-6 deletes topics by name, and since v6 also by id. Each topic succeeds or fails
+ * on its own.
+ */
 export const deleteTopics = handler({
   api: apis.deleteTopics,
   versions: [1, 6],
+  operations: ["deleteTopics"],
   async handle(request, context) {
-    const asked = askedOf(request, context.version);
-    const unclear = asked.filter(isUnclear);
-    const clear = asked.filter((each) => !isUnclear(each));
-    const names = clear.flatMap(({ name }) => name ?? []);
-    const topicIds = clear.flatMap(({ name, topicId }) => (name === null ? topicId : []));
+    const topics = topicsOf(request, context.version);
+    const ambiguous = topics.filter(isAmbiguous);
+    const valid = topics.filter((each) => !isAmbiguous(each));
+    const names = valid.flatMap(({ name }) => name ?? []);
+    const topicIds = valid.flatMap(({ name, topicId }) => (name === null ? topicId : []));
     const command = { kind: "deleteTopics", names, topicIds } as const;
-    const reply = await submit(context, command, request.timeoutMs);
-    const results = isFailure(reply) ? clear.map((each) => ({ ...each, ...reply })) : reply.topics;
-    const refused = unclear.map((each) => ({ ...each, ...nameOrId }));
+    const reply = await context.broker.deleteTopics(
+      command,
+      withTimeout(context, request.timeoutMs),
+    );
+    const results = isFailure(reply) ? valid.map((each) => ({ ...each, ...reply })) : reply.topics;
+    const refused = ambiguous.map((each) => ({ ...each, ...nameOrId }));
     const responses = [...results, ...refused].map(toResponse);
     return {
       responses: uniqueBy(responses, (each) => `${each.errorCode} ${each.topicId} ${each.name}`),
@@ -32,17 +39,17 @@ export const deleteTopics = handler({
 
 const byIdSince = 6;
 
-function askedOf({ topics, topicNames }: DeleteTopicsRequest, version: number): readonly Asked[] {
+function topicsOf({ topics, topicNames }: DeleteTopicsRequest, version: number): readonly Topic[] {
   if (version >= byIdSince) return topics;
   return topicNames.map((name) => ({ name, topicId: zeroUuid }));
 }
 
-/** Nobody can tell which one is meant: nothing is deleted. */
-function isUnclear({ name, topicId }: Asked): boolean {
+/** An entry must have either a name or an id. Otherwise it deletes nothing. */
+function isAmbiguous({ name, topicId }: Topic): boolean {
   return (name === null) === (topicId === zeroUuid);
 }
 
-const nameOrId: Failure = failure("INVALID_REQUEST", "give a topic's name or its id, not both");
+const nameOrId: Failure = failure("INVALID_REQUEST", "Give a topic's name or its id, not both");
 
 function toResponse(result: DeletedTopic | DeleteTopicFailure) {
   const { name, topicId } = result;

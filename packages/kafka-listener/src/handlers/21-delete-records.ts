@@ -1,39 +1,45 @@
 import { errorCode, type Failure, isFailure } from "@sordini/base";
-import type { DeletedRecords, DeleteRecordsPartition, PartitionFailure } from "@sordini/broker";
+import type { DeletedRecords, DeleteRecordsPartition } from "@sordini/broker";
 import { apis, type RequestOf } from "@sordini/wire";
-import { topicIdOf } from "../translate/failures.ts";
-import { timeLimit } from "../translate/submit.ts";
+import { withTimeout } from "../translate/timeouts.ts";
+import { runForPartitions, topicIdOf } from "../translate/topic-ids.ts";
 import { type Context, handler } from "./handler.ts";
 
 type Topic = RequestOf<typeof apis.deleteRecords>["topics"][number];
 
 /**
- * DeleteRecords v0-2: what lies below an offset goes for good, on every replica that may lead,
- * before it is answered. -1 means all that is committed.
+ * DeleteRecords v0-2 deletes the records below an offset; -1 means the high watermark. It responds
+ * when every replica that may become the leader has deleted them.
  */
 export const deleteRecords = handler({
   api: apis.deleteRecords,
   versions: [0, 2],
+  operations: ["deleteRecords"],
   topicsOf: ({ topics }) =>
     topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map(({ partitionIndex }) => partitionIndex),
     })),
   async handle({ topics, timeoutMs }, context) {
-    const { broker, caller } = context;
-    const asked = topics.flatMap((topic) => toPartitions(topic, context));
-    const known = asked.filter((each) => "topicId" in each);
-    const call = { caller, timeoutMs: timeLimit(timeoutMs) };
-    const deleted = (await broker.deleteRecords(known, call)).values();
-    const results = asked.map((each) =>
-      isFailure<DeleteRecordsPartition>(each) ? each : (deleted.next().value as DeletedRecords),
+    const results = await runForPartitions(
+      topics.flatMap((topic) => toPartitions(topic, context)),
+      (partitions: readonly DeleteRecordsPartition[]) =>
+        context.broker.deleteRecords(partitions, withTimeout(context, timeoutMs)),
     );
-    return { topics: toTopics(topics, results) };
+    return {
+      topics: topics.map(({ name, partitions }) => ({
+        name,
+        partitions: partitions.map(({ partitionIndex }) => ({
+          partitionIndex,
+          ...resultFields(results.next().value),
+        })),
+      })),
+    };
   },
 });
 
-function toPartitions({ name, partitions }: Topic, { broker }: Context) {
-  const topicId = topicIdOf(broker, { name, topicId: "" });
+function toPartitions({ name, partitions }: Topic, context: Context) {
+  const topicId = topicIdOf(context, { name });
   return partitions.map(
     ({ partitionIndex: partition, offset }): DeleteRecordsPartition | Failure =>
       typeof topicId === "string"
@@ -42,17 +48,7 @@ function toPartitions({ name, partitions }: Topic, { broker }: Context) {
   );
 }
 
-function toTopics(topics: readonly Topic[], results: readonly DeletedRecords[]) {
-  const next = results.values();
-  return topics.map(({ name, partitions }) => ({
-    name,
-    partitions: partitions.map(({ partitionIndex }) => {
-      return { partitionIndex, ...resultFields(next.next().value as DeletedRecords) };
-    }),
-  }));
-}
-
-function resultFields(result: DeletedRecords | PartitionFailure) {
+function resultFields(result: DeletedRecords) {
   if (!isFailure(result)) return { errorCode: 0, lowWatermark: result.lowWatermark };
   return { errorCode: errorCode(result.error), lowWatermark: -1 };
 }

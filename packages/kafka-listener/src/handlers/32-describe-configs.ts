@@ -1,53 +1,48 @@
-import { runInTimeSlices } from "@sordini/broker";
-import { isFailure } from "@sordini/base";
+import { type Failure, isFailure } from "@sordini/base";
+import { type ConfigReader, mapInSlices } from "@sordini/broker";
 import { checkTopicName, type DescribedConfig } from "@sordini/metadata";
 import { apis, type RequestOf } from "@sordini/wire";
-import { ClosingError } from "../connections/closing-error.ts";
 import { toConfigEntry, topicResource, toResource } from "../translate/configs.ts";
-import { outcomeOf } from "../translate/outcome.ts";
-import { type Context, handler } from "./handler.ts";
+import { orClose, outcomeOf } from "../translate/outcome.ts";
+import { handler } from "./handler.ts";
 
 type Request = RequestOf<typeof apis.describeConfigs>;
 type Resource = Request["resources"][number];
 
 /**
- * DescribeConfigs v1-4: every setting in force, where it comes from, and what it does in words. A
- * broker answers for itself only; clients know that.
+ * DescribeConfigs v1-4 returns each effective config with its source and its documentation. A
+ * broker describes only its own broker configs, and clients send such requests accordingly.
  */
 export const describeConfigs = handler({
   api: apis.describeConfigs,
   versions: [1, 4],
-  async handle(request, { broker, caller }) {
-    const question = {
-      caller: caller.address,
-      entries: request.resources.length * entriesPerResource,
-    };
-    const results = await runInTimeSlices(broker.wide, question, async (pause) => {
-      const described: ReturnType<typeof toResult>[] = [];
-      for (const resource of request.resources) {
-        described.push(toResult(resource, request, broker));
-        await pause();
-      }
-      return described;
-    });
-    if (isFailure<ReturnType<typeof toResult>[]>(results)) throw new ClosingError(results.message);
-    return { results };
+  operations: ["describeConfigs"],
+  async handle(request, context) {
+    const { resources } = request;
+    const results = await context.broker.describeConfigs(
+      resources.map(toResource),
+      context,
+      (readers, pause) =>
+        mapInSlices(readers.entries(), pause, ([index, reader]) =>
+          toResult(resources[index] as Resource, reader, request),
+        ),
+    );
+    return { results: orClose(results) };
   },
 });
 
-/** About as many settings as a topic has. */
-const entriesPerResource = 30;
-
-function toResult(resource: Resource, request: Request, broker: Context["broker"]) {
+function toResult(resource: Resource, reader: ConfigReader | Failure, request: Request) {
   const { resourceType, resourceName, configurationKeys: keys } = resource;
-  const illegalName = resourceType === topicResource ? checkTopicName(resourceName) : null;
-  const described = illegalName ?? broker.metadata.configsOf(toResource(resource));
-  const found = isFailure<readonly DescribedConfig[]>(described) ? [] : described;
+  const invalidName = resourceType === topicResource ? checkTopicName(resourceName) : null;
+  const described = isFailure<ConfigReader>(reader) ? reader : (invalidName ?? reader.read());
+  const configs = isFailure<readonly DescribedConfig[]>(described) ? [] : described;
   const wantsAll = keys === null || keys.length === 0;
-  const asked = found.filter(({ key }) => wantsAll || keys.includes(key));
+  const wanted = configs.filter(({ key }) => wantsAll || keys.includes(key));
   return {
-    ...{ ...outcomeOf(described), resourceType, resourceName },
-    configs: asked.map(toConfigEntry).map(({ synonyms, documentation, ...entry }) => ({
+    ...outcomeOf(described),
+    resourceType,
+    resourceName,
+    configs: wanted.map(toConfigEntry).map(({ synonyms, documentation, ...entry }) => ({
       ...entry,
       synonyms: request.includeSynonyms ? synonyms : [],
       documentation: request.includeDocumentation ? documentation : null,

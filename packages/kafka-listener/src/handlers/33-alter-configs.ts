@@ -3,11 +3,12 @@ import { alterConfigs as alter } from "../translate/configs.ts";
 import { handler } from "./handler.ts";
 
 /**
- * AlterConfigs v0-2: the settings of a resource are those that are named, and no others. Who wants
- * to change one without losing the rest takes IncrementalAlterConfigs.
+ * AlterConfigs v0-2 replaces all configs of a resource with the listed ones. To change one config
+ * and keep the others, use IncrementalAlterConfigs.
  */
 export const alterConfigs = handler({
   api: apis.alterConfigs,
   versions: [0, 2],
+  operations: ["alterConfigs"],
   handle: (request, context) => alter({ ...request, replacesAll: true }, context),
 });

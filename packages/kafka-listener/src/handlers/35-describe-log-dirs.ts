@@ -1,20 +1,24 @@
-import { errorCode } from "@sordini/base";
+import { errorCode, isFailure } from "@sordini/base";
 import type { DirectoryDescription } from "@sordini/broker";
 import { apis, type RequestOf } from "@sordini/wire";
 import { type Context, handler } from "./handler.ts";
 
-type Asked = RequestOf<typeof apis.describeLogDirs>["topics"];
+type Topics = RequestOf<typeof apis.describeLogDirs>["topics"];
 
 /**
- * DescribeLogDirs v1-5: which logs lie where on this broker's disks, and how large they are.
- *
+ * DescribeLogDirs v1-5 lists the logs in each log directory of this broker, with their sizes.
  * Version 4 adds the size of each disk. The lag of a replica is always 0.
  */
 export const describeLogDirs = handler({
   api: apis.describeLogDirs,
   versions: [1, 5],
-  async handle({ topics }, { broker, caller }) {
-    const directories = await broker.describeDirectories(caller);
+  operations: ["describeLogDirs"],
+  async handle({ topics }, context) {
+    const { broker } = context;
+    const directories = await broker.describeLogDirs(null, context);
+    if (isFailure<readonly DirectoryDescription[]>(directories)) {
+      return { errorCode: errorCode(directories.error), results: [] };
+    }
     const results = directories.map((directory) => ({
       errorCode: directory.isOnline ? 0 : errorCode("KAFKA_STORAGE_ERROR"),
       logDir: directory.path,
@@ -26,12 +30,12 @@ export const describeLogDirs = handler({
   },
 });
 
-function topicsIn({ logs }: DirectoryDescription, asked: Asked, { metadata }: Context["broker"]) {
+function topicsIn({ logs }: DirectoryDescription, topics: Topics, { metadata }: Context["broker"]) {
   const wanted =
-    asked && new Map(asked.map(({ topic, partitions }) => [topic, new Set(partitions)]));
+    topics && new Map(topics.map(({ topic, partitions }) => [topic, new Set(partitions)]));
   return [...Map.groupBy(logs, ({ topicId }) => topicId)].flatMap(([topicId, ofTopic]) => {
     const name = metadata.topicName(topicId);
-    if (name === undefined) return []; // It was deleted, and its log goes soon.
+    if (name === undefined) return []; // The topic was deleted, but its log still exists.
     const partitions = ofTopic
       .filter(({ partition }) => wanted === null || wanted.get(name)?.has(partition))
       .map(({ partition: partitionIndex, sizeBytes: partitionSize }) => {

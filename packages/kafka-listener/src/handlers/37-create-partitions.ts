@@ -2,16 +2,17 @@ import { failure, isFailure } from "@sordini/base";
 import type { NewPartitions } from "@sordini/metadata";
 import { apis, type RequestOf } from "@sordini/wire";
 import { outcomeOf } from "../translate/outcome.ts";
-import { submit } from "../translate/submit.ts";
+import { withTimeout } from "../translate/timeouts.ts";
 import { uniqueBy } from "../translate/unique.ts";
 import { handler } from "./handler.ts";
 
 type Topic = RequestOf<typeof apis.createPartitions>["topics"][number];
 
-/** CreatePartitions v0-3: topics grow to a new total, on brokers that are named or chosen. */
+/** CreatePartitions v0-3 raises the partition count of topics, optionally with assignments. */
 export const createPartitions = handler({
   api: apis.createPartitions,
   versions: [0, 3],
+  operations: ["createPartitions"],
   async handle({ topics, timeoutMs, validateOnly }, context) {
     // Only null leaves the placement to the controller.
     const unassigned = topics.filter(({ assignments }) => assignments?.length === 0);
@@ -19,7 +20,7 @@ export const createPartitions = handler({
       .filter(({ assignments }) => assignments?.length !== 0)
       .map(toNewPartitions);
     const command = { kind: "createPartitions", validateOnly, topics: grown } as const;
-    const reply = await submit(context, command, timeoutMs);
+    const reply = await context.broker.createPartitions(command, withTimeout(context, timeoutMs));
     const results = isFailure(reply) ? grown.map(({ name }) => ({ name, ...reply })) : reply.topics;
     const refused = unassigned.map(({ name }) => ({ name, ...noAssignments }));
     const unique = uniqueBy([...results, ...refused], ({ name }) => name);
@@ -32,12 +33,13 @@ const noAssignments = failure(
   "The list of assignments is empty; assign every new partition, or send null",
 );
 
-/** Assignments are those of the last partitions of the new total. */
+/** The assignments apply to the last partitions of the new total. */
 function toNewPartitions({ name, count, assignments }: Topic): NewPartitions {
   const added = assignments ?? [];
   const first = count - added.length;
   return {
-    ...{ name, count },
+    name,
+    count,
     assignments: added.map(({ brokerIds: replicas }, i) => ({ partition: first + i, replicas })),
   };
 }

@@ -2,14 +2,16 @@ import { apis } from "@sordini/wire";
 import { outcomeOf } from "../translate/outcome.ts";
 import { handler } from "./handler.ts";
 
-/** DeleteGroups v0-2: groups without members go, and what they have committed. */
+/** DeleteGroups v0-2 deletes groups that have no members, and their committed offsets. */
 export const deleteGroups = handler({
   api: apis.deleteGroups,
   versions: [0, 2],
-  async handle({ groupsNames }, { caller, groupCalls }) {
+  operations: ["deleteGroup"],
+  async handle({ groupsNames }, context) {
+    const { broker } = context;
     const groupIds = [...new Set(groupsNames)];
     const results = groupIds.map(async (groupId) => {
-      const reply = await groupCalls.submit({ kind: "deleteGroup", groupId }, caller);
+      const reply = await broker.deleteGroup({ kind: "deleteGroup", groupId }, context);
       return { groupId, ...outcomeOf(reply) };
     });
     return { results: await Promise.all(results) };

@@ -1,25 +1,31 @@
 import { errorCode, failure, isFailure } from "@sordini/base";
+import type { TopicPartition } from "@sordini/metadata";
 import { apis, type RequestOf } from "@sordini/wire";
 import { outcomeOf } from "../translate/outcome.ts";
-import { submit } from "../translate/submit.ts";
+import { withTimeout } from "../translate/timeouts.ts";
 import { handler } from "./handler.ts";
 
 type Request = RequestOf<typeof apis.electLeaders>;
 
 /**
- * ElectLeaders v0-2: the preferred replica leads again, or (v1+) one outside the ISR leads where no
- * member lives. No partitions mean all that need it; then only those that changed are answered.
+ * ElectLeaders v0-2 elects the preferred replica. Since v1 it can instead elect a replica outside
+ * the ISR if no member of the ISR is alive. A null list means all partitions that need an election,
+ * and the response then lists only those that changed.
  */
 export const electLeaders = handler({
   api: apis.electLeaders,
   versions: [0, 2],
+  operations: ["electLeaders"],
   async handle({ electionType, topicPartitions, timeoutMs }, context) {
     const partitions = partitionsOf(topicPartitions);
     const election = elections[electionType];
     const reply =
       election === undefined
         ? failure("INVALID_REQUEST", `Unknown election type ${electionType}: use 0 or 1`)
-        : await submit(context, { kind: "electLeaders", election, partitions }, timeoutMs);
+        : await context.broker.electLeaders(
+            { kind: "electLeaders", election, partitions },
+            withTimeout(context, timeoutMs),
+          );
     if (isFailure(reply)) {
       const refused = (partitions ?? []).map((each) => ({ ...each, ...reply }));
       return { errorCode: errorCode(reply.error), replicaElectionResults: byTopic(refused) };
@@ -31,12 +37,7 @@ export const electLeaders = handler({
 /** The election types, at the index of their number. */
 const elections = ["preferred", "unclean"] as const;
 
-interface Place {
-  readonly topic: string;
-  readonly partition: number;
-}
-
-function partitionsOf(topics: Request["topicPartitions"]): readonly Place[] | null {
+function partitionsOf(topics: Request["topicPartitions"]): readonly TopicPartition[] | null {
   return (
     topics?.flatMap(({ topic, partitions }) =>
       partitions.map((partition) => ({ topic, partition })),
@@ -44,7 +45,7 @@ function partitionsOf(topics: Request["topicPartitions"]): readonly Place[] | nu
   );
 }
 
-function byTopic(results: readonly Place[]) {
+function byTopic(results: readonly TopicPartition[]) {
   return [...Map.groupBy(results, ({ topic }) => topic)].map(([topic, ofTopic]) => ({
     topic,
     partitionResult: ofTopic.map((each) => ({ partitionId: each.partition, ...outcomeOf(each) })),

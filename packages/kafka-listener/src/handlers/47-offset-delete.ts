@@ -1,29 +1,32 @@
 import { errorCode, isFailure } from "@sordini/base";
 import type { TopicState } from "@sordini/broker";
 import { apis } from "@sordini/wire";
-import { emptyGroupId } from "../groups/group-id.ts";
-import { byTopic } from "../groups/places.ts";
+import { emptyGroupId } from "../translate/group-id.ts";
+import { byTopic } from "../translate/offset-topics.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { checkTopicNameLengths } from "../translate/topic-names.ts";
 import { handler } from "./handler.ts";
 
-/** OffsetDelete v0: a group forgets how far it has come in topics that no member reads. */
+/** OffsetDelete v0 deletes a group's offsets in topics to which no member subscribes. */
 export const offsetDelete = handler({
   api: apis.offsetDelete,
   versions: [0, 0],
-  async handle({ groupId, topics }, { broker, caller, groupCalls }) {
+  operations: ["deleteOffsets"],
+  async handle({ groupId, topics }, context) {
+    const { broker, caller } = context;
     if (groupId === "") return { ...outcomeOf(emptyGroupId), topics: [] };
     checkTopicNameLengths(topics);
     const offsets = topics.flatMap(({ name: topic, partitions }) =>
       partitions.map(({ partitionIndex: partition }) => ({ topic, partition })),
     );
-    const reply = await groupCalls.submit({ kind: "deleteOffsets", groupId, offsets }, caller);
+    const reply = await broker.deleteOffsets({ kind: "deleteOffsets", groupId, offsets }, context);
     if (isFailure(reply)) return { ...outcomeOf(reply), topics: [] };
     const results = reply.offsets.map(({ topic: name, partition: partitionIndex, failure }) => {
-      const topic = broker.metadata.topicState(name);
+      const topic = broker.resolveTopic(name, caller);
       const count = isFailure<TopicState>(topic) ? 0 : topic.partitions.size;
       const exists = partitionIndex >= 0 && partitionIndex < count;
-      const error = exists ? (failure?.error ?? "NONE") : "UNKNOWN_TOPIC_OR_PARTITION";
+      const isDenied = failure?.error === "TOPIC_AUTHORIZATION_FAILED";
+      const error = exists || isDenied ? (failure?.error ?? "NONE") : "UNKNOWN_TOPIC_OR_PARTITION";
       return { name, partitionIndex, errorCode: errorCode(error) };
     });
     return { errorCode: 0, topics: byTopic(results) };

@@ -1,24 +1,26 @@
 import { failure, isFailure, abbreviateDirectoryId } from "@sordini/base";
 import type { QuorumDescription } from "@sordini/metadata";
 import { apis, type RequestOf, zeroUuid } from "@sordini/wire";
-import { requestMsDefault } from "../limits.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { handler } from "./handler.ts";
 
 type Topics = RequestOf<typeof apis.describeQuorum>["topics"];
 
 /**
- * DescribeQuorum v0-2: the controllers, as the only partition of the metadata's own topic.
+ * DescribeQuorum v0-2 describes the controllers as the replicas of the metadata topic's only
+ * partition. Version 2 adds the endpoint of each voter.
  *
- * Directory ids are cut short, as everywhere, since they are what a controller is known by
- * (docs/adr/0021). Version 2 lists each voter's endpoint.
+ * Directory ids are shortened, because a full id would let a client impersonate a controller
+ * (docs/adr/0021).
  */
 export const describeQuorum = handler({
   api: apis.describeQuorum,
   versions: [0, 2],
-  async handle({ topics }, { broker, caller }) {
+  operations: ["describeQuorum"],
+  async handle({ topics }, context) {
+    const { broker } = context;
     if (!namesOnlyTheQuorum(topics)) return { errorCode: 0, topics: refuseAll(topics) };
-    const quorum = await broker.describeQuorum({ caller, timeoutMs: requestMsDefault });
+    const quorum = await broker.describeQuorum(null, context);
     if (isFailure<QuorumDescription>(quorum))
       return { ...outcomeOf(quorum), topics: [], nodes: [] };
     const described = describe(quorum, Date.now());
@@ -38,7 +40,7 @@ export const describeQuorum = handler({
 const metadataTopic = "__cluster_metadata";
 const noQuorum = failure(
   "UNKNOWN_TOPIC_OR_PARTITION",
-  `Ask for ${metadataTopic}-0 and nothing else`,
+  `The request must name only the partition ${metadataTopic}-0`,
 );
 
 function namesOnlyTheQuorum(topics: Topics): boolean {
@@ -68,16 +70,21 @@ function describe(quorum: QuorumDescription, now: number) {
     replicaId: replica.nodeId,
     replicaDirectoryId: abbreviateDirectoryId(replica.directoryId).padEnd(zeroUuid.length, "A"),
     logEndOffset: replica.logEnd,
-    lastFetchTimestamp: momentOf(replica.lastContactMs, now),
-    lastCaughtUpTimestamp: momentOf(replica.lastCaughtUpMs, now),
+    lastFetchTimestamp: timestampOf(replica.lastContactMs, now),
+    lastCaughtUpTimestamp: timestampOf(replica.lastCaughtUpMs, now),
   });
   return {
-    ...{ errorCode: 0, errorMessage: null, leaderId, leaderEpoch, highWatermark },
-    ...{ currentVoters: voters.map(toReplica), observers: observers.map(toReplica) },
+    errorCode: 0,
+    errorMessage: null,
+    leaderId,
+    leaderEpoch,
+    highWatermark,
+    currentVoters: voters.map(toReplica),
+    observers: observers.map(toReplica),
   };
 }
 
-/** -1: never. */
-function momentOf(agoMs: number, now: number): number {
+/** Converts an age into a timestamp. -1 means never in both. */
+function timestampOf(agoMs: number, now: number): number {
   return agoMs < 0 ? -1 : now - agoMs;
 }

@@ -2,18 +2,19 @@ import { type Failure, failure, isFailure } from "@sordini/base";
 import { apis, type RequestOf } from "@sordini/wire";
 import { checkFeatureUpdate, levelFeature } from "../translate/features.ts";
 import { outcomeOf } from "../translate/outcome.ts";
-import { submit } from "../translate/submit.ts";
+import { withTimeout } from "../translate/timeouts.ts";
 import { type Context, handler } from "./handler.ts";
 
 type Request = RequestOf<typeof apis.updateFeatures>;
 
 /**
- * UpdateFeatures v0-2. All updates succeed or none does, as in Kafka 4. Only
- * `sordini.metadata.version` can change, and it only rises: see `sordini cluster finalize`.
+ * UpdateFeatures v0-2 applies all updates or none, as Kafka 4 does. Only `sordini.metadata.version`
+ * can change, and it can only rise; see `sordini cluster finalize`.
  */
 export const updateFeatures = handler({
   api: apis.updateFeatures,
   versions: [0, 2],
+  operations: ["finalizeMetadataVersion"],
   async handle(request, context) {
     const outcome = checkUpdates(request) ?? (await finalize(request, context));
     if (isFailure(outcome)) return { ...outcomeOf(outcome), results: [] };
@@ -36,10 +37,14 @@ function checkUpdates({ featureUpdates }: Request): Failure | null {
   return null;
 }
 
-async function finalize(request: Request, context: Context): Promise<object | Failure> {
+async function finalize(
+  request: Request,
+  context: Context<"finalizeMetadataVersion">,
+): Promise<object | Failure> {
   const { featureUpdates, validateOnly, timeoutMs } = request;
   const update = featureUpdates.find(({ feature }) => feature === levelFeature);
   if (update === undefined) return {};
   const level = update.maxVersionLevel;
-  return submit(context, { kind: "finalizeMetadataVersion", level, validateOnly }, timeoutMs);
+  const command = { kind: "finalizeMetadataVersion", level, validateOnly } as const;
+  return context.broker.finalizeMetadataVersion(command, withTimeout(context, timeoutMs));
 }

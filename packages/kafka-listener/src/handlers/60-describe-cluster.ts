@@ -1,31 +1,35 @@
 import { failure } from "@sordini/base";
+import { clusterResource } from "@sordini/broker";
 import { apis, operationsNotAsked } from "@sordini/wire";
-import { clusterOperations } from "../translate/operations.ts";
-import { outcomeOf } from "../translate/outcome.ts";
-import { adminBroker, placesOn } from "../translate/places.ts";
+import { authorizedOperationsOn } from "../translate/authorized-operations.ts";
+import { orClose, outcomeOf } from "../translate/outcome.ts";
+import { adminBroker, brokersOn } from "../translate/brokers.ts";
 import { handler } from "./handler.ts";
 
 /**
- * DescribeCluster v0-2: the brokers on the listener of whoever asks, since v2 also those that take
- * no part at present. Who asks for controllers is refused: clients have no business with ours.
+ * DescribeCluster v0-2 lists the brokers on the caller's listener, since v2 optionally with the
+ * fenced ones. A request for the controllers is refused, because clients cannot connect to them.
  */
 export const describeCluster = handler({
   api: apis.describeCluster,
   versions: [0, 2],
-  handle(request, { broker, caller }) {
+  operations: ["describeCluster"],
+  async handle(request, context) {
+    const { broker, caller } = context;
     const { endpointType, includeFencedBrokers: withFenced } = request;
-    const { clusterId, controllerId } = broker.metadata;
+    const { clusterId, controllerId } = orClose(await broker.describeCluster(null, context));
     if (endpointType !== brokers) {
       const refusal = endpointType === controllers ? notAController : unknownEndpointType;
       return { ...outcomeOf(refusal), clusterId: "", brokers: [] };
     }
-    const places = placesOn(broker, caller.listener, { withFenced });
+    const nodes = brokersOn(broker, caller.listener, { withFenced });
     return {
-      ...{ errorCode: 0, clusterId },
-      controllerId: adminBroker(places, controllerId),
-      brokers: places.map(({ nodeId: brokerId, ...place }) => ({ brokerId, ...place })),
+      errorCode: 0,
+      clusterId,
+      controllerId: adminBroker(nodes, controllerId),
+      brokers: nodes.map(({ nodeId: brokerId, ...node }) => ({ brokerId, ...node })),
       clusterAuthorizedOperations: request.includeClusterAuthorizedOperations
-        ? clusterOperations
+        ? authorizedOperationsOn(clusterResource, context)
         : operationsNotAsked,
     };
   },
@@ -40,5 +44,5 @@ const unknownEndpointType = failure(
 );
 const notAController = failure(
   "MISMATCHED_ENDPOINT_TYPE",
-  "this is a broker, and tells of brokers only: use --bootstrap-server",
+  "This endpoint is a broker and describes only brokers: use --bootstrap-server",
 );

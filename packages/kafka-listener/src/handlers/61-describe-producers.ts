@@ -1,43 +1,52 @@
-import { isFailure } from "@sordini/base";
+import { type Failure, isFailure } from "@sordini/base";
 import type { ActiveProducer } from "@sordini/broker";
-import { checkTopicName } from "@sordini/metadata";
-import { apis } from "@sordini/wire";
-import { topicIdOf } from "../translate/failures.ts";
+import { checkTopicName, type PartitionRef } from "@sordini/metadata";
+import { apis, type RequestOf } from "@sordini/wire";
 import { outcomeOf } from "../translate/outcome.ts";
+import { runForPartitions, topicIdOf } from "../translate/topic-ids.ts";
 import { type Context, handler } from "./handler.ts";
 
+type Topic = RequestOf<typeof apis.describeProducers>["topics"][number];
+
 /**
- * DescribeProducers v0: the idempotent producers that a partition remembers.
- *
- * Transactions are not supported yet, so their fields are -1.
+ * DescribeProducers v0 lists the idempotent producers of each partition. Transactions are not
+ * supported yet, so their fields are -1.
  */
 export const describeProducers = handler({
   api: apis.describeProducers,
   versions: [0, 0],
+  operations: ["describeProducers"],
   topicsOf: ({ topics }) =>
     topics.map(({ name, partitionIndexes }) => ({ name, partitions: partitionIndexes })),
-  handle: async ({ topics }, context) => ({
-    topics: await Promise.all(
-      topics.map(async ({ name, partitionIndexes }) => ({
+  async handle({ topics }, context) {
+    const results = await runForPartitions(
+      topics.flatMap((topic) => toPartitions(topic, context)),
+      (partitions: readonly PartitionRef[]) =>
+        context.broker.describeProducers(partitions, context),
+    );
+    return {
+      topics: topics.map(({ name, partitionIndexes }) => ({
         name,
-        partitions: await Promise.all(
-          partitionIndexes.map((partition) => describe(name, partition, context)),
-        ),
+        partitions: partitionIndexes.map((partitionIndex) => ({
+          partitionIndex,
+          ...resultFields(results.next().value),
+        })),
       })),
-    ),
-  }),
+    };
+  },
 });
 
-async function describe(name: string, partition: number, { broker, caller }: Context) {
-  const topicId = checkTopicName(name) ?? topicIdOf(broker, { name, topicId: "" });
-  const found =
-    typeof topicId === "string"
-      ? await broker.producersOf({ topicId, partition }, caller)
-      : topicId;
-  const producers = isFailure<readonly ActiveProducer[]>(found) ? [] : found;
+function toPartitions({ name, partitionIndexes }: Topic, context: Context) {
+  const topicId = checkTopicName(name) ?? topicIdOf(context, { name });
+  return partitionIndexes.map((partition): PartitionRef | Failure =>
+    typeof topicId === "string" ? { topicId, partition } : topicId,
+  );
+}
+
+function resultFields(result: readonly ActiveProducer[] | Failure) {
+  const producers = isFailure<readonly ActiveProducer[]>(result) ? [] : result;
   return {
-    partitionIndex: partition,
-    ...outcomeOf(found),
+    ...outcomeOf(result),
     activeProducers: producers.map((producer) => ({ ...producer, coordinatorEpoch: -1 })),
   };
 }

@@ -1,13 +1,14 @@
 import { apis } from "@sordini/wire";
 import { outcomeOf } from "../translate/outcome.ts";
-import { submit } from "../translate/submit.ts";
 import { handler } from "./handler.ts";
 
-/** UnregisterBroker v0: a broker that is fenced will not come back. */
+/** UnregisterBroker v0 removes a fenced broker that will not return. */
 export const unregisterBroker = handler({
   api: apis.unregisterBroker,
   versions: [0, 0],
+  operations: ["unregisterBroker"],
   async handle({ brokerId }, context) {
-    return outcomeOf(await submit(context, { kind: "unregisterBroker", brokerId }));
+    const command = { kind: "unregisterBroker", brokerId } as const;
+    return outcomeOf(await context.broker.unregisterBroker(command, context));
   },
 });

@@ -4,22 +4,26 @@ import { outcomeOf } from "../translate/outcome.ts";
 import { handler } from "./handler.ts";
 
 /**
- * ConsumerGroupHeartbeat v0-1: all that a member of a consumer group (KIP-848) says, and hears.
- * Since v1 its client makes its id, and it may subscribe by a pattern.
+ * ConsumerGroupHeartbeat v0-1 is the only membership request of the consumer protocol (KIP-848).
+ * Since v1 the client generates its member id and may subscribe by a pattern.
  */
 export const consumerGroupHeartbeat = handler({
   api: apis.consumerGroupHeartbeat,
   versions: [0, 1],
-  async handle(request, { caller, groupCalls, version }) {
-    const { topicPartitions: owned, rebalanceTimeoutMs, ...asked } = request;
+  operations: ["consumerHeartbeat"],
+  async handle(request, context) {
+    const { broker, version } = context;
+    const { topicPartitions: owned, rebalanceTimeoutMs, ...fields } = request;
     const refused = checkNotEmpty(request, version);
-    if (refused !== null) return { ...nothing, ...outcomeOf(refused) };
+    if (refused !== null) return { ...noMember, ...outcomeOf(refused) };
     const command = {
-      ...({ kind: "consumerHeartbeat", ...asked, owned } as const),
+      kind: "consumerHeartbeat" as const,
+      ...fields,
+      owned,
       rebalanceTimeoutMs: rebalanceTimeoutMs < 0 ? null : rebalanceTimeoutMs,
     };
-    const reply = await groupCalls.submit(command, caller);
-    if (isFailure(reply)) return { ...nothing, ...outcomeOf(reply) };
+    const reply = await broker.consumerHeartbeat(command, context);
+    if (isFailure(reply)) return { ...noMember, ...outcomeOf(reply) };
     const { memberId, memberEpoch, heartbeatIntervalMs, assignment } = reply;
     return {
       errorCode: 0,
@@ -33,7 +37,7 @@ export const consumerGroupHeartbeat = handler({
 });
 
 const ownIdsSince = 1;
-const nothing = { memberEpoch: 0, heartbeatIntervalMs: 0 };
+const noMember = { memberEpoch: 0, heartbeatIntervalMs: 0 };
 
 /** A client sends null for an id that it does not have. Before v1 it may lack a member id. */
 function checkNotEmpty(

@@ -5,49 +5,60 @@ import type {
   TopicPartitions,
 } from "@sordini/coordinators";
 import { apis, operationsNotAsked } from "@sordini/wire";
-import { emptyGroupId } from "../groups/group-id.ts";
-import { requestMsDefault } from "../limits.ts";
-import { groupOperations } from "../translate/operations.ts";
-import { outcomeOf } from "../translate/outcome.ts";
+import { emptyGroupId } from "../translate/group-id.ts";
+import { authorizedOperationsOn } from "../translate/authorized-operations.ts";
+import { outcomeOf, resultAt } from "../translate/outcome.ts";
 import { type Context, handler } from "./handler.ts";
 
 /**
- * ConsumerGroupDescribe v0-1: groups of the consumer protocol (KIP-848): who is in them, what each
- * member has, and what it is to have. Of a classic one clients hear that there is none, and ask by
- * DescribeGroups.
+ * ConsumerGroupDescribe v0-1 describes groups of the consumer protocol (KIP-848), with each
+ * member's current and target assignment. A classic group is reported as not found, and clients
+ * then send DescribeGroups.
  */
 export const consumerGroupDescribe = handler({
   api: apis.consumerGroupDescribe,
   versions: [0, 1],
-  async handle({ groupIds, includeAuthorizedOperations }, { broker, caller }) {
-    const call = { caller, timeoutMs: requestMsDefault };
-    const described = await broker.groups.describeConsumerGroups(groupIds, call);
-    const authorizedOperations = includeAuthorizedOperations ? groupOperations : operationsNotAsked;
-    const groups = described.map((group, index) => {
-      const groupId = groupIds[index] as string;
+  operations: ["describeConsumerGroups"],
+  async handle({ groupIds, includeAuthorizedOperations }, context) {
+    const { broker } = context;
+    const results = await broker.describeConsumerGroups(groupIds, context);
+    const groups = groupIds.map((groupId, index) => {
+      const group = resultAt(results, index);
       if (isFailure<ConsumerGroupDescription>(group)) {
-        return { ...nothing, groupId, ...outcomeOf(groupId === "" ? emptyGroupId : group) };
+        return { ...emptyGroup, groupId, ...outcomeOf(groupId === "" ? emptyGroupId : group) };
       }
-      const { state: groupState, epoch: groupEpoch, assignmentEpoch, assignor } = group;
-      const members = group.members.map((member) => toMember(member, broker));
-      const facts = { groupState, groupEpoch, assignmentEpoch, assignorName: assignor, members };
-      return { groupId, authorizedOperations, errorCode: 0, ...facts };
+      return {
+        errorCode: 0,
+        groupId,
+        groupState: group.state,
+        groupEpoch: group.epoch,
+        assignmentEpoch: group.assignmentEpoch,
+        assignorName: group.assignor,
+        members: group.members.map((member) => toMember(member, broker)),
+        authorizedOperations: includeAuthorizedOperations
+          ? authorizedOperationsOn({ type: "group", name: groupId }, context)
+          : operationsNotAsked,
+      };
     });
     return { groups };
   },
 });
 
-const nothing = {
-  ...{ groupState: "", groupEpoch: 0, assignmentEpoch: 0, assignorName: "", members: [] },
+const emptyGroup = {
+  groupState: "",
+  groupEpoch: 0,
+  assignmentEpoch: 0,
+  assignorName: "",
+  members: [],
 };
 
-/** As v1 numbers the protocols that a member may speak. */
+/** The numbers by which v1 reports a member's protocol. */
 const memberTypes = { classic: 0, consumer: 1 };
 
 function toMember(member: ConsumerMemberDescription, broker: Context["broker"]) {
-  const { assigned, target, classicMemberMetadata, ...facts } = member;
+  const { assigned, target, classicMemberMetadata, ...fields } = member;
   return {
-    ...facts,
+    ...fields,
     subscribedTopicRegex: member.subscribedTopicRegex ?? "",
     assignment: { topicPartitions: withNames(assigned, broker) },
     targetAssignment: { topicPartitions: withNames(target, broker) },
@@ -55,7 +66,7 @@ function toMember(member: ConsumerMemberDescription, broker: Context["broker"]) 
   };
 }
 
-/** Without topics that were just deleted. */
+/** Adds the topic names, and omits topics that were just deleted. */
 function withNames(topics: readonly TopicPartitions[], { metadata }: Context["broker"]) {
   return topics.flatMap(({ topicId, partitions }) => {
     const topicName = metadata.topicName(topicId);

@@ -1,4 +1,4 @@
-import { errorCode } from "@sordini/base";
+import { errorCode, isFailure } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import { brokerResource, groupResource, topicResource } from "../translate/configs.ts";
 import { handler } from "./handler.ts";
@@ -7,28 +7,33 @@ import { handler } from "./handler.ts";
 const kafkaResourceTypes: ReadonlySet<number> = new Set([2, 4, 8, 16, 32]);
 
 /**
- * ListConfigResources v0-1: what can have settings, of the types that are asked for, or of all. In
- * v0 that is what clients report of themselves, of which there is nothing here.
+ * ListConfigResources v0-1 lists the resources of the requested types, or of all types. Version 0
+ * lists only client metrics subscriptions, which Sordini does not have.
  */
 export const listConfigResources = handler({
   api: apis.listConfigResources,
   versions: [0, 1],
-  handle({ resourceTypes }, { broker: { metadata }, version }) {
-    const namesOf = new Map([
-      [topicResource, () => metadata.topics().map(({ name }) => name)],
-      [brokerResource, () => metadata.brokers().map(({ nodeId }) => String(nodeId))],
-      [groupResource, () => [...metadata.configuredGroups()]],
-    ]);
+  operations: ["listConfigResources"],
+  async handle({ resourceTypes }, context) {
+    const names = await context.broker.listConfigResources(null, context);
+    if (isFailure(names)) return { errorCode: errorCode(names.error), configResources: [] };
     if (!resourceTypes.every((type) => kafkaResourceTypes.has(type))) {
       return { errorCode: errorCode("UNSUPPORTED_VERSION"), configResources: [] };
     }
-    const types = [...(resourceTypes.length === 0 ? namesOf.keys() : new Set(resourceTypes))];
+    const namesByType = new Map([
+      [topicResource, names.topic],
+      [brokerResource, names.broker],
+      [groupResource, names.group],
+    ]);
+    const types = [...(resourceTypes.length === 0 ? namesByType.keys() : new Set(resourceTypes))];
     return {
       errorCode: 0,
-      configResources: (version === 0 ? [] : types).flatMap((resourceType) => {
-        const names = namesOf.get(resourceType)?.() ?? [];
-        return names.map((resourceName) => ({ resourceName, resourceType }));
-      }),
+      configResources: (context.version === 0 ? [] : types).flatMap((resourceType) =>
+        (namesByType.get(resourceType) ?? []).map((resourceName) => ({
+          resourceName,
+          resourceType,
+        })),
+      ),
     };
   },
 });

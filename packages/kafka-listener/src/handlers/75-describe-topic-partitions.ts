@@ -1,27 +1,29 @@
 import { errorCode, isFailure, type NodeId } from "@sordini/base";
-import type { TopicState } from "@sordini/broker";
-import { checkTopicName, isInternalTopic } from "@sordini/metadata";
+import type { MissingTopic, TopicSelector, TopicState } from "@sordini/broker";
+import { isInternalTopic } from "@sordini/metadata";
 import { apis, type RequestOf, zeroUuid } from "@sordini/wire";
 import { describedPartitionsMax } from "../limits.ts";
-import { topicOperations } from "../translate/operations.ts";
+import { authorizedOperationsOn } from "../translate/authorized-operations.ts";
+import { liveBrokersOn } from "../translate/brokers.ts";
+import { orClose } from "../translate/outcome.ts";
 import { toPartition } from "../translate/partitions.ts";
-import { liveOn } from "../translate/places.ts";
 import { type Context, handler } from "./handler.ts";
 
 type Request = RequestOf<typeof apis.describeTopicPartitions>;
-/** Where a page begins: a topic, and the first of its partitions. */
-type Cursor = NonNullable<Request["cursor"]>;
+type Found = TopicState | MissingTopic;
 
 /**
- * DescribeTopicPartitions v0: topics in the order of their names, so many partitions a page
- * (KIP-966). No names mean all topics.
+ * DescribeTopicPartitions v0 describes topics in the order of their names, one page of partitions
+ * at a time (KIP-966). An empty list means all topics.
  *
- * Not done: eligible leader replicas. Their lists are empty and not null: at that Java's tools end.
+ * Eligible leader replicas are not implemented. Their lists are empty, because Java's tools fail on
+ * null.
  */
 export const describeTopicPartitions = handler({
   api: apis.describeTopicPartitions,
   versions: [0, 0],
-  handle(request, context) {
+  operations: ["describeTopics"],
+  async handle(request, context) {
     if (!hasValidCursor(request)) {
       const refused = {
         errorCode: errorCode("INVALID_REQUEST"),
@@ -30,17 +32,9 @@ export const describeTopicPartitions = handler({
       };
       return { topics: request.topics.map(({ name }) => ({ name, ...refused })) };
     }
-    const live = liveOn(context.broker, context.caller.listener);
-    const topics: ReturnType<typeof describe>["topic"][] = [];
-    let left = Math.min(Math.max(request.responsePartitionLimit, 1), describedPartitionsMax);
-    for (const place of placesFrom(request, context)) {
-      if (left <= 0) return { topics, nextCursor: place };
-      const { topic, next } = describe(place, { left, live, ...context });
-      topics.push(topic);
-      left -= Math.max(topic.partitions.length, 1);
-      if (next !== null) return { topics, nextCursor: next };
-    }
-    return { topics, nextCursor: null };
+    // The page size already bounds the encoding, however large the topics are.
+    const query = { topics: selectorsOf(request), encodingCost: () => 0 };
+    return pageOf(orClose(await context.broker.describeTopics(query, context)), request, context);
   },
 });
 
@@ -50,41 +44,61 @@ function hasValidCursor({ topics, cursor }: Request): boolean {
   return topics.length === 0 || topics.some(({ name }) => name === cursor.topicName);
 }
 
-function placesFrom({ topics, cursor }: Request, { broker }: Context): readonly Cursor[] {
-  const names =
-    topics.length === 0
-      ? broker.metadata.topics().map(({ name }) => name)
-      : [...new Set(topics.map(({ name }) => name))].sort();
-  const places = names.map((topicName) => ({ topicName, partitionIndex: 0 }));
-  if (cursor === null) return places;
-  const { topicName: first } = cursor;
-  const ahead = places.filter(({ topicName }) => topicName >= first);
-  return ahead.map((place) => (place.topicName === first ? cursor : place));
+/** Each topic fills at least one entry, so a page and its next cursor need no more than these. */
+function selectorsOf({ topics, cursor }: Request): readonly TopicSelector[] | null {
+  if (topics.length === 0) return null;
+  return [...new Set(topics.map(({ name }) => name))]
+    .filter((name) => cursor === null || name >= cursor.topicName)
+    .sort()
+    .slice(0, describedPartitionsMax + 1)
+    .map((name) => ({ name, topicId: null }));
 }
 
-interface Page extends Pick<Context, "broker"> {
-  readonly left: number;
+function pageOf(found: readonly Found[], request: Request, context: Context) {
+  const { cursor, responsePartitionLimit } = request;
+  const live = liveBrokersOn(context.broker, context.caller.listener);
+  const topics: ReturnType<typeof toTopic>[] = [];
+  let remaining = Math.min(Math.max(responsePartitionLimit, 1), describedPartitionsMax);
+  for (const each of found) {
+    const topicName = each.name ?? "";
+    if (cursor !== null && topicName < cursor.topicName) continue;
+    const start = topicName === cursor?.topicName ? cursor.partitionIndex : 0;
+    if (remaining <= 0) return { topics, nextCursor: { topicName, partitionIndex: start } };
+    const end = start + remaining;
+    const topic = toTopic(each, { start, end, live }, context);
+    topics.push(topic);
+    remaining -= Math.max(topic.partitions.length, 1);
+    if (!isFailure<TopicState>(each) && end < each.partitions.size) {
+      return { topics, nextCursor: { topicName, partitionIndex: end } };
+    }
+  }
+  return { topics, nextCursor: null };
+}
+
+interface PartitionRange {
+  readonly start: number;
+  readonly end: number;
   readonly live: ReadonlySet<NodeId>;
 }
 
-/** `next`: where the topic goes on, of which not all partitions were left on the page. */
-function describe({ topicName: name, partitionIndex: from }: Cursor, { left, live, broker }: Page) {
-  const topic = checkTopicName(name) ?? broker.metadata.topicState(name);
+function toTopic(topic: Found, { start, end, live }: PartitionRange, context: Context) {
+  const name = topic.name ?? "";
+  const topicAuthorizedOperations = authorizedOperationsOn({ type: "topic", name }, context);
   if (isFailure<TopicState>(topic)) {
-    const unknown = { errorCode: errorCode(topic.error), name, topicId: zeroUuid, partitions: [] };
-    return { topic: { ...unknown, topicAuthorizedOperations: topicOperations }, next: null };
+    const code = errorCode(topic.error);
+    return { errorCode: code, name, topicId: zeroUuid, partitions: [], topicAuthorizedOperations };
   }
-  const all = broker.metadata.partitionsOf(topic);
-  const partitions = all.slice(from, from + left).map((each) => ({
-    ...toPartition(each, live),
-    ...{ eligibleLeaderReplicas: [], lastKnownElr: [] },
-  }));
-  const end = from + partitions.length;
+  const partitions = context.broker.metadata.partitionsOf(topic).slice(start, end);
   return {
-    topic: {
-      ...{ errorCode: 0, name, topicId: topic.topicId, isInternal: isInternalTopic(name) },
-      ...{ partitions, topicAuthorizedOperations: topicOperations },
-    },
-    next: end < all.length ? { topicName: name, partitionIndex: end } : null,
+    errorCode: 0,
+    name,
+    topicId: topic.topicId,
+    isInternal: isInternalTopic(name),
+    partitions: partitions.map((each) => ({
+      ...toPartition(each, live),
+      eligibleLeaderReplicas: [],
+      lastKnownElr: [],
+    })),
+    topicAuthorizedOperations,
   };
 }

@@ -1,13 +1,13 @@
 import { abbreviateDirectoryId } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import { outcomeOf } from "../translate/outcome.ts";
-import { otherCluster } from "../translate/places.ts";
-import { timeLimit } from "../translate/submit.ts";
+import { checkClusterId } from "../translate/brokers.ts";
+import { withTimeout } from "../translate/timeouts.ts";
 import { handler } from "./handler.ts";
 
 /**
- * AddRaftVoter v0-1: a controller that runs and has caught up becomes a voter (KIP-853). It is
- * answered once that is committed, also where the client would not wait for it.
+ * AddRaftVoter v0-1 makes a running controller that has caught up a voter (KIP-853). It always
+ * responds after the commit, even if the client asks for an earlier response.
  *
  * The log records the endpoint that the controller itself advertises. The request's listeners must
  * include that endpoint, so that a mistaken address is refused instead of silently replaced.
@@ -15,9 +15,11 @@ import { handler } from "./handler.ts";
 export const addRaftVoter = handler({
   api: apis.addRaftVoter,
   versions: [0, 1],
-  async handle(request, { broker, caller }) {
+  operations: ["changeQuorum"],
+  async handle(request, context) {
+    const { broker } = context;
     const { clusterId, voterId: nodeId, voterDirectoryId, listeners, timeoutMs } = request;
-    const refused = otherCluster(broker, clusterId);
+    const refused = checkClusterId(broker, clusterId);
     if (refused !== null) return outcomeOf(refused);
     // Kafka's tool sends the directory id from meta.properties, but the Raft log has an id of its
     // own. So the node id and the listeners identify the controller whenever there are listeners.
@@ -27,8 +29,6 @@ export const addRaftVoter = handler({
       peer: { nodeId, directoryId },
       expectedEndpoints: listeners.map(({ host, port }) => ({ host, port })),
     } as const;
-    return outcomeOf(
-      await broker.changeQuorum(change, { caller, timeoutMs: timeLimit(timeoutMs) }),
-    );
+    return outcomeOf(await broker.changeQuorum(change, withTimeout(context, timeoutMs)));
   },
 });

@@ -1,41 +1,45 @@
 import type { Timers } from "@sordini/base";
-import type { BrokerApi, Caller, CommandLimits, RequestedTopic } from "@sordini/broker";
+import type {
+  BrokerApi,
+  ListenerSupport,
+  OperationName,
+  RequestContext,
+  RequestedTopic,
+} from "@sordini/broker";
 import type { Api, RequestOf, ResponseOf } from "@sordini/wire";
 import type { Pipelining } from "../connections/connection.ts";
 import type { FetchSessions } from "../fetch/fetch-sessions.ts";
-import type { GroupCalls } from "../groups/group-calls.ts";
-import type { TopicCreator } from "../topic-creator.ts";
 
-/** First and last, both included. */
+/** A range of versions, inclusive at both ends. */
 export type Versions = readonly [first: number, last: number];
 
 /**
- * One API of Kafka's protocol over the broker core. What differs between versions stands in the
- * schemas of `wire`; a handler asks for the version only where the same question means something
- * else.
+ * Translates one API of Kafka's protocol into operations of the broker. The schemas in `wire` hold
+ * the differences between versions; a handler checks the version only if a field changes meaning.
  */
-export interface Handler<A extends Api = Api> {
+export interface Handler<A extends Api = Api, Name extends OperationName = OperationName> {
   readonly api: A;
-  /** Those that are served: some of those of the schema. */
+  /** The versions that are served, which may be fewer than the schema has. */
   readonly versions: Versions;
-  /** What ApiVersions says instead, where clients judge by versions that they never send. */
+  /** What ApiVersions lists instead, if clients check for versions that they never send. */
   readonly announced?: Versions;
+  /** The rows of the broker's operation table that the handler calls. It can call no others. */
+  readonly operations: readonly [Name, ...Name[]];
   /**
    * The partitions that the request expects this broker to lead. `handle` is called when the broker
    * is ready for them, or has waited as long as it may (`BrokerApi.awaitLeaders`).
    */
   topicsOf?(request: RequestOf<A>): readonly RequestedTopic[];
-  /** Null: this request gets no answer. Throws or rejects with a MalformedError for nonsense. */
-  handle(
-    request: RequestOf<A>,
-    context: Context,
-  ): ResponseOf<A> | null | Promise<ResponseOf<A> | null>;
+  /**
+   * Returns the response, or null if the request has none. A MalformedError or a ClosingError
+   * closes the connection.
+   */
+  handle(request: RequestOf<A>, context: Context<NoInfer<Name>>): Promise<ResponseOf<A> | null>;
 }
 
-/** Around one request. */
-export interface Context {
-  readonly broker: BrokerApi;
-  readonly caller: Caller;
+/** The context of one request. A handler passes it on to the operations that it calls. */
+export interface Context<Name extends OperationName = never> extends RequestContext {
+  readonly broker: ListenerSupport & Pick<BrokerApi, Name>;
   readonly version: number;
   readonly timers: Timers;
   /** Whether the connection has closed since the request started. */
@@ -43,18 +47,15 @@ export interface Context {
   /** Only Produce uses it. Every other request runs alone until its handler has finished. */
   readonly pipelining: Pipelining;
   readonly fetchSessions: FetchSessions;
-  /** What is asked of groups, and may take its time. */
-  readonly groupCalls: GroupCalls;
-  readonly topicCreator: TopicCreator;
-  /** What waits for the active controller; see translate/submit.ts. */
-  readonly commands: CommandLimits;
-  /** Every handler of this listener: what ApiVersions announces. */
+  /** All handlers of the listener, which ApiVersions lists. */
   readonly handlers: ReadonlyMap<number, Handler>;
-  /** Calls back once the answer has left the memory of this process; not if it never does. */
+  /** Registers a callback for when the response has been sent. It is not called if that fails. */
   readonly onceSent: (callback: () => void) => void;
 }
 
-/** So that request and response have their types, which a table of handlers cannot keep. */
-export function handler<A extends Api>(definition: Handler<A>): Handler {
+/** Checks a handler against the types of its API, which the table of all handlers cannot keep. */
+export function handler<A extends Api, Name extends OperationName>(
+  definition: Handler<A, Name>,
+): Handler {
   return definition;
 }

@@ -38,7 +38,7 @@ import { addRaftVoter } from "./80-add-raft-voter.ts";
 import { removeRaftVoter } from "./81-remove-raft-voter.ts";
 import type { Handler } from "./handler.ts";
 
-/** Every API that a client listener serves, by its key. What is not in here is not announced. */
+/** The handler of each API key. ApiVersions announces exactly these. */
 export const handlers: ReadonlyMap<number, Handler> = new Map(
   [
     produce,

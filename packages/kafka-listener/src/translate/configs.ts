@@ -1,20 +1,20 @@
 import { type Failure, failure, isFailure, quoted } from "@sordini/base";
+import type { BrokerApi, RequestContext } from "@sordini/broker";
 import type { ConfigChange, ConfigResource, DescribedConfig } from "@sordini/metadata";
 import { outcomeOf } from "./outcome.ts";
-import { type Asking, submit } from "./submit.ts";
 
-/** A resource as it stands in a message. */
+/** A config resource as Kafka's protocol encodes it. */
 export interface NumberedResource {
   readonly resourceType: number;
   readonly resourceName: string;
 }
 
-/** Kafka's numbers. A broker without a name means all of them. */
+/** Kafka's resource types. A broker resource with an empty name means the cluster's defaults. */
 export const topicResource = 2;
 export const brokerResource = 4;
 export const groupResource = 32;
 
-/** An unknown type is left for the core to refuse by name. */
+/** Passes an unknown type on as text, so that the broker refuses that resource alone. */
 export function toResource({ resourceType, resourceName: name }: NumberedResource): ConfigResource {
   if (resourceType === topicResource) return { type: "topic", name };
   if (resourceType === groupResource) return { type: "group", name };
@@ -32,15 +32,25 @@ const sources: Readonly<Record<DescribedConfig["source"], number>> = {
 };
 
 const types: Readonly<Record<DescribedConfig["type"], number>> = {
-  ...{ boolean: 1, string: 2, int: 3, long: 5, double: 6, list: 7 },
+  boolean: 1,
+  string: 2,
+  int: 3,
+  long: 5,
+  double: 6,
+  list: 7,
 };
 
-/** A setting as DescribeConfigs shows it; CreateTopics takes of it what it knows. */
+/** Returns a config as DescribeConfigs shows it. CreateTopics uses a subset of the fields. */
 export function toConfigEntry(config: DescribedConfig) {
   const { key: name, value, source, type, documentation, isReadOnly: readOnly } = config;
   return {
-    ...{ name, value, readOnly, isSensitive: false, documentation },
-    ...{ configSource: sources[source], configType: types[type] },
+    name,
+    value,
+    readOnly,
+    isSensitive: false,
+    documentation,
+    configSource: sources[source],
+    configType: types[type],
     synonyms: config.synonyms.map((each) => {
       return { name: each.key, value: each.value, source: sources[each.source] };
     }),
@@ -67,7 +77,10 @@ export interface Alteration {
 }
 
 /** Serves AlterConfigs and IncrementalAlterConfigs. Each resource succeeds or fails on its own. */
-export async function alterConfigs(alteration: Alteration, asking: Asking) {
+export async function alterConfigs(
+  alteration: Alteration,
+  context: RequestContext & { readonly broker: Pick<BrokerApi, "alterConfigs"> },
+) {
   const { resources, validateOnly, replacesAll } = alteration;
   const copies = Map.groupBy(resources, (each) => keyOf(toResource(each)));
   const refusals = resources.map((each) => {
@@ -75,12 +88,15 @@ export async function alterConfigs(alteration: Alteration, asking: Asking) {
     return isRepeated ? invalid("The request names this resource twice") : checkResource(each);
   });
   const accepted = resources.filter((_, index) => refusals[index] === null);
-  const reply = await submit(asking, {
-    kind: "alterConfigs",
-    changes: accepted.flatMap(toChanges),
-    replaced: replacesAll ? accepted.map(toResource) : [],
-    validateOnly,
-  });
+  const reply = await context.broker.alterConfigs(
+    {
+      kind: "alterConfigs",
+      changes: accepted.flatMap(toChanges),
+      replaced: replacesAll ? accepted.map(toResource) : [],
+      validateOnly,
+    },
+    context,
+  );
   const results = new Map<string, object>(
     isFailure(reply) ? [] : reply.results.map((each) => [keyOf(each.resource), each]),
   );

@@ -1,7 +1,7 @@
 import { errorCode, type NodeId } from "@sordini/base";
 import type { PartitionDescription } from "@sordini/broker";
 
-/** A partition as clients are told of it; `live` are the brokers that take part. */
+/** Returns a partition's metadata in Kafka's form. `live` holds the unfenced brokers. */
 export function toPartition(
   { partition, leader, leaderEpoch, replicas, isr }: PartitionDescription,
   live: ReadonlySet<NodeId>,

@@ -10,7 +10,7 @@ import {
   transactionalBit,
 } from "@sordini/records";
 
-/** Consumers that are as old as earlier versions may be unable to decompress zstd (KIP-110). */
+/** The first version of Produce that may use zstd (KIP-110). */
 const zstdSince = 7;
 
 /**
@@ -26,7 +26,7 @@ export function checkProducedRecords(records: Uint8Array, version: number): Fail
     return failure("INVALID_RECORD", "The base offset of a produced batch must be 0");
   }
   if ((view.getInt16(attributesAtByte) & transactionalBit) !== 0) {
-    return failure("INVALID_REQUEST", "transactions are not supported yet");
+    return failure("INVALID_REQUEST", "Transactions are not supported yet");
   }
   if (version < zstdSince && codecFromNumber(codecNumberAt(records, 0)) === "zstd") {
     return failure("UNSUPPORTED_COMPRESSION_TYPE", "zstd needs Produce v7 or newer");

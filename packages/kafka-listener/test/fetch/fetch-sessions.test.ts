@@ -8,7 +8,7 @@ import { fetchSessionUnknownPartitionsMax as countMax } from "../../src/limits.t
 function connect() {
   const broker = {
     openCursor: () => ({ hasCapacity: true, close: () => undefined }),
-    metadata: { topicState: () => failure("UNKNOWN_TOPIC_OR_PARTITION", "No such topic") },
+    resolveTopic: () => failure("UNKNOWN_TOPIC_OR_PARTITION", "No such topic"),
   };
   const sessions = new FetchSessions(broker as never, {} as never, new FetchSessionCache());
   return (session: { sessionId: number; sessionEpoch: number }, count: number) => {

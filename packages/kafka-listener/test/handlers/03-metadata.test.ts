@@ -1,48 +1,39 @@
 import { failure } from "@sordini/base";
-import { createLargeRequestLimits } from "@sordini/broker";
+import { createBrokerApi, topicCreationsMax, wideStepsPerTurnMax } from "@sordini/broker";
 import { apis, decodeRequest, encodeRequest, openRequest } from "@sordini/wire";
 import { expect, test } from "vitest";
 import { metadata } from "../../src/handlers/03-metadata.ts";
-import type { Context } from "../../src/handlers/handler.ts";
-import { topicCreationsMax } from "../../src/limits.ts";
 
-test("many names are looked up in turns, and few of them become topics", async () => {
-  const names = Array.from({ length: 1_000 }, (_, index) => `none-${index}`);
-  let lookUpsSincePause = 0;
-  let lookUpsMax = 0;
+test("many names are looked up in time slices, and only a few become topics", async () => {
+  const names = Array.from({ length: 5 * wideStepsPerTurnMax }, (_, index) => `none-${index}`);
+  let lookupsInTick = 0;
+  let lookupsInTickMax = 0;
   let created: readonly string[] = [];
-  let nowMs = 0;
-  const context = {
-    version: 5,
-    caller: { address: "stranger", listener: "OUTSIDE" },
+  const soon = (callback: () => void) =>
+    setImmediate(() => {
+      lookupsInTick = 0;
+      callback();
+    });
+  const core = {
+    clock: { monotonicMs: () => 0 },
+    timers: { soon, after: (_: number, callback: () => void) => soon(callback) },
     topicCreator: { create: (missing: readonly string[]) => void (created = missing) },
-    broker: {
-      metadata: {
-        brokers: () => [{ nodeId: 1, endpoints: [{ listener: "OUTSIDE", host: "h", port: 1 }] }],
-        topicState: (name: string) => {
-          lookUpsMax = Math.max(lookUpsMax, ++lookUpsSincePause);
-          return failure("UNKNOWN_TOPIC_OR_PARTITION", `there is no topic ${name}`);
-        },
+    view: {
+      brokers: () => [{ nodeId: 1, endpoints: [{ listener: "OUTSIDE", host: "h", port: 1 }] }],
+      topicState: () => {
+        lookupsInTickMax = Math.max(lookupsInTickMax, ++lookupsInTick);
+        return failure("UNKNOWN_TOPIC_OR_PARTITION", "not found");
       },
-      // The clock advances with every reading, so each pause finds its time slice used up.
-      wide: createLargeRequestLimits({
-        clock: { monotonicMs: () => (nowMs += 1000), wallMs: () => 0 },
-        timers: {
-          soon: (callback) => void setImmediate(callback),
-          after: (_, callback) => {
-            lookUpsSincePause = 0;
-            setImmediate(callback);
-            return { cancel: () => undefined };
-          },
-        },
-      }),
     },
-  } as unknown as Context;
+  };
+  const broker = createBrokerApi(core as never, {});
+  const context = { broker, version: 5, caller: { address: "a:1", listener: "OUTSIDE" } };
   const header = { apiVersion: 5, correlationId: 1, clientId: null };
-  const request = { topics: names.map((name) => ({ name })), allowAutoTopicCreation: true };
-  const frame = Buffer.concat(encodeRequest(apis.metadata, header, request)).subarray(4);
-  const answer = await metadata.handle(decodeRequest(apis.metadata, openRequest(frame)), context);
-  expect(answer?.topics).toHaveLength(names.length);
-  expect(lookUpsMax).toBe(1);
+  const body = { topics: names.map((name) => ({ name })), allowAutoTopicCreation: true };
+  const frame = Buffer.concat(encodeRequest(apis.metadata, header, body)).subarray(4);
+  const request = decodeRequest(apis.metadata, openRequest(frame));
+  const response = await metadata.handle(request, context as never);
+  expect(response?.topics).toHaveLength(names.length);
+  expect(lookupsInTickMax).toBeLessThanOrEqual(wideStepsPerTurnMax + 1);
   expect(created).toEqual(names.slice(0, topicCreationsMax));
 });

@@ -57,7 +57,8 @@ function batchOf(...values: readonly string[]): Uint8Array {
 
 async function produce(topicId: string, records: Uint8Array, { acks = -1, partition = 0 } = {}) {
   const { responses, nodeEndpoints } = await broker.ask(apis.produce, 13, {
-    ...{ acks, timeoutMs: 5000 },
+    acks,
+    timeoutMs: 5000,
     topicData: [{ topicId, partitionData: [{ index: partition, records }] }],
   });
   return { ...responses[0]?.partitionResponses[0], nodeEndpoints };
@@ -77,7 +78,10 @@ async function fetch(topicId: string | null, options: FetchOptions = {}) {
   const { lastFetchedEpoch = -1, partitionMaxBytes = 1 << 20 } = options;
   const place = { partition, fetchOffset: offset, partitionMaxBytes, lastFetchedEpoch };
   const answer = await broker.ask(apis.fetch, 17, {
-    ...{ maxWaitMs, minBytes: 1, sessionId: session[0], sessionEpoch: session[1] },
+    maxWaitMs,
+    minBytes: 1,
+    sessionId: session[0],
+    sessionEpoch: session[1],
     topics: topicId === null ? [] : [{ topicId, partitions: [place] }],
   });
   return { ...answer, partitions: answer.responses.flatMap(({ partitions }) => partitions) };
@@ -116,7 +120,8 @@ test("a topic grows on the brokers that are named", async () => {
   const grow = (count: number, ...brokers: readonly number[]) =>
     broker.ask(apis.createPartitions, 3, {
       topics: [{ name: "grows", count, assignments: brokers.map((id) => ({ brokerIds: [id] })) }],
-      ...{ timeoutMs: 5000, validateOnly: false },
+      timeoutMs: 5000,
+      validateOnly: false,
     });
   expect((await grow(3, 2, 2)).results).toMatchObject([{ errorCode: 0 }]);
   const refused = (await grow(2, 2)).results[0];
@@ -251,7 +256,8 @@ test("settings are changed alone, as items of a list, or all at once", async () 
       value,
     }));
     const { responses } = await broker.ask(apis.incrementalAlterConfigs, 1, {
-      ...{ resources: [{ ...resource, configs: changes }], validateOnly: false },
+      resources: [{ ...resource, configs: changes }],
+      validateOnly: false,
     });
     return errorName(responses[0]?.errorCode ?? 0);
   };
@@ -272,7 +278,8 @@ test("settings are changed alone, as items of a list, or all at once", async () 
   expect(await inForce()).toEqual(both);
   const configs = [{ name: "segment.ms", value: "3000" }];
   await broker.ask(apis.alterConfigs, 2, {
-    ...{ resources: [{ ...resource, configs }], validateOnly: false },
+    resources: [{ ...resource, configs }],
+    validateOnly: false,
   });
   await expect.poll(inForce).toEqual([
     ["604800000", 5],
@@ -286,7 +293,8 @@ test("a topic decides whose time its records have, and refuses some by name", as
     const configs = [{ name, configOperation: 0, value }];
     const resources = [{ resourceType: 2, resourceName: "timed", configs }];
     const { responses } = await broker.ask(apis.incrementalAlterConfigs, 1, {
-      ...{ resources, validateOnly: false },
+      resources,
+      validateOnly: false,
     });
     expect(responses).toMatchObject([{ errorCode: 0 }]);
   };

@@ -48,8 +48,11 @@ interface Join {
 
 async function join({ version = 9, by = broker, memberId = "", ...asked }: Join) {
   return by.ask(apis.joinGroup, version, {
-    ...{ memberId, sessionTimeoutMs: 10_000, rebalanceTimeoutMs: 10_000 },
-    ...{ protocolType: "consumer", protocols: [{ name: "range", metadata: bytes("all") }] },
+    memberId,
+    sessionTimeoutMs: 10_000,
+    rebalanceTimeoutMs: 10_000,
+    protocolType: "consumer",
+    protocols: [{ name: "range", metadata: bytes("all") }],
     ...asked,
   });
 }
@@ -75,7 +78,9 @@ async function commit(version: number, { memberId = "", generation = -1, ...aske
   const { groupId, partition: partitionIndex = 0 } = asked;
   const partitions = [{ partitionIndex, committedOffset: 7, committedMetadata: "seven" }];
   const { topics } = await broker.ask(apis.offsetCommit, version, {
-    ...{ groupId, memberId, generationIdOrMemberEpoch: generation },
+    groupId,
+    memberId,
+    generationIdOrMemberEpoch: generation,
     topics: [{ name: topic, topicId, partitions }],
   });
   return named(topics[0]?.partitions[0]?.errorCode);
@@ -189,8 +194,12 @@ test("a commit of a stranger is refused in words that the version has", async ()
 test("groups are listed by state and type, and described as what they are", async () => {
   const { memberId } = await joinAlone("classic");
   const heartbeat = {
-    ...{ groupId: "assigned", memberId: "first", memberEpoch: 0, rebalanceTimeoutMs: 10_000 },
-    ...{ subscribedTopicNames: [topic], topicPartitions: [] },
+    groupId: "assigned",
+    memberId: "first",
+    memberEpoch: 0,
+    rebalanceTimeoutMs: 10_000,
+    subscribedTopicNames: [topic],
+    topicPartitions: [],
   };
   const told = await broker.ask(apis.consumerGroupHeartbeat, 1, heartbeat);
   const all = { topicPartitions: [{ topicId, partitions: [0, 1] }] };
@@ -223,7 +232,10 @@ test("groups are listed by state and type, and described as what they are", asyn
   const { groups } = await broker.ask(apis.consumerGroupDescribe, 1, asked);
   const named0 = { topicPartitions: [{ topicId, topicName: topic, partitions: [0, 1] }] };
   expect(groups[0]).toMatchObject({
-    ...{ errorCode: 0, groupState: "Stable", groupEpoch: 1, assignorName: "uniform" },
+    errorCode: 0,
+    groupState: "Stable",
+    groupEpoch: 1,
+    assignorName: "uniform",
     members: [{ memberId: "first", assignment: named0, targetAssignment: named0, memberType: 1 }],
   });
   expect(named(groups[1]?.errorCode)).toBe("GROUP_ID_NOT_FOUND");
@@ -231,8 +243,12 @@ test("groups are listed by state and type, and described as what they are", asyn
 
 test("a member of a consumer group who asks for offsets says its epoch, or none", async () => {
   const heartbeat = {
-    ...{ groupId: "epochs", memberId: "me", memberEpoch: 0, rebalanceTimeoutMs: 10_000 },
-    ...{ subscribedTopicNames: [topic], topicPartitions: [] },
+    groupId: "epochs",
+    memberId: "me",
+    memberEpoch: 0,
+    rebalanceTimeoutMs: 10_000,
+    subscribedTopicNames: [topic],
+    topicPartitions: [],
   };
   const { memberEpoch } = await broker.ask(apis.consumerGroupHeartbeat, 1, heartbeat);
   const fetch = async (epoch: number) => {
@@ -247,8 +263,12 @@ test("a member of a consumer group who asks for offsets says its epoch, or none"
 
 test("a member of a consumer group brings its own id since v1", async () => {
   const heartbeat = {
-    ...{ groupId: "ids", memberId: "", memberEpoch: 0, rebalanceTimeoutMs: 10_000 },
-    ...{ subscribedTopicNames: [topic], topicPartitions: [] },
+    groupId: "ids",
+    memberId: "",
+    memberEpoch: 0,
+    rebalanceTimeoutMs: 10_000,
+    subscribedTopicNames: [topic],
+    topicPartitions: [],
   };
   const refused = await broker.ask(apis.consumerGroupHeartbeat, 1, heartbeat);
   expect(named(refused.errorCode)).toBe("INVALID_REQUEST");

@@ -42,10 +42,12 @@ type Questions = Readonly<Record<number, () => object>>;
 
 const questionsOfGroups: Questions = {
   8: () => ({
-    ...{ groupId: "group", memberId: "" },
+    groupId: "group",
+    memberId: "",
     topics: [
       {
-        ...{ ...inTopic, topicId },
+        ...inTopic,
+        topicId,
         partitions: [{ ...offset, committedOffset: 0, committedMetadata: null }],
       },
     ],
@@ -56,7 +58,9 @@ const questionsOfGroups: Questions = {
   },
   10: () => ({ key: "group", coordinatorKeys: ["group"] }),
   11: () => ({
-    ...{ ...group, sessionTimeoutMs: 10_000, protocolType: "consumer" },
+    ...group,
+    sessionTimeoutMs: 10_000,
+    protocolType: "consumer",
     protocols: [{ name: "range", metadata: new Uint8Array(0) }],
   }),
   12: () => group,
@@ -67,8 +71,12 @@ const questionsOfGroups: Questions = {
   42: () => ({ groupsNames: ["of nobody"] }),
   47: () => ({ groupId: "group", topics: [{ ...inTopic, partitions: [offset] }] }),
   68: () => ({
-    ...{ groupId: "assigned", memberId: "first", memberEpoch: 0, rebalanceTimeoutMs: 10_000 },
-    ...{ subscribedTopicNames: ["plain"], topicPartitions: [] },
+    groupId: "assigned",
+    memberId: "first",
+    memberEpoch: 0,
+    rebalanceTimeoutMs: 10_000,
+    subscribedTopicNames: ["plain"],
+    topicPartitions: [],
   }),
   69: () => ({ groupIds: ["assigned"], includeAuthorizedOperations: true }),
 };
@@ -77,14 +85,17 @@ const questionsOfGroups: Questions = {
 const questions: Questions = {
   ...questionsOfGroups,
   0: () => ({
-    ...{ acks: -1, timeoutMs: 1000 },
+    acks: -1,
+    timeoutMs: 1000,
     topicData: [{ ...inTopic, topicId, partitionData: [{ ...offset, records: null }] }],
   }),
   1: () => ({
-    ...{ maxWaitMs: 0, minBytes: 0 },
+    maxWaitMs: 0,
+    minBytes: 0,
     topics: [
       {
-        ...{ ...inTopic, topicId },
+        ...inTopic,
+        topicId,
         partitions: [{ ...offset, fetchOffset: 0, partitionMaxBytes: 1000 }],
       },
     ],
@@ -105,13 +116,15 @@ const questions: Questions = {
   23: () => ({ topics: [{ ...inTopic, partitions: [{ ...offset, leaderEpoch: 0 }] }] }),
   32: () => ({
     resources: [{ ...settings, configurationKeys: null }],
-    ...{ includeSynonyms: true, includeDocumentation: true },
+    includeSynonyms: true,
+    includeDocumentation: true,
   }),
   33: () => ({ resources: [{ ...settings, configs: [] }], validateOnly: true }),
   35: () => ({ topics: null }),
   37: () => ({
     topics: [{ ...inTopic, count: 2, assignments: null }],
-    ...{ timeoutMs: 1000, validateOnly: true },
+    timeoutMs: 1000,
+    validateOnly: true,
   }),
   43: () => ({ topicPartitions: [{ ...inTopic, partitions: [0] }] }),
   44: () => ({

@@ -10415,6 +10415,237 @@ export namespace sordini {
             }
 
             /**
+             * Properties of a ForwardRequest.
+             * @deprecated Use sordini.peer.v1.ForwardRequest.$Properties instead.
+             */
+            interface IForwardRequest extends sordini.peer.v1.ForwardRequest.$Properties {
+            }
+
+            /** Represents a ForwardRequest. */
+            class ForwardRequest {
+
+                /**
+                 * Constructs a new ForwardRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ForwardRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ForwardRequest clusterId. */
+                clusterId: string;
+
+                /** ForwardRequest caller. */
+                caller?: (sordini.peer.v1.ForwardedCaller.$Properties|null);
+
+                /** ForwardRequest command. */
+                command: Uint8Array;
+
+                /** ForwardRequest timeoutMs. */
+                timeoutMs: number;
+
+                /**
+                 * Creates a new ForwardRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ForwardRequest instance
+                 */
+                static create(properties: sordini.peer.v1.ForwardRequest.$Shape): sordini.peer.v1.ForwardRequest & sordini.peer.v1.ForwardRequest.$Shape;
+                static create(properties?: sordini.peer.v1.ForwardRequest.$Properties): sordini.peer.v1.ForwardRequest;
+
+                /**
+                 * Encodes the specified ForwardRequest message. Does not implicitly {@link sordini.peer.v1.ForwardRequest.verify|verify} messages.
+                 * @param message ForwardRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ForwardRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ForwardRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ForwardRequest & sordini.peer.v1.ForwardRequest.$Shape} ForwardRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ForwardRequest & sordini.peer.v1.ForwardRequest.$Shape;
+            }
+
+            namespace ForwardRequest {
+
+                /** Properties of a ForwardRequest. */
+                interface $Properties {
+
+                    /** ForwardRequest clusterId */
+                    clusterId?: (string|null);
+
+                    /** ForwardRequest caller */
+                    caller?: (sordini.peer.v1.ForwardedCaller.$Properties|null);
+
+                    /** ForwardRequest command */
+                    command?: (Uint8Array|null);
+
+                    /** ForwardRequest timeoutMs */
+                    timeoutMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ForwardRequest. */
+                type $Shape = sordini.peer.v1.ForwardRequest.$Properties;
+            }
+
+            /**
+             * Properties of a ForwardedCaller.
+             * @deprecated Use sordini.peer.v1.ForwardedCaller.$Properties instead.
+             */
+            interface IForwardedCaller extends sordini.peer.v1.ForwardedCaller.$Properties {
+            }
+
+            /** Represents a ForwardedCaller. */
+            class ForwardedCaller {
+
+                /**
+                 * Constructs a new ForwardedCaller.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ForwardedCaller.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ForwardedCaller principal. */
+                principal: string;
+
+                /** ForwardedCaller clientId. */
+                clientId: string;
+
+                /** ForwardedCaller address. */
+                address: string;
+
+                /** ForwardedCaller listener. */
+                listener: string;
+
+                /**
+                 * Creates a new ForwardedCaller instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ForwardedCaller instance
+                 */
+                static create(properties: sordini.peer.v1.ForwardedCaller.$Shape): sordini.peer.v1.ForwardedCaller & sordini.peer.v1.ForwardedCaller.$Shape;
+                static create(properties?: sordini.peer.v1.ForwardedCaller.$Properties): sordini.peer.v1.ForwardedCaller;
+
+                /**
+                 * Encodes the specified ForwardedCaller message. Does not implicitly {@link sordini.peer.v1.ForwardedCaller.verify|verify} messages.
+                 * @param message ForwardedCaller message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ForwardedCaller.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ForwardedCaller message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ForwardedCaller & sordini.peer.v1.ForwardedCaller.$Shape} ForwardedCaller
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ForwardedCaller & sordini.peer.v1.ForwardedCaller.$Shape;
+            }
+
+            namespace ForwardedCaller {
+
+                /** Properties of a ForwardedCaller. */
+                interface $Properties {
+
+                    /** ForwardedCaller principal */
+                    principal?: (string|null);
+
+                    /** ForwardedCaller clientId */
+                    clientId?: (string|null);
+
+                    /** ForwardedCaller address */
+                    address?: (string|null);
+
+                    /** ForwardedCaller listener */
+                    listener?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ForwardedCaller. */
+                type $Shape = sordini.peer.v1.ForwardedCaller.$Properties;
+            }
+
+            /**
+             * Properties of a ForwardResponse.
+             * @deprecated Use sordini.peer.v1.ForwardResponse.$Properties instead.
+             */
+            interface IForwardResponse extends sordini.peer.v1.ForwardResponse.$Properties {
+            }
+
+            /** Represents a ForwardResponse. */
+            class ForwardResponse {
+
+                /**
+                 * Constructs a new ForwardResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ForwardResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ForwardResponse reply. */
+                reply: Uint8Array;
+
+                /**
+                 * Creates a new ForwardResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ForwardResponse instance
+                 */
+                static create(properties: sordini.peer.v1.ForwardResponse.$Shape): sordini.peer.v1.ForwardResponse & sordini.peer.v1.ForwardResponse.$Shape;
+                static create(properties?: sordini.peer.v1.ForwardResponse.$Properties): sordini.peer.v1.ForwardResponse;
+
+                /**
+                 * Encodes the specified ForwardResponse message. Does not implicitly {@link sordini.peer.v1.ForwardResponse.verify|verify} messages.
+                 * @param message ForwardResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ForwardResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ForwardResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ForwardResponse & sordini.peer.v1.ForwardResponse.$Shape} ForwardResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ForwardResponse & sordini.peer.v1.ForwardResponse.$Shape;
+            }
+
+            namespace ForwardResponse {
+
+                /** Properties of a ForwardResponse. */
+                interface $Properties {
+
+                    /** ForwardResponse reply */
+                    reply?: (Uint8Array|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ForwardResponse. */
+                type $Shape = sordini.peer.v1.ForwardResponse.$Properties;
+            }
+
+            /**
              * Properties of a DeliverRequest.
              * @deprecated Use sordini.peer.v1.DeliverRequest.$Properties instead.
              */

@@ -1,12 +1,12 @@
 import { Budget, FairScheduler, type LogSink } from "@sordini/base";
-import type { BrokerApi } from "@sordini/broker";
+import type { Broker } from "@sordini/broker";
 import { createRequestBudget, KafkaServer } from "@sordini/kafka-listener";
 import type { SimProcess } from "../world/sim-process.ts";
 
 export interface SimKafkaListenerOptions {
   readonly listener: string;
   readonly process: SimProcess;
-  readonly broker: BrokerApi;
+  readonly broker: Broker;
   readonly log: LogSink;
 }
 
@@ -39,6 +39,6 @@ export function openKafkaListener(options: SimKafkaListenerOptions): KafkaServer
       }),
     },
   });
-  server.open(broker);
+  server.open(broker.api);
   return server;
 }

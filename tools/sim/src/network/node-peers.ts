@@ -8,6 +8,7 @@ import {
   type NodeId,
 } from "@sordini/base";
 import type {
+  ControllerRequest,
   ControllerSessionStream,
   SenderEvents,
   SenderStream,
@@ -22,7 +23,6 @@ import type { Controller, SessionHandle, SessionSink } from "@sordini/controller
 import type {
   CommandReply,
   CommittedEntry,
-  QuorumChange,
   QuorumDescription,
   QuorumVoters,
   Redirect,
@@ -137,12 +137,13 @@ export class NodePeers implements Peers {
     };
   }
 
-  submit(
+  forward(
     controller: ControllerAddress,
-    command: Parameters<Controller["submit"]>[0],
-    timeoutMs: number,
-  ): Promise<CommandReply | Redirect> {
-    const handle = (target: Controller) => target.submit(command);
+    { command }: ControllerRequest,
+    timeoutMs: Millis,
+  ): Promise<CommandReply | QuorumVoters | Redirect> {
+    const handle = (target: Controller): Promise<CommandReply | QuorumVoters | Redirect> =>
+      "peer" in command ? target.changeVoters(command, timeoutMs) : target.submit(command);
     return this.#call(controller, { what: command.kind, timeoutMs, handle });
   }
 
@@ -153,15 +154,6 @@ export class NodePeers implements Peers {
     const handle = (target: Controller) => target.describeQuorum();
     const call = { what: "describeQuorum", timeoutMs, handle };
     return this.#call(controller, call);
-  }
-
-  changeQuorum(
-    controller: ControllerAddress,
-    change: QuorumChange,
-    timeoutMs: number,
-  ): Promise<QuorumVoters | Redirect> {
-    const handle = (target: Controller) => target.changeVoters(change, timeoutMs);
-    return this.#call(controller, { what: change.kind, timeoutMs, handle });
   }
 
   async #call<T>(

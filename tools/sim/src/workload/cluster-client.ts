@@ -5,7 +5,7 @@ import {
   type Caller,
   type TopicDescription,
 } from "@sordini/broker";
-import { type Command, partitionOf, type ReplyTo } from "@sordini/metadata";
+import { type AdminCommand, partitionOf, type ReplyTo } from "@sordini/metadata";
 import { Chance } from "../chance.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { listenerName } from "../cluster/sim-node.ts";
@@ -86,13 +86,20 @@ export class ClusterClient {
   }
 
   /** Sends a command to a random broker, which forwards it to the controller. */
-  submit<C extends Command>(
+  submit<C extends AdminCommand>(
     command: C,
     timeoutMs: Millis,
   ): Promise<CallResult<ReplyTo<C> | Failure>> {
     const broker = this.chance.pick(this.cluster.brokerIds);
-    return this.request(broker, command.kind, (target) =>
-      target.submit(command, { caller: callerNamed(`client ${this.process.nodeId}`), timeoutMs }),
+    const context = { caller: callerNamed(`client ${this.process.nodeId}`), timeoutMs };
+    // The types cannot express that the method for `command.kind` takes this very command.
+    return this.request(
+      broker,
+      command.kind,
+      ({ api }) =>
+        api[command.kind as "createTopics"](command as never, context) as Promise<
+          ReplyTo<C> | Failure
+        >,
     );
   }
 

@@ -117,7 +117,10 @@ export class ExpiringProducers extends LoadLoop {
       // The broker writes into the buffer, so each attempt needs a copy.
       const partitions = [{ topicId, partition: 0, leaderEpoch, batches: bytes.slice() }];
       return new Promise<ProduceSuccess | PartitionFailure>((resolve) => {
-        broker.produce({ ...request, partitions }, (_, response) => resolve(response));
+        void broker.api.produce(
+          { acks: request.acks, partitions, onResult: (_, response) => resolve(response) },
+          request,
+        );
       });
     });
     return result.outcome === "responded" ? result.reply : null;

@@ -257,7 +257,10 @@ export class IdempotentProducer extends LoadLoop {
         timeoutMs,
       };
       return new Promise<ProduceSuccess | PartitionFailure>((resolve) => {
-        broker.produce({ ...request, partitions }, (_, response) => resolve(response));
+        void broker.api.produce(
+          { acks: request.acks, partitions, onResult: (_, response) => resolve(response) },
+          request,
+        );
       });
     });
     if (result.outcome !== "responded") return null;

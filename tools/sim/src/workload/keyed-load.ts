@@ -1,5 +1,10 @@
 import { crc32c, isFailure, type Millis, type Offset } from "@sordini/base";
-import type { FetchedPartition, PartitionFailure, ProduceSuccess } from "@sordini/broker";
+import {
+  fetchOnce,
+  type FetchedPartition,
+  type PartitionFailure,
+  type ProduceSuccess,
+} from "@sordini/broker";
 import { nodeCompression } from "@sordini/compression";
 import { topicByName } from "@sordini/metadata";
 import {
@@ -155,7 +160,10 @@ export class KeyedLoad {
       "produce keyed",
       (broker) =>
         new Promise<ProduceSuccess | PartitionFailure>((resolve) => {
-          broker.produce({ ...request, partitions }, (_, response) => resolve(response));
+          void broker.api.produce(
+            { acks: request.acks, partitions, onResult: (_, response) => resolve(response) },
+            request,
+          );
         }),
     );
     this.pending -= 1;
@@ -221,7 +229,7 @@ export class KeyedLoad {
     this.pending += 1;
     const result = await this.#reader.request(leader, "fetch keyed", async (broker) => {
       const bytesMax = chance.pick([1, 200, 100_000]);
-      const { response } = broker.fetch({
+      const { response } = fetchOnce(broker.api, {
         caller: callerNamed("keyed reader"),
         rack: "",
         partitions: [{ topicId, partition: number, leaderEpoch, offset, bytesMax }],

@@ -186,13 +186,17 @@ class ProduceStream {
       acks: -1,
       timeoutMs: this.#timeoutMs,
     };
-    broker?.produce(
-      { ...request, partitions: [{ topicId, partition, leaderEpoch, batches }] },
-      (_, result) => {
-        this.#connection.deliver("client", () => {
-          if (this.#waiting.delete(resolve)) resolve(result);
-        });
+    void broker?.api.produce(
+      {
+        acks: request.acks,
+        partitions: [{ topicId, partition, leaderEpoch, batches }],
+        onResult: (_, result) => {
+          this.#connection.deliver("client", () => {
+            if (this.#waiting.delete(resolve)) resolve(result);
+          });
+        },
       },
+      request,
     );
   }
 

@@ -1,5 +1,10 @@
 import { crc32c, isFailure, type NodeId } from "@sordini/base";
-import type { FetchedPartition, ListedOffset, PartitionFailure } from "@sordini/broker";
+import {
+  fetchOnce,
+  type FetchedPartition,
+  type ListedOffset,
+  type PartitionFailure,
+} from "@sordini/broker";
 import { nodeCompression } from "@sordini/compression";
 import {
   isBatchIntact,
@@ -141,9 +146,11 @@ export class LoadReader extends LoadLoop {
     recorder.pending += 1;
     const result = await client.request(leader, "list offsets", async (broker) => {
       const partitions = [{ topicId, partition, leaderEpoch, timestampMs }];
-      return (
-        await broker.listOffsets(partitions, { caller: callerNamed(reader), timeoutMs: 60_000 })
-      )[0] as ListedOffset | PartitionFailure;
+      const listed = await broker.api.listOffsets(partitions, {
+        caller: callerNamed(reader),
+        timeoutMs: 60_000,
+      });
+      return (isFailure(listed) ? listed : listed[0]) as ListedOffset | PartitionFailure;
     });
     recorder.pending -= 1;
     if (result.outcome !== "responded" || isFailure<ListedOffset>(result.reply)) return null;
@@ -161,7 +168,7 @@ export class LoadReader extends LoadLoop {
     const maxWaitMs = client.chance.pick([0, 0, 50, 500]);
     recorder.pending += 1;
     const result = await client.request(from, "fetch", async (broker) => {
-      const { response } = broker.fetch({
+      const { response } = fetchOnce(broker.api, {
         caller: callerNamed(this.#options.name),
         rack: rack ?? "",
         partitions: [{ topicId, partition, leaderEpoch, offset, bytesMax }],

@@ -51,7 +51,8 @@ export class RecordDeletions extends LoadLoop {
     const result = await client.request(leader, "delete records", async (broker) => {
       const partitions = [{ topicId, partition, leaderEpoch, beforeOffset }];
       const call = { caller: callerNamed("administrator"), timeoutMs: chance.pick(waitMs) };
-      return (await broker.deleteRecords(partitions, call))[0] as DeletedRecords;
+      const deleted = await broker.api.deleteRecords(partitions, call);
+      return (isFailure(deleted) ? deleted : deleted[0]) as DeletedRecords;
     });
     recorder.pending -= 1;
     if (result.outcome !== "responded") return client.invalidateMetadata(name.topic);

@@ -45,9 +45,9 @@ function serverOf(cluster: SimCluster, nodeId: NodeId): InMemoryServer | undefin
   const known = servers.get(broker);
   if (known !== undefined) return known;
   const server = new InMemoryServer();
-  server.add(clientService, clientHandlers(broker, listenerName, process));
-  server.add(groupService, groupHandlers(broker, listenerName));
-  server.add(adminService, brokerAdminHandlers(broker, listenerName));
+  server.add(clientService, clientHandlers(broker.api, listenerName, process));
+  server.add(groupService, groupHandlers(broker.api, listenerName));
+  server.add(adminService, brokerAdminHandlers(broker.api, listenerName));
   servers.set(broker, server);
   return server;
 }

@@ -4,7 +4,7 @@ import {
   clientHandlers,
   controllerHandlers,
   DataPath,
-  forwardedAdminHandlers,
+  quorumHandlers,
   Health,
   nodeHandlers,
 } from "@sordini/grpc-listener";
@@ -15,7 +15,7 @@ import {
   bytesOf,
   clientService,
   controllerService,
-  forwardedAdminService,
+  quorumService,
   type Handlers,
   healthService,
   type Method,
@@ -56,7 +56,7 @@ async function createTopic(name: string): Promise<void> {
   for (let tries = 0; tries < 20 && !isThere(); tries++) {
     small.cluster.node(3).process?.run(() => {
       const command = { kind: "createTopics", topics, validateOnly: false } as const;
-      void small.cluster.brokerAt(3)?.submit(command, call);
+      void small.cluster.brokerAt(3)?.api.createTopics(command, call);
     });
     await small.pass(1_000);
   }
@@ -217,6 +217,32 @@ const sender = fc.oneof(
 const leaderEpoch = fc.oneof(fc.constant(-1), int32);
 const place = { topicId, partition: fc.oneof(fc.constant(0), int32), leaderEpoch };
 const groupOffset = fc.record({ topic: name, partition: place.partition, offset: int64 });
+/** Each field of a forwarded command has a plausible value, or sometimes any JSON value. */
+const commandOf = (kind: string, fields: Record<string, fc.Arbitrary<unknown>>) => {
+  const fuzzed = Object.entries(fields).map(([field, plausible]) => [
+    field,
+    fc.oneof(plausible, plausible, plausible, fc.jsonValue()),
+  ]);
+  return fc.record({ ...(Object.fromEntries(fuzzed) as typeof fields), kind: fc.constant(kind) });
+};
+const newTopic = fc.record({
+  name,
+  partitions: count,
+  replicationFactor: count,
+  assignments: few(assignment),
+  configs: few(fc.record({ key, value: fc.option(value) })),
+});
+const forwardedCommand = fc.oneof(
+  fc.jsonValue(),
+  commandOf("createTopics", { topics: few(newTopic), validateOnly: fc.boolean() }),
+  commandOf("alterConfigs", {
+    changes: few(fc.record({ resource, key, value: fc.option(value) })),
+    validateOnly: fc.boolean(),
+  }),
+  commandOf("unregisterBroker", { brokerId: int64 }),
+  commandOf("fenceBroker", { brokerId: int32, brokerEpoch: int64 }),
+  commandOf("addVoter", { peer: voter }),
+);
 const state = () => topicByName(small.cluster.image, permanentTopic)?.partitions.get(0);
 const isrChange = fc.record({
   ...place,
@@ -252,7 +278,7 @@ describe("whatever is asked of a node, it answers", () => {
   test("administrators, of a broker", async () => {
     await throwAt(
       () => {
-        const handlers = brokerAdminHandlers(small.cluster.brokerAt(1) as never, listenerName);
+        const handlers = brokerAdminHandlers(small.cluster.brokerAt(1)?.api as never, listenerName);
         return { node: 1, service: adminService, handlers };
       },
       {
@@ -307,12 +333,15 @@ describe("whatever is asked of a node, it answers", () => {
     });
   });
 
-  test("brokers that forward, of a controller", async () => {
-    await throwAt(() => {
-      const node = active();
-      const handlers = forwardedAdminHandlers(small.cluster.controllerAt(node) as never);
-      return { node, service: forwardedAdminService, handlers };
-    }, adminCalls);
+  test("DescribeQuorum on a controller", async () => {
+    await throwAt(
+      () => {
+        const node = active();
+        const handlers = quorumHandlers(small.cluster.controllerAt(node) as never);
+        return { node, service: quorumService, handlers };
+      },
+      { describeQuorum: nothing },
+    );
   });
 
   test("brokers, of a controller", async () => {
@@ -320,7 +349,11 @@ describe("whatever is asked of a node, it answers", () => {
       () => {
         const node = active();
         const controller = small.cluster.controllerAt(node) as never;
-        const handlers = controllerHandlers(controller, small.cluster.node(node).process as never);
+        const handlers = controllerHandlers(controller, {
+          clusterId: small.cluster.clusterId,
+          log,
+          timers: small.cluster.node(node).process as never,
+        });
         return { node, service: controllerService, handlers };
       },
       {
@@ -328,6 +361,12 @@ describe("whatever is asked of a node, it answers", () => {
           .record({ sender, changes: few(isrChange) })
           .map((each) => ({ ...each.sender, changes: each.changes })),
         allocateProducerIds: sender,
+        forward: fc.record({
+          clusterId: truly(() => small.cluster.clusterId, text),
+          caller: fc.option(fc.record({ principal: text, clientId: text, address: text })),
+          command: forwardedCommand.map((command) => Buffer.from(JSON.stringify(command))),
+          timeoutMs,
+        }),
       },
     );
   });
@@ -346,7 +385,11 @@ describe("whatever is asked of a node, it answers", () => {
 
 function clientsOf(node: number): Place<typeof clientService> {
   const process = small.cluster.node(node).process as never;
-  const handlers = clientHandlers(small.cluster.brokerAt(node) as never, listenerName, process);
+  const handlers = clientHandlers(
+    small.cluster.brokerAt(node)?.api as never,
+    listenerName,
+    process,
+  );
   return { node, service: clientService, handlers };
 }
 

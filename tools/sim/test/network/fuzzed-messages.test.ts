@@ -191,7 +191,11 @@ describe("whatever arrives on a stream ends no node", () => {
     const message = fc.oneof(fc.record({ registration }), fc.record({ heartbeat }));
     const sent = streams(controllerService.session, message);
     const node = small.cluster.active?.nodeId ?? 101;
-    const handlers = controllerHandlers(small.cluster.controllerAt(node) as never, timersOf(node));
+    const handlers = controllerHandlers(small.cluster.controllerAt(node) as never, {
+      clusterId: small.cluster.clusterId,
+      log,
+      timers: timersOf(node),
+    });
     const place = { node, service: controllerService, handlers };
     await fc.assert(
       fc.asyncProperty(sent, (messages) => serve(place, "session", messages)),
@@ -282,7 +286,7 @@ test("whatever members of groups say, one thing after the other, ends no node", 
   const asked = small.cluster.brokerAt(1)?.groups.coordinatorOf("g", { caller, timeoutMs: 2_000 });
   await small.pass(2_000);
   const node = small.cluster.node((await asked) as number);
-  const { session } = groupHandlers(node.broker as never, listenerName);
+  const { session } = groupHandlers(node.broker?.api as never, listenerName);
   const text = fc.constantFrom("", "", "", "a", "(", permanentTopic, "\ud800", "x".repeat(40_000));
   const memberEpoch = fc.oneof(fc.constantFrom(-1, 0), small32);
   const heartbeat = fc.record({
@@ -316,6 +320,6 @@ test("whatever members of groups say, one thing after the other, ends no node", 
 
 function client() {
   const process = small.cluster.node(1).process as never;
-  const handlers = clientHandlers(small.cluster.brokerAt(1) as never, listenerName, process);
+  const handlers = clientHandlers(small.cluster.brokerAt(1)?.api as never, listenerName, process);
   return { node: 1, service: clientService, handlers };
 }

@@ -1,7 +1,8 @@
-import { failure, type Failure } from "@sordini/base";
+import { Budget, FairScheduler, failure, type Failure } from "@sordini/base";
 import {
   type BrokerApi,
-  createLargeRequestLimits,
+  createBrokerApi,
+  type ListOffsetsPartition,
   type CursorResult,
   type FetchCursor,
   type FetchPartition,
@@ -106,49 +107,31 @@ export class ScriptedBrokers {
     for (const retry of [...this.#parked]) retry();
   }
 
+  /** The real request pipeline, over scripted versions of the components that these tests reach. */
   #brokerApi(brokerId: number): BrokerApi {
-    const nothing = (): never => {
-      throw new Error("not part of these tests");
+    const { time } = this.network;
+    const produce = (request: ProduceRequest, done: ProduceDone) =>
+      this.#produce(brokerId, request, done);
+    const list = async (partitions: readonly ListOffsetsPartition[]) =>
+      partitions.map(({ partition, timestampMs }) => {
+        const log = this.#led(brokerId, { partition });
+        if ("error" in log) return log;
+        const offset = timestampMs === -2 ? 0 : log.logEnd;
+        return { offset, timestampMs: -1, leaderEpoch: log.leaderEpoch };
+      });
+    const core = {
+      clock: time,
+      timers: time,
+      view: this.#metadata(brokerId),
+      waits: { waitForAll: () => null },
+      produceBudget: new Budget({ total: 1 }),
+      produce: { scheduler: new FairScheduler({ timers: time }), path: { produce } },
+      producerIds: { init: () => ({ producerId: this.#producers++, producerEpoch: 0 }) },
+      fetch: { openCursor: () => this.#openCursor(brokerId) },
+      offsets: { list },
+      sync: { submit: () => new Promise(() => {}) },
     };
-    return {
-      produce: (request, done) => this.#produce(brokerId, request, done),
-      awaitLeaders: () => null,
-      canAccept: () => true,
-      onceAccepting: () => {},
-      fetch: nothing,
-      openCursor: () => this.#openCursor(brokerId),
-      listOffsets: async (partitions) =>
-        partitions.map(({ partition, timestampMs }) => {
-          const log = this.#led(brokerId, { partition });
-          if ("error" in log) return log;
-          const offset = timestampMs === -2 ? 0 : log.logEnd;
-          return { offset, timestampMs: -1, leaderEpoch: log.leaderEpoch };
-        }),
-      endOfEpoch: nothing,
-      producersOf: nothing,
-      describeDirectories: nothing,
-      deleteRecords: nothing,
-      initProducer: async () => ({ producerId: this.#producers++, producerEpoch: 0 }),
-      groups: {
-        coordinatorOf: nothing,
-        submit: nothing,
-        fetchOffsets: nothing,
-        list: nothing,
-        describe: nothing,
-        describeConsumerGroups: nothing,
-        openSession: nothing,
-      },
-      acceptReplication: nothing,
-      submit: () => new Promise(() => {}),
-      describeQuorum: nothing,
-      changeQuorum: nothing,
-      metadata: this.#metadata(brokerId),
-      wide: createLargeRequestLimits({ clock: this.network.time, timers: this.network.time }),
-      wideCommands: createLargeRequestLimits({
-        clock: this.network.time,
-        timers: this.network.time,
-      }),
-    };
+    return createBrokerApi(core as never, {});
   }
 
   #led(brokerId: number, { partition }: { partition: number }): ScriptedLog | PartitionFailure {
@@ -212,6 +195,7 @@ export class ScriptedBrokers {
         places.set(requested.partition, { requested, offset: requested.offset });
         this.network.time.soon(() => this.#changed());
       },
+      assigned: () => Array.from(places.values(), ({ requested }) => requested),
       forget: ({ partition }) => void places.delete(partition),
       standing: (requested) => this.#read(brokerId, requested),
       next,
@@ -264,14 +248,11 @@ export class ScriptedBrokers {
           fenced: false,
           endpoints: [{ listener, host: "broker", port: nodeId }],
         })),
-      get version() {
-        return {};
-      },
       topics: () => [state()],
       topicState: (name) => (name === "t" ? state() : unknown(name)),
       partitionsOf: () => describe().partitions,
       topic: (name) => (name === "t" ? describe() : unknown(name)),
-      topicById: (id) => (id === topicId ? describe() : unknown(id)),
+      topicStateById: (id) => (id === topicId ? state() : unknown(id)),
       topicName: (id) => (id === topicId ? "t" : undefined),
       configsOf: ({ name }) => unknown(name),
       topicDefaults: () => [],

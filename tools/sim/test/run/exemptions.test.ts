@@ -39,7 +39,7 @@ test("what was created on a broker that is being retired is lost, and nothing el
   const client = new ClusterClient(cluster);
   const command = { kind: "createTopics", validateOnly: false, topics } as const;
   const call = { caller: callerNamed("administrator"), timeoutMs: 1_000 };
-  void client.request(other, "create", (broker) => broker.submit(command, call));
+  void client.request(other, "create", (broker) => broker.api.createTopics(command, call));
   await small.until(() => partition(cluster, "whole") !== undefined);
   await small.until(() => partition(cluster, "gone")?.leader === -1);
 

@@ -1,0 +1,125 @@
+import { type BrokerEpoch, Budget, FairScheduler } from "@sordini/base";
+import { DeadlineWheel } from "./admission/deadlines.ts";
+import type { BrokerOptions } from "./broker-options.ts";
+import { ActiveController } from "./controller/active-controller.ts";
+import { ClusterView } from "./controller/cluster-view.ts";
+import { ControllerClient } from "./controller/controller-client.ts";
+import { MetadataSync } from "./controller/metadata-sync.ts";
+import { FetchPath } from "./fetch/fetch.ts";
+import { OffsetLister } from "./fetch/list-offsets.ts";
+import { Groups } from "./groups/groups.ts";
+import {
+  offsetsDelayForReadersMsMax,
+  offsetsDelayMsMax,
+  produceCallerShare,
+  produceCostPerTurn,
+  producerIdsWaitMsMax,
+} from "./limits.ts";
+import type { ReplicaLogs } from "./maintenance/replica-logs.ts";
+import { ProducePath } from "./produce/produce.ts";
+import { ProducerIds } from "./produce/producer-ids.ts";
+import { RecordDeleter } from "./replicas/delete-records.ts";
+import { LeaderWaits } from "./replicas/leader-waits.ts";
+import { PartitionTable } from "./replicas/partition-table.ts";
+import { ProducerBudget } from "./replicas/producer-budget.ts";
+import { IsrManager } from "./replicate/isr-manager.ts";
+import { ReplicationReceivers } from "./replicate/receivers.ts";
+import { ReplicationSenders } from "./replicate/senders.ts";
+import { TopicCreator } from "./requests/topic-creator.ts";
+
+/** The state that exists only after `Broker.start`. Components read it whenever they need it. */
+export interface StartedState {
+  readonly brokerEpoch: () => BrokerEpoch;
+  /** Whether the broker has a session with the active controller. */
+  readonly hasSession: () => boolean;
+  readonly logs: () => ReplicaLogs | undefined;
+}
+
+export type Components = ReturnType<typeof createComponents>;
+type Shared = ReturnType<typeof createShared>;
+
+/** Creates the components that exist for the whole life of a broker. None of them does I/O yet. */
+export function createComponents(options: BrokerOptions, state: StartedState) {
+  const shared = createShared(options, state);
+  return {
+    ...shared,
+    ...createRequestPaths(options, shared, state),
+    ...createReplication(options, shared, state),
+  };
+}
+
+function createShared(options: BrokerOptions, { hasSession }: StartedState) {
+  const { config, clock, timers, rng, peers, log } = options;
+  const { clusterId, nodeId, staticConfigs, produceInFlightBytesMax } = config;
+  const partitions = new PartitionTable();
+  const active = new ActiveController(config.controllers);
+  const view = new ClusterView(clusterId, active, { brokerId: nodeId, staticConfigs });
+  const wheel = new DeadlineWheel({ clock, timers });
+  const client = new ControllerClient({ peers, active, clock, timers, rng });
+  const sync = new MetadataSync({ client, clock, timers, hasSession });
+  return {
+    clock,
+    timers,
+    partitions,
+    active,
+    view,
+    wheel,
+    client,
+    sync,
+    waits: new LeaderWaits({ partitions, view, timers, wheel, nodeId, sync }),
+    produceBudget: new Budget({
+      total: produceInFlightBytesMax,
+      perClient: produceInFlightBytesMax * produceCallerShare,
+    }),
+    producerBudget: new ProducerBudget({ settings: view, clock, log }),
+  };
+}
+
+function createRequestPaths(options: BrokerOptions, shared: Shared, state: StartedState) {
+  const { nodeId, incarnationId, rack, selectsByRack } = options.config;
+  const { view, client, sync, timers } = shared;
+  const groups = new Groups({ ...options, ...shared, nodeId, isInTouch: state.hasSession });
+  return {
+    produce: {
+      path: new ProducePath({ ...options, ...shared, budget: shared.produceBudget }),
+      scheduler: new FairScheduler({ timers, costPerTick: produceCostPerTurn }),
+    },
+    producerIds: new ProducerIds({
+      allocate: () => {
+        const sender = { brokerId: nodeId, brokerEpoch: state.brokerEpoch(), incarnationId };
+        return client.submit({ kind: "allocateProducerIds", ...sender }, producerIdsWaitMsMax);
+      },
+      nextProducerId: () => view.image.nextProducerId,
+    }),
+    fetch: new FetchPath({ ...shared, rack, selectsByRack }),
+    offsets: new OffsetLister(shared),
+    deleter: new RecordDeleter(shared),
+    groups,
+    topicCreator: new TopicCreator({ view, sync, groups }),
+    describeDirectories: async () => state.logs()?.describe() ?? [],
+  };
+}
+
+function createReplication(options: BrokerOptions, shared: Shared, state: StartedState) {
+  const { config, peers, clock, timers, rng, log } = options;
+  const { clusterId, nodeId, incarnationId, replicationListener, selectsByRack } = config;
+  const { partitions, view, client } = shared;
+  const { brokerEpoch } = state;
+  const offsetsDelayMs = selectsByRack ? offsetsDelayForReadersMsMax : offsetsDelayMsMax;
+  return {
+    isr: new IsrManager({ nodeId, incarnationId, brokerEpoch, client, timers }),
+    senders: new ReplicationSenders({ nodeId, view, partitions, clock, timers, offsetsDelayMs }),
+    receivers: new ReplicationReceivers({
+      clusterId,
+      nodeId,
+      brokerEpoch,
+      directoryIds: () => state.logs()?.directoryIds ?? [],
+      endpointOf: (leader) => view.endpointOf(leader, replicationListener),
+      partitions,
+      peers,
+      timers,
+      rng,
+      log,
+    }),
+  };
+}

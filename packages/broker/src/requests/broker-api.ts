@@ -1,0 +1,135 @@
+import { type Failure, isFailure } from "@sordini/base";
+import type {
+  CursorResult,
+  FetchPartition,
+  MetadataView,
+  RequestedTopic,
+  TopicState,
+} from "../api.ts";
+import type { Call, Caller } from "../admission/caller.ts";
+import { adminOperations, changeQuorum } from "./admin-operations.ts";
+import { type AclOperation, Permissions, type Resource, topic } from "./authorizer.ts";
+import type { BrokerCore } from "./core.ts";
+import * as groupOperations from "./group-operations.ts";
+import * as metadataOperations from "./metadata-operations.ts";
+import type { Operation, RequestContext } from "./operation.ts";
+import type { ClientCursor, CursorRequest } from "./partition-operations.ts";
+import * as partitionOperations from "./partition-operations.ts";
+import { type Method, type PipelineOptions, RequestPipeline } from "./pipeline.ts";
+
+/** The operation table: everything that a client can request from a broker (docs/adr/0034). */
+export const operations = {
+  ...partitionOperations,
+  ...groupOperations,
+  ...metadataOperations,
+  ...adminOperations,
+  changeQuorum,
+};
+
+export type OperationName = keyof typeof operations;
+
+/**
+ * The broker as its listeners see it. It has one method for each row of the table, so a listener
+ * cannot call an operation that has no row. Nothing in it depends on a protocol or its version.
+ */
+export type BrokerApi = Omit<Methods, "fetch"> & FetchMethod & ListenerSupport;
+
+type Methods = {
+  readonly [Name in OperationName]: (typeof operations)[Name] extends Operation<
+    infer Request,
+    infer Response
+  >
+    ? Method<Request, Response>
+    : never;
+};
+
+/** Declared by hand, because a mapped type cannot keep the cursor's type parameter. */
+interface FetchMethod {
+  fetch<P extends FetchPartition>(
+    request: CursorRequest<P>,
+    context: RequestContext,
+  ): Promise<readonly CursorResult<P>[]>;
+}
+
+/** What a listener needs for flow control and translation. None of it reads or changes records. */
+export interface ListenerSupport {
+  readonly metadata: ListenerMetadata;
+  /**
+   * Resolves a topic name for a later operation, which checks the permissions. A missing topic is
+   * reported as such only to a caller that may describe it, so the error does not reveal which
+   * topics exist.
+   */
+  resolveTopic(name: string, caller: Caller): TopicState | Failure;
+  /** Returns whether the caller has a permission, for responses that list the permissions. */
+  isAllowed(caller: Caller, operation: AclOperation, resource: Resource): boolean;
+  /**
+   * Prepares a request whose protocol has no topic ids or no leader epochs, from which the broker
+   * could tell that the client has newer metadata. If a partition is not assigned to this broker,
+   * the broker first catches up with the controller; then it waits for the logs that it is opening.
+   * Both waits are bounded. Returns null when there is nothing to wait for. Never rejects.
+   *
+   * The listener resolves topic names afterwards. `produce`, `fetch`, `listOffsets` and
+   * `deleteRecords` wait in the same way for the topic ids and leader epochs that they are given.
+   */
+  awaitLeaders(topics: readonly RequestedTopic[], call: Call): Promise<void> | null;
+  /** If false, the listener must accept no more batches until `onceAccepting` calls back. */
+  canAccept(caller: Caller): boolean;
+  /**
+   * Never calls back from within the core. Memory is released in the middle of appends, and a
+   * request that a listener started there would overtake the batches being appended (I49).
+   */
+  onceAccepting(caller: Caller, callback: () => void): void;
+  /**
+   * Opens a cursor for the `fetch` operation. `rack` is the consumer's rack (KIP-392). Returns
+   * THROTTLING_QUOTA_EXCEEDED if the connection or the broker has too many cursors.
+   */
+  openCursor<P extends FetchPartition>(caller: Caller, rack?: string): ClientCursor<P> | Failure;
+}
+
+/** The metadata that every client may see, and the lookups that translation needs. */
+export type ListenerMetadata = Pick<
+  MetadataView,
+  | "clusterId"
+  | "controllerId"
+  | "controllerListenerName"
+  | "metadataOffset"
+  | "isEmpty"
+  | "brokers"
+  | "endpointOf"
+  | "topicName"
+  | "partitionsOf"
+  | "topicDefaults"
+  | "consumerSessionTimeoutMs"
+>;
+
+/** Connects every row of the table to the request pipeline. */
+export function createBrokerApi(core: BrokerCore, options: PipelineOptions): BrokerApi {
+  const pipeline = new RequestPipeline(core, options);
+  const methods = Object.entries(operations).map(([name, row]) => [
+    name,
+    pipeline.methodOf(name, row as Operation<unknown, object>),
+  ]);
+  return {
+    ...(Object.fromEntries(methods) as Omit<BrokerApi, keyof ListenerSupport>),
+    ...createListenerSupport(core, options),
+  };
+}
+
+function createListenerSupport(core: BrokerCore, { authorizer }: PipelineOptions): ListenerSupport {
+  const { view, waits, produceBudget, timers, fetch } = core;
+  return {
+    metadata: view,
+    resolveTopic(name, caller) {
+      const found = view.topicState(name);
+      if (authorizer === undefined || !isFailure<TopicState>(found)) return found;
+      return new Permissions(authorizer, caller, view).check("describe", topic(name)) ?? found;
+    },
+    isAllowed: (caller, operation, resource) =>
+      authorizer?.authorize(caller, { operation, resource, isRequired: false }) ?? true,
+    awaitLeaders: (topics, call) => waits.awaitLeaders(topics, call),
+    canAccept: ({ address }) => produceBudget.hasCapacity(address),
+    onceAccepting: ({ address }, callback) =>
+      produceBudget.onceAvailable(address, () => timers.soon(callback)),
+    openCursor: (caller, rack) => fetch.openCursor(caller, rack),
+  };
+}

@@ -1,0 +1,34 @@
+import type { Budget, Clock, Timers } from "@sordini/base";
+import type { DirectoryDescription } from "../api.ts";
+import type { ClusterView } from "../controller/cluster-view.ts";
+import type { ControllerClient } from "../controller/controller-client.ts";
+import type { MetadataSync } from "../controller/metadata-sync.ts";
+import type { FetchPath } from "../fetch/fetch.ts";
+import type { OffsetLister } from "../fetch/list-offsets.ts";
+import type { GroupsApi } from "../groups/api.ts";
+import type { ProduceTarget } from "../produce/produce-slices.ts";
+import type { ProducerIds } from "../produce/producer-ids.ts";
+import type { RecordDeleter } from "../replicas/delete-records.ts";
+import type { LeaderWaits } from "../replicas/leader-waits.ts";
+import type { PartitionTable } from "../replicas/partition-table.ts";
+import type { TopicCreator } from "./topic-creator.ts";
+
+/** The components of a broker that the handlers of the operation table use. */
+export interface BrokerCore {
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly view: ClusterView;
+  readonly partitions: PartitionTable;
+  readonly waits: LeaderWaits;
+  readonly produceBudget: Budget;
+  readonly produce: ProduceTarget;
+  readonly producerIds: ProducerIds;
+  readonly fetch: FetchPath;
+  readonly offsets: OffsetLister;
+  readonly deleter: RecordDeleter;
+  readonly groups: GroupsApi;
+  readonly client: ControllerClient;
+  readonly sync: MetadataSync;
+  readonly topicCreator: TopicCreator;
+  readonly describeDirectories: () => Promise<readonly DirectoryDescription[]>;
+}

@@ -1,0 +1,233 @@
+import { type Endpoint, type Failure, failure, isFailure, type NodeId } from "@sordini/base";
+import type {
+  ConsumerGroupDescription,
+  FetchedOffset,
+  GroupDescription,
+  ListedGroup,
+  OffsetResult,
+} from "@sordini/coordinators";
+import type {
+  AskedCommand,
+  MemberEvents,
+  MemberName,
+  MemberSession,
+  OffsetsAsked,
+  ReplyOf,
+} from "../groups/api.ts";
+import { cluster, group, type Permissions, topic, transactionalId } from "./authorizer.ts";
+import { mapInSlices, type Operation, operation } from "./operation.ts";
+import { type Decision, eachItem, onGroup, type Rule, splitItems } from "./rules.ts";
+
+// The operations on consumer groups. `GroupsApi` documents their results and errors.
+
+export interface CoordinatorKey {
+  readonly type: "group" | "transaction";
+  /** The group id or the transactional id. */
+  readonly key: string;
+}
+
+/** Finds the coordinator of a group, and its endpoint on the caller's listener. */
+export const findCoordinator = operation<CoordinatorKey, Endpoint & { readonly nodeId: NodeId }>({
+  authorize: ({ type, key }, permissions) =>
+    permissions.check("describe", type === "group" ? group(key) : transactionalId(key)),
+  async handle({ type, key }, { core, context }) {
+    if (type === "transaction") return noTransactions;
+    const nodeId = await core.groups.coordinatorOf(key, context);
+    if (typeof nodeId !== "number") return nodeId;
+    const { listener } = context.caller;
+    const endpoint = core.view.endpointOf(nodeId, listener);
+    if (endpoint !== undefined) return { nodeId, host: endpoint.host, port: endpoint.port };
+    return failure(
+      "COORDINATOR_NOT_AVAILABLE",
+      `Broker ${nodeId} is the group's coordinator but has no listener named ${listener}`,
+    );
+  },
+});
+
+/**
+ * librdkafka retries every error except an authorization error until it times out. This is the
+ * only authorization error whose message the Java client also shows.
+ */
+const noTransactions = failure(
+  "CLUSTER_AUTHORIZATION_FAILED",
+  "Transactions are not supported yet: remove transactional.id",
+);
+
+export const joinGroup = groupCommand<"joinGroup">(onGroup("read"));
+export const syncGroup = groupCommand<"syncGroup">(onGroup("read"));
+export const heartbeat = groupCommand<"heartbeat">(onGroup("read"));
+export const leaveGroup = groupCommand<"leaveGroup">(onGroup("read"));
+export const deleteGroup = groupCommand<"deleteGroup">(onGroup("delete"));
+
+export const consumerHeartbeat = groupCommand<"consumerHeartbeat">(
+  ({ groupId, subscribedTopicNames }, permissions) =>
+    permissions.check("read", group(groupId)) ??
+    checkAll(subscribedTopicNames ?? [], (name) => permissions.check("describe", topic(name))),
+);
+
+export const commitOffsets = groupCommand<"commitOffsets">(
+  (command, permissions) =>
+    permissions.check("read", group(command.groupId)) ?? readableOffsets(command, permissions),
+);
+
+export const deleteOffsets = groupCommand<"deleteOffsets">(
+  (command, permissions) =>
+    permissions.check("delete", group(command.groupId)) ?? readableOffsets(command, permissions),
+);
+
+/** Binds a member of a consumer group to a stream (`GroupsApi.openSession`). */
+export const openMemberSession = operation<
+  MemberName & { readonly events: MemberEvents },
+  MemberSession
+>({
+  authorize: onGroup("read"),
+  handle: ({ events, ...member }, { core }) => core.groups.openSession(member, events),
+});
+
+/** A committed offset. With a `denial`, the caller may not describe the topic. */
+export type VisibleOffset = FetchedOffset & { readonly denial?: Failure };
+
+/** Reads the committed offsets of each group. */
+export const fetchOffsets = operation<
+  readonly OffsetsAsked[],
+  readonly (readonly VisibleOffset[] | Failure)[]
+>({
+  authorize(requests, permissions) {
+    const groups = splitItems(requests, (each) => onGroup("describe")(each, permissions));
+    return {
+      request: groups.allowed,
+      amend: (results) =>
+        groups
+          .merge(results, (_, denial) => denial)
+          .map((offsets, index) => {
+            if (isFailure<readonly VisibleOffset[]>(offsets)) return offsets;
+            if (requests[index]?.partitions === null) {
+              return offsets.filter((each) => permissions.allows("describe", topic(each.topic)));
+            }
+            return offsets.map((each) => {
+              const denial = permissions.check("describe", topic(each.topic));
+              return denial === null ? each : { ...each, topicId: null, committed: null, denial };
+            });
+          }),
+    };
+  },
+  handle: (requests, { core, context }) => core.groups.fetchOffsets(requests, context),
+});
+
+/** Lists the groups that this broker coordinates. */
+export const listGroups = operation<null, readonly ListedGroup[]>({
+  authorize: (request, permissions) => ({
+    request,
+    amend: (groups) => visibleGroups(groups, permissions),
+  }),
+  handle: (_, { core, context }) => core.groups.list(context),
+});
+
+/** Lists the groups in each of the given partitions of `__consumer_offsets`. */
+export const listGroupsByPartition = operation<
+  readonly number[],
+  readonly (readonly ListedGroup[] | Failure)[]
+>({
+  authorize: (request, permissions) => ({
+    request,
+    amend: (lists) =>
+      lists.map((groups) =>
+        isFailure<readonly ListedGroup[]>(groups) ? groups : visibleGroups(groups, permissions),
+      ),
+  }),
+  cost: (partitions) => partitions.length,
+  handle: (partitions, { core, context, pause }) =>
+    mapInSlices(partitions, pause, (partition) => core.groups.list(context, [partition])),
+});
+
+/** Describes each group in terms of the classic protocol. */
+export const describeGroups = operation<readonly string[], readonly (GroupDescription | Failure)[]>(
+  {
+    authorize: eachItem((groupId, permissions) => permissions.check("describe", group(groupId))),
+    handle: (groupIds, { core, context }) => core.groups.describe(groupIds, context),
+  },
+);
+
+/** Describes each group in terms of the consumer protocol (KIP-848). */
+export const describeConsumerGroups = operation<
+  readonly string[],
+  readonly (ConsumerGroupDescription | Failure)[]
+>({
+  authorize(groupIds, permissions) {
+    const groups = splitItems(groupIds, (groupId) => permissions.check("describe", group(groupId)));
+    return {
+      request: groups.allowed,
+      amend: (results) =>
+        groups
+          .merge(results, (_, denial) => denial)
+          .map((described) => checkAssignedTopics(described, permissions) ?? described),
+    };
+  },
+  handle: (groupIds, { core, context }) => core.groups.describeConsumerGroups(groupIds, context),
+});
+
+type CommandOf<Kind> = Extract<AskedCommand, { readonly kind: Kind }>;
+
+/** Returns the row of a command that the group's coordinator runs. */
+function groupCommand<Kind extends AskedCommand["kind"]>(
+  authorize: Rule<CommandOf<Kind>, ReplyOf<CommandOf<Kind>>>,
+): Operation<CommandOf<Kind>, ReplyOf<CommandOf<Kind>>> {
+  return {
+    authorize,
+    async handle(command, { core, context }) {
+      const call = core.groups.submit(command, context);
+      context.pending?.add(call);
+      const reply = await call.reply;
+      context.pending?.delete(call);
+      return reply;
+    },
+  };
+}
+
+/** Restricts a command to the offsets of the topics that the caller may read. */
+function readableOffsets<Command extends CommandOf<"commitOffsets" | "deleteOffsets">>(
+  command: Command,
+  permissions: Permissions,
+): Decision<
+  Command,
+  { readonly kind: Command["kind"]; readonly offsets: readonly OffsetResult[] }
+> {
+  const { allowed, merge } = splitItems<Omit<OffsetResult, "failure">>(command.offsets, (offset) =>
+    // The empty name stands for an unknown topic id, which the coordinator refuses.
+    offset.topic === "" ? null : permissions.check("read", topic(offset.topic)),
+  );
+  if (allowed.length === command.offsets.length) return null;
+  const replyWith = (results: readonly OffsetResult[]) => ({
+    kind: command.kind,
+    offsets: merge(results, (offset, denial) => ({ ...offset, failure: denial })),
+  });
+  if (allowed.length === 0) return { response: replyWith([]) };
+  return { request: { ...command, offsets: allowed }, amend: ({ offsets }) => replyWith(offsets) };
+}
+
+function visibleGroups(groups: readonly ListedGroup[], permissions: Permissions) {
+  if (permissions.allows("describe", cluster)) return groups;
+  return groups.filter(({ groupId }) => permissions.allows("describe", group(groupId)));
+}
+
+/** A group's description shows its assigned topics, so the caller must be allowed to see each. */
+function checkAssignedTopics(
+  described: ConsumerGroupDescription | Failure,
+  permissions: Permissions,
+): Failure | null {
+  if (isFailure<ConsumerGroupDescription>(described)) return null;
+  const topicIds = described.members
+    .flatMap(({ assigned, target }) => [...assigned, ...target])
+    .map(({ topicId }) => topicId)
+    .filter((topicId) => permissions.metadata.topicName(topicId) !== undefined);
+  return checkAll(topicIds, (topicId) => permissions.checkTopicId("describe", topicId));
+}
+
+/** Returns the first denial, or null. */
+function checkAll(names: readonly string[], check: (name: string) => Failure | null) {
+  for (const name of names) {
+    const denial = check(name);
+    if (denial !== null) return denial;
+  }
+  return null;
+}

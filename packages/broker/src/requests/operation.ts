@@ -1,0 +1,67 @@
+import type { Failure } from "@sordini/base";
+import type { Call } from "../admission/caller.ts";
+import type { Pause } from "../admission/large-requests.ts";
+import type { BrokerCore } from "./core.ts";
+import type { Rule } from "./rules.ts";
+
+/** What a listener knows about a request: the caller, and how long the caller will wait. */
+export interface RequestContext extends Call {
+  /**
+   * The connection's requests that may wait for a long time, such as JoinGroup. The listener
+   * cancels them when the connection closes, and their promises then never settle.
+   */
+  readonly pending?: Set<{ cancel(): void }>;
+}
+
+/** One row of the operation table (docs/adr/0034). */
+export interface Operation<Request, Response> {
+  /** The permissions that the request needs. */
+  readonly authorize: Rule<Request, Response>;
+  /**
+   * The size of the request or of its response, in entries such as partitions. A large request
+   * waits for admission and runs in time slices. Omit it if the work is small, or if the component
+   * behind the handler has its own budget. "command" admits the request as an admin command.
+   */
+  readonly cost?: ((request: Request, core: BrokerCore) => number) | "command";
+  readonly handle: (
+    request: Request,
+    scope: HandlerScope,
+  ) => Response | Failure | Promise<Response | Failure>;
+}
+
+/** What a handler receives besides its request. */
+export interface HandlerScope {
+  readonly core: BrokerCore;
+  readonly context: RequestContext;
+  readonly pause: Pause;
+  /** Lets the next large request start. A handler calls it before it waits for other brokers. */
+  readonly releaseSlot: () => void;
+}
+
+/** Declares a row of the table. The function exists only to fix the row's types. */
+export function operation<Request, Response extends object>(
+  row: Operation<Request, Response>,
+): Operation<Request, Response> {
+  return row;
+}
+
+/** Like `items.map`, but lets other work run whenever the request's time slice is used up. */
+export async function mapInSlices<Item, Result>(
+  items: Iterable<Item>,
+  pause: Pause,
+  map: (item: Item) => Result | Promise<Result>,
+): Promise<Result[]> {
+  const results: Result[] = [];
+  for (const item of items) {
+    const result = map(item);
+    results.push(result instanceof Promise ? await result : result);
+    const paused = pause();
+    if (paused !== undefined) await paused;
+  }
+  return results;
+}
+
+/** Splits `items` into consecutive chunks of at most `size` items. */
+export function* chunksOf<Item>(items: readonly Item[], size: number): Iterable<readonly Item[]> {
+  for (let start = 0; start < items.length; start += size) yield items.slice(start, start + size);
+}

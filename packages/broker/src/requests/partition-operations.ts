@@ -1,0 +1,201 @@
+import { type EpochEnd, type Failure, failure, isFailure } from "@sordini/base";
+import type { PartitionRef } from "@sordini/metadata";
+import type {
+  ActiveProducer,
+  CursorResult,
+  DeletedRecords,
+  DeleteRecordsPartition,
+  EpochPartition,
+  FetchCursor,
+  FetchPartition,
+  FetchRound,
+  ListedOffset,
+  ListOffsetsPartition,
+  PartitionFailure,
+  ProduceDone,
+  ProduceRequest,
+  ProducerIdentity,
+} from "../api.ts";
+import { wideEntriesMin } from "../limits.ts";
+import { scheduleProduce } from "../produce/produce-slices.ts";
+import { findLeaderReplica } from "../replicas/find-leader.ts";
+import type { LeaderReplica } from "../replicas/leader-replica.ts";
+import { cluster, transactionalId } from "./authorizer.ts";
+import { chunksOf, mapInSlices, operation } from "./operation.ts";
+import { eachItem, onTopicOf } from "./rules.ts";
+
+// The operations on the partitions of this broker. Those that take a list of partitions return one
+// result for each, in the same order.
+
+export interface AppendRequest extends Pick<ProduceRequest, "acks" | "partitions"> {
+  readonly onResult: ProduceDone;
+}
+
+/**
+ * Appends the batches of each partition, and takes ownership of their memory. It reports each
+ * partition to `onResult` as soon as `acks` is satisfied, and completes after the last one.
+ */
+export const produce = operation<AppendRequest, object>({
+  authorize({ acks, partitions, onResult }, permissions) {
+    const allowedIndexes: number[] = [];
+    const allowed = partitions.filter(({ topicId }, index) => {
+      const denial = permissions.checkTopicId("write", topicId);
+      if (denial === null) allowedIndexes.push(index);
+      else onResult(index, denial);
+      return denial === null;
+    });
+    const onAllowed: ProduceDone = (index, result) => onResult(allowedIndexes[index] ?? -1, result);
+    return { request: { acks, partitions: allowed, onResult: onAllowed } };
+  },
+  handle({ acks, partitions, onResult }, { core, context: { caller, timeoutMs } }) {
+    let remaining = partitions.length;
+    if (remaining === 0) return completed;
+    const { promise, resolve } = Promise.withResolvers<object>();
+    scheduleProduce(core.produce, { caller, timeoutMs, acks, partitions }, (index, result) => {
+      onResult(index, result);
+      remaining -= 1;
+      if (remaining === 0) resolve(completed);
+    });
+    return promise;
+  },
+});
+
+const completed = {};
+
+/** A cursor as a listener holds it. Only the `fetch` operation can read batches through it. */
+export type ClientCursor<P extends FetchPartition> = Omit<FetchCursor<P>, "next">;
+
+export interface CursorRequest<P extends FetchPartition> {
+  readonly cursor: ClientCursor<P>;
+  readonly round: FetchRound;
+}
+
+/** Runs one round of a cursor (`FetchCursor.next`). It never completes if the cursor is closed. */
+export const fetch = operation<
+  CursorRequest<FetchPartition>,
+  readonly CursorResult<FetchPartition>[]
+>({
+  // Every round checks all partitions, because a cursor outlives changes of the ACLs.
+  authorize({ cursor, round }, permissions) {
+    const denied = cursor.assigned().flatMap((requested) => {
+      const result = permissions.checkTopicId("read", requested.topicId);
+      return result === null ? [] : [{ requested, result }];
+    });
+    if (denied.length === 0) return null;
+    for (const { requested } of denied) cursor.forget(requested);
+    return {
+      request: { cursor, round: { ...round, maxWaitMs: 0 } },
+      amend: (results) => [...results, ...denied],
+    };
+  },
+  handle({ cursor, round }) {
+    const { promise, resolve } = Promise.withResolvers<readonly CursorResult<FetchPartition>[]>();
+    (cursor as FetchCursor<FetchPartition>).next(round, resolve);
+    return promise;
+  },
+});
+
+/** Finds offsets by timestamp. */
+export const listOffsets = operation<
+  readonly ListOffsetsPartition[],
+  readonly (ListedOffset | PartitionFailure)[]
+>({
+  authorize: eachItem(onTopicOf("describe")),
+  cost: (partitions) => partitions.length,
+  async handle(partitions, { core, context, pause }) {
+    await core.waits.waitForAll(partitions, context);
+    const deadlineMs = core.clock.monotonicMs() + context.timeoutMs;
+    const listed = await mapInSlices(chunksOf(partitions, wideEntriesMin), pause, (chunk) =>
+      core.offsets.list(chunk, { ...context, timeoutMs: deadlineMs - core.clock.monotonicMs() }),
+    );
+    return listed.flat();
+  },
+});
+
+/**
+ * Finds the largest epoch of each log that is not above the requested one, and its end offset. A
+ * consumer that has read beyond that offset read records that an unclean election lost (KIP-320).
+ */
+export const findEpochEnds = operation<
+  readonly EpochPartition[],
+  readonly (EpochEnd | PartitionFailure)[]
+>({
+  authorize: eachItem(onTopicOf("describe")),
+  cost: (partitions) => partitions.length,
+  handle: (partitions, { core, pause }) =>
+    mapInSlices(partitions, pause, (requested) => {
+      const leader = findLeaderReplica(core, requested);
+      if (isFailure<LeaderReplica>(leader)) return leader;
+      // A later epoch than the leader's belongs to another log, such as that of a deleted topic.
+      if (requested.epoch > leader.state.leaderEpoch) return { epoch: -1, end: -1 };
+      return leader.endOf(requested.epoch);
+    }),
+});
+
+/**
+ * Deletes the records below an offset, and completes when every replica that may become the leader
+ * has deleted them. A partition fails with OFFSET_OUT_OF_RANGE if the offset is above the high
+ * watermark (I43), with POLICY_VIOLATION if the topic is only compacted, and with REQUEST_TIMED_OUT
+ * if the leader has deleted the records but a follower has not confirmed it.
+ */
+export const deleteRecords = operation<
+  readonly DeleteRecordsPartition[],
+  readonly DeletedRecords[]
+>({
+  authorize: eachItem(onTopicOf("delete")),
+  cost: (partitions) => partitions.length,
+  async handle(partitions, { core, context, pause, releaseSlot }) {
+    const deleteChunk = async (chunk: readonly DeleteRecordsPartition[]) => {
+      await core.waits.waitForAll(chunk, context);
+      return core.deleter.delete(chunk, context);
+    };
+    const deletions: Promise<readonly DeletedRecords[]>[] = [];
+    for (const chunk of chunksOf(partitions, wideEntriesMin)) {
+      deletions.push(deleteChunk(chunk));
+      await pause();
+    }
+    releaseSlot();
+    return (await Promise.all(deletions)).flat();
+  },
+});
+
+/** Lists the idempotent producers of each partition, the least recently active first. */
+export const describeProducers = operation<
+  readonly PartitionRef[],
+  readonly (readonly ActiveProducer[] | PartitionFailure)[]
+>({
+  authorize: eachItem(onTopicOf("read")),
+  cost: (partitions) => partitions.length,
+  async handle(partitions, { core, pause, releaseSlot }) {
+    const lookups: Promise<readonly ActiveProducer[] | PartitionFailure>[] = [];
+    for (const partition of partitions) {
+      const leader = findLeaderReplica(core, { ...partition, leaderEpoch: -1 });
+      lookups.push(
+        Promise.resolve(isFailure<LeaderReplica>(leader) ? leader : leader.activeProducers()),
+      );
+      await pause();
+    }
+    // A leader responds only after it has loaded its producer state.
+    releaseSlot();
+    return Promise.all(lookups);
+  },
+});
+
+export interface InitProducerRequest {
+  /** The producer's current identity, whose epoch is to be bumped. Null requests a new id. */
+  readonly known: ProducerIdentity | null;
+  readonly transactionalId: string | null;
+}
+
+/** Assigns a producer id and epoch. COORDINATOR_LOAD_IN_PROGRESS means that no id is free yet. */
+export const initProducer = operation<InitProducerRequest, ProducerIdentity>({
+  authorize({ transactionalId: id }, permissions) {
+    if (id !== null) return permissions.check("write", transactionalId(id));
+    if (permissions.allowsAny("write", "topic")) return null;
+    return permissions.check("idempotentWrite", cluster);
+  },
+  handle: (request, { core }) =>
+    request.transactionalId === null ? core.producerIds.init(request.known) : noTransactions,
+});
+
+const noTransactions: Failure = failure("INVALID_REQUEST", "Transactions are not supported yet");

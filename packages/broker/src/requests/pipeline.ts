@@ -1,0 +1,177 @@
+import { type ErrorName, type Failure, isFailure, type Millis } from "@sordini/base";
+import type { Caller } from "../admission/caller.ts";
+import {
+  admitCommand,
+  brokerCommandLimits,
+  type CommandLimits,
+} from "../admission/admin-commands.ts";
+import {
+  createLargeRequestLimits,
+  type LargeRequestLimits,
+  type Pause,
+  runInTimeSlices,
+} from "../admission/large-requests.ts";
+import { type Authorizer, Permissions } from "./authorizer.ts";
+import type { BrokerCore } from "./core.ts";
+import type { HandlerScope, Operation, RequestContext } from "./operation.ts";
+
+/** Is told about every request that has completed, for example to record metrics. */
+export interface RequestObserver {
+  onCompleted(request: CompletedRequest): void;
+}
+
+export interface CompletedRequest {
+  /** The name of the row in the operation table. */
+  readonly operation: string;
+  readonly caller: Caller;
+  /** Includes the wait for admission. */
+  readonly durationMs: Millis;
+  /** The error of the request as a whole. It is null even if single items have failed. */
+  readonly error: ErrorName | null;
+}
+
+export interface PipelineOptions {
+  readonly authorizer?: Authorizer | undefined;
+  readonly observer?: RequestObserver | undefined;
+}
+
+/** An operation as a listener calls it. The promise rejects only if an invariant is broken. */
+export interface Method<Request, Response> {
+  (request: Request, context: RequestContext): Promise<Response | Failure>;
+  /** Also runs `encode` in the request's time slices, since a large response is slow to encode. */
+  <Encoded extends object>(
+    request: Request,
+    context: RequestContext,
+    encode: Encoder<Response, Encoded>,
+  ): Promise<Encoded | Failure>;
+}
+
+export type Encoder<Response, Encoded> = (
+  response: Response,
+  pause: Pause,
+) => Encoded | Promise<Encoded>;
+
+/** One request on its way through the steps. */
+interface Invocation extends HandlerScope {
+  readonly request: unknown;
+  readonly encode: Encoder<object, object> | undefined;
+}
+
+type Invoke = (invocation: Invocation) => Promise<object>;
+type Row = Operation<unknown, object>;
+
+/**
+ * The steps that every request passes, whichever listener it came from (docs/adr/0034).
+ *
+ * Each step wraps the next one, and returns it unchanged if it has nothing to do for an operation.
+ * No step waits unless the operation has a cost. A produce request therefore reaches its handler
+ * before the method returns, which keeps the requests of a connection in order (I49).
+ */
+export class RequestPipeline {
+  readonly #core: BrokerCore;
+  readonly #options: PipelineOptions;
+  readonly #largeRequests: LargeRequestLimits;
+  readonly #commands: CommandLimits;
+
+  constructor(core: BrokerCore, options: PipelineOptions) {
+    this.#core = core;
+    this.#options = options;
+    this.#largeRequests = createLargeRequestLimits(core);
+    // Large commands run one at a time and apart from reads, since the controller may be slow.
+    this.#commands = brokerCommandLimits(createLargeRequestLimits(core, 1));
+  }
+
+  /** Returns the function that runs a request through all steps and the operation's handler. */
+  methodOf<Request, Response extends object>(
+    name: string,
+    operation: Operation<Request, Response>,
+  ): Method<Request, Response> {
+    const row = operation as unknown as Row;
+    // The outermost step comes first. Quotas belong between `authorize` and `admit`.
+    const steps = [
+      (next: Invoke) => this.#measure(name, next),
+      (next: Invoke) => this.#authorize(row, next),
+      (next: Invoke) => this.#admit(row, next),
+    ];
+    const invoke = steps.reduceRight((next, step) => step(next), handle(row));
+    const core = this.#core;
+    const method = (request: Request, context: RequestContext, encode?: Encoder<object, object>) =>
+      invoke({ core, request, context, encode, pause: doNothing, releaseSlot: doNothing });
+    return method as Method<Request, Response>;
+  }
+
+  #measure(operation: string, next: Invoke): Invoke {
+    const { observer } = this.#options;
+    if (observer === undefined) return next;
+    const { clock } = this.#core;
+    return async (invocation) => {
+      const startMs = clock.monotonicMs();
+      const response = await next(invocation);
+      observer.onCompleted({
+        operation,
+        caller: invocation.context.caller,
+        durationMs: clock.monotonicMs() - startMs,
+        error: isFailure(response) ? response.error : null,
+      });
+      return response;
+    };
+  }
+
+  #authorize(row: Row, next: Invoke): Invoke {
+    const { authorizer } = this.#options;
+    if (authorizer === undefined) return next;
+    return async (invocation) => {
+      const { core, context, encode = (response) => response } = invocation;
+      const permissions = new Permissions(authorizer, context.caller, core.view);
+      const decision = row.authorize(invocation.request, permissions);
+      if (decision === null) return next(invocation);
+      if ("error" in decision) return decision;
+      if ("response" in decision) return encode(decision.response, invocation.pause);
+      const { request, amend = (response) => response } = decision;
+      return next({
+        ...invocation,
+        request,
+        encode: (response, pause) => encode(amend(response), pause),
+      });
+    };
+  }
+
+  #admit({ cost }: Row, next: Invoke): Invoke {
+    if (cost === undefined) return next;
+    if (cost === "command") return this.#admitCommand(next);
+    return async (invocation) => {
+      const { request, core, context } = invocation;
+      const sized = { caller: context.caller.address, entries: cost(request, core) };
+      let response: Promise<object> | undefined;
+      const refusal = await runInTimeSlices(this.#largeRequests, sized, (pause) => {
+        const released = Promise.withResolvers<object>();
+        response = next({ ...invocation, pause, releaseSlot: () => released.resolve({}) });
+        return Promise.race([response, released.promise]);
+      });
+      return response ?? refusal;
+    };
+  }
+
+  #admitCommand(next: Invoke): Invoke {
+    return (invocation) => {
+      const { caller, timeoutMs } = invocation.context;
+      const pending = { command: invocation.request as object, caller: caller.address, timeoutMs };
+      return admitCommand(this.#commands, pending, (remainingMs) =>
+        next({ ...invocation, context: { caller, timeoutMs: remainingMs } }),
+      );
+    };
+  }
+}
+
+function handle(row: Row): Invoke {
+  return (invocation) => {
+    const { request, encode, pause } = invocation;
+    const handled = Promise.resolve(row.handle(request, invocation));
+    if (encode === undefined) return handled;
+    return handled.then((response) => (isFailure(response) ? response : encode(response, pause)));
+  };
+}
+
+function doNothing(): undefined {
+  return undefined;
+}

@@ -1,0 +1,63 @@
+import { isFailure } from "@sordini/base";
+import { checkTopicName } from "@sordini/metadata";
+import type { MetadataView, TopicState } from "../api.ts";
+import type { Caller } from "../admission/caller.ts";
+import type { MetadataSync } from "../controller/metadata-sync.ts";
+import type { GroupsApi } from "../groups/api.ts";
+import { offsetsTopic } from "../groups/offsets-topic.ts";
+import { topicCreationMsMax, topicCreationsMax } from "../limits.ts";
+
+export interface TopicCreatorOptions {
+  readonly view: Pick<MetadataView, "setting" | "topicState">;
+  readonly sync: Pick<MetadataSync, "submit">;
+  readonly groups: Pick<GroupsApi, "coordinatorOf">;
+}
+
+/**
+ * Implements `auto.create.topics.enable`. The controller applies `num.partitions` and
+ * `default.replication.factor`. Concurrent requests for the same topic share one command.
+ */
+export class TopicCreator {
+  readonly #options: TopicCreatorOptions;
+  readonly #inFlight = new Map<string, Promise<void>>();
+
+  constructor(options: TopicCreatorOptions) {
+    this.#options = options;
+  }
+
+  /** Resolves when this broker knows the topics, or their creation has failed. Never rejects. */
+  async create(names: readonly string[], caller: Caller): Promise<void> {
+    if (!this.#options.view.setting("auto.create.topics.enable")) return;
+    const missing = names.filter((name) => this.#isMissing(name));
+    await Promise.all(missing.map((name) => this.#createOnce(name, caller)));
+  }
+
+  #isMissing(name: string): boolean {
+    if (checkTopicName(name) !== null) return false;
+    const found = this.#options.view.topicState(name);
+    return isFailure<TopicState>(found) && found.error === "UNKNOWN_TOPIC_OR_PARTITION";
+  }
+
+  #createOnce(name: string, caller: Caller): Promise<void> {
+    const inFlight = this.#inFlight.get(name);
+    if (inFlight !== undefined) return inFlight;
+    // The topic is created later, when the client retries its Metadata request.
+    if (this.#inFlight.size >= topicCreationsMax) return Promise.resolve();
+    const creation = this.#create(name, caller).finally(() => this.#inFlight.delete(name));
+    this.#inFlight.set(name, creation);
+    return creation;
+  }
+
+  async #create(name: string, caller: Caller): Promise<void> {
+    const call = { caller, timeoutMs: topicCreationMsMax };
+    if (name === offsetsTopic) {
+      // Looking up any group's coordinator creates the topic with its `offsets.topic.*` settings.
+      await this.#options.groups.coordinatorOf("", call);
+      return;
+    }
+    const topic = { name, partitions: -1, replicationFactor: -1, assignments: [], configs: [] };
+    const command = { kind: "createTopics", topics: [topic], validateOnly: false } as const;
+    // The caller reads the outcome from the metadata, which shows it when this resolves.
+    await this.#options.sync.submit(command, call);
+  }
+}

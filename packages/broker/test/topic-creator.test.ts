@@ -1,0 +1,20 @@
+import { failure } from "@sordini/base";
+import { expect, test, vi } from "vitest";
+import { offsetsTopic } from "../src/groups/offsets-topic.ts";
+import { TopicCreator } from "../src/requests/topic-creator.ts";
+import { callerAt } from "./client.ts";
+
+test.each([true, false])(
+  "the coordinator creates the offsets topic if enabled: %s",
+  async (isEnabled) => {
+    const sync = { submit: vi.fn() };
+    const groups = { coordinatorOf: vi.fn(async () => 1) };
+    const view = {
+      setting: () => isEnabled as never,
+      topicState: () => failure("UNKNOWN_TOPIC_OR_PARTITION", "not found"),
+    };
+    await new TopicCreator({ view, sync, groups }).create([offsetsTopic], callerAt("test"));
+    expect(groups.coordinatorOf).toHaveBeenCalledTimes(isEnabled ? 1 : 0);
+    expect(sync.submit).not.toHaveBeenCalled();
+  },
+);

@@ -1,0 +1,47 @@
+import { bounded, failure, type LogSink, quoted, type Uuid } from "@sordini/base";
+import { admitCommand, controllerCommandLimits } from "@sordini/broker";
+import type { Controller } from "@sordini/controller";
+import type { controllerService, UnaryHandler } from "@sordini/rpc";
+import { decodeCommand, encodeReply } from "../translate/forwarding.ts";
+import { toShownVoters } from "../translate/quorum.ts";
+import { orThrow } from "../translate/refuse.ts";
+import { boundedTimeout } from "./request-context.ts";
+
+export interface ForwardOptions {
+  readonly clusterId: Uuid;
+  readonly log: LogSink;
+}
+
+/**
+ * Serves the Forward call (docs/adr/0034). The forwarding broker has already authorized the client,
+ * so the controller only validates the command before it plans it.
+ */
+export function forwardHandler(
+  controller: Pick<Controller, "submit" | "changeVoters">,
+  { clusterId, log }: ForwardOptions,
+): UnaryHandler<typeof controllerService.forward> {
+  const limits = controllerCommandLimits();
+  return async (request, origin) => {
+    if (request.clusterId !== clusterId) {
+      const sender = quoted(request.clusterId);
+      const message = `This is cluster ${clusterId}, but the broker belongs to ${sender}`;
+      orThrow(failure("INCONSISTENT_CLUSTER_ID", message));
+    }
+    const command = orThrow(decodeCommand(request.command));
+    const timeoutMs = boundedTimeout(request.timeoutMs);
+    const { principal = "", clientId = "", address = "" } = request.caller ?? {};
+    log.debug("Received a forwarded command", {
+      command: command.kind,
+      principal: bounded(principal),
+      clientId: bounded(clientId),
+      address: bounded(address),
+    });
+    if ("peer" in command) {
+      const voters = orThrow(await controller.changeVoters(command, timeoutMs));
+      return { reply: encodeReply(toShownVoters(voters)) };
+    }
+    const pending = { command, caller: origin.getPeer(), timeoutMs };
+    const reply = await admitCommand(limits, pending, () => controller.submit(command));
+    return { reply: encodeReply(orThrow(reply)) };
+  };
+}

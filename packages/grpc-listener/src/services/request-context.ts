@@ -1,0 +1,32 @@
+import { bounded } from "@sordini/base";
+import { anonymousPrincipal, type RequestContext } from "@sordini/broker";
+import type { Origin } from "@sordini/rpc";
+import { requestTimeoutMsDefault, requestTimeoutMsMax } from "../limits.ts";
+
+/** Builds the context of a call. `timeoutMs` is the request's field, in which 0 means unset. */
+export type ContextOf = (origin: Origin, timeoutMs?: number) => RequestContext;
+
+/** Returns the function that builds the context of each call on one listener. */
+export function contextsOn(listener: string): ContextOf {
+  return (origin, timeoutMs = 0) => ({
+    caller: {
+      address: origin.getPeer(),
+      listener,
+      clientId: clientIdOf(origin),
+      principal: anonymousPrincipal,
+    },
+    timeoutMs: boundedTimeout(timeoutMs),
+  });
+}
+
+/** Applies the default and the maximum to the timeout field of a request. */
+export function boundedTimeout(timeoutMs: number): number {
+  return Math.min(timeoutMs || requestTimeoutMsDefault, requestTimeoutMsMax);
+}
+
+/** gRPC libraries put the application's name before their own in the user agent. */
+function clientIdOf({ metadata }: Origin): string {
+  const [agent = ""] = metadata.get("user-agent");
+  // Without the {1,32} limit, 16 KiB of repeated "grpc-" would take 50 ms to match on every call.
+  return bounded(String(agent).replace(/ ?grpc-[a-z-]{1,32}\/.*$/, ""));
+}

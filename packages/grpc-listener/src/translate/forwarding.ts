@@ -1,0 +1,66 @@
+import { type ErrorName, errorCode, errorName, type Failure, failure } from "@sordini/base";
+import {
+  type CommandReply,
+  type ForwardedCommand,
+  parseForwardedCommand,
+  type QuorumVoters,
+} from "@sordini/metadata";
+import { forwardedValuesMax } from "../limits.ts";
+
+// The JSON encoding of the commands and replies of the Forward call (docs/adr/0034). It is the same
+// for every command, so a new command needs no code here.
+
+export type ForwardedReply = CommandReply | QuorumVoters;
+
+export function encodeCommand(command: ForwardedCommand): Uint8Array {
+  return Buffer.from(JSON.stringify(command));
+}
+
+/** Returns INVALID_REQUEST unless the bytes are a valid command. Never throws. */
+export function decodeCommand(bytes: Uint8Array): ForwardedCommand | Failure {
+  if (hasTooManyValues(bytes)) {
+    return failure("INVALID_REQUEST", "The command has too many entries; send several requests");
+  }
+  const value = parseJson(bytes);
+  if (value === undefined) return failure("INVALID_REQUEST", "The command is not valid JSON");
+  return parseForwardedCommand(value);
+}
+
+/** Errors travel as Kafka's codes, because the broker may be too old to know an error's name. */
+export function encodeReply(reply: ForwardedReply): Uint8Array {
+  const withCodes = (key: string, value: unknown) =>
+    key === "error" ? errorCode(value as ErrorName) : value;
+  return Buffer.from(JSON.stringify(reply, withCodes));
+}
+
+/** Returns null if the bytes are not a reply to the command. */
+export function decodeReply(bytes: Uint8Array, { kind }: ForwardedCommand): ForwardedReply | null {
+  const reply = parseJson(bytes, (key, value) =>
+    key === "error" ? errorName(value as number) : value,
+  );
+  if (typeof reply !== "object" || reply === null) return null;
+  const isQuorumChange = kind === "addVoter" || kind === "removeVoter";
+  const matches = isQuorumChange ? "voters" in reply : "kind" in reply && reply.kind === kind;
+  return matches ? (reply as ForwardedReply) : null;
+}
+
+/** Parsing millions of tiny values would stall the controller, so they are counted first. */
+function hasTooManyValues(bytes: Uint8Array): boolean {
+  let count = 0;
+  for (let index = 0; index < bytes.length && count <= forwardedValuesMax; index++) {
+    const byte = bytes[index];
+    if (byte === comma || byte === openBracket || byte === openBrace) count += 1;
+  }
+  return count > forwardedValuesMax;
+}
+
+const [comma, openBracket, openBrace] = Buffer.from(",[{");
+
+/** Returns undefined if the bytes are not JSON. */
+function parseJson(bytes: Uint8Array, reviver?: (key: string, value: unknown) => unknown): unknown {
+  try {
+    return JSON.parse(new TextDecoder().decode(bytes), reviver);
+  } catch {
+    return undefined;
+  }
+}
