@@ -212,10 +212,10 @@ describe("a cursor", () => {
     other.assign(fetchAt(at(0)));
     const order: string[] = [];
     await cluster.at(1).produce(at(0), ["a"]);
-    cursor.next(round, () => order.push("wide"));
-    other.next(round, () => order.push("narrow"));
+    cursor.next(round, () => order.push("large"));
+    other.next(round, () => order.push("small"));
     await cluster.time.advance(1);
-    expect(order).toEqual(["narrow", "wide"]);
+    expect(order).toEqual(["small", "large"]);
   });
 });
 

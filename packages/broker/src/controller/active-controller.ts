@@ -7,7 +7,7 @@ import {
 } from "@sordini/base";
 import type { Redirect } from "@sordini/metadata";
 
-/** What a failed request says about the active controller. */
+/** The redirect to the active controller that a failed request may contain. */
 export type ControllerHint = Partial<Pick<Redirect, "controllerId" | "controllerEndpoint">>;
 
 /**
@@ -43,7 +43,7 @@ export class ActiveController {
 
   /**
    * Sets the voters from the Raft log. The configured addresses remain as a fallback, because an
-   * operator who moves the whole quorum at once can only say so in the settings.
+   * operator who moves the whole quorum at once can announce that only in the configuration.
    */
   setVoters(voters: readonly ControllerAddress[]): void {
     this.#candidates = distinctEndpoints([...voters, ...this.#configured]);

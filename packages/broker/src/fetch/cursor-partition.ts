@@ -4,7 +4,7 @@ import type { ReadableReplica, ReplicaObserver } from "../replicas/readable-repl
 
 /** One partition of a fetch cursor: its position, and what the current round has read of it. */
 export class CursorPartition<P extends FetchPartition> implements ReplicaObserver {
-  readonly asked: P;
+  readonly requested: P;
   readonly #onChanged: (partition: CursorPartition<P>) => void;
   /** The replica that reports changes; null before the first read. */
   #replica: ReadableReplica | null = null;
@@ -25,18 +25,18 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
   /** The next batch does not fit into the current response. */
   isLimited = false;
 
-  constructor(asked: P, rank: number, onChanged: (partition: CursorPartition<P>) => void) {
-    this.asked = asked;
+  constructor(requested: P, rank: number, onChanged: (partition: CursorPartition<P>) => void) {
+    this.requested = requested;
     this.rank = rank;
-    this.nextOffset = asked.offset;
+    this.nextOffset = requested.offset;
     this.#onChanged = onChanged;
   }
 
   /** The next read. The client's `lastEpoch` is valid only for the offset that it requested. */
   get next(): FetchPartition {
-    const { asked, nextOffset } = this;
-    if (nextOffset === asked.offset) return asked;
-    return { ...asked, offset: nextOffset, lastEpoch: -1 };
+    const { requested, nextOffset } = this;
+    if (nextOffset === requested.offset) return requested;
+    return { ...requested, offset: nextOffset, lastEpoch: -1 };
   }
 
   get hasFailed(): boolean {

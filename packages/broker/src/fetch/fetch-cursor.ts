@@ -22,7 +22,7 @@ import type { ReadableReplica } from "../replicas/readable-replica.ts";
 import { CursorPartition } from "./cursor-partition.ts";
 import {
   type FetchReader,
-  type Look,
+  type ReadOutcome,
   notYetKnown,
   type PartitionRead,
   readableEnd,
@@ -38,7 +38,7 @@ export interface CursorHost {
   /** Bytes that have been read but not sent yet. */
   readonly bytes: Budget;
   /** Partitions that are assigned to a cursor. */
-  readonly places: Budget;
+  readonly assignments: Budget;
   /** The broker's `fetch.max.bytes`. */
   responseBytesMax(): number;
   /** Bounds the partitions and bytes that all cursors process in one event-loop tick. */
@@ -49,7 +49,7 @@ export interface CursorHost {
 /** One request for data, from `next` until its response. */
 interface Round<P extends FetchPartition> extends FetchRound {
   readonly done: (results: readonly CursorResult<P>[]) => void;
-  /** The pass that is under way; null while the round waits. */
+  /** The pass in progress, or null while the round waits. */
   pass: Pass<P> | null;
   /** A partition changed after the latest pass started. */
   needsPass: boolean;
@@ -61,7 +61,7 @@ interface Round<P extends FetchPartition> extends FetchRound {
 
 /** One walk over the partitions that have changed or have unread batches. */
 interface Pass<P extends FetchPartition> {
-  /** The partitions that remain, the next one last. */
+  /** The remaining partitions, in reverse order. */
   readonly stack: CursorPartition<P>[];
   /** The response had no batches when the pass started, so it is filled in order of rank. */
   readonly isInOrder: boolean;
@@ -76,7 +76,7 @@ interface Pass<P extends FetchPartition> {
  */
 export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
   readonly caller: string;
-  readonly #from: ConsumerLocation;
+  readonly #location: ConsumerLocation;
   readonly #host: CursorHost;
   readonly #partitions = new Map<string, CursorPartition<P>>();
   /** Partitions that have changed or have unread batches. */
@@ -96,9 +96,9 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
   #isScheduled = false;
   isOpen = true;
 
-  constructor(caller: string, from: ConsumerLocation, host: CursorHost) {
+  constructor(caller: string, location: ConsumerLocation, host: CursorHost) {
     this.caller = caller;
-    this.#from = from;
+    this.#location = location;
     this.#host = host;
     this.#response = new ResponseBuilder(host.bytes, caller);
   }
@@ -108,21 +108,21 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
   }
 
   get hasCapacity(): boolean {
-    return this.#host.places.hasCapacity(this.caller);
+    return this.#host.assignments.hasCapacity(this.caller);
   }
 
-  assign(asked: P): void {
+  assign(requested: P): void {
     assert(this.isOpen, "a partition was assigned to a closed cursor");
-    this.forget(asked);
-    const rank = asked.rank ?? this.#nextRank++;
-    const partition = new CursorPartition(asked, rank, (changed) => this.#onChanged(changed));
-    this.#partitions.set(partitionKey(asked.topicId, asked.partition), partition);
-    this.#host.places.acquire(this.caller, 1);
+    this.forget(requested);
+    const rank = requested.rank ?? this.#nextRank++;
+    const partition = new CursorPartition(requested, rank, (changed) => this.#onChanged(changed));
+    this.#partitions.set(partitionKey(requested.topicId, requested.partition), partition);
+    this.#host.assignments.acquire(this.caller, 1);
     this.#onChanged(partition);
   }
 
   assigned(): P[] {
-    return Array.from(this.#partitions.values(), (partition) => partition.asked);
+    return Array.from(this.#partitions.values(), (partition) => partition.requested);
   }
 
   forget(ref: PartitionRef): void {
@@ -134,11 +134,11 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     this.#pending.delete(partition);
     this.#unknown.delete(partition);
     this.#response.discard(partition);
-    this.#host.places.release(this.caller, 1);
+    this.#host.assignments.release(this.caller, 1);
   }
 
-  standing(asked: P): FetchedPartition | PartitionFailure {
-    return this.#host.reader.standing(asked, this.#from);
+  standing(requested: P): FetchedPartition | PartitionFailure {
+    return this.#host.reader.describe(requested, this.#location);
   }
 
   next(request: FetchRound, done: (results: readonly CursorResult<P>[]) => void): void {
@@ -177,7 +177,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     this.#round = null;
     this.#host.wheel.remove(this.#deadline);
     for (const partition of this.#partitions.values()) partition.remove();
-    this.#host.places.release(this.caller, this.#partitions.size);
+    this.#host.assignments.release(this.caller, this.#partitions.size);
     this.#host.bytes.release(this.caller, this.#response.sizeBytes + this.#unsentBytes);
     this.#host.closed(this.caller);
   }
@@ -254,7 +254,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
   #hasReachedLimit({ bytesMax }: Round<P>): boolean {
     if (this.#response.chargedBytes > bytesMax) return true;
     return this.#response.partitions.some(
-      ({ isLimited, sizeBytes, asked }) => isLimited || sizeBytes > asked.bytesMax,
+      ({ isLimited, sizeBytes, requested }) => isLimited || sizeBytes > requested.bytesMax,
     );
   }
 
@@ -272,12 +272,12 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     this.#requestPass();
   }
 
-  /** Disk reads overlap only if the outcome of one cannot change the limit of the next. */
-  #dependsOnDiskReads({ asked, chargedBytes }: CursorPartition<P>, round: Round<P>): boolean {
+  /** Disk reads run concurrently only if the result of one cannot change the limit of the next. */
+  #dependsOnDiskReads({ requested, chargedBytes }: CursorPartition<P>, round: Round<P>): boolean {
     if (this.#diskReads === 0) return false;
     if (this.#diskReads >= fetchReadsMax || this.#response.sizeBytes === 0) return true;
     if (!this.#host.bytes.hasCapacity(this.caller)) return true;
-    return asked.bytesMax - chargedBytes > this.#remainingBytes(round) - this.#diskReadBytes;
+    return requested.bytesMax - chargedBytes > this.#remainingBytes(round) - this.#diskReadBytes;
   }
 
   /** When other clients hold all the memory, this one still makes progress with small responses. */
@@ -292,7 +292,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     if (partition.isRemoved || partition.hasFailed) return false;
     const limitBytes = Math.min(
       this.#remainingBytes(round),
-      partition.asked.bytesMax - partition.chargedBytes,
+      partition.requested.bytesMax - partition.chargedBytes,
     );
     const isFirst = this.#response.sizeBytes === 0;
     const mayRead = !partition.isLimited && (isFirst || limitBytes > 0) && this.#hasMemory(round);
@@ -302,7 +302,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
 
     const { reader } = this.#host;
     const { next } = partition;
-    const replica = reader.find(next, this.#from);
+    const replica = reader.find(next, this.#location);
     if (isFailure<ReadableReplica>(replica)) {
       if (!this.#awaitLeader(partition)) this.#onRead(partition, replica, 0);
       return true;
@@ -311,8 +311,8 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     const bytesMax = mayRead ? Math.max(0, limitBytes) : 0;
     const limit = { bytesMax, isStrict: !(mayRead && isFirst), isolation: round.isolation };
     const redirect =
-      partition.sizeBytes === 0 ? reader.redirectToFollower(replica, next, this.#from) : null;
-    const read = redirect ?? reader.look(replica, next, limit);
+      partition.sizeBytes === 0 ? reader.redirectToFollower(replica, next, this.#location) : null;
+    const read = redirect ?? reader.read(replica, next, limit);
     if (read instanceof Promise) this.#awaitDiskRead(partition, read, bytesMax);
     else if (this.#onRead(partition, read, bytesMax)) round.pass?.stack.push(partition);
     return true;
@@ -321,10 +321,12 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
   /** Waits once for a leader that is not ready yet. The other partitions are read meanwhile. */
   #awaitLeader(partition: CursorPartition<P>): boolean {
     const { waits } = this.#host;
-    if (partition.hasAwaitedLeader || !waits.mustWait(partition.asked, this.caller)) return false;
+    if (partition.hasAwaitedLeader || !waits.mustWait(partition.requested, this.caller)) {
+      return false;
+    }
     partition.hasAwaitedLeader = true;
     this.#pending.delete(partition);
-    waits.wait(partition.asked, { caller: this.caller, timeoutMs: fetchWaitMsMax }, () => {
+    waits.wait(partition.requested, { caller: this.caller, timeoutMs: fetchWaitMsMax }, () => {
       if (!partition.isRemoved) this.#onChanged(partition);
     });
     return true;
@@ -359,20 +361,20 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
       this.#diskReads -= 1;
       this.#diskReadBytes -= limitBytes;
       const round = this.#round;
-      const canReadOn = !partition.isRemoved && this.#onRead(partition, read, limitBytes);
+      const canReadMore = !partition.isRemoved && this.#onRead(partition, read, limitBytes);
       // Many small segments on a slow disk must not delay the response beyond `maxWaitMs`.
-      if (canReadOn && round?.isDue === false) round.pass?.stack.push(partition);
+      if (canReadMore && round?.isDue === false) round.pass?.stack.push(partition);
       if (round !== null) this.#schedulePass();
     });
   }
 
   /**
-   * Adds the result of a read to the response. Returns true if more of the partition may fit, since
-   * a read also ends with its segment or its buffer.
+   * Adds the result of a read to the response. Returns true if the partition should be read again,
+   * because a read can stop early at the end of a segment or buffer.
    */
-  #onRead(partition: CursorPartition<P>, read: Look, limitBytes: number): boolean {
+  #onRead(partition: CursorPartition<P>, read: ReadOutcome, limitBytes: number): boolean {
     const round = this.#round;
-    assert(round !== null && round.pass !== null, "a pass outlasts its reads");
+    assert(round !== null && round.pass !== null, "a read must complete during its pass");
     if (read === notYetKnown && !round.isDue) {
       this.#pending.delete(partition);
       this.#unknown.add(partition);
@@ -380,13 +382,16 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     }
     if (read === notYetKnown || "error" in read) {
       const failure =
-        read === notYetKnown ? this.#host.reader.offsetNotAvailableError(partition.asked) : read;
+        read === notYetKnown
+          ? this.#host.reader.offsetNotAvailableError(partition.requested)
+          : read;
       this.#response.fail(partition, failure);
       round.isUrgent = true;
       return false;
     }
-    // If the response's limit excludes a batch, and not the partition's, waiting gains nothing.
-    const partitionLimitBytes = partition.asked.bytesMax - partition.chargedBytes;
+    // If the next batch exceeds the response's limit rather than the partition's, waiting is
+    // futile.
+    const partitionLimitBytes = partition.requested.bytesMax - partition.chargedBytes;
     if (read.isLimited === true && limitBytes < partitionLimitBytes) round.isUrgent = true;
     this.#response.add(partition, read, limitBytes);
     const isRedirected = read.preferredReplica !== undefined;
@@ -401,16 +406,16 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     this.#host.wheel.remove(this.#deadline);
     const results: CursorResult<P>[] = [];
     for (const partition of this.#response.partitions.sort((a, b) => a.rank - b.rank)) {
-      const { asked, result, sizeBytes } = partition;
+      const { requested, result, sizeBytes } = partition;
       assert(result !== null, "every partition of a response has a result");
       const isEmpty = sizeBytes === 0 && !("error" in result || "preferredReplica" in result);
-      if (includesEmpty || !isEmpty) results.push({ requested: asked, result });
+      if (includesEmpty || !isEmpty) results.push({ requested, result });
       // A partition that was served goes to the back, so that it cannot starve the others.
-      if (sizeBytes > 0) partition.rank = asked.rank ?? this.#nextRank++;
+      if (sizeBytes > 0) partition.rank = requested.rank ?? this.#nextRank++;
     }
     this.#unsentBytes += this.#response.sizeBytes;
     this.#response.reset();
-    for (const { requested: asked, result } of results) if ("error" in result) this.forget(asked);
+    for (const { requested, result } of results) if ("error" in result) this.forget(requested);
     done(results);
   }
 }

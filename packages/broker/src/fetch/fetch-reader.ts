@@ -9,7 +9,7 @@ import type { ReadableReplica } from "../replicas/readable-replica.ts";
 import { readSkippingEmptyBatches } from "./empty-batches.ts";
 
 /** The outcome of reading one partition: committed batches, an error, or "not known yet". */
-export type Look = PartitionRead | PartitionFailure | typeof notYetKnown;
+export type ReadOutcome = PartitionRead | PartitionFailure | typeof notYetKnown;
 
 export interface PartitionRead extends FetchedPartition {
   /** Present if the next batch does not fit. */
@@ -81,11 +81,11 @@ export class FetchReader {
    * Reads committed batches. Returns a promise if that needs the disk. Storage errors are returned
    * as failures.
    */
-  look(
+  read(
     replica: ReadableReplica,
     requested: FetchPartition,
     limit: ReadLimit,
-  ): Look | Promise<PartitionRead | Failure> {
+  ): ReadOutcome | Promise<PartitionRead | Failure> {
     if (!replica.knowsOffset(requested.offset)) return notYetKnown;
     const refused = checkPosition(replica, requested);
     if (refused !== null) return refused;
@@ -109,7 +109,7 @@ export class FetchReader {
   }
 
   /** Returns the partition's offsets or its error, without any batches. */
-  standing(
+  describe(
     requested: FetchPartition,
     location: ConsumerLocation,
   ): FetchedPartition | PartitionFailure {

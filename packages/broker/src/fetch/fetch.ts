@@ -21,9 +21,9 @@ export interface FetchPathOptions extends FetchReaderOptions {
 }
 
 /**
- * Serves committed batches to clients, through cursors alone. What one turn of the event loop may
- * look at and answer with is bounded over all of them, so that a thousand readers that wake up at
- * once do not hold up a heartbeat; the rest has its turn behind the events that came meanwhile.
+ * Creates fetch cursors and holds the limits that they share. The work of all cursors in one
+ * event-loop tick is bounded, so that a thousand consumers that wake up together do not delay a
+ * heartbeat.
  */
 export class FetchPath {
   readonly #reader: FetchReader;
@@ -33,8 +33,8 @@ export class FetchPath {
     perClient: fetchCursorsPerCallerMax,
   });
 
-  constructor({ timers, wheel, waits, ...where }: FetchPathOptions) {
-    this.#reader = new FetchReader(where);
+  constructor({ timers, wheel, waits, ...readerOptions }: FetchPathOptions) {
+    this.#reader = new FetchReader(readerOptions);
     this.#host = {
       reader: this.#reader,
       wheel,
@@ -43,24 +43,25 @@ export class FetchPath {
         total: fetchHeldBytesMax,
         perClient: fetchHeldBytesPerCallerMax,
       }),
-      places: new Budget({ total: fetchPlacesMax, perClient: fetchPlacesPerCallerMax }),
-      responseBytesMax: () => where.view.setting("fetch.max.bytes"),
+      assignments: new Budget({ total: fetchPlacesMax, perClient: fetchPlacesPerCallerMax }),
+      responseBytesMax: () => readerOptions.view.setting("fetch.max.bytes"),
       scheduler: new FairScheduler({ timers, costPerTick: fetchLooksPerTurnMax }),
       closed: (caller) => this.#cursors.release(caller, 1),
     };
   }
 
-  /** `rack`: the reader's. */
+  /** Opens a cursor for a consumer with this `client.rack`. Fails if too many are open. */
   openCursor<P extends FetchPartition>(
     { address: caller, listener }: Caller,
     rack = "",
   ): FetchCursor<P> | Failure {
     if (!this.#cursors.hasCapacity(caller) || this.#cursors.used >= fetchCursorsMax) {
-      const what =
-        `${this.#cursors.usedBy(caller)} readers of this connection and ` +
-        `${this.#cursors.used} in all read here, ${fetchCursorsPerCallerMax} and ` +
-        `${fetchCursorsMax} may; close some first`;
-      return failure("THROTTLING_QUOTA_EXCEEDED", what);
+      return failure(
+        "THROTTLING_QUOTA_EXCEEDED",
+        `Too many open fetches: ${this.#cursors.usedBy(caller)} on this connection ` +
+          `(limit ${fetchCursorsPerCallerMax}) and ${this.#cursors.used} on this broker ` +
+          `(limit ${fetchCursorsMax}). Close some consumers.`,
+      );
     }
     this.#cursors.acquire(caller, 1);
     return new Cursor<P>(caller, { rack, listener }, this.#host);

@@ -33,25 +33,27 @@ interface Found {
   readonly timestampMs: number;
 }
 
-const tooLate = failure("REQUEST_TIMED_OUT", "other look-ups by time took all of its time");
+const tooLate = failure(
+  "REQUEST_TIMED_OUT",
+  "The request timed out behind other timestamp lookups",
+);
 
 const tooManyLookups = failure(
   "THROTTLING_QUOTA_EXCEEDED",
   "Too many timestamp lookups are queued. Retry later.",
 );
 
-const nothing: Found = { offset: -1, timestampMs: -1 };
+const notFound: Found = { offset: -1, timestampMs: -1 };
 
 /**
- * Partitions' offsets by time, or the latest (-1), the earliest (-2), or that of the record with
- * the largest timestamp (-3, KIP-734). What lies at or above the high watermark does not exist yet.
+ * Handles ListOffsets: finds the offset for a timestamp, the latest offset (-1), the earliest (-2),
+ * or that of the largest timestamp (-3, KIP-734). Only committed records are considered.
  *
- * A look-up by time reads and may unpack. So each request makes one at a time, a few requests of
- * different callers do so at once, and after some of them they make room for others: in the event
- * loop, and among those few.
+ * A timestamp lookup reads from the log and may decompress a batch. Each request therefore runs one
+ * lookup at a time, and only a few requests run concurrently.
  */
 export class OffsetLister {
-  readonly #whereabouts: ReplicaLookup;
+  readonly #lookup: ReplicaLookup;
   readonly #clock: Clock;
   /** The requests with timestamp lookups that are queued or running. */
   readonly #requests = new Budget({
@@ -61,22 +63,22 @@ export class OffsetLister {
   readonly #scheduler: FairScheduler;
 
   constructor({ partitions, view, clock, timers }: OffsetListerOptions) {
-    this.#whereabouts = { partitions, view };
+    this.#lookup = { partitions, view };
     this.#clock = clock;
     this.#scheduler = new FairScheduler({ timers, concurrency: timeLookupsMax });
   }
 
-  /** Answers in the order of `asked`. Rejects only on a broken invariant. */
+  /** Resolves to one result per partition, in request order. Storage errors are results too. */
   async list(
-    asked: readonly ListOffsetsPartition[],
+    requested: readonly ListOffsetsPartition[],
     { caller, timeoutMs }: Call,
   ): Promise<readonly (ListedOffset | PartitionFailure)[]> {
-    if (!asked.some(isByTime)) return Promise.all(asked.map((each) => this.#listOne(each)));
-    if (!this.#requests.hasCapacity(caller.address)) return asked.map(() => tooManyLookups);
+    if (!requested.some(isByTime)) return Promise.all(requested.map((each) => this.#listOne(each)));
+    if (!this.#requests.hasCapacity(caller.address)) return requested.map(() => tooManyLookups);
     const dueMs = this.#clock.monotonicMs() + timeoutMs;
     this.#requests.acquire(caller.address, 1);
     try {
-      return await this.#lookUp(asked, { caller: caller.address, dueMs });
+      return await this.#lookUp(requested, { caller: caller.address, dueMs });
     } finally {
       this.#requests.release(caller.address, 1);
     }
@@ -105,21 +107,21 @@ export class OffsetLister {
     return partitions.map((_, index) => listed[index] ?? tooLate);
   }
 
-  async #listOne(asked: ListOffsetsPartition): Promise<ListedOffset | PartitionFailure> {
-    const led = findLeaderReplica(this.#whereabouts, asked);
-    if (isFailure<LeaderReplica>(led)) return led;
-    const highWatermark = led.visibleHighWatermark;
-    if (highWatermark === undefined && asked.timestampMs !== earliest) {
-      const what = `the new leader of ${led.name} does not know yet what is committed`;
-      return failure("OFFSET_NOT_AVAILABLE", what);
+  async #listOne(requested: ListOffsetsPartition): Promise<ListedOffset | PartitionFailure> {
+    const leader = findLeaderReplica(this.#lookup, requested);
+    if (isFailure<LeaderReplica>(leader)) return leader;
+    const highWatermark = leader.visibleHighWatermark;
+    if (highWatermark === undefined && requested.timestampMs !== earliest) {
+      const message = `The new leader of ${leader.name} does not know its high watermark yet`;
+      return failure("OFFSET_NOT_AVAILABLE", message);
     }
     try {
-      const found = await find(led, asked.timestampMs);
+      const found = await find(leader, requested.timestampMs);
       if (isFailure<Found>(found)) return found;
-      const leaderEpoch = found.offset < 0 ? -1 : led.epochOf(found.offset);
+      const leaderEpoch = found.offset < 0 ? -1 : leader.epochOf(found.offset);
       return { ...found, leaderEpoch };
     } catch (error) {
-      return led.toReadError(error);
+      return leader.toReadError(error);
     }
   }
 }
@@ -128,12 +130,12 @@ function isByTime({ timestampMs }: ListOffsetsPartition): boolean {
   return timestampMs !== latest && timestampMs !== earliest;
 }
 
-async function find(led: LeaderReplica, timestampMs: Millis): Promise<Found | Failure> {
-  if (timestampMs === latest) return { offset: led.highWatermark, timestampMs: -1 };
-  if (timestampMs === earliest) return { offset: led.logStart, timestampMs: -1 };
+async function find(leader: LeaderReplica, timestampMs: Millis): Promise<Found | Failure> {
+  if (timestampMs === latest) return { offset: leader.highWatermark, timestampMs: -1 };
+  if (timestampMs === earliest) return { offset: leader.logStart, timestampMs: -1 };
   if (timestampMs < largestTimestamp) {
-    return failure("UNSUPPORTED_VERSION", `${timestampMs} names no time and no kind of offset`);
+    return failure("UNSUPPORTED_VERSION", `Unsupported ListOffsets timestamp ${timestampMs}`);
   }
   const isLargest = timestampMs === largestTimestamp;
-  return (await led.offsetByTime(isLargest ? "largest" : timestampMs)) ?? nothing;
+  return (await leader.offsetByTime(isLargest ? "largest" : timestampMs)) ?? notFound;
 }

@@ -48,7 +48,7 @@ export class ResponseBuilder<P extends FetchPartition> {
     partition.isLimited ||= isLimited;
     this.#memory.acquire(this.#caller, fetched.sizeBytes);
     this.sizeBytes += fetched.sizeBytes;
-    const allowedBytes = Math.max(0, partition.asked.bytesMax - partition.availableBytes);
+    const allowedBytes = Math.max(0, partition.requested.bytesMax - partition.availableBytes);
     const availableBytes = Math.min(bytes, allowedBytes);
     partition.availableBytes += availableBytes;
     this.#availableBytes += availableBytes;

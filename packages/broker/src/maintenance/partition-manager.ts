@@ -141,10 +141,10 @@ export class PartitionManager {
     void logs.clearInventoryLoss();
     const isStray = ({ id }: { readonly id: LogId }) => partitions.get(id) === undefined;
     const healthy = [...logs.all()].filter(isStray);
-    const damaged = [...logs.damaged()].map((each) => each.log).filter(isStray);
+    const corrupt = [...logs.corruptLogs()].map((each) => each.log).filter(isStray);
     const strays = [
       ...healthy.map(({ id, logEnd }) => ({ id, endOffset: logEnd })),
-      ...damaged.map(({ id }) => ({ id, endOffset: -1 })),
+      ...corrupt.map(({ id }) => ({ id, endOffset: -1 })),
     ];
     for (const { id, endOffset } of strays) {
       logs.quarantine(id, "stray").then(
@@ -296,7 +296,7 @@ export class PartitionManager {
     if (!log.online) {
       this.#takeOffline(partition);
       const kind = this.#options.logs.logOutageOf(partition.ref)?.kind;
-      if (kind === "damaged") this.#replace(partition, state);
+      if (kind === "corrupt") this.#replace(partition, state);
       const isReadOnlyLeader = kind === "exhausted" && state.leader === this.#options.nodeId;
       if (!isReadOnlyLeader) return;
     } else if (state.leader === this.#options.nodeId && partition.producers?.table === null) {
@@ -373,7 +373,7 @@ export class PartitionManager {
 
   #open(partition: Partition, state: PartitionState): void {
     const { logs, nodeId } = this.#options;
-    if (logs.damageOf(partition.ref) !== undefined) {
+    if (logs.corruptionOf(partition.ref) !== undefined) {
       this.#replace(partition, state);
       return;
     }
@@ -413,7 +413,7 @@ export class PartitionManager {
   #replace(partition: Partition, state: PartitionState): void {
     const { logs, log, nodeId } = this.#options;
     const { leader, leaderEpoch, isr } = state;
-    const fields = { partition: partition.name, reason: logs.damageOf(partition.ref) };
+    const fields = { partition: partition.name, reason: logs.corruptionOf(partition.ref) };
     const isMember = isr.includes(nodeId);
     if (leader < 0 || (isMember && isr.length === 1)) {
       const { message } = this.#recordLogError(partition);

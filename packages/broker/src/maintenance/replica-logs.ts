@@ -116,9 +116,9 @@ export class ReplicaLogs {
   }
 
   /** Returns why the log is corrupt, or undefined if it is healthy or does not exist. */
-  damageOf({ topicId, partition }: LogId): string | undefined {
+  corruptionOf({ topicId, partition }: LogId): string | undefined {
     if (this.#operations.has({ topicId, partition })) return undefined;
-    for (const { log } of this.damaged()) {
+    for (const { log } of this.corruptLogs()) {
       if (log.id.topicId === topicId && log.id.partition === partition) return log.reason;
     }
     return undefined;
@@ -126,8 +126,8 @@ export class ReplicaLogs {
 
   /** Returns why the log is offline, or undefined if it is healthy or does not exist. */
   logOutageOf(id: LogId): LogOutage | undefined {
-    const damage = this.damageOf(id);
-    if (damage !== undefined) return { kind: "damaged", reason: damage };
+    const corruption = this.corruptionOf(id);
+    if (corruption !== undefined) return { kind: "corrupt", reason: corruption };
     const directory = this.#directoryOf(id) ?? this.#directories[0];
     const kind = directory?.outage ?? null;
     if (directory === undefined || kind === null) return undefined;
@@ -139,7 +139,7 @@ export class ReplicaLogs {
   /**
    * Yields the corrupt logs of online directories. Those in other directories cannot be replaced.
    */
-  *damaged(): Generator<{ readonly log: CorruptLog; readonly directoryId: DirectoryId }, void> {
+  *corruptLogs(): Generator<{ readonly log: CorruptLog; readonly directoryId: DirectoryId }, void> {
     for (const directory of this.#directories) {
       const { directoryId, online } = directory;
       if (!online) continue;
@@ -189,7 +189,7 @@ export class ReplicaLogs {
   /** Closes the log, which waits for its jobs, and deletes it. `find` no longer returns it. */
   delete(id: LogId): Promise<void> {
     return this.#operations.run(id, async () => {
-      const directory = this.#directoryOf(id) ?? this.#directoryOfDamaged(id);
+      const directory = this.#directoryOf(id) ?? this.#directoryOfCorrupt(id);
       const isWritable = directory?.online === true || directory?.outage === "exhausted";
       if (isWritable) await directory.delete(id);
     });
@@ -198,7 +198,7 @@ export class ReplicaLogs {
   /** Closes the log and moves its files away. Resolves to their new directory, or null. */
   quarantine(id: LogId, reason: QuarantineReason): Promise<string | null> {
     return this.#operations.run(id, async () => {
-      const directory = this.#directoryOf(id) ?? this.#directoryOfDamaged(id);
+      const directory = this.#directoryOf(id) ?? this.#directoryOfCorrupt(id);
       return directory?.online === true ? directory.quarantine(id, reason) : null;
     });
   }
@@ -207,7 +207,7 @@ export class ReplicaLogs {
     await Promise.all(this.#directories.map((directory) => directory.close()));
   }
 
-  #directoryOfDamaged({ topicId, partition }: LogId): LogDirectory | undefined {
+  #directoryOfCorrupt({ topicId, partition }: LogId): LogDirectory | undefined {
     return this.#directories.find((directory) =>
       directory
         .corruptLogs()

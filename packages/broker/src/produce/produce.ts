@@ -51,7 +51,7 @@ export interface ProducePathOptions {
   readonly wheel: DeadlineWheel;
 }
 
-/** What one request may still carry: the same object for all its slices. */
+/** The number of batches that a request may still contain. All of its slices share one object. */
 export interface BatchAllowance {
   batches: number;
 }
@@ -69,17 +69,19 @@ interface Request {
 }
 
 /**
- * From a produce request to the leader's log. All checks come before the append, so each of their
- * errors is definite (I23). Per batch this costs a header, a CRC, one pass over its records and
- * twelve bytes patched in place; per partition one waiter; no promise and no timer. Large batches
- * that are compressed are looked into elsewhere, and what stands behind them waits for its turn.
+ * Handles produce requests: validates each partition's batches, checks their producer sequence,
+ * appends them to the leader's log, and responds according to `acks`. All checks come before the
+ * append, so a rejected batch is definitely not stored (I23).
+ *
+ * The common path is synchronous and creates no promise or timer. Large compressed batches are
+ * validated asynchronously, and later batches of the same connection and partition wait for them.
  */
 export class ProducePath {
-  readonly #whereabouts: ReplicaLookup;
+  readonly #lookup: ReplicaLookup;
   readonly #waits: LeaderWaits;
   readonly #budget: Budget;
   readonly #crc32c: Crc32c;
-  readonly #checks: RecordValidator;
+  readonly #validator: RecordValidator;
   readonly #admission: ProducerAdmission;
   readonly #comparer: RetryComparer;
   readonly #clock: Clock;
@@ -87,245 +89,288 @@ export class ProducePath {
 
   constructor(options: ProducePathOptions) {
     const { partitions, view, budget, crc32c, inspector, clock, wheel } = options;
-    this.#whereabouts = { partitions, view };
+    this.#lookup = { partitions, view };
     this.#waits = options.waits;
     this.#budget = budget;
     this.#crc32c = crc32c;
-    this.#checks = new RecordValidator({ inspector, crc32c });
+    this.#validator = new RecordValidator({ inspector, crc32c });
     this.#admission = new ProducerAdmission(options.producerBudget, clock);
     this.#comparer = new RetryComparer(inspector);
     this.#clock = clock;
     this.#wheel = wheel;
   }
 
+  /** Calls `done` once for each partition of the request, possibly before this method returns. */
   produce(request: ProduceRequest, done: ProduceDone, allowance = newBatchAllowance()): void {
     const { acks, partitions } = request;
-    const refusal = isAcks(acks) ? this.#overrun(request.caller.address) : invalidAcks(acks);
+    const refusal = isAcks(acks) ? this.#checkMemory(request.caller.address) : invalidAcks(acks);
     const shared = { ...requestOf(request, done), allowance };
     for (let index = 0; index < partitions.length; index++) {
-      const asked = partitions[index] as ProducePartition;
-      if (refusal === null && this.#waits.mustWait(asked, shared.caller)) {
-        this.#appendAfterWait(asked, index, shared);
+      const partition = partitions[index] as ProducePartition;
+      if (refusal === null && this.#waits.mustWait(partition, shared.caller)) {
+        this.#appendAfterWait(partition, index, shared);
         continue;
       }
-      const why = refusal ?? this.#append(asked, index, shared);
-      if (why !== null) done(index, why);
+      const error = refusal ?? this.#append(partition, index, shared);
+      if (error !== null) done(index, error);
     }
   }
 
-  /** Appends the batches when the leader is ready. Until then they count as the caller's memory. */
-  #appendAfterWait(asked: ProducePartition, index: number, request: Request): void {
+  /** Appends the batches when the leader is ready. Until then they count towards the budget. */
+  #appendAfterWait(partition: ProducePartition, index: number, request: Request): void {
     const { caller, acks, done } = request;
-    const heldBytes = asked.batches.length + produceOverheadBytes;
+    const heldBytes = partition.batches.length + produceOverheadBytes;
     this.#budget.acquire(caller, heldBytes);
-    // A producer with acks=0 waits for nothing, so its timeout has no meaning.
+    // An acks=0 producer expects no response, so its timeout does not apply.
     const timeoutMs = acks === 0 ? produceTimeoutMsMax : request.timeoutMs;
     const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
-    this.#waits.wait(asked, { caller, timeoutMs }, () => {
-      const leftMs = Math.max(0, deadlineMs - this.#clock.monotonicMs());
-      const why = this.#append(asked, index, { ...request, timeoutMs: leftMs });
+    this.#waits.wait(partition, { caller, timeoutMs }, () => {
+      const remainingMs = Math.max(0, deadlineMs - this.#clock.monotonicMs());
+      const error = this.#append(partition, index, { ...request, timeoutMs: remainingMs });
       this.#budget.release(caller, heldBytes);
-      if (why !== null) done(index, why);
+      if (error !== null) done(index, error);
     });
   }
 
-  /** Null: the append is under way and `done` was or will be called by its waiter. */
-  #append(asked: ProducePartition, index: number, request: Request): PartitionFailure | null {
-    const led = this.#placeOf(asked, request);
-    if (isFailure<LeaderReplica>(led)) return led;
-    const { config, validationQueue: inCheck } = led;
-    const batches = validateProduced(asked.batches, this.#crc32c, {
+  /** Returns an error, or null if `done` has been or will be called with the outcome. */
+  #append(partition: ProducePartition, index: number, request: Request): PartitionFailure | null {
+    const leader = this.#findWritableLeader(partition, request);
+    if (isFailure<LeaderReplica>(leader)) return leader;
+    const { config, validationQueue } = leader;
+    const batches = validateProduced(partition.batches, this.#crc32c, {
       batchBytesMax: config.maxMessageBytes,
       batchCountMax: Math.min(produceBatchCountMax, request.allowance.batches),
     });
-    const produced = { asked, index, ...request };
-    if (isFailure<readonly LocatedBatch[]>(batches)) return this.#refuse(produced, batches, led);
-    const run = { ...produced, batches };
+    const produced = { partition, index, ...request };
+    if (isFailure<readonly LocatedBatch[]>(batches)) return this.#refuse(produced, batches, leader);
+    const entry = { ...produced, batches };
     request.allowance.batches -= batches.length;
     const query = validationQueryFor(config, this.#clock.wallMs());
     const { caller } = request;
-    const sent = { bytes: asked.batches, batches };
-    const checked = this.#checks.check(sent, { query, caller });
-    const isFirst = !inCheck.has(caller);
-    if (isFirst && !(checked instanceof Promise)) return this.#take(run, checked, led);
-    this.#takeLater(run, checked, led);
+    const sent = { bytes: partition.batches, batches };
+    const validated = this.#validator.check(sent, { query, caller });
+    const isFirst = !validationQueue.has(caller);
+    if (isFirst && !(validated instanceof Promise)) {
+      return this.#appendValidated(entry, validated, leader);
+    }
+    this.#enqueue(entry, validated, leader);
     return null;
   }
 
-  /** In its turn, when its records have been looked into, and while its producer waits for that. */
-  #takeLater(
-    run: ValidRun,
-    checked: ValidationResult | Promise<ValidationResult>,
-    led: LeaderReplica,
+  /**
+   * Queues the batches until they are validated and the connection's earlier ones are appended. If
+   * the request times out first, they are dropped.
+   */
+  #enqueue(
+    entry: ParsedRequest,
+    validated: ValidationResult | Promise<ValidationResult>,
+    leader: LeaderReplica,
   ): void {
-    const { asked, index, caller, acks, timeoutMs, done } = run;
-    let heldBytes = asked.batches.length + produceOverheadBytes;
+    const { partition, index, caller, acks, timeoutMs, done } = entry;
+    let heldBytes = partition.batches.length + produceOverheadBytes;
     this.#budget.acquire(caller, heldBytes);
-    /** A few bytes may be a megabyte when they are packed anew (I47). */
-    const keep = (found: ValidationResult): ValidationResult => {
-      if (isFailure<RecordSet>(found) || found.bytes === asked.batches) return found;
-      const why = this.#overrun(caller);
-      if (why !== null) return why;
-      heldBytes += found.bytes.length;
-      this.#budget.acquire(caller, found.bytes.length);
-      return found;
+    // Recompression can turn a few bytes into a megabyte, which must be accounted for (I47).
+    const retain = (result: ValidationResult): ValidationResult => {
+      if (isFailure<RecordSet>(result) || result.bytes === partition.batches) return result;
+      const error = this.#checkMemory(caller);
+      if (error !== null) return error;
+      heldBytes += result.bytes.length;
+      this.#budget.acquire(caller, result.bytes.length);
+      return result;
     };
-    const patience = new Patience(() => done(index, notCheckedInTime(timeoutMs)));
-    if (acks !== 0) this.#wheel.add(patience, timeoutMs);
-    const take = (found: ValidationResult): void => {
+    const timeout = new ValidationTimeout(() => done(index, validationTimedOut(timeoutMs)));
+    if (acks !== 0) this.#wheel.add(timeout, timeoutMs);
+    const onReady = (result: ValidationResult): void => {
       this.#budget.release(caller, heldBytes);
-      if (patience.isOver) return;
-      this.#wheel.remove(patience);
-      const left = { timeoutMs: Math.max(0, patience.dueMs - this.#clock.monotonicMs()) };
-      const why = this.#whyNotAnyMore(run, led) ?? this.#take({ ...run, ...left }, found, led);
-      if (why !== null) done(index, why);
+      if (timeout.hasExpired) return;
+      this.#wheel.remove(timeout);
+      const remaining = { timeoutMs: Math.max(0, timeout.dueMs - this.#clock.monotonicMs()) };
+      const error =
+        this.#recheckLeader(entry, leader) ??
+        this.#appendValidated({ ...entry, ...remaining }, result, leader);
+      if (error !== null) done(index, error);
     };
-    led.validationQueue.add(caller, checked, { batches: run.batches, retain: keep, onReady: take });
+    leader.validationQueue.add(caller, validated, { batches: entry.batches, retain, onReady });
   }
 
   /**
-   * While the records were looked into, this may have ceased to be the leader. If it leads again by
-   * now, others may have overtaken the run (I27).
+   * Repeats the leader checks after asynchronous work. If leadership was lost and regained
+   * meanwhile, later batches may have overtaken these, so they are refused as well (I27).
    */
-  #whyNotAnyMore(run: ProducedRun, led: LeaderReplica): PartitionFailure | null {
-    const now = this.#placeOf(run.asked, run);
-    if (isFailure<LeaderReplica>(now)) return now;
-    if (now === led) return null;
-    return failure("NOT_LEADER_OR_FOLLOWER", `${led.name} had another leader meanwhile`);
+  #recheckLeader(entry: PartitionRequest, leader: LeaderReplica): PartitionFailure | null {
+    const current = this.#findWritableLeader(entry.partition, entry);
+    if (isFailure<LeaderReplica>(current)) return current;
+    if (current === leader) return null;
+    return failure(
+      "NOT_LEADER_OR_FOLLOWER",
+      `The leader of ${leader.name} changed during the request`,
+    );
   }
 
-  /** Where the run may be appended, as things stand. */
-  #placeOf(asked: ProducePartition, { acks }: Request): LeaderReplica | PartitionFailure {
-    const led = findLeaderReplica(this.#whereabouts, asked);
-    return isFailure<LeaderReplica>(led)
-      ? led
-      : (led.checkClientWritable() ?? led.checkAppendable(acks) ?? led);
+  /** Returns the partition's leader if it accepts this append now. */
+  #findWritableLeader(
+    partition: ProducePartition,
+    { acks }: Request,
+  ): LeaderReplica | PartitionFailure {
+    const leader = findLeaderReplica(this.#lookup, partition);
+    if (isFailure<LeaderReplica>(leader)) return leader;
+    return leader.checkClientWritable() ?? leader.checkAppendable(acks) ?? leader;
   }
 
-  #take(run: ValidRun, checked: ValidationResult, led: LeaderReplica): Failure | null {
-    if (isFailure<RecordSet>(checked)) return this.#refuse(run, checked, led);
-    const { batches } = checked;
-    // As they were sent: a retry is known by that, whatever the topic's settings made of it.
-    const verdict = isIdempotent(run.batches) ? checkSequences(led, run.batches) : newRun;
-    if (isFailure<SequenceCheckResult>(verdict)) return unlessInCheck(led, run.batches, verdict);
-    if (verdict.kind === "duplicate") return this.#acknowledgeRetry(run, verdict, led);
+  /** Checks the producer sequence, then appends the batches or acknowledges them as a retry. */
+  #appendValidated(
+    entry: ParsedRequest,
+    validated: ValidationResult,
+    leader: LeaderReplica,
+  ): Failure | null {
+    if (isFailure<RecordSet>(validated)) return this.#refuse(entry, validated, leader);
+    const { batches } = validated;
+    // Retries are recognized by the batches as they were sent, before any recompression.
+    const sequence = isIdempotent(entry.batches)
+      ? checkSequences(leader, entry.batches)
+      : notIdempotent;
+    if (isFailure<SequenceCheckResult>(sequence)) {
+      return unlessInFlight(leader, entry.batches, sequence);
+    }
+    if (sequence.kind === "duplicate") return this.#acknowledgeRetry(entry, sequence, leader);
     const count = batches.reduce((sum, { header }) => sum + header.recordCount, 0);
-    const left = Math.min(produceRunRecordsMax, Number.MAX_SAFE_INTEGER - led.logEnd);
-    if (count > left) {
-      const what = `${count} records for ${led.name} in one request, ${left} at most may be`;
-      return failure("INVALID_RECORD", what);
+    const countMax = Math.min(produceRunRecordsMax, Number.MAX_SAFE_INTEGER - leader.logEnd);
+    if (count > countMax) {
+      const message = `Too many records for ${leader.name}: ${count}, but the limit is ${countMax}`;
+      return failure("INVALID_RECORD", message);
     }
-    if (verdict.isNewProducer) {
-      const refusal = this.#admission.admit(led.name, (run.batches[0] as LocatedBatch).header);
-      if (refusal !== null) return unlessInCheck(led, run.batches, refusal);
+    if (sequence.isNewProducer) {
+      const refusal = this.#admission.admit(leader.name, (entry.batches[0] as LocatedBatch).header);
+      if (refusal !== null) return unlessInFlight(leader, entry.batches, refusal);
     }
-    answerWhenSafe(run, this.#place(checked, led), led);
+    respondAfterAcks(entry, this.#appendToLog(validated, leader), leader);
     return null;
   }
 
   /** Responds to a retry with the offset of its first copy, unless its records are different. */
-  #acknowledgeRetry(run: ValidRun, verdict: DuplicateBatches, led: LeaderReplica): null {
-    if (verdict.toCompare.length === 0) answerWhenSafe(run, placeOf(verdict), led);
-    else void this.#compareRetry(run, verdict, led);
+  #acknowledgeRetry(entry: ParsedRequest, sequence: DuplicateBatches, leader: LeaderReplica): null {
+    if (sequence.toCompare.length === 0) respondAfterAcks(entry, locationOf(sequence), leader);
+    else void this.#compareRetry(entry, sequence, leader);
     return null;
   }
 
   /** A retry is never appended, so later requests of its connection need not wait for this. */
-  async #compareRetry(run: ValidRun, verdict: DuplicateBatches, led: LeaderReplica): Promise<void> {
-    const { asked, batches, caller } = run;
-    const heldBytes = asked.batches.length + produceOverheadBytes;
+  async #compareRetry(
+    entry: ParsedRequest,
+    sequence: DuplicateBatches,
+    leader: LeaderReplica,
+  ): Promise<void> {
+    const { partition, batches, caller } = entry;
+    const heldBytes = partition.batches.length + produceOverheadBytes;
     this.#budget.acquire(caller, heldBytes);
-    const retry = { bytes: asked.batches, batches, caller, toCompare: verdict.toCompare };
-    const isWanted = () => this.#whyNotAnyMore(run, led) === null;
-    const mismatch = await this.#comparer.compare(retry, { log: led, isWanted });
+    const retry = { bytes: partition.batches, batches, caller, toCompare: sequence.toCompare };
+    const isWanted = () => this.#recheckLeader(entry, leader) === null;
+    const mismatch = await this.#comparer.compare(retry, { log: leader, isWanted });
     this.#budget.release(caller, heldBytes);
-    const refusal = this.#whyNotAnyMore(run, led) ?? mismatch;
-    if (refusal === null) answerWhenSafe(run, placeOf(verdict), led);
-    else run.done(run.index, refusal);
+    const refusal = this.#recheckLeader(entry, leader) ?? mismatch;
+    if (refusal === null) respondAfterAcks(entry, locationOf(sequence), leader);
+    else entry.done(entry.index, refusal);
   }
 
-  /** Appends the run. */
-  #place(checked: RecordSet, led: LeaderReplica): Place {
-    const isTimed = led.config.timestampType === "LogAppendTime";
-    const appendTimeMs = isTimed ? this.#clock.wallMs() : -1;
-    const run = isTimed ? this.#checks.stampAppendTime(checked, appendTimeMs) : checked;
-    const baseOffset = led.logEnd;
-    const end = led.append(run.bytes, run.batches);
-    return { baseOffset, end, sizeBytes: run.bytes.length, appendTimeMs };
+  #appendToLog(validated: RecordSet, leader: LeaderReplica): LogLocation {
+    const usesAppendTime = leader.config.timestampType === "LogAppendTime";
+    const appendTimeMs = usesAppendTime ? this.#clock.wallMs() : -1;
+    const { bytes, batches } = usesAppendTime
+      ? this.#validator.stampAppendTime(validated, appendTimeMs)
+      : validated;
+    const baseOffset = leader.logEnd;
+    const end = leader.append(bytes, batches);
+    return { baseOffset, end, sizeBytes: bytes.length, appendTimeMs };
   }
 
   /**
-   * A run that the topic's settings do not allow may be there since before they changed, or about
-   * to be, and its producer may not have heard: told that it was refused, it would send its records
-   * anew.
+   * Refuses invalid batches, unless they are a retry. The first copy may have been accepted before
+   * the topic's configuration changed. If its retry were refused, the application would send the
+   * records again as new ones, and they would be stored twice.
    */
-  #refuse(run: ProducedRun, why: Failure, led: LeaderReplica): Failure | null {
-    const limits = { batchBytesMax: run.asked.batches.length, batchCountMax: produceBatchCountMax };
-    const batches = validateProduced(run.asked.batches, this.#crc32c, limits);
-    if (isFailure<readonly LocatedBatch[]>(batches) || !isIdempotent(batches)) return why;
-    const verdict = checkSequences(led, batches);
-    if (isFailure<SequenceCheckResult>(verdict) || verdict.kind === "append") {
-      return unlessInCheck(led, batches, why);
+  #refuse(entry: PartitionRequest, error: Failure, leader: LeaderReplica): Failure | null {
+    const limits = {
+      batchBytesMax: entry.partition.batches.length,
+      batchCountMax: produceBatchCountMax,
+    };
+    const batches = validateProduced(entry.partition.batches, this.#crc32c, limits);
+    if (isFailure<readonly LocatedBatch[]>(batches) || !isIdempotent(batches)) return error;
+    const sequence = checkSequences(leader, batches);
+    if (isFailure<SequenceCheckResult>(sequence) || sequence.kind === "append") {
+      return unlessInFlight(leader, batches, error);
     }
-    return this.#acknowledgeRetry({ ...run, batches }, verdict, led);
+    return this.#acknowledgeRetry({ ...entry, batches }, sequence, leader);
   }
 
-  #overrun(caller: CallerId): Failure | null {
+  /** Returns an error if far more unwritten bytes are held than the budget allows. */
+  #checkMemory(caller: CallerId): Failure | null {
     const { used, total, perClient } = this.#budget;
     const own = this.#budget.usedBy(caller);
     if (own >= perClient * produceInFlightOverrunMax) {
-      const what = `${own} bytes of this connection wait to be written, ${perClient} may`;
-      return failure("THROTTLING_QUOTA_EXCEEDED", `${what}; send less at a time`);
+      return failure(
+        "THROTTLING_QUOTA_EXCEEDED",
+        `This connection has ${own} bytes waiting to be written; the limit is ${perClient}. ` +
+          "Send less data at a time.",
+      );
     }
     if (used < total * produceInFlightOverrunMax) return null;
-    const what = `${used} bytes wait to be written, ${total} may; send less at a time`;
-    return failure("THROTTLING_QUOTA_EXCEEDED", what);
+    return failure(
+      "THROTTLING_QUOTA_EXCEEDED",
+      `This broker has ${used} bytes waiting to be written; the limit is ${total}. ` +
+        "Send less data at a time.",
+    );
   }
 }
 
-interface ProducedRun extends Request {
-  readonly asked: ProducePartition;
+/** One partition of a produce request. */
+interface PartitionRequest extends Request {
+  readonly partition: ProducePartition;
   readonly index: number;
 }
 
-/** Its headers and the CRCs of its batches are right. */
-interface ValidRun extends ProducedRun {
-  /** As they were sent. */
+/** A partition whose batch headers and CRCs are valid. */
+interface ParsedRequest extends PartitionRequest {
+  /** The batches as the producer sent them. */
   readonly batches: readonly LocatedBatch[];
 }
 
-/** Where a run stands in the log. */
-type Place = Pick<PendingAppend, "baseOffset" | "end" | "sizeBytes" | "appendTimeMs">;
+/** The location of appended batches in the log. */
+type LogLocation = Pick<PendingAppend, "baseOffset" | "end" | "sizeBytes" | "appendTimeMs">;
 
-/** How long a producer waits for its run to be appended. */
-class Patience extends Deadline {
-  readonly #tell: () => void;
-  isOver = false;
+/** The timeout of a request whose batches are in the validation queue. */
+class ValidationTimeout extends Deadline {
+  readonly #onTimeout: () => void;
+  hasExpired = false;
 
-  constructor(tell: () => void) {
+  constructor(onTimeout: () => void) {
     super();
-    this.#tell = tell;
+    this.#onTimeout = onTimeout;
   }
 
   override onDue(): void {
-    this.isOver = true;
-    this.#tell();
+    this.hasExpired = true;
+    this.#onTimeout();
   }
 }
 
-function notCheckedInTime(timeoutMs: Millis): Failure {
-  const what = `its records were not looked into within ${timeoutMs} ms`;
-  return failure("REQUEST_TIMED_OUT", `${what}, as others were before them: nothing was stored`);
+function validationTimedOut(timeoutMs: Millis): Failure {
+  return failure(
+    "REQUEST_TIMED_OUT",
+    `The broker was too busy to validate the records within ${timeoutMs} ms. Nothing was stored.`,
+  );
 }
 
-/** No refusal is the last word while the same records, sent before, may still be stored (I23). */
-function unlessInCheck(
-  led: LeaderReplica,
+/**
+ * Returns `error`, or a timeout if an earlier copy of the batches is in the validation queue. That
+ * copy may still be stored, so the producer must not get a definite error (I23).
+ */
+function unlessInFlight(
+  leader: LeaderReplica,
   batches: readonly LocatedBatch[],
-  why: Failure,
+  error: Failure,
 ): Failure {
-  if (!batches.some(({ header }) => led.validationQueue.hasCopyOf(header))) return why;
-  return failure("REQUEST_TIMED_OUT", "these records came before and may be stored yet: ask again");
+  if (!batches.some(({ header }) => leader.validationQueue.hasCopyOf(header))) return error;
+  return failure("REQUEST_TIMED_OUT", "An earlier copy of this batch is still in flight; retry");
 }
 
 function requestOf({ caller, acks, timeoutMs }: ProduceRequest, done: ProduceDone) {
@@ -338,28 +383,33 @@ function isAcks(acks: number): acks is Acks {
 }
 
 function invalidAcks(acks: number): Failure {
-  return failure("INVALID_REQUIRED_ACKS", `acks is ${acks}; it may be 0, 1 or -1 (all)`);
+  return failure("INVALID_REQUIRED_ACKS", `Invalid acks value ${acks}. Use 0, 1 or -1 (all).`);
 }
 
-/** Of a run that is there already. */
-function placeOf({ baseOffset, nextOffset }: DuplicateBatches): Place {
+/** Returns the location of the stored copy of a retry. */
+function locationOf({ baseOffset, nextOffset }: DuplicateBatches): LogLocation {
   return { baseOffset, end: nextOffset, sizeBytes: 0, appendTimeMs: -1 };
 }
 
-function answerWhenSafe(run: ProducedRun, place: Place, led: LeaderReplica): void {
-  const { caller, acks, index, done } = run;
-  const { baseOffset, appendTimeMs } = place;
-  if (acks === 0) done(index, { baseOffset, logStart: led.logStart, appendTimeMs });
-  led.waitFor({ caller, acks, index, done, ...place }, run.timeoutMs);
+/** Responds immediately for `acks=0`, and otherwise once the batches are written or committed. */
+function respondAfterAcks(
+  entry: PartitionRequest,
+  location: LogLocation,
+  leader: LeaderReplica,
+): void {
+  const { caller, acks, index, done } = entry;
+  const { baseOffset, appendTimeMs } = location;
+  if (acks === 0) done(index, { baseOffset, logStart: leader.logStart, appendTimeMs });
+  leader.waitFor({ caller, acks, index, done, ...location }, entry.timeoutMs);
 }
 
-const newRun: SequenceCheckResult = { kind: "append", isNewProducer: false };
+const notIdempotent: SequenceCheckResult = { kind: "append", isNewProducer: false };
 
 function checkSequences(
-  led: LeaderReplica,
+  leader: LeaderReplica,
   batches: readonly LocatedBatch[],
 ): SequenceCheckResult | Failure {
-  return led.checkSequences(batches.map(({ header }) => header));
+  return leader.checkSequences(batches.map(({ header }) => header));
 }
 
 function isIdempotent(batches: readonly LocatedBatch[]): boolean {

@@ -75,8 +75,9 @@ export class RecordValidator {
   ): ValidationResult {
     const valid: CheckedRecords[] = [];
     for (const [i, each] of checked.entries()) {
-      if (isFailure<CheckedRecords>(each))
+      if (isFailure<CheckedRecords>(each)) {
         return withRecordSetIndexes(each, recordSet.batches.slice(0, i));
+      }
       valid.push(each);
     }
     const isRecompressed = valid.some(({ block }) => block !== undefined);

@@ -21,7 +21,7 @@ const highWatermarkSentinel = -1;
 export class RecordDeleter {
   readonly #lookup: ReplicaLookup;
   readonly #wheel: DeadlineWheel;
-  readonly #underWay = new Budget({
+  readonly #pending = new Budget({
     total: deletionsMax,
     perClient: deletionsPerCallerMax,
   });
@@ -54,12 +54,12 @@ export class RecordDeleter {
     if (!leader.isWritable) return leader.logOfflineError();
     const start = startFor(leader, requested.beforeOffset);
     if (typeof start !== "number") return start;
-    if (!this.#underWay.hasCapacity(caller)) return tooMany;
-    this.#underWay.acquire(caller, 1);
+    if (!this.#pending.hasCapacity(caller)) return tooMany;
+    this.#pending.acquire(caller, 1);
     try {
       return await this.#deleteBelow(start, leader, waitMs);
     } finally {
-      this.#underWay.release(caller, 1);
+      this.#pending.release(caller, 1);
     }
   }
 

@@ -97,17 +97,17 @@ export class Followers {
   /** Handles an attach request. If it succeeds, the sender is notified of changes from now on. */
   attach(sender: PushSender, reported: FollowerPosition): AttachResult {
     if (!this.#log.online) return logOffline;
-    const { response: answer, output } = attachFollower(this.#leader.state, {
+    const { response, output } = attachFollower(this.#leader.state, {
       ...reported,
       log: this.#log,
     });
-    if (answer.result.kind === "attached") {
+    if (response.result.kind === "attached") {
       this.#senders.add(sender);
       // The first push confirms the attach, so it is sent even if it has no records.
       sender.onNewRecords(this);
     }
     this.#leader.applyOutput(output);
-    return answer.result;
+    return response.result;
   }
 
   /** Handles a follower's position. After a failure the follower must attach again. */

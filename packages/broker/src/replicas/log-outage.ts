@@ -3,7 +3,7 @@ import type { PartitionState } from "@sordini/metadata";
 
 /** Why a log is offline. Only "exhausted" (a full disk) can clear without intervention. */
 export interface LogOutage {
-  readonly kind: "damaged" | "exhausted" | "failed";
+  readonly kind: "corrupt" | "exhausted" | "failed";
   readonly reason: string;
 }
 

@@ -42,12 +42,12 @@ export class PendingFollower implements SenderEvents {
   onUpdate(update: ReplicationUpdate): void {
     if (this.#admitted !== null) this.#admitted.onUpdate(update);
     else if (this.#hasEnded) return;
-    else if (this.#hasRoom) this.#buffer(update);
+    else if (this.#hasCapacity) this.#buffer(update);
     else
       this.refuse(failure("INVALID_REQUEST", "The follower sent too much before it was admitted"));
   }
 
-  get #hasRoom(): boolean {
+  get #hasCapacity(): boolean {
     return (
       this.#updates.length < waitingUpdatesMax && this.#options.positions.hasCapacity(this.#caller)
     );

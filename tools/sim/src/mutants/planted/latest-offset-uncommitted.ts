@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/broker/src/fetch/list-offsets.ts",
-      fragment: "return { offset: led.highWatermark, timestampMs: -1 };",
-      replacement: "return { offset: led.logEnd, timestampMs: -1 };",
+      fragment: "return { offset: leader.highWatermark, timestampMs: -1 };",
+      replacement: "return { offset: leader.logEnd, timestampMs: -1 };",
     },
   ],
 } satisfies Mutant;

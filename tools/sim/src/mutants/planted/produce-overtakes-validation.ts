@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/broker/src/produce/produce.ts",
-      fragment: "isFirst && !(checked instanceof Promise)",
-      replacement: "!(checked instanceof Promise)",
+      fragment: "isFirst && !(validated instanceof Promise)",
+      replacement: "!(validated instanceof Promise)",
     },
   ],
 } satisfies Mutant;

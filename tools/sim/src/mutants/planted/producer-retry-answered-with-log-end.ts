@@ -7,9 +7,9 @@ export default {
   edits: [
     {
       file: "packages/broker/src/produce/produce.ts",
-      fragment: "=== 0) answerWhenSafe(run, placeOf(verdict), led);",
+      fragment: "=== 0) respondAfterAcks(entry, locationOf(sequence)",
       replacement:
-        "=== 0) answerWhenSafe(run, placeOf({ ...verdict, baseOffset: led.logEnd }), led);",
+        "=== 0) respondAfterAcks(entry, locationOf({ ...sequence, baseOffset: leader.logEnd })",
     },
   ],
 } satisfies Mutant;
