@@ -1,4 +1,4 @@
-/** A condition variable: whoever waits looks again each time that something may have changed. */
+/** A condition variable. Waiters recheck their condition after each notification. */
 export class Changes {
   #next: PromiseWithResolvers<void> | null = null;
 
@@ -7,7 +7,7 @@ export class Changes {
     this.#next = null;
   }
 
-  /** Resolves at the next `tell`. */
+  /** Resolves at the next `notify`. */
   next(): Promise<void> {
     this.#next ??= Promise.withResolvers();
     return this.#next.promise;

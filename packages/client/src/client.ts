@@ -5,11 +5,13 @@ import { systemRuntime } from "./runtime/system-runtime.ts";
 import type { ClientOptions } from "./types/client.ts";
 
 /**
- * A cluster as a program sees it: `new Client({ bootstrap: "host:port" })`. Opens no connection
- * before one is needed. Its producers, consumers and admins share connections and metadata.
+ * The entry point of the SDK. A client opens connections on first use. Its producers, consumers and
+ * admins share those connections and the cluster metadata.
+ *
+ * @example await using client = new Client({ bootstrap: "localhost:9092" });
  */
 export class Client extends ClusterClient {
-  /** Throws SordiniError INVALID_CONFIG for addresses or numbers that cannot be meant. */
+  /** Throws `INVALID_CONFIG` if an option is unknown or invalid. */
   constructor(options: ClientOptions) {
     checkClientOptions(options);
     const { clientId = clientIdDefault, connectTimeoutMs = connectTimeoutMsDefault } = options;

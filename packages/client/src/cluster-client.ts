@@ -24,8 +24,8 @@ import type { Consumer, ConsumerOptions } from "./types/consumer.ts";
 import type { CloseOptions, Producer, ProducerOptions } from "./types/producer.ts";
 
 /**
- * The whole client, in whatever world its runtime is: `Client` is this one with real time and gRPC.
- * Opens no connection before one is needed.
+ * The client, independent of its runtime. `Client` supplies the system clock and gRPC, and the
+ * simulator supplies its own.
  */
 export class ClusterClient implements ClientApi {
   readonly #runtime: Runtime;
@@ -39,7 +39,7 @@ export class ClusterClient implements ClientApi {
   #isClosed = false;
 
   /**
-   * Throws SordiniError INVALID_CONFIG for addresses or numbers that cannot be meant.
+   * Throws INVALID_CONFIG if an option is invalid.
    * @internal Keeps `Runtime`, and with it every protobuf message, out of the published types.
    */
   constructor(options: Omit<ClientOptions, "clientId">, runtime: Runtime) {
@@ -51,7 +51,7 @@ export class ClusterClient implements ClientApi {
     const times = { connectTimeoutMs, requestTimeoutMs, metadataMaxAgeMs };
     checkNumbers(times, { connectTimeoutMs: 1, requestTimeoutMs: 1, metadataMaxAgeMs: 1 });
     const bootstrap = parseBootstrap(options.bootstrap);
-    // Brokers are told of it as well, in 32 bits.
+    // The timeout is also sent to brokers, in a 32-bit field.
     this.#requestTimeoutMs = Math.min(requestTimeoutMs, answerWaitMsMax);
     this.#onWaiting = options.onWaiting;
     this.#runtime = runtime;
@@ -109,12 +109,12 @@ export class ClusterClient implements ClientApi {
     });
   }
 
-  /** A later call with less time shortens the wait of an earlier one. */
+  /** Calling this again with a shorter timeout also shortens the wait of the earlier call. */
   async close(options: CloseOptions = {}): Promise<void> {
     const timeoutMs = closeTimeoutMs(options);
     this.#isClosed = true;
-    // Whatever befalls one of them, the others end too. Handlers that are waited for may still
-    // send.
+    // Consumers close first, because their handlers may still send. One failure must not keep the
+    // rest open.
     await Promise.allSettled([...this.#consumers].map((consumer) => consumer.close({ timeoutMs })));
     await Promise.allSettled([...this.#producers].map((producer) => producer.close({ timeoutMs })));
     this.#connections.close();
@@ -139,6 +139,6 @@ export class ClusterClient implements ClientApi {
   }
 
   #refuseWhenClosed(): void {
-    if (this.#isClosed) throw new SordiniError("CLIENT_CLOSED", "the client is closed");
+    if (this.#isClosed) throw new SordiniError("CLIENT_CLOSED", "The client is closed");
   }
 }

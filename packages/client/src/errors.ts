@@ -1,11 +1,11 @@
 import { type ErrorName, errorName, isRetriable } from "@sordini/base";
 
-/** Kafka's error names, and what only a client can run into. */
+/** One of Kafka's error names, or an error that only the SDK can raise. */
 export type ErrorCode = ErrorName | OwnCode;
 
 /**
- * CLIENT_FAULT: a bug, or a collaborator that threw where it must not. PROCESSING_TIMED_OUT: a
- * member of a group took longer than `maxProcessingMs` for one record.
+ * CLIENT_FAULT is an unexpected exception inside the SDK. PROCESSING_TIMED_OUT means that a group
+ * member spent more than `maxProcessingMs` on one record.
  */
 type OwnCode = "CLIENT_CLOSED" | "CLIENT_FAULT" | "PROCESSING_TIMED_OUT";
 
@@ -16,25 +16,28 @@ export interface ErrorFacts {
   readonly items?: readonly ItemResult[] | undefined;
 }
 
-/** What became of one item of an admin call. */
+/** The result of one item of an admin call. */
 export interface ItemResult {
-  /** A topic or group by its name, a partition as `orders-0`, a resource as `broker 1`. */
+  /** The topic or group name, a partition such as `orders-0`, or a resource such as `broker 1`. */
   readonly name: string;
-  /** Null: it was done. */
+  /** The item's error, or null if it succeeded. */
   readonly error: SordiniError | null;
-  /** What the call would have resolved to for this item, if anything. */
+  /** The item's result, if it succeeded and the call returns results. */
   readonly value?: unknown;
 }
 
-/** The root of all errors of the SDK. Branch on `code`, or on `retriable`. */
+/** The base class of all SDK errors. Branch on `code` or `retriable`, not on the message. */
 export class SordiniError extends Error {
   override readonly name: string = "SordiniError";
+  /** The error's name in Kafka, such as `NOT_ENOUGH_REPLICAS`. */
   readonly code: ErrorCode;
-  /** The same call may succeed later. What could be retried was, until its deadline. */
+  /** Whether the same call may succeed later. The SDK has already retried until its deadline. */
   readonly retriable: boolean;
+  /** The topic that the error concerns, if any. */
   readonly topic: string | undefined;
+  /** The partition that the error concerns, if any. */
   readonly partition: number | undefined;
-  /** Of an admin call whose items succeed or fail one by one: the result of each, in order. */
+  /** For an admin call with several items, the result of each item in request order. */
   readonly items: readonly ItemResult[] | undefined;
 
   constructor(code: ErrorCode, message: string, facts: ErrorFacts = {}) {
@@ -46,7 +49,7 @@ export class SordiniError extends Error {
     this.items = facts.items;
   }
 
-  /** For JSON logs, which would otherwise lack the message. */
+  /** Returns the error's fields, including the message that `JSON.stringify` would omit. */
   toJSON(): object {
     const { name, code, message, retriable, topic, partition, items } = this;
     return { name, code, message, retriable, topic, partition, items };
@@ -57,7 +60,7 @@ function isOwnCode(code: ErrorCode): code is OwnCode {
   return code === "CLIENT_CLOSED" || code === "CLIENT_FAULT" || code === "PROCESSING_TIMED_OUT";
 }
 
-/** No answer came in time. Whether the request took effect is not known. */
+/** No response arrived in time. The request may or may not have taken effect. */
 export class TimeoutError extends SordiniError {
   override readonly name = "TimeoutError";
 
@@ -75,7 +78,7 @@ export class ConnectionError extends SordiniError {
   }
 }
 
-/** A key or value does not follow its topic's definition. */
+/** A key or value could not be serialized or deserialized, or does not match its schema. */
 export class SerializationError extends SordiniError {
   override readonly name = "SerializationError";
 
@@ -84,18 +87,18 @@ export class SerializationError extends SordiniError {
   }
 }
 
-/** There is no such topic, as far as that broker knows. */
+/** Returns true if the broker reported that the topic or partition does not exist. */
 export function isUnknownTopic({ code }: SordiniError): boolean {
   return code === "UNKNOWN_TOPIC_OR_PARTITION" || code === "UNKNOWN_TOPIC_ID";
 }
 
-/** The error that a broker's answer stands for. */
+/** Converts an error code and message from a broker's response to a SordiniError. */
 export function errorOf(errorCode: number, message: string, facts: ErrorFacts = {}): SordiniError {
   const code = errorName(errorCode);
   const said = message === "" ? code : message;
-  // Requests name topics by id, people by name.
+  // The broker only knows the topic id here, so add the name for the user.
   const isNameless = code === "UNKNOWN_TOPIC_ID" && facts.topic !== undefined;
-  const text = isNameless ? `topic "${facts.topic}" is gone, or not there yet: ${said}` : said;
+  const text = isNameless ? `Topic "${facts.topic}" not found: ${said}` : said;
   if (code === "REQUEST_TIMED_OUT") return new TimeoutError(text, facts);
   return new SordiniError(code, text, facts);
 }

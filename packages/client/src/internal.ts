@@ -1,5 +1,5 @@
-// For the simulator of this repository only, as "@sordini/client/internal": the client over another
-// world than the real one. Not part of the SDK's interface; it may change in any version.
+// "@sordini/client/internal" lets the simulator run the client on a simulated runtime. It is not
+// part of the public API and may change in any version.
 
 export type { Address } from "./runtime/address.ts";
 export { ClusterClient } from "./cluster-client.ts";

@@ -1,125 +1,110 @@
 import { decompressedBytesMax } from "@sordini/records";
 
-// Defaults of options, and bounds that are not options. Bytes and milliseconds.
+// Option defaults and internal limits, in bytes and milliseconds.
 
 export const clientIdDefault = "sordini-client";
-/** It travels in the headers of each call, for which brokers have little room. */
-export const clientIdLengthMax = 1_000;
+/** Characters of a client id or a dead-letter header. Both are sent as headers. */
+export const headerTextLengthMax = 1_000;
 export const connectTimeoutMsDefault = 3_000;
 export const requestTimeoutMsDefault = 30_000;
 export const closeTimeoutMsDefault = 30_000;
 /**
- * An answer is waited for at most this long, some 23 days, whatever was asked for: a deadline that
- * is much later is none for grpc-js, or an exception, and has passed already for its servers.
+ * The longest request timeout, about 23 days. grpc-js ignores or rejects much later deadlines, and
+ * its servers treat them as expired.
  */
 export const answerWaitMsMax = 2_000_000_000;
-/** Brokers take 128, among them those that were cancelled a moment ago. */
+/** Brokers allow 128 streams, but that count includes recently cancelled ones. */
 export const streamsPerConnectionMax = 64;
 export const metadataMaxAgeMsDefault = 60_000;
 export const topicTimeoutMsDefault = 2_000;
-/** A broker that does not answer a small question by then is passed over for another one. */
+/** How long a small request waits for one broker before the client tries another. */
 export const attemptTimeoutMsMax = 1_000;
-/** Who leads what is asked of each broker in turn for this long, and for one turn at least. */
-export const metadataRoundMs = 1_000;
-/** Pause before the same thing is tried again: this at first, growing up to the other. */
+/** How long a leader or coordinator may be silent before the client checks for a new one. */
+export const silentBrokerMs = 1_000;
+/** The retry backoff starts at the first value and grows to the second. */
 export const retryDelayMsMin = 10;
 export const retryDelayMsMax = 100;
 /**
- * Partitions that are asked about again, for each millisecond of the pause before: to ask about
- * thousands at once and again would keep brokers from the very work that is waited for.
+ * A retry backs off 1 ms for this many partitions. Polling thousands of partitions in a tight loop
+ * would slow the brokers down further.
  */
 export const partitionsAskedAgainPerMs = 40;
-/** The longest of such pauses. */
+/** The upper bound of that backoff. */
 export const wideRetryDelayMsMax = 500;
-/** A partition that is stuck for this long is worth a word (`onWaiting`) ... */
+/** How long an operation must be blocked before `onWaiting` is called. */
 export const waitingAfterMs = 1_000;
-/** ... and another one after this. */
+/** The interval between later `onWaiting` calls. */
 export const waitingAgainMs = 5_000;
-/** How often a call under way is looked at for that. */
-export const waitingTickMs = 250;
-/** A broker whose metadata lags for longer than this is believed in spite of that. */
+/** How long the client distrusts metadata that appears older than its cache. */
 export const lagMsMax = 10_000;
-/** Names in one request: the longest of them together take half of what a broker reads at once. */
+/** Names per request. At maximum length they fill half of a broker's request size limit. */
 export const namesPerRequestMax = 2_000;
-/** Partitions in one request; brokers take 10,000. */
+/** Partitions per request or stream message. Brokers allow 10,000. */
 export const partitionsPerRequestMax = 5_000;
-/** Topics with their settings, and resources, in one request. */
+/** Topics or config resources per admin request. */
 export const changesPerRequestMax = 500;
-/** Groups that one admin call asks their coordinators about at the same time. */
+/** The number of groups that one admin call processes concurrently. */
 export const groupsAtOnceMax = 16;
-/** Committed offsets that one request changes: with the longest topic names, 300 kB. */
+/** Offsets per commit request, which is 300 kB with the longest topic names. */
 export const groupOffsetsPerRequestMax = 1_000;
-/** Items of an admin call that the message of its error names; `items` has all of them. */
+/** Items that an admin error's message lists. `error.items` has all of them. */
 export const itemsInMessageMax = 5;
-/** How long a created topic is waited for until every partition of it has a leader. */
+/** How long `createTopics` waits for the new partitions to have leaders. */
 export const leadersWaitMsMax = 5_000;
 
 export const batchBytesDefault = 256 << 10;
 export const requestBytesDefault = 1 << 20;
 export const bufferBytesDefault = 32 << 20;
 export const deliveryTimeoutMsDefault = 120_000;
-/** Most bytes of a batch of several records before compression, and of a request with several. */
+/** The maximum uncompressed size of a multi-record batch, and of a multi-batch request. */
 export const batchBytesMax = 32 << 20;
-/** Most bytes of a batch that holds one large record. No topic accepts more. */
+/** The largest uncompressed batch that any broker accepts. */
 export const singleRecordBatchBytesMax = decompressedBytesMax;
-/** Batches of one partition in one request; brokers take 1,024. */
+/** Batches of one partition per request. Brokers allow 1,024. */
 export const batchesPerRequestMax = 256;
-/** Sends that waited and are put into batches in one turn of the event loop. */
+/** Queued sends that are moved into batches in one event-loop tick. */
 export const servedPerTurnMax = 5_000;
-/** Emptied batch buffers that are kept for the next batches. */
+/** Idle batch buffers that are kept for reuse. */
 export const spareBuildersMax = 32;
-/** Compression and decompression of more than this leaves the event loop where Node can do that. */
+/** From this size on, gzip and zstd run on the thread pool. */
 export const offLoopBytesMin = 64 << 10;
-/** So does what has more zstd frames, each of which takes a decoder of its own. */
+/** A block with more zstd frames also goes to the thread pool, as each frame needs a decoder. */
 export const inlineZstdFramesMax = 8;
-/** How often deadlines of batches are looked at, and whether a leader has gone silent. */
+/** How often the sender checks for expired batches and silent leaders. */
 export const senderTickMs = 50;
-/** Without an answer for this long, metadata is asked whether the leader is still the same. */
-export const silentLeaderMs = 1_000;
 
 export const fetchBytesDefault = 16 << 20;
-/** Used credit is given back when it has grown to this share of the stream's credit. */
+/** The consumer returns credit once it has used this fraction of a stream's credit. */
 export const creditReturnShare = 1 / 4;
 export const fetchWaitMsDefault = 500;
-export const decompressedBytesMaxDefault = decompressedBytesMax;
 /**
- * A new consumer's partitions begin together when all of their beginnings are known by then, which
- * also covers the election of a leader; later, those begin that can.
+ * How long a new consumer waits so that all of its partitions can start together. This is long
+ * enough for a leader election.
  */
 export const startTogetherMs = 500;
-/** How often a consumer asks whether leaders have changed or partitions were added. */
+/** How often a consumer checks for new leaders and partitions. */
 export const consumerTickMs = 2_000;
-/** Metadata that is younger need not be asked for again before an offset is taken to be its. */
-export const freshMetadataMs = 1_000;
-/** Partitions that one message of a consume stream adds, or gives up. */
-export const assignmentsPerMessageMax = 5_000;
 
-/** A coordinator that has not answered by then is looked for anew; it gives up after 5 s itself. */
+/** The timeout of a coordinator request. The coordinator's own timeout is 5 s. */
 export const coordinatorCallMs = 6_000;
-/** Without an answer for this long, other brokers are asked whether it is still the same. */
-export const silentCoordinatorMs = 1_000;
-/** A member speaks at least this often: only so does it notice a coordinator that fell silent. */
+/** The longest heartbeat interval. Heartbeats are how a member detects a silent coordinator. */
 export const heartbeatMsMax = 2_000;
-/**
- * A broker gives up no silent connection sooner: so long after a heartbeat a member still is one.
- */
+/** Brokers keep a silent connection at least this long, so a heartbeat is valid for as long. */
 export const sureMsMax = 5_000;
-/** A static member waits this long for its coordinator to notice that its last process is gone. */
+/** How long a static member waits for the coordinator to notice that its predecessor died. */
 export const instanceReleaseMs = 3_000;
-/** A member waits this long for the answer to its leave. */
+/** How long a member waits for the response to its leave request. */
 export const leaveWaitMsMax = 1_000;
-/** Characters of metadata, of up to three bytes, after which a commit begins another request. */
+/** Characters of offset metadata (up to 3 bytes each) after which a commit is split. */
 export const commitMetadataLengthMax = 200_000;
 export const autoCommitMsDefault = 1_000;
 export const maxProcessingMsDefault = 300_000;
-/** A member hands records out for this long before the event loop gets a turn. */
+/** How long a member delivers records before it yields to the event loop. */
 export const busyMsMax = 10;
-/** Characters of a group's id, a pattern, an offset's metadata: no coordinator takes more. */
+/** The most characters that a coordinator accepts in a group id, pattern or offset metadata. */
 export const groupTextLengthMax = 10_000;
 export const backoffMsDefault = [100, 10_000] as const;
-/** How far handlers may be ahead of a partition's first unfinished record, in records. */
+/** How many records handlers may run ahead of a partition's first unfinished record. */
 export const openRecordsMax = 1_000;
-/** A partition is paused when what waits for handlers has grown to this share of `fetchBytes`. */
+/** A partition is paused when its handler backlog reaches this fraction of `fetchBytes`. */
 export const backlogShareMax = 1 / 4;
-/** Characters of each header that tells why a record is a dead letter. */
-export const deadLetterTextLengthMax = 1_000;

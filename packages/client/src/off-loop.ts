@@ -1,16 +1,15 @@
 import { promisify } from "node:util";
-// zstd is not imported by name: a Node without it must get as far as the check of its version.
+// zstd is not imported by name, so that an older Node still reaches our version check.
 import zlib, { constants, gunzip, gzip } from "node:zlib";
 import { MalformedError } from "@sordini/base";
 import { hasFewZstdFrames, zlibError, zstdFrames } from "@sordini/compression";
 import { type CompressionCodec, DecompressedTooLargeError } from "@sordini/records";
 import { inlineZstdFramesMax, offLoopBytesMin } from "./limits.ts";
 
-// gzip and zstd on Node's thread pool, for blocks that would hold up the event loop. The other two
-// codecs have no such form.
+// Runs gzip and zstd on Node's thread pool for blocks that would stall the event loop. Snappy and
+// lz4 have no asynchronous implementation.
 
-// The levels of @sordini/compression, so that a batch's size does not depend on where it was
-// packed.
+// These levels match @sordini/compression, so that both paths produce batches of the same size.
 const gzipOptions = { level: 1 };
 const zstdOptions = { params: { [constants.ZSTD_c_compressionLevel]: 1 } };
 
@@ -23,7 +22,7 @@ export function hasOffLoopForm(codec: CompressionCodec): codec is Codec {
   return codec === "gzip" || codec === "zstd";
 }
 
-/** True for a block that would hold up the event loop: a large one, or one of many frames. */
+/** Returns true for a block that is large or has many frames, and would stall the event loop. */
 export function isForOffLoop(codec: CompressionCodec, block: Uint8Array): codec is Codec {
   if (!hasOffLoopForm(codec)) return false;
   if (block.length >= offLoopBytesMin) return true;

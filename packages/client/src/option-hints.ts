@@ -1,6 +1,6 @@
 import { nearestNames } from "@sordini/base";
 
-/** Our option, and what kafkajs, librdkafka, Java's client and the command line call it. */
+/** Maps each option to its names in kafkajs, librdkafka, the Java client and the CLI. */
 const otherNames: Readonly<Record<string, readonly string[]>> = {
   bootstrap: ["brokers", "bootstrapServers", "bootstrapBrokers", "metadata.broker.list"],
   connectTimeoutMs: ["connectionTimeout"],
@@ -26,7 +26,7 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
   validateOnly: ["dryRun"],
 };
 
-/** The one of the `known` options that `name` probably means: mistyped, or another client's. */
+/** Returns the known option that `name` probably means, allowing for typos and other clients. */
 export function meantOption(name: string, known: readonly string[]): string | undefined {
   const given = folded(name);
   const translated = known.find((ours) => otherNames[ours]?.map(folded).includes(given));
@@ -35,7 +35,7 @@ export function meantOption(name: string, known: readonly string[]): string | un
   return known.find((ours) => folded(ours) === nearest);
 }
 
-/** `group.id`, `group_id` and `groupId` are one name. */
+/** Normalizes a name, so that `group.id`, `group_id` and `groupId` compare equal. */
 function folded(name: string): string {
   return name.toLowerCase().replaceAll(/[._-]/g, "");
 }

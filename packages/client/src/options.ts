@@ -21,8 +21,8 @@ import type { ConsumerOptions } from "./types/consumer.ts";
 import type { GroupOptions } from "./types/group.ts";
 import type { Acks, CloseOptions, Partitioner, ProducerOptions } from "./types/producer.ts";
 
-// Options with their defaults, checked. What is wrong throws a SordiniError that names the option,
-// its value and what it may be.
+// Validates options and applies their defaults. An invalid option throws a SordiniError that states
+// the option, its value and the allowed values.
 
 const clientOptionNames: readonly (keyof ClientOptions)[] = [
   "bootstrap",
@@ -38,22 +38,22 @@ export function checkClientOptions(options: ClientOptions): void {
   checkTypes(options, { clientId: "string", onWaiting: "function" });
   const length = options.clientId?.length ?? 0;
   if (length > clientIdLengthMax) {
-    throw invalid(`clientId has ${length} characters; it may have ${clientIdLengthMax}`);
+    throw invalid(`clientId must have at most ${clientIdLengthMax} characters, got ${length}`);
   }
 }
 
 /**
- * How long a `close` waits: not at all where what is left of a deadline is negative. Throws
- * INVALID_CONFIG for what is no number, which must not give records up.
+ * Returns the timeout for `close`, treating a negative value as 0. Throws INVALID_CONFIG for a
+ * non-number, which would otherwise drop buffered records.
  */
 export function closeTimeoutMs({ timeoutMs = closeTimeoutMsDefault }: CloseOptions): number {
   if (typeof timeoutMs === "number" && !Number.isNaN(timeoutMs)) return Math.max(0, timeoutMs);
-  throw invalid(`timeoutMs is ${shown(timeoutMs)}; it may be a number`);
+  throw invalid(`timeoutMs must be a number, got ${shown(timeoutMs)}`);
 }
 
 export interface ProducerSettings
   extends Required<Omit<ProducerOptions, "acks" | "partitioner" | "onWaiting">> {
-  /** As the protocol writes it: "all" is -1. */
+  /** The wire value, in which "all" is -1. */
   readonly acks: number;
   readonly partitioner: Partitioner | undefined;
   readonly onWaiting: OnWaiting | undefined;
@@ -77,13 +77,10 @@ export function producerSettings(options: ProducerOptions): ProducerSettings {
   checkTypes(settings, { idempotent: "boolean", partitioner: "function", onWaiting: "function" });
   if (!compressionCodecs.includes(settings.compression)) {
     const allowed = compressionCodecs.join(", ");
-    throw invalid(`compression is "${settings.compression}"; it may be ${allowed}`);
+    throw invalid(`compression must be one of ${allowed}, got "${settings.compression}"`);
   }
   if (settings.idempotent && settings.acks !== -1) {
-    const why = "a leader that has alone what it acknowledged may lose it, and the order with it";
-    throw invalid(
-      `idempotent is true with acks: ${settings.acks}; it needs acks: "all", as ${why}`,
-    );
+    throw invalid(`An idempotent producer requires acks: "all", got acks: ${settings.acks}`);
   }
   checkNumbers(settings, { lingerMs: 0, topicTimeoutMs: 0, deliveryTimeoutMs: 1 });
   checkNumbers(settings, { batchBytes: 128, requestBytes: 1, bufferBytes: 1 });
@@ -97,7 +94,7 @@ function acksNumber(acks: Acks): number {
   if (acks === 1 || acks === 0) return acks;
   throw new SordiniError(
     "INVALID_REQUIRED_ACKS",
-    `acks is ${shown(acks)}; it may be "all", 1 or 0`,
+    `acks must be "all", 1 or 0, got ${shown(acks)}`,
   );
 }
 
@@ -141,35 +138,34 @@ export function consumerSettings(options: ConsumerOptions): ConsumerSettings {
 }
 
 export interface OptionNames {
-  /** Whose options they are, with its article: "a producer". */
+  /** What the options belong to, including the article, such as "a producer". */
   readonly what: string;
   readonly known: readonly string[];
-  /** Those of `known` that have no default. */
+  /** The options in `known` that have no default. */
   readonly required?: readonly string[];
 }
 
 /**
- * Throws for a name that means nothing, and for a required one that is missing: from a program
- * without types, an option that was mistyped, or is another client's, would be dropped in silence,
- * and with it what it promises.
+ * Throws for an unknown option or a missing required one. In untyped code, a mistyped option or one
+ * from another client would otherwise be ignored silently.
  */
 export function refuseUnknown(options: unknown, { what, known, required = [] }: OptionNames): void {
   if (typeof options !== "object" || options === null || Array.isArray(options)) {
     const shape = (required.length > 0 ? required : known).join(", ");
-    throw invalid(`${what} takes an object, { ${shape} }, not ${shown(options)}`);
+    throw invalid(`Expected an object { ${shape} } for ${what}, got ${shown(options)}`);
   }
   const unknown = Object.keys(options).find((name) => !known.includes(name));
   if (unknown !== undefined) {
     if (["ssl", "tls", "sasl"].includes(unknown)) {
-      throw invalid(`${unknown} is no option of ${what}: Sordini has neither TLS nor SASL yet`);
+      throw invalid(`Unsupported option ${unknown} for ${what}: Sordini has no TLS or SASL yet`);
     }
     const meant = meantOption(unknown, known);
     const hint = meant === undefined ? "" : ` (did you mean ${meant}?)`;
     const all = known.toSorted().join(", ");
-    throw invalid(`${unknown} is no option of ${what}${hint}; there are ${all}`);
+    throw invalid(`Unknown option ${unknown} for ${what}${hint}. Valid options: ${all}`);
   }
   const missing = required.find((name) => Reflect.get(options, name) === undefined);
-  if (missing !== undefined) throw invalid(`${what} needs the option ${missing}`);
+  if (missing !== undefined) throw invalid(`Missing option ${missing} for ${what}`);
 }
 
 const optionTypes = {
@@ -181,14 +177,14 @@ const optionTypes = {
     test: (value: unknown) => value === null || "aborted" in Object(value),
   },
   int32: {
-    words: "a whole number of 32 bits",
+    words: "a 32-bit integer",
     test: (value: unknown) => typeof value === "number" && value === (value | 0),
   },
 } as const;
 
 /**
- * Throws unless each option named in `types` is absent, of its type, or one of its list. The wire
- * would make true of "false", and partition 0 of "first".
+ * Throws unless each option in `types` is absent, has the given type, or is in the given list.
+ * Protobuf would otherwise coerce "false" to true and "first" to 0.
  */
 export function checkTypes(
   options: object,
@@ -200,8 +196,8 @@ export function checkTypes(
     if (typeof value === "string") checkWellFormed(value, name);
     const isList = typeof type !== "string";
     if (isList ? type.includes(value as string) : optionTypes[type].test(value)) continue;
-    const allowed = isList ? type.map(shown).join(", ") : optionTypes[type].words;
-    throw invalid(`${name} is ${shown(value)}; it may be ${allowed}`);
+    const allowed = isList ? `one of ${type.map(shown).join(", ")}` : optionTypes[type].words;
+    throw invalid(`${name} must be ${allowed}, got ${shown(value)}`);
   }
 }
 
@@ -209,23 +205,23 @@ export function checkTypes(
 export function checkNames(names: readonly unknown[], what: string): void {
   checkArray(names, what);
   for (const name of names) {
-    if (typeof name !== "string") throw invalid(`${what} are names, not ${shown(name)}`);
+    if (typeof name !== "string") throw invalid(`The ${what} must be strings, got ${shown(name)}`);
     checkWellFormed(name, `one of the ${what}`);
   }
 }
 
-/** Throws for a text that UTF-8 cannot say: no broker could read a request that has it. */
+/** Throws for a string with a lone surrogate, which brokers could not decode as UTF-8. */
 export function checkWellFormed(text: string, what: string): void {
-  if (!text.isWellFormed()) throw invalid(`${what} is ${shown(text)}, with half of a character`);
+  if (!text.isWellFormed()) throw invalid(`Invalid Unicode in ${what}: ${shown(text)}`);
 }
 
-/** Says what belongs in a topic's definition instead of `given`, such as a bare schema. */
+/** Returns the message for a topic definition whose key or value is not a serde. */
 export function notASerde(side: string, given: unknown): string {
   const allowed = "bytes, string, json(), json(schema) or { serialize, deserialize }";
-  return `the topic's ${side} is ${shown(given)}; give ${allowed}`;
+  return `the topic's ${side} must be ${allowed}, got ${shown(given)}`;
 }
 
-/** A value of any type, for a sentence: "5" and 5 must not look alike. */
+/** Formats any value for an error message. Strings are quoted so that "5" differs from 5. */
 export function shown(value: unknown): string {
   if (typeof value === "string") return quoted(value);
   if (typeof value === "bigint") return `${value}n`;
@@ -234,7 +230,7 @@ export function shown(value: unknown): string {
   return typeof value === "object" && value !== null ? "an object" : String(value);
 }
 
-/** Throws unless each option named in `minimums` is a whole number from its minimum on. */
+/** Throws unless each option in `minimums` is an integer of at least its minimum. */
 export function checkNumbers(
   options: Readonly<Record<string, unknown>> | object,
   minimums: Readonly<Record<string, number>>,
@@ -242,16 +238,16 @@ export function checkNumbers(
   for (const [name, minimum] of Object.entries(minimums)) {
     const value = (options as Record<string, unknown>)[name];
     if (Number.isSafeInteger(value) && (value as number) >= minimum) continue;
-    throw invalid(`${name} is ${shown(value)}; it may be a whole number from ${minimum} on`);
+    throw invalid(`${name} must be an integer of at least ${minimum}, got ${shown(value)}`);
   }
 }
 
-/** Throws unless `value` is an array: of a lone name, each letter would be taken for one. */
+/** Throws unless `value` is an array. A bare string would be iterated letter by letter. */
 export function checkArray(value: unknown, what: string): void {
   if (!Array.isArray(value)) throw notSeveral(value, what);
 }
 
-/** As `checkArray`, where a Set or a generator will do. */
+/** Like `checkArray`, but also accepts other iterables such as a Set or a generator. */
 export function checkIterable(value: unknown, what: string): void {
   const isIterable = typeof value === "object" && value !== null && Symbol.iterator in value;
   if (!isIterable) throw notSeveral(value, what);
@@ -259,7 +255,7 @@ export function checkIterable(value: unknown, what: string): void {
 
 function notSeveral(value: unknown, what: string): SordiniError {
   const given = typeof value === "string" ? `"${value}"` : `a value of type ${typeof value}`;
-  return invalid(`${what} are given as an array, [...], even if there is but one; not as ${given}`);
+  return invalid(`The ${what} must be an array, even for a single item, got ${given}`);
 }
 
 export function invalid(message: string): SordiniError {

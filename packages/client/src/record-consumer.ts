@@ -47,7 +47,7 @@ import { abortable } from "./waiting.ts";
 
 export interface ConsumerContext extends Omit<IterationContext, "supply" | "signal" | "onEnd"> {
   readonly group: GroupSettings | null;
-  /** For dead letters. */
+  /** Creates the producer for dead letters. */
   readonly newProducer: (options: ProducerOptions) => Producer;
   readonly onClosed: (consumer: RecordConsumer) => void;
 }
@@ -58,8 +58,8 @@ interface Running {
 }
 
 /**
- * See `Consumer`. The topics' definitions say what their serdes make of the bytes; the casts in
- * here are where types begin to follow them.
+ * Implements `Consumer`. Internally, records are untyped. The casts in this class apply the types
+ * that the topic definitions declare.
  */
 export class RecordConsumer implements Consumer {
   readonly #context: ConsumerContext;
@@ -111,14 +111,14 @@ export class RecordConsumer implements Consumer {
     this.#refuseUnlessFree();
     if (typeof handler !== "function") {
       const example = 'run("orders", (record) => { ... })';
-      throw invalid(`the handler is ${shown(handler)}; give a function: ${example}`);
+      throw invalid(`The handler must be a function, got ${shown(handler)}. Example: ${example}`);
     }
     const how = runSettings(options);
     const subscription = new Subscription(listOf(topics));
     const { signal } = options;
     const topic = how.deadLetter;
     if (topic !== undefined && subscription.includes(topic)) {
-      throw invalid(`deadLetter is "${topic}", which this consumer reads: name another topic`);
+      throw invalid(`deadLetter must not be a topic that this consumer reads, got "${topic}"`);
     }
     const deadLetters =
       topic === undefined
@@ -153,7 +153,7 @@ export class RecordConsumer implements Consumer {
     const membership = this.#running?.membership;
     if (membership) return membership.commit(offsets);
     this.#closing.signal.throwIfAborted();
-    const what = "the consumer is no member at the moment: commit inside its loop, or in onRevoked";
+    const what = "The consumer is not a group member now. Commit inside its loop or in onRevoked.";
     throw new SordiniError("INVALID_REQUEST", what);
   }
 
@@ -179,17 +179,18 @@ export class RecordConsumer implements Consumer {
   }
 
   async seek(target: TopicPartition & { readonly to: StartPosition }): Promise<void> {
-    if (target?.to === undefined) throw invalid("seek takes one { topic, partition, to }");
+    if (target?.to === undefined) throw invalid("seek takes one argument: { topic, partition, to }");
     const { topic, partition, to } = target;
     const [iteration, assigned] = this.#assigned(target);
-    if (timestampOf(to) === undefined) checkOffset(to as number); // what is refused overtakes none
+    // Validate first, so that an invalid seek does not cancel a pending one.
+    if (timestampOf(to) === undefined) checkOffset(to as number);
     const seek = ++assigned.seeks;
     const offset =
       typeof to === "number"
         ? to
         : await abortable(iteration.offsetOf({ topic, partition, from: to }), this.#closing.signal);
     if (seek !== assigned.seeks) return;
-    // Also while a member leaves: what it commits must not pass what it has gone back to.
+    // This also applies while a member is leaving, so that its final commit reflects the seek.
     if (iteration.find(target) === assigned) iteration.moveTo(assigned, offset);
   }
 
@@ -217,7 +218,7 @@ export class RecordConsumer implements Consumer {
 
   async close(options: CloseOptions = {}): Promise<void> {
     const timeoutMs = closeTimeoutMs(options);
-    this.#closing.abort(new SordiniError("CLIENT_CLOSED", "the consumer is closed"));
+    this.#closing.abort(new SordiniError("CLIENT_CLOSED", "The consumer is closed"));
     this.#running?.iteration.stop();
     await this.#running?.membership?.leave(timeoutMs);
     this.#context.onClosed(this);
@@ -243,7 +244,7 @@ export class RecordConsumer implements Consumer {
   }
 
   #join(how: Pick<MembershipOptions, "group" | "subscription" | "signal" | "isLoop">) {
-    // One that is void may end when the next one has begun.
+    // A membership that was aborted before joining may end after the next one has started.
     const onEnd = (): void => {
       if (this.#running?.membership === membership) this.#onEnd();
     };
@@ -256,7 +257,7 @@ export class RecordConsumer implements Consumer {
   #refuseUnlessFree(): void {
     this.#closing.signal.throwIfAborted();
     if (this.#running === null || this.#running.membership?.isVoid === true) return;
-    const what = "the consumer's last iteration has not ended; use another consumer beside it";
+    const what = "The consumer is already iterating. End that iteration or use another consumer.";
     throw new SordiniError("INVALID_REQUEST", what);
   }
 
@@ -266,7 +267,7 @@ export class RecordConsumer implements Consumer {
   }
 
   /**
-   * A member may lose a partition at any time: a timer that resumes it must not end the program.
+   * Skips partitions that a member has lost, so that a late `resume` from a timer does not throw.
    */
   *#stillAssigned(places: Iterable<TopicPartition>) {
     for (const place of places) {
@@ -280,15 +281,16 @@ export class RecordConsumer implements Consumer {
     const assigned = iteration?.find(place);
     if (iteration !== undefined && assigned !== undefined) return [iteration, assigned];
     const { topic, partition } = place;
-    const what = `${topic}-${partition} is not being read by this consumer at the moment`;
+    const what = `${topic}-${partition} is not assigned to this consumer`;
     throw new SordiniError("INVALID_REQUEST", what, { topic, partition });
   }
 }
 
 function listOf(sources: Sources<Source | RegExp>): readonly (Source | RegExp)[] {
   const list = [sources].flat();
-  if (list.length === 0)
-    throw new SordiniError("INVALID_REQUEST", "no topic is named to read from");
+  if (list.length === 0) {
+    throw new SordiniError("INVALID_REQUEST", "At least one topic is required");
+  }
   for (const source of list.filter(isNamed)) {
     const topic = source && isPartitionSource(source) ? source.topic : source;
     if (typeof topic === "string") continue;
@@ -297,17 +299,17 @@ function listOf(sources: Sources<Source | RegExp>): readonly (Source | RegExp)[]
       continue;
     }
     const shapes = '"orders", { name: "orders", key, value } or { topic: "orders", partition: 0 }';
-    throw invalid(`what to read is ${shapes}, or an array of such; not ${shown(source)}`);
+    throw invalid(`A source must be ${shapes}, or an array of these, got ${shown(source)}`);
   }
   return list;
 }
 
-/** Found only while decoding, the mistake would make a dead letter of every record. */
+/** Validates serdes up front. Otherwise a mistake would dead-letter every record. */
 function checkSerdes(topic: TopicDefinition): void {
   for (const side of ["key", "value"] as const) {
     const serde = topic[side];
     if (serde === undefined || typeof serde?.deserialize === "function") continue;
-    throw invalid(`${shown(topic.name)} cannot be read: ${notASerde(side, serde)}`);
+    throw invalid(`Cannot read ${shown(topic.name)}: ${notASerde(side, serde)}`);
   }
 }
 

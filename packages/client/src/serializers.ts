@@ -2,24 +2,24 @@ import { utf8Decode } from "@sordini/base";
 import { SerializationError } from "./errors.ts";
 import type { Serde } from "./types/topic.ts";
 
-/** UTF-8 text. */
+/** A serde for UTF-8 strings. */
 export const string: Serde<string> = {
   serialize: (value) => value,
   deserialize: (bytes) => utf8Decode(bytes),
 };
 
-/** Bytes as they are; what is read is a view into its batch. */
+/** A serde for raw bytes. A received value is a view into its batch. */
 export const bytes: Serde<Uint8Array> = {
   serialize: (value) => value,
   deserialize: (value) => value,
 };
 
-/** Any JSON value, unchecked. */
+/** Returns a serde for JSON values of type `T`. The values are not validated. */
 export function json<T = unknown>(): Serde<T>;
 /**
- * JSON that follows a Standard Schema (zod, valibot, ArkType, ...). It is checked when it is sent,
- * and checked and transformed when it is read, so what is sent has the schema's input type and what
- * is read its output type. The schema must validate synchronously.
+ * Returns a serde for JSON that is validated by a synchronous Standard Schema, such as one from
+ * zod, Valibot or ArkType. Values are validated when sent, and validated and transformed when
+ * received. You send the schema's input type and receive its output type.
  */
 export function json<S extends StandardSchema>(schema: S): Serde<InputOf<S>, OutputOf<S>>;
 export function json(schema?: StandardSchema): Serde<unknown> {
@@ -28,15 +28,15 @@ export function json(schema?: StandardSchema): Serde<unknown> {
     serialize: (value) => {
       check(schema, value);
       const text = toJson(value);
-      // A Date or a Map comes back as something else, and no reader could take the record.
-      check(schema, JSON.parse(text), "would not follow its schema when it is read from JSON");
+      // A Date or Map does not survive JSON, so every consumer would reject the record.
+      check(schema, JSON.parse(text), "the value would not match its schema after a JSON round trip");
       return text;
     },
     deserialize: (value) => check(schema, fromJson(value)),
   };
 }
 
-/** The part of the Standard Schema interface, version 1, that is used here. */
+/** The subset of the Standard Schema interface (version 1) that `json` uses. */
 export interface StandardSchema<Input = unknown, Output = Input> {
   readonly "~standard": {
     readonly version: 1;
@@ -69,20 +69,20 @@ function fromJson(value: Uint8Array): unknown {
   try {
     return JSON.parse(utf8Decode(value));
   } catch (error) {
-    throw new SerializationError(`not JSON: ${(error as Error).message}`, { cause: error });
+    throw new SerializationError(`invalid JSON: ${(error as Error).message}`, { cause: error });
   }
 }
 
 function check(
   schema: StandardSchema,
   value: unknown,
-  what = "does not follow its schema",
+  what = "the value does not match its schema",
 ): unknown {
   const result = schema["~standard"].validate(value);
   if (result instanceof Promise) {
-    result.catch(() => {}); // its outcome comes too late to matter
+    result.catch(() => {}); // Avoid an unhandled rejection.
     throw new SerializationError(
-      "the schema validates asynchronously; a serde must be synchronous",
+      "the schema validates asynchronously, but a serde must be synchronous",
     );
   }
   if (result.issues === undefined) return result.value;

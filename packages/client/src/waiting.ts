@@ -7,31 +7,30 @@ import {
 } from "./limits.ts";
 import type { Runtime } from "./runtime/runtime.ts";
 
-// Small helpers for waiting: deadlines, pauses between attempts, AbortSignal.
+// Helpers for backoff, timeouts and abort signals.
 
 type WithTimers = Pick<Runtime, "timers">;
 
 /**
- * The pause before attempt number `attempt` (from 1): half as much again each time, with a quarter
- * of jitter. Doubling would make the wait for a new leader, which takes 50 to 200 ms, half as long
- * again.
+ * Returns the backoff before retry number `attempt`, counted from 1, with 25% jitter. It grows by a
+ * factor of 1.5, because doubling would overshoot a leader election (50 to 200 ms) by half.
  */
 export function retryDelayMs(rng: Rng, attempt: number): number {
   const delay = Math.min(retryDelayMsMin * 1.5 ** Math.min(attempt - 1, 10), retryDelayMsMax);
   return delay * (0.75 + rng.uint32() / 2 ** 34);
 }
 
-/** The least pause before a question about so many partitions is asked again; 0 for a few. */
+/** Returns the minimum backoff before retrying a request for this many partitions. */
 export function wideRetryDelayMs(partitionCount: number): number {
   return Math.min(Math.floor(partitionCount / partitionsAskedAgainPerMs), wideRetryDelayMsMax);
 }
 
-/** For messages. */
+/** Formats a duration for messages, such as "1.5 s". */
 export function inSeconds(ms: number): string {
   return `${(ms / 1000).toFixed(1)} s`;
 }
 
-/** Waits; rejects with `signal.reason` when it is aborted. */
+/** Sleeps for `ms`. Rejects with `signal.reason` if the signal is aborted. */
 export async function pause(
   { timers }: WithTimers,
   ms: number,
@@ -47,7 +46,7 @@ export async function pause(
   }
 }
 
-/** The outcome of `promise`, or a rejection with `signal.reason` as soon as that is aborted. */
+/** Settles like `promise`, but rejects with `signal.reason` as soon as the signal is aborted. */
 export async function abortable<T>(promise: Promise<T>, signal?: AbortSignal): Promise<T> {
   if (signal === undefined) return promise;
   const aborted = Promise.withResolvers<never>();
@@ -61,14 +60,14 @@ export async function abortable<T>(promise: Promise<T>, signal?: AbortSignal): P
   }
 }
 
-/** For functions that give a promise without being async: what they catch becomes its rejection. */
+/** Returns a promise that rejects with `reason`, which may be any caught value. */
 export async function rejected(reason: unknown): Promise<never> {
   throw reason;
 }
 
 /**
- * Calls a function of the program's. What it throws is the program's unhandled rejection, not the
- * end of its producer or consumer.
+ * Calls an application callback. An exception becomes an unhandled rejection, so that it does not
+ * end the producer or consumer.
  */
 export function callBack(call: () => void): void {
   try {
@@ -85,7 +84,7 @@ export async function within(
   ms: number,
 ): Promise<boolean> {
   let timer: Timer | undefined;
-  // Whatever is thrown in here rejects this promise: the other one has a listener all the same.
+  // If `timers.after` throws, the race below still attaches a handler to `promise`.
   const timeOut = new Promise<boolean>((resolve) => {
     timer = timers.after(ms, () => resolve(false));
   });

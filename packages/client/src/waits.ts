@@ -1,17 +1,17 @@
 import type { Clock, Millis, Timer } from "@sordini/base";
 import type { SordiniError } from "./errors.ts";
-import { waitingAfterMs, waitingAgainMs, waitingTickMs } from "./limits.ts";
+import { waitingAfterMs, waitingAgainMs } from "./limits.ts";
 import type { Runtime } from "./runtime/runtime.ts";
 import type { OnWaiting, Waiting } from "./types/waiting.ts";
 import { callBack, inSeconds } from "./waiting.ts";
 
-/** A partition; a topic, while its partitions are not known; neither: any broker that answers. */
+/** What is awaited: a partition, a topic (`partition` is null) or any broker (both are null). */
 export interface Awaited {
   readonly topic: string | null;
   readonly partition: number | null;
 }
 
-/** Something that nothing moves in. */
+/** An operation that is making no progress. */
 export interface Stuck {
   readonly place: Awaited;
   readonly sinceMs: Millis;
@@ -19,9 +19,9 @@ export interface Stuck {
   readonly error: SordiniError | null;
 }
 
-/** What one call waits for, and how that goes; whoever carries out the call writes it down. */
+/** Records what one call is waiting for, and its failed attempts. */
 export class Wait {
-  /** At first any broker. */
+  /** Initially any broker. */
   places: readonly Awaited[] = [{ topic: null, partition: null }];
   readonly sinceMs: Millis;
   #attempts = 0;
@@ -44,8 +44,8 @@ export class Wait {
 }
 
 /**
- * Tells the program, now and then, what its producer, its consumer or its call is waiting for:
- * retries are silent otherwise, and whoever looks on cannot tell patience from death.
+ * Periodically reports blocked operations to `onWaiting`. Retries are otherwise silent, so a user
+ * could not tell a retrying client from a hung one.
  */
 export class Waits {
   readonly #runtime: Pick<Runtime, "clock" | "timers">;
@@ -59,7 +59,7 @@ export class Waits {
     this.#onWaiting = onWaiting;
   }
 
-  /** The outcome of `action`; until it is there, `wait` is among what is told. */
+  /** Awaits `action`, and includes `wait` in reports until it settles. */
   async during<T>(wait: Wait, action: Promise<T>): Promise<T> {
     if (this.#onWaiting === undefined) return action;
     this.#open.add(wait);
@@ -75,13 +75,13 @@ export class Waits {
     }
   }
 
-  /** To be called often, with all that is stuck at the moment. */
+  /** Reports the longest wait, if a report is due. Call it often with everything that is stuck. */
   tell(stuck: Iterable<Stuck>): void {
     const onWaiting = this.#onWaiting;
     const now = this.#runtime.clock.monotonicMs();
     if (onWaiting === undefined || now < this.#notBeforeMs) return;
     let longest: Stuck | null = null;
-    // Several calls may wait for the same one.
+    // Several calls may be waiting for the same partition.
     const partitions = new Set<string>();
     for (const one of this.#all(stuck)) {
       if (now - one.sinceMs < waitingAfterMs) continue;
@@ -100,7 +100,7 @@ export class Waits {
   }
 
   #tickLater(): Timer {
-    return this.#runtime.timers.after(waitingTickMs, () => {
+    return this.#runtime.timers.after(waitingAfterMs / 4, () => {
       this.#ticking = this.#tickLater();
       this.tell([]);
     });
@@ -115,7 +115,7 @@ function describe(
   const waitedMs = Math.round(now - sinceMs);
   const others = partition === null ? partitions : partitions - 1;
   const more = others === 0 ? "" : ` and ${others} more`;
-  const why = error === null ? "no answer yet" : error.message;
+  const why = error === null ? "no response yet" : error.message;
   const message = `waiting for ${nameOf(place)}${more} for ${inSeconds(waitedMs)}: ${why}`;
   return { topic, partition, partitions, waitedMs, attempts, error, message };
 }

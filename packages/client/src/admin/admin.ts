@@ -88,7 +88,7 @@ export interface AdminContext {
   readonly onWaiting: OnWaiting | undefined;
 }
 
-/** Questions change nothing, so that another broker may be asked when one is slow. */
+/** Read-only calls can safely be retried on another broker when one is slow. */
 const question = { attemptMs: 5 * attemptTimeoutMsMax };
 
 const ofNames = { countMax: namesPerRequestMax, nameOf: (name: string) => name };
@@ -98,7 +98,7 @@ const ofChanges = {
   nameOf: ({ resource }: { resource: ConfigResource }) => resourceName(resource),
 };
 
-/** See `Admin`. */
+/** Implements `Admin` on top of the client's shared connections and metadata. */
 export class ClusterAdmin implements Admin {
   readonly #context: AdminContext;
   readonly #waits: Waits;
@@ -106,7 +106,7 @@ export class ClusterAdmin implements Admin {
   constructor(context: AdminContext) {
     const { runtime, onWaiting } = context;
     this.#context = context;
-    // What cannot be told fails no call.
+    // A failure while reporting a wait must not fail the admin call.
     const timers = new Guard(() => undefined).timers(runtime.timers);
     this.#waits = new Waits({ clock: runtime.clock, timers }, onWaiting);
   }
@@ -159,7 +159,7 @@ export class ClusterAdmin implements Admin {
     topics: Parameters<Admin["createPartitions"]>[0],
     options: ChangeOptions = {},
   ): Promise<void> {
-    checkArray(topics, "topics that grow");
+    checkArray(topics, "topics to add partitions to");
     const validateOnly = isTrialOnly(options);
     const grown = await askEach(topics.map(toGrowth), ofTopics, async (chunk) => {
       const request = { topics: chunk, validateOnly, timeoutMs: this.#timeoutMs };
@@ -170,7 +170,7 @@ export class ClusterAdmin implements Admin {
   }
 
   async alterConfigs(changes: readonly ConfigChange[], options: ChangeOptions = {}): Promise<void> {
-    checkArray(changes, "changes of settings");
+    checkArray(changes, "config changes");
     const validateOnly = isTrialOnly(options);
     const altered = await askEach(changes.map(toChange), ofChanges, async (chunk) => {
       const request = { changes: chunk, validateOnly, timeoutMs: this.#timeoutMs };
@@ -195,10 +195,10 @@ export class ClusterAdmin implements Admin {
   async electLeaders(
     options: NonNullable<Parameters<Admin["electLeaders"]>[0]> = {},
   ): Promise<ElectionResult[]> {
-    refuseUnknown(options, { what: "an election", known: ["partitions", "unclean"] });
+    refuseUnknown(options, { what: "electLeaders", known: ["partitions", "unclean"] });
     checkTypes(options, { unclean: "boolean" });
     const { partitions, unclean = false } = options;
-    if (partitions !== undefined) checkArray(partitions, "partitions that elect");
+    if (partitions !== undefined) checkArray(partitions, "partitions");
     const results = await inChunks(partitions ?? [], partitionsPerRequestMax, async (chunk) => {
       const request = {
         partitions: chunk.map(toPlace),
@@ -287,7 +287,7 @@ export class ClusterAdmin implements Admin {
     if (timestampMs === undefined) {
       throw new SordiniError(
         "INVALID_REQUEST",
-        'offsets are listed at a time, "earliest", "latest" or "maxTimestamp", not at an offset',
+        "listOffsets takes a time, \"earliest\", \"latest\" or \"maxTimestamp\", not an offset",
       );
     }
     const found = await this.#asking(async (context) => {
@@ -350,7 +350,7 @@ export class ClusterAdmin implements Admin {
     await this.#asking((context) => eachGroup(context, groups, deleteGroup));
   }
 
-  /** Connections belong to the client; there is nothing to be ended here. */
+  /** Does nothing, because the connections belong to the client. */
   async close(): Promise<void> {}
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -377,15 +377,15 @@ export class ClusterAdmin implements Admin {
     return this.#waits.during(wait, call(wait));
   }
 
-  /** For what leaders and coordinators answer. */
+  /** Runs a call to leaders or coordinators, and reports it to `onWaiting` if it is slow. */
   #asking<T>(call: (context: LeadersContext) => Promise<T>): Promise<T> {
     return this.#waiting((wait) => call({ ...this.#context.leaders, wait }));
   }
 
   /**
-   * Brokers hear of a new topic a little after the controllers have committed it. Waits until they
-   * say that each partition has a leader, so that what follows need not retry; not longer than five
-   * seconds, since a partition may have no live replica.
+   * Waits until every partition of the topics has a leader, so that the caller's next request need
+   * not retry. Brokers learn of a topic shortly after the controller commits it. The wait is
+   * bounded because a partition may have no live replica.
    */
   async #untilLed(topics: readonly Outcome<unknown>[]): Promise<void> {
     const names = topics.filter(({ error }) => error === null).map(({ name }) => name);

@@ -9,16 +9,16 @@ import type { TopicPartition } from "../types/topic.ts";
 
 interface Deletion extends TopicPartition {
   readonly beforeOffset: number;
-  /** The topic that is meant: another one of that name has other records at its offsets. */
+  /** Pinned on first use, so that a retry never deletes from a recreated topic. */
   topicId: string | null;
 }
 
-/** How long a leader waits for other replicas before it says so; then it is asked again. */
+/** How long a leader waits for its followers before it returns a retriable timeout. */
 const replicasWaitMs = 4 * attemptTimeoutMsMax;
 
 /**
- * Deletes at the partitions' leaders. Where "latest" is, is decided once and before anything is
- * deleted: when an answer is lost, the next attempt does not take what came meanwhile.
+ * Sends each deletion to its partition's leader. "latest" is resolved once, up front, so that a
+ * retry does not delete records that were produced in the meantime.
  */
 export async function deleteRecords(
   context: LeadersContext,
@@ -78,13 +78,13 @@ function failed({ topic, partition }: TopicPartition, error: SordiniError): Dele
   return { topic, partition, lowWatermark: null, error };
 }
 
-/** For programs without types, and for numbers that the wire would bend. */
+/** Rejects malformed input from untyped callers, and numbers that protobuf would coerce. */
 function checkDeletion(deletion: RecordDeletion): void {
   const known = ["topic", "partition", "beforeOffset"];
   refuseUnknown(deletion, { what: "a deletion", known, required: known });
   const { topic, partition, beforeOffset } = deletion;
   if (beforeOffset === "latest") return;
   if (Number.isSafeInteger(beforeOffset) && beforeOffset >= 0) return;
-  const what = `beforeOffset is ${String(beforeOffset)}; it may be "latest" or an offset`;
+  const what = `beforeOffset must be "latest" or an offset, got ${String(beforeOffset)}`;
   throw new SordiniError("INVALID_REQUEST", what, { topic, partition });
 }

@@ -10,12 +10,15 @@ type Described = ReceivedResponseOf<typeof adminService.describeConfigs>["resour
 
 export interface ConfigSurvey {
   readonly brokers: Brokers;
-  /** Asks any broker. */
+  /** Sends the request to any broker. */
   readonly ask: (resources: readonly ConfigResource[]) => Promise<readonly Described[]>;
   readonly describeCluster: () => Promise<ClusterDescription>;
 }
 
-/** A broker alone knows its server.properties, so each answers for itself, and any for the rest. */
+/**
+ * Describes each broker resource at that broker, because only it knows its server.properties. Any
+ * broker can describe the other resources.
+ */
 export async function describeConfigs(
   survey: ConfigSurvey,
   resources: readonly ConfigResource[],

@@ -5,7 +5,7 @@ import type { BrokerDescription, BrokerLogDirs } from "../types/admin.ts";
 import { settled } from "./items.ts";
 import { inOrder } from "../cluster/places.ts";
 
-/** Asks once: that a broker is down is part of the answer. */
+/** Describes one broker's log directories. Does not retry: a failure is part of the result. */
 export async function describeLogDirs(
   brokers: Brokers,
   { nodeId, host, port }: BrokerDescription,

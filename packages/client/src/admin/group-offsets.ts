@@ -11,7 +11,7 @@ import { checkGroup, describeGroup } from "./groups.ts";
 import { type Answer, askEach, outcomeOf, valuesOf } from "./items.ts";
 import { byPlace, inOrder, placeName, toPlace } from "../cluster/places.ts";
 
-/** All that is stored: kafkajs also commits -2 and -1, for "earliest" and "latest". */
+/** Returns all stored offsets, including the -2 and -1 that kafkajs commits for a reset. */
 export async function storedOffsets(
   context: LeadersContext,
   groupId: string,
@@ -27,7 +27,7 @@ export function isCommitted({ offset }: GroupOffset): boolean {
   return offset >= 0;
 }
 
-/** Offsets are read before ends, so that a group that keeps up is never ahead of them. */
+/** Reads committed offsets before end offsets, so that the lag is never negative. */
 export async function describeLag(context: LeadersContext, group: string): Promise<GroupLag> {
   const [description, stored] = await Promise.all([
     describeGroup(context, group),
@@ -62,7 +62,7 @@ export function clamped(offset: number, { start, end }: Bounds): number {
   return Math.min(Math.max(offset, start), end);
 }
 
-/** In the order of `places`. */
+/** Returns the bounds of each partition, or its error, in the order of `topicPartitions`. */
 export async function findBounds(
   context: LeadersContext,
   places: readonly TopicPartition[],
@@ -70,7 +70,7 @@ export async function findBounds(
   const { metadata } = context;
   const isNew = ({ topic, partition }: TopicPartition): boolean =>
     partition >= (metadata.topic(topic)?.partitions.length ?? Number.POSITIVE_INFINITY);
-  // A group may read partitions that were added since this client last looked.
+  // The group may be reading partitions that were added since the last metadata refresh.
   if (places.some(isNew)) await metadata.tryRefresh();
   const at = (timestampMs: number) => {
     const questions = places.map(({ topic, partition }) => ({ topic, partition, timestampMs }));
@@ -100,7 +100,7 @@ export async function deleteGroupOffsets(
   );
 }
 
-/** Sends `changes` in requests that brokers take, and resolves to them. Rejects as `valuesOf`. */
+/** Sends `changes` in chunks and resolves to them. Rejects as `valuesOf` does. */
 export async function changeOffsets<Change extends TopicPartition>(
   changes: readonly Change[],
   send: (chunk: Change[]) => Promise<{ readonly results: readonly Answer[] }>,

@@ -27,8 +27,8 @@ const groupStates: readonly GroupState[] = [
 ];
 
 /**
- * Asks for each partition of `__consumer_offsets`. Kafka's clients ask each broker for whatever it
- * has, and so miss the groups that are between two coordinators.
+ * Lists groups by querying the leader of each `__consumer_offsets` partition. Kafka's clients query
+ * each broker instead, and so miss groups whose coordinator is changing.
  */
 export async function listGroups(
   context: LeadersContext,
@@ -56,7 +56,7 @@ export async function listGroups(
 }
 
 function matcherOf(filter: GroupFilter) {
-  refuseUnknown(filter, { what: "a filter of groups", known: ["states", "types"] });
+  refuseUnknown(filter, { what: "a group filter", known: ["states", "types"] });
   const { states = [], types = [] } = filter;
   checkArray(states, "states");
   checkArray(types, "types");
@@ -66,7 +66,7 @@ function matcherOf(filter: GroupFilter) {
     (states.length === 0 || states.includes(state)) && (types.length === 0 || types.includes(type));
 }
 
-/** None until the first group creates the topic. */
+/** Returns no partitions until the first group has created the topic. */
 async function offsetsPartitions({ brokers, wait }: LeadersContext): Promise<TopicPartition[]> {
   const options = { attemptMs: attemptTimeoutMsMax, onFailed: wait?.failed.bind(wait) };
   const request = { topics: [offsetsTopic] };
@@ -117,7 +117,7 @@ export async function deleteGroup(context: LeadersContext, groupId: string): Pro
   await askCoordinator(context, adminService.deleteGroup, { groupId });
 }
 
-/** Calls `ask` for each group, some at a time. Rejects as `valuesOf` does. */
+/** Calls `send` for each group with bounded concurrency. Rejects as `valuesOf` does. */
 export async function eachGroup<Value>(
   context: LeadersContext,
   groups: readonly string[],
@@ -131,8 +131,8 @@ export async function eachGroup<Value>(
   return valuesOf(outcomes, (value) => value);
 }
 
-/** The empty name passes: old Kafka clients commit under it, and it can be listed and deleted. */
+/** Accepts the empty group id, because old Kafka clients commit offsets under it. */
 export function checkGroup(group: unknown): void {
   if (typeof group === "string") return;
-  throw new SordiniError("INVALID_GROUP_ID", `a group is given by its name, not ${shown(group)}`);
+  throw new SordiniError("INVALID_GROUP_ID", `A group id must be a string, got ${shown(group)}`);
 }

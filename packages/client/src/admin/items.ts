@@ -9,14 +9,14 @@ import {
 } from "../errors.ts";
 import { itemsInMessageMax } from "../limits.ts";
 
-// The items of an admin call succeed or fail one by one. The call rejects if any failed, so that
-// a program that only awaits it overlooks nothing; the error tells what became of each.
+// The items of an admin call succeed or fail individually. The call rejects if any item failed, so
+// that a caller cannot overlook a failure. The error lists the result of every item.
 
 export type Outcome<Value> =
   | { readonly name: string; readonly error: null; readonly value: Value }
   | { readonly name: string; readonly error: SordiniError };
 
-/** What a broker says about one item. */
+/** The error fields of one item in a broker's response. */
 export interface Answer {
   readonly errorCode: number;
   readonly errorMessage: string;
@@ -32,7 +32,7 @@ export function outcomeOf<A extends Answer>(
   return { name, error: errorOf(errorCode, errorMessage, facts) };
 }
 
-/** The outcome of an item that takes a call of its own. */
+/** Converts the promise of a single-item call into an `Outcome`. */
 export async function settled<Value>(name: string, call: Promise<Value>): Promise<Outcome<Value>> {
   try {
     return { name, error: null, value: await call };
@@ -43,8 +43,8 @@ export async function settled<Value>(name: string, call: Promise<Value>): Promis
 }
 
 /**
- * As `inChunks`. When a request fails after others were answered, their outcomes are kept; its
- * items get its error, and so do the rest, which are not sent.
+ * Like `inChunks`, but keeps the outcomes of earlier chunks if a later request fails. The items of
+ * that chunk and of all unsent chunks then get the request's error.
  */
 export function askEach<Item, Value>(
   items: readonly Item[],
@@ -67,7 +67,7 @@ export function askEach<Item, Value>(
   });
 }
 
-/** The translated values. If an item failed, throws an error like the first one's, with `items`. */
+/** Returns the translated values. If any item failed, throws the first error with `items` set. */
 export function valuesOf<Value, Result>(
   outcomes: readonly Outcome<Value>[],
   translate: (value: Value) => Result,
@@ -82,7 +82,7 @@ export function valuesOf<Value, Result>(
   });
 }
 
-/** As `valuesOf`, for calls that resolve to nothing. */
+/** Like `valuesOf`, for calls without a result. */
 export function throwIfFailed(outcomes: readonly Outcome<unknown>[]): void {
   valuesOf(outcomes, () => undefined);
 }

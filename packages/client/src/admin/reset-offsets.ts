@@ -19,13 +19,13 @@ import { checkGroup, describeGroup } from "./groups.ts";
 import { settled } from "./items.ts";
 import { byPlace, inOrder, placeName, placesOf, toPlace } from "../cluster/places.ts";
 
-// A reset is planned here as plain offsets, all checked before any is committed. So a dry run is
-// the same code, and a request that is sent twice does not shift twice.
+// The client resolves a reset to absolute offsets and validates all of them before it commits any.
+// A dry run therefore uses the same code, and a retried request does not shift twice.
 
 type Goal =
   | { readonly offset: number }
   | { readonly shiftBy: number }
-  /** Or one of `offsetKinds`. */
+  /** A timestamp, or one of `offsetKinds`. */
   | { readonly timestampMs: number };
 
 type Target = TopicPartition & Goal;
@@ -37,7 +37,7 @@ export async function resetOffsets(
   { reset, validateOnly }: { readonly reset: GroupReset; readonly validateOnly: boolean },
 ): Promise<ResetOffset[]> {
   checkGroup(groupId);
-  if (groupId === "") throw new SordiniError("INVALID_GROUP_ID", "the group's name is empty");
+  if (groupId === "") throw new SordiniError("INVALID_GROUP_ID", "The group id must not be empty");
   const targets = await targetsOf(context, groupId, reset);
   await refuseActive(context, groupId);
   const planned = await plan(context, groupId, targets);
@@ -59,13 +59,13 @@ async function targetsOf(
   }
   const { to, topics } = reset;
   const goal = goalOf(to);
-  // A partition that was added a moment ago must not be left out.
+  // Refresh so that recently added partitions are included.
   if (topics !== undefined) await context.metadata.tryRefresh();
   const places = await (topics === undefined
     ? storedOffsets(context, group)
     : placesOf(context, topics));
   if (topics === undefined && places.length === 0) {
-    const what = `group ${quoted(group)} has no committed offsets: name the topics to reset`;
+    const what = `Group ${quoted(group)} has no committed offsets. Specify the topics to reset.`;
     throw new SordiniError("GROUP_ID_NOT_FOUND", what);
   }
   return inOrder(places.map((place) => ({ ...toPlace(place), ...goal })));
@@ -79,7 +79,7 @@ function givenTargets(offsets: readonly (TopicPartition & { offset: number })[])
     const name = placeName(place);
     checkNumbers(given, { offset: 0 });
     if (seen.has(name)) {
-      throw new SordiniError("INVALID_REQUEST", `${name} is named twice; name it once`, place);
+      throw new SordiniError("INVALID_REQUEST", `${name} is listed more than once`, place);
     }
     seen.add(name);
     return { ...place, offset: given.offset };
@@ -97,7 +97,10 @@ function goalOf(to: ResetPosition): Goal {
   return { offset: to as number };
 }
 
-/** For a dry run, and to say who it is. A member that joins later is noticed by the coordinator. */
+/**
+ * Throws NON_EMPTY_GROUP if the group has members. The coordinator checks again at the commit, but
+ * this check also covers a dry run and can name a member.
+ */
 async function refuseActive(context: LeadersContext, group: string): Promise<void> {
   const described = await settled(group, describeGroup(context, group));
   if (described.error?.code === "GROUP_ID_NOT_FOUND") return;
@@ -107,8 +110,8 @@ async function refuseActive(context: LeadersContext, group: string): Promise<voi
   const more = others.length === 0 ? "" : ` and ${others.length} more`;
   const who = `${quoted(first.clientId)} at ${first.host}${more}`;
   const isStatic = described.value.members.some(({ instanceId }) => instanceId !== null);
-  const wait = isStatic ? "; one with an instance id stays until its session has timed out" : "";
-  const what = `group ${quoted(group)} has members, ${who}: stop them first${wait}`;
+  const hint = isStatic ? " A static member stays in the group until its session times out." : "";
+  const what = `Group ${quoted(group)} has active members (${who}). Stop them first.${hint}`;
   throw new SordiniError("NON_EMPTY_GROUP", what);
 }
 
@@ -118,7 +121,7 @@ async function plan(
   targets: readonly Target[],
 ): Promise<ResetOffset[]> {
   const committed = byPlace((await storedOffsets(context, group)).filter(isCommitted));
-  // The ends first: what is written before the answer about a time is then not passed over.
+  // Fetch end offsets first, so that records produced between the two lookups are not skipped.
   const logs = (await findBounds(context, targets)).map((log) => {
     if (log instanceof SordiniError) throw log;
     return log;
@@ -137,7 +140,7 @@ async function plan(
 interface Facts {
   readonly log: Bounds;
   readonly previousOffset: number | null;
-  /** At the target's time; -1: no record is that new. */
+  /** The offset at the target's timestamp, or -1 if no record is that recent. */
   readonly foundOffset: number;
 }
 
@@ -146,10 +149,10 @@ function offsetOf(target: Target, { log, previousOffset, foundOffset }: Facts): 
   const name = placeName(target);
   if ("shiftBy" in target) {
     if (previousOffset !== null) return clamped(previousOffset + target.shiftBy, log);
-    const what = `${name} has no committed offset to shift; name only partitions that have one`;
+    const what = `Cannot shift ${name}: it has no committed offset. Select only partitions with one.`;
     throw new SordiniError("INVALID_REQUEST", what, target);
   }
   if (clamped(target.offset, log) === target.offset) return target.offset;
-  const what = `${name} can be reset to ${log.start} through ${log.end}, not to ${target.offset}`;
+  const what = `Cannot reset ${name} to ${target.offset}: the range is ${log.start} to ${log.end}`;
   throw new SordiniError("OFFSET_OUT_OF_RANGE", what, target);
 }

@@ -17,7 +17,7 @@ import type {
 } from "../types/admin.ts";
 import { type Answer, type Outcome, outcomeOf } from "./items.ts";
 
-// Between the messages of proto/ and the shapes of types/admin.ts.
+// Converts between the protobuf messages and the public types in types/admin.ts.
 
 type Metadata = ReceivedResponseOf<typeof clientService.getMetadata>;
 type Cluster = ReceivedResponseOf<typeof adminService.describeCluster>;
@@ -29,7 +29,7 @@ export function topicOutcome<A extends Answer & { readonly name: string }>(answe
   return outcomeOf(answer.name, answer, { topic: answer.name });
 }
 
-/** Throws for another option: whoever means to try a change out must not make it. */
+/** Returns `validateOnly`. Rejects unknown options, so that a mistyped dry run changes nothing. */
 export function isTrialOnly(options: ChangeOptions): boolean {
   refuseUnknown(options, { what: "a change", known: ["validateOnly"] });
   checkTypes(options, { validateOnly: "boolean" });
@@ -62,7 +62,7 @@ export function toNewTopic(topic: NewTopic) {
 
 export function toGrowth(growth: Growth) {
   const known = ["name", "count", "assignments"];
-  refuseUnknown(growth, { what: "a topic that grows", known, required: ["name", "count"] });
+  refuseUnknown(growth, { what: "a partition increase", known, required: ["name", "count"] });
   checkTypes(growth, { name: "string", count: "int32" });
   const { name, count, assignments = [] } = growth;
   return {
@@ -84,7 +84,7 @@ function toAssignments(assignments: readonly ReplicaAssignment[]) {
 
 export function toChange(change: ConfigChange) {
   const required = ["resource", "key", "value"];
-  refuseUnknown(change, { what: "a setting's change", known: [...required, "items"], required });
+  refuseUnknown(change, { what: "a config change", known: [...required, "items"], required });
   const { resource, key, value, items } = change;
   checkResource(resource);
   checkTypes(change, { key: "string", items: ["append", "subtract"] });
@@ -120,12 +120,12 @@ export function toBroker(broker: Cluster["brokers"][number]): BrokerDescription 
   return { nodeId, host, port, rack: rack === "" ? null : rack, fenced, partitions, leaders };
 }
 
-/** Throws BROKER_ID_NOT_REGISTERED. */
+/** Returns the broker with this id. Throws BROKER_ID_NOT_REGISTERED if there is none. */
 export function brokerIn({ brokers }: ClusterDescription, id: number | string): BrokerDescription {
   const broker = brokers.find(({ nodeId }) => String(nodeId) === String(id));
   if (broker !== undefined) return broker;
   const ids = brokers.map(({ nodeId }) => nodeId).join(", ");
-  const what = `there is no broker ${JSON.stringify(id)}, only ${ids}`;
+  const what = `Broker ${JSON.stringify(id)} not found. Registered brokers: ${ids}`;
   throw new SordiniError("BROKER_ID_NOT_REGISTERED", what);
 }
 
@@ -135,7 +135,7 @@ export function toEndpoint(text: string): Endpoint {
   if (endpoint !== null) return endpoint;
   throw new SordiniError(
     "INVALID_REQUEST",
-    `a voter's endpoint must be host:port, found "${text}"`,
+    `A voter's endpoint must be host:port, got "${text}"`,
   );
 }
 
@@ -161,7 +161,7 @@ export function toResource(resource: ResourceMessage | null): ConfigResource {
   return { type, name: resource?.name ?? "" };
 }
 
-/** `topic orders`, `broker 1`, `cluster` */
+/** Formats a resource for messages, such as `topic orders`, `broker 1` or `cluster`. */
 export function resourceName({ type, name }: ResourceMessage): string {
   return `${type} ${name}`.trimEnd();
 }

@@ -1,23 +1,23 @@
 import { ConnectionError, type SordiniError, TimeoutError } from "../errors.ts";
 import { inSeconds } from "../waiting.ts";
 
-/** Told of each attempt that failed, and at which address. */
+/** Called after each failed attempt, with the address that was tried. */
 export type OnFailed = (error: SordiniError, target: string) => void;
 
-/** The error of many attempts: what each address said last. */
+/** Builds the error for a call that ran out of time, listing the last error of each address. */
 export function gaveUp(tried: ReadonlyMap<string, SordiniError>, afterMs: number): SordiniError {
-  // Which was tried first depends on other calls that are under way.
+  // Sort the addresses, because the order of attempts depends on concurrent calls.
   const inOrder = [...tried].toSorted(([a], [b]) => (a < b ? -1 : 1));
   const reasons = inOrder.map(([target, { message }]) => withTarget(target, message));
   const errors = [...tried.values()];
   const facts = { cause: errors.at(-1) };
   const time = `within ${inSeconds(afterMs)}`;
-  if (errors.length === 0) return new TimeoutError(`no broker answered ${time}`);
+  if (errors.length === 0) return new TimeoutError(`No broker responded ${time}`);
   if (errors.every((error) => error instanceof ConnectionError)) {
-    const what = `no broker could be reached ${time}. Tried ${reasons.join("; ")}`;
+    const what = `No broker could be reached ${time}. Tried ${reasons.join("; ")}`;
     return new ConnectionError(what, facts);
   }
-  return new TimeoutError(`no answer ${time}: ${reasons.join("; ")}`, facts);
+  return new TimeoutError(`No response ${time}: ${reasons.join("; ")}`, facts);
 }
 
 function withTarget(target: string, message: string): string {

@@ -17,25 +17,25 @@ export interface BrokersOptions {
 }
 
 export interface CallOptions<Response = unknown> {
-  /** The call with all its attempts. Default: the client's requestTimeoutMs. */
+  /** The timeout of the call, including retries. Default: the client's requestTimeoutMs. */
   readonly timeoutMs?: number;
-  /** One attempt; then another broker is asked. Only for calls that change nothing. */
+  /** The timeout of one attempt, after which another broker is tried. For read-only calls. */
   readonly attemptMs?: number;
   readonly onFailed?: OnFailed | undefined;
-  /** What is wrong with an answer that another broker may give better; null: nothing. */
+  /** Returns the error that a response carries, if any, so that the call can be retried. */
   readonly refusalIn?: (response: Response) => SordiniError | null;
 }
 
-/** Asks any broker of the cluster: the one that answered last, and the next one when it fails. */
+/** Sends requests that any broker can handle. Stays with one broker until it fails. */
 export class Brokers {
-  /** Those of `findCoordinator` that are under way, by group. */
+  /** In-flight `findCoordinator` calls, by group id. */
   readonly coordinatorSearches = new Map<string, Promise<Address>>();
   readonly #options: BrokersOptions;
   #addresses: readonly Address[];
   #turn = 0;
-  /** Some address has answered once. */
+  /** Whether any broker has ever responded. */
   #answered = false;
-  /** Ends of calls that are under way: `close` does not wait for them. */
+  /** The reject functions of in-flight calls, so that `close` can abort them. */
   readonly #underWay = new Set<(error: SordiniError) => void>();
 
   constructor(options: BrokersOptions) {
@@ -47,7 +47,7 @@ export class Brokers {
     return this.#options.requestTimeoutMs;
   }
 
-  /** The cluster's brokers as metadata names them. The bootstrap addresses stay as a fallback. */
+  /** Adopts the broker list from metadata. The bootstrap addresses remain as a fallback. */
   learn(addresses: readonly Address[]): void {
     const current = this.#current();
     const all = new Map(
@@ -59,19 +59,19 @@ export class Brokers {
   }
 
   close(): void {
-    const error = new SordiniError("CLIENT_CLOSED", "the client is closed");
+    const error = new SordiniError("CLIENT_CLOSED", "The client is closed");
     for (const end of this.#underWay) end(error);
   }
 
-  /** Makes the next call ask another broker: this one's answer was out of date. */
+  /** Makes the next call use another broker, for example after a stale response. */
   moveOn(): void {
     this.#turn++;
   }
 
   /**
-   * Calls until a broker answers. Rejects with what the broker said where trying again cannot help,
-   * and after `timeoutMs`: with ConnectionError when no address can be reached, else with
-   * TimeoutError. However slow this machine is, no address is given up before it was tried.
+   * Tries brokers in rotation until one responds. A non-retriable error is thrown immediately.
+   * After `timeoutMs`, rejects with ConnectionError if no address was reachable and otherwise with
+   * TimeoutError. A read-only call tries every address at least once, even after the deadline.
    */
   async call<M extends Method>(
     method: M,
@@ -82,7 +82,7 @@ export class Brokers {
     const { clock, rng } = runtime;
     const { timeoutMs = requestTimeoutMs, attemptMs = timeoutMs, onFailed } = options;
     const isQuestion = options.attemptMs !== undefined;
-    // A change gets its whole time at one broker, so that one has to be found first.
+    // A write spends its whole timeout on one broker, so find a reachable broker first.
     if (!this.#answered && !isQuestion) await this.#connect(onFailed);
     const startMs = clock.monotonicMs();
     const tried = new Map<string, SordiniError>();
@@ -100,13 +100,13 @@ export class Brokers {
         const error = caught as SordiniError;
         if (!isWorthRetrying(error, { isQuestion })) throw error;
         const target = formatEndpoint(address);
-        // The rest of the time was too short for an answer: what was said before tells more.
+        // If the deadline shortened this attempt, the address's earlier error is more informative.
         const isCutShort = ms < attemptMs && error instanceof TimeoutError;
         if (!isCutShort || !tried.has(target)) {
           tried.set(target, error);
           onFailed?.(error, target);
         }
-        // Another call may have moved on from there already, and would be brought back to it.
+        // A concurrent call may already have rotated. Rotating again could return to this broker.
         if (formatEndpoint(this.#current()) === target) this.moveOn();
       }
       const afterMs = clock.monotonicMs() - startMs;
@@ -130,7 +130,7 @@ export class Brokers {
     }
   }
 
-  /** As `callAt`, for an address that metadata gave for a leader: the error says so. */
+  /** Like `callAt`, for an advertised address. A connection error then includes a hint. */
   async callAtLeader<M extends Method>(
     address: Address,
     call: { method: M; request: RequestOf<M>; ms: number },
@@ -172,8 +172,8 @@ export class Brokers {
 }
 
 /**
- * After a deadline, a call that changes something may have done so, and only its caller knows
- * whether doing it twice matters. A lost connection is retried as Kafka's admin client does.
+ * A write that timed out may have taken effect, and only the caller knows whether repeating it is
+ * safe. A lost connection is retried, as in Kafka's admin client.
  */
 function isWorthRetrying(
   error: SordiniError,

@@ -2,11 +2,11 @@ import { unreachable } from "@sordini/base";
 import { CallError } from "@sordini/rpc";
 import { ConnectionError, errorOf, SordiniError, TimeoutError } from "../errors.ts";
 
-/** The error of a call or stream that failed as a whole; `target` is the broker's address. */
+/** Converts a transport error to a SordiniError. `target` is the broker's address. */
 export function fromCallError(error: unknown, target: string): SordiniError {
   if (error instanceof SordiniError) return error;
   if (!(error instanceof CallError)) {
-    // The transport itself has thrown, before anything was sent.
+    // The transport threw before anything was sent.
     const said = error instanceof Error ? error.message : String(error);
     return new ConnectionError(`${target}: ${said}`, { cause: error });
   }
@@ -20,9 +20,9 @@ export function fromCallError(error: unknown, target: string): SordiniError {
     case "cancelled":
       return new ConnectionError(`${target}: the call was cancelled`, facts);
     case "timedOut":
-      return new TimeoutError(`${target} did not answer in time`, facts);
+      return new TimeoutError(`${target} did not respond in time`, facts);
     case "unknownMethod": {
-      const what = `${target} does not know this call: it is older, or not for Sordini clients`;
+      const what = `${target} does not support this call. It is older, or not a broker listener.`;
       return new SordiniError("UNSUPPORTED_VERSION", what, facts);
     }
     case "refused":

@@ -1,6 +1,6 @@
 /**
- * Asks for many things in several requests, one after the other: brokers bound the entries and the
- * bytes of one. An empty list is one request, since some of them mean something.
+ * Splits `items` into sequential requests, because brokers limit the size of a request. An empty
+ * list still sends one request, because for some calls it means "all".
  */
 export async function inChunks<Item, Answer>(
   items: readonly Item[],

@@ -7,25 +7,25 @@ import type { Address } from "../runtime/address.ts";
 import { fromCallError } from "./call-errors.ts";
 
 /**
- * Small questions have a connection of their own, so that they never wait behind record data; and
- * so have members of groups, who lose their partitions with it.
+ * Control requests use their own connection so that they never queue behind record data. Group
+ * sessions do too, because a member loses its partitions when its connection drops.
  */
 export type ConnectionKind = "control" | "data" | "session";
 
-/** A connection, and the streams that are open on it; each call under way is one too. */
+/** A connection and its number of open streams. Each in-flight unary call counts as a stream. */
 export interface Lane {
   readonly connection: Connection;
   streamCount: number;
 }
 
 /**
- * One connection of each kind to each broker, opened when it is first needed; and more for a client
- * with so many producers and consumers that a broker would not take their streams on one.
+ * A pool with one lazily opened connection per broker and kind. It opens further connections when
+ * the existing ones reach the stream limit.
  */
 export class Connections {
   readonly #transport: Transport;
   readonly #lanes = new Map<string, Lane[]>();
-  /** Addresses where a broker has answered, the last one last. */
+  /** Addresses that have responded, with the most recent one last. */
   readonly #reached = new Set<string>();
   #isClosed = false;
 
@@ -33,9 +33,9 @@ export class Connections {
     this.#transport = transport;
   }
 
-  /** One with room for another stream. Throws CLIENT_CLOSED after `close`. */
+  /** Returns a connection that can take another stream. Throws CLIENT_CLOSED after `close`. */
   to(address: Address, kind: ConnectionKind): Lane {
-    if (this.#isClosed) throw new SordiniError("CLIENT_CLOSED", "the client is closed");
+    if (this.#isClosed) throw new SordiniError("CLIENT_CLOSED", "The client is closed");
     const key = `${kind} ${formatEndpoint(address)}`;
     const lanes = this.#lanes.get(key) ?? [];
     const known = lanes.find(({ streamCount }) => streamCount < streamsPerConnectionMax);
@@ -45,7 +45,7 @@ export class Connections {
     return lane;
   }
 
-  /** A broker has answered at this address. */
+  /** Records that a broker responded at this address. */
   reached(address: Address): void {
     const text = formatEndpoint(address);
     this.#reached.delete(text);
@@ -53,9 +53,8 @@ export class Connections {
   }
 
   /**
-   * The error of a call or stream to a leader's address. When other addresses have answered and
-   * this one never did, it says so: that broker is down, or its listener advertises what clients
-   * cannot reach.
+   * Converts the error of a call to an advertised address. If other addresses have responded but
+   * this one never has, adds a hint: the broker is down, or `advertised.listeners` is wrong.
    */
   explain(error: unknown, address: Address): SordiniError {
     const target = formatEndpoint(address);
@@ -64,8 +63,8 @@ export class Connections {
     const isUnreachable = error instanceof CallError && error.kind === "unreachable";
     if (!isUnreachable || answering === undefined || this.#reached.has(target)) return explained;
     const why =
-      `the cluster answers at ${answering}, so this broker may be down; if it never could be ` +
-      "reached from here, it advertises a wrong address (see advertised.listeners)";
+      `the cluster is reachable at ${answering}, so this broker is either down or advertises ` +
+      "an address that this client cannot reach (see advertised.listeners)";
     return new ConnectionError(`${explained.message}; ${why}`, { cause: error });
   }
 

@@ -8,7 +8,7 @@ import type { LeadersContext } from "./leader-questions.ts";
 
 export type CoordinatorContext = Pick<LeadersContext, "runtime" | "brokers" | "signal" | "wait">;
 
-/** How an answer says whether all went well. */
+/** The error fields of a coordinator's response. */
 interface Outcome {
   readonly errorCode: number;
   readonly errorMessage: string;
@@ -17,9 +17,9 @@ interface Outcome {
 type CoordinatorMethod = Method & { readonly responseDeserialize: (bytes: Buffer) => Outcome };
 
 /**
- * Where a group is coordinated, as the first broker believes that answers. Rejects with a retriable
- * error when none does, or the group has no coordinator at the moment. Joins a question that is
- * under way: hundreds of members of one client would keep a slow broker from answering any.
+ * Returns the address of the group's coordinator. Rejects with a retriable error if no broker
+ * responds or the group has no coordinator. Concurrent lookups share one request, because hundreds
+ * of members in one client could otherwise overload a slow broker.
  */
 export async function findCoordinator(
   { brokers, signal }: CoordinatorContext,
@@ -41,8 +41,8 @@ async function searchCoordinator(brokers: Brokers, groupId: string): Promise<Add
 }
 
 /**
- * Asks a group's coordinator, and follows it when it moves. Rejects with the error that the answer
- * carries where asking again cannot help, and with the last one after requestTimeoutMs.
+ * Sends a request to the group's coordinator, and retries if the coordinator moves. Rejects with a
+ * non-retriable error immediately, and with the last retriable error after requestTimeoutMs.
  */
 export async function askCoordinator<M extends CoordinatorMethod>(
   context: CoordinatorContext,
@@ -66,13 +66,12 @@ export async function askCoordinator<M extends CoordinatorMethod>(
   }
 }
 
-/** The answer; throws the error that it carries. */
+/** Returns the response, or throws the error that it carries. */
 export function unlessRefused<Answer extends Outcome>(answer: Answer): Answer {
   if (answer.errorCode !== 0) throw errorOf(answer.errorCode, answer.errorMessage);
   return answer;
 }
 
-/** Whether what was thrown is worth another attempt. */
 export function mayPass(error: unknown): error is SordiniError & { readonly retriable: true } {
   return error instanceof SordiniError && error.retriable;
 }

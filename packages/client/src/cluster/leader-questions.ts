@@ -17,18 +17,18 @@ export interface LeadersContext {
   readonly metadata: Metadata;
   readonly topicTimeoutMs: number;
   readonly signal?: AbortSignal | undefined;
-  /** Told what an answer is waited for. */
+  /** Tracks what the call is waiting for, for `onWaiting`. */
   readonly wait?: Wait | undefined;
 }
 
-/** A question as the leader of its partition is asked it. */
+/** A per-partition query, with the topic id and leader epoch to send it with. */
 export interface Ask<Question> {
   readonly question: Question;
   readonly topicId: string;
   readonly leaderEpoch: number;
 }
 
-/** What a leader says about one partition. */
+/** The error fields of one partition in a leader's response. */
 export interface LeaderResult {
   readonly errorCode: number;
   readonly errorMessage: string;
@@ -36,18 +36,18 @@ export interface LeaderResult {
 }
 
 export interface Survey<Question, Result extends LeaderResult, Answer> {
-  /** Asks one leader; results in the order of `asks`. */
+  /** Sends one request to one leader. Results are in the order of `routed`. */
   send(address: Address, asks: readonly Ask<Question>[]): Promise<readonly Result[]>;
   answerOf(ask: Ask<Question>, result: Result): Answer;
-  /** An error that trying again does not cure in requestTimeoutMs: an answer, or thrown. */
+  /** Handles an error that is not retriable or outlasted requestTimeoutMs. May throw. */
   refused(question: Question, error: SordiniError): Answer;
-  /** Told before each further round what is known. True: what is missing may take its time. */
+  /** Called before each retry with the results so far. Return true to ignore the deadline. */
   onRound?(found: ReadonlyMap<Question, Answer>): boolean;
 }
 
 /**
- * Asks the partitions' leaders, in parallel, and follows leaders that move. In the order of the
- * questions.
+ * Sends per-partition queries to the partitions' leaders in parallel, and retries when leaders
+ * move. Returns the results in the order of the queries.
  */
 export async function askLeaders<Question extends TopicPartition, Result extends LeaderResult, A>(
   context: LeadersContext,
@@ -106,9 +106,9 @@ async function groupByLeader<Question extends TopicPartition>(
 ) {
   const search = { topicTimeoutMs, timeoutMs: brokers.requestTimeoutMs, signal, wait };
   const byLeader = new Map<string, { address: Address; asks: Ask<Question>[] }>();
-  /** Between two leaders, or without a live replica: asked for again in the next round. */
+  /** Queries for partitions without a leader, which are retried in the next round. */
   const unled: Question[] = [];
-  /** Each is looked up once: a topic that is not there is waited for. */
+  /** Each topic is looked up only once, because the lookup of a missing topic is slow. */
   const topics = new Map<string, TopicInfo | SordiniError>();
   for (const question of questions) {
     const name = question.topic;
@@ -163,7 +163,7 @@ async function askLeader<Question extends TopicPartition, Result extends LeaderR
   } catch (error) {
     return asks.map(({ question }) => ({ question, answer: error as SordiniError }));
   }
-  // Of errors that pass, `askLeaders` keeps one: thousands of stack traces would be made in vain.
+  // Reuse retriable errors: `callLeaders` keeps only one, and stack traces are expensive.
   const passing = new Map<number, SordiniError>();
   return asks.map((ask, index) => {
     const { question, topicId } = ask;
@@ -184,12 +184,12 @@ async function askLeader<Question extends TopicPartition, Result extends LeaderR
 /** The error for a partition number that the topic does not have. */
 export function noPartition(place: { topic: string; partition: number }): SordiniError {
   const { topic, partition } = place;
-  const what = `topic "${topic}" has no partition ${partition}`;
+  const what = `Partition ${partition} of topic "${topic}" does not exist`;
   return new SordiniError("UNKNOWN_TOPIC_OR_PARTITION", what, { topic, partition });
 }
 
 function noAnswer({ topic, partition }: TopicPartition): SordiniError {
-  const what = `the broker said nothing about ${topic}-${partition}`;
+  const what = `The broker's response is missing ${topic}-${partition}`;
   return new SordiniError("UNKNOWN_SERVER_ERROR", what, { topic, partition });
 }
 
@@ -197,10 +197,10 @@ function noLeader(questions: readonly TopicPartition[]): string {
   const places = placesOf(questions);
   const names = places.slice(0, 5).map(({ topic, partition }) => `${topic}-${partition}`);
   const more = places.length > names.length ? ` and ${places.length - names.length} more` : "";
-  return `no leader is known for ${names.join(", ")}${more}`;
+  return `No leader is known for ${names.join(", ")}${more}`;
 }
 
-/** Each partition once, however much is asked about it. */
+/** Returns each partition once, even if several queries refer to it. */
 function placesOf(questions: readonly TopicPartition[]): TopicPartition[] {
   const places = new Map(questions.map((each) => [`${each.topic}-${each.partition}`, each]));
   return [...places.values()];

@@ -15,7 +15,7 @@ import { type LookUpOptions, TopicSearch } from "./topic-search.ts";
 export interface TopicInfo {
   readonly name: string;
   readonly topicId: string;
-  /** By partition number. */
+  /** Indexed by partition number. */
   readonly partitions: readonly PartitionInfo[];
 }
 
@@ -32,7 +32,7 @@ export interface Leader {
   readonly address: Address;
 }
 
-/** How much of the metadata log an answer held, and when it came. */
+/** The metadata log offset that a response reflected, and when the response arrived. */
 interface AsOf {
   readonly metadataOffset: number;
   readonly atMs: Millis;
@@ -45,34 +45,34 @@ export interface MetadataOptions {
 }
 
 /**
- * Who leads what, as far as this client needs to know. One question at a time is under way. Brokers
- * may lag behind each other, so a partition's leader is never replaced by one of an older epoch.
+ * Caches the partition leaders of the topics that this client uses. Only one refresh is in flight
+ * at a time. Brokers may lag, so a leader is never replaced by one with an older epoch.
  */
 export class Metadata {
   readonly #brokers: Brokers;
   readonly #runtime: Runtime;
   readonly #maxAgeMs: number;
-  /** Topics that are asked for in each refresh. */
+  /** Topics that every refresh includes. */
   readonly #interests = new Set<string>();
-  /** Topics that are asked for only now: whoever creates them by the thousand may not use them. */
+  /** Topics that only the current refresh includes, such as ones that an admin just created. */
   readonly #passing = new Set<string>();
   readonly #missing = new Map<string, SordiniError>();
   readonly #listeners = new Set<() => void>();
   readonly #topics = new Map<string, TopicInfo>();
   /**
-   * What was known of topics before a broker denied them. A lagging broker may describe them again,
-   * with leaders that were deposed since.
+   * The last known state of topics that a broker has since reported as missing. A lagging broker
+   * may return them again with stale leaders.
    */
   readonly #denied = new Map<string, TopicInfo>();
-  /** From which answers the ids of topics are known. */
+  /** For each topic, the response that its id came from. */
   readonly #asOf = new Map<string, AsOf>();
   #addresses = new Map<number, Address>();
   #refreshing: Promise<void> | null = null;
   #refreshedMs = Number.NEGATIVE_INFINITY;
-  /** After the last answer, by its size. */
+  /** The minimum delay between background refreshes, which grows with the response size. */
   #restMs = 0;
   readonly #searches = new Set<TopicSearch>();
-  /** What the last attempt to ask has met; null when it was answered. */
+  /** The error of the last refresh attempt, or null if it succeeded. */
   lastError: SordiniError | null = null;
 
   constructor({ brokers, runtime, maxAgeMs }: MetadataOptions) {
@@ -85,7 +85,7 @@ export class Metadata {
     return this.#topics.get(name);
   }
 
-  /** How many brokers there are. */
+  /** The number of known brokers, and at least 1. */
   get brokerCount(): number {
     return Math.max(1, this.#addresses.size);
   }
@@ -98,7 +98,7 @@ export class Metadata {
     return this.ageMs > this.#maxAgeMs;
   }
 
-  /** Undefined while the partition has no leader, or none that we could reach. */
+  /** Returns undefined if the partition has no leader or the leader's address is unknown. */
   leaderOf(topic: TopicInfo, partition: number): Leader | undefined {
     const known = topic.partitions[partition];
     const address = known && this.#addresses.get(known.leaderId);
@@ -113,20 +113,19 @@ export class Metadata {
   }
 
   /**
-   * The topic, from the cache where it is known; else brokers are asked until one knows it. Rejects
-   * with UNKNOWN_TOPIC_OR_PARTITION when they have denied it for `topicTimeoutMs`, since it may
-   * just have been created, and with what the addresses said when none has answered for
-   * `timeoutMs`.
+   * Returns the topic from the cache, or polls brokers until one knows it. A missing topic may have
+   * just been created, so UNKNOWN_TOPIC_OR_PARTITION is thrown only after `topicTimeoutMs`. If no
+   * broker responds within `timeoutMs`, rejects with the errors of the addresses tried.
    */
   async lookUp(name: string, options: LookUpOptions): Promise<TopicInfo> {
-    checkWellFormed(name, "the topic"); // it would be in every later question, too
+    checkWellFormed(name, "the topic"); // A malformed name would break every later refresh.
     const { signal } = options;
     const search = new TopicSearch(this.#runtime.clock, options);
     this.#searches.add(search);
     try {
       for (let attempt = 1; ; attempt++) {
         signal?.throwIfAborted();
-        // Also a topic that is known in passing; and another one that waited may have given it up.
+        // Add it on every attempt, because a concurrent lookup that failed may have removed it.
         this.#interests.add(name);
         const topic = this.#topics.get(name) ?? (await this.#askFor(name, search, signal));
         if (topic !== null) return topic;
@@ -138,7 +137,7 @@ export class Metadata {
     }
   }
 
-  /** Null: it is to be asked for again. */
+  /** Makes one lookup attempt. Returns null if the caller should try again. */
   async #askFor(
     name: string,
     search: TopicSearch,
@@ -161,15 +160,15 @@ export class Metadata {
   }
 
   /**
-   * Asks anew, each broker once at least. Joins a question that is under way. Whoever can wait for
-   * longer asks again.
+   * Refreshes the metadata, or joins the refresh in flight. Tries each broker at least once.
+   * Callers with a longer deadline must retry.
    */
   refresh(): Promise<void> {
     this.#refreshing ??= this.#refreshOnce();
     return this.#refreshing;
   }
 
-  /** As `refresh`; resolves to the error of a failure that may pass. */
+  /** Like `refresh`, but resolves to a retriable error instead of rejecting with it. */
   tryRefresh(): Promise<SordiniError | null> {
     return this.refresh().then(
       () => null,
@@ -180,14 +179,14 @@ export class Metadata {
     );
   }
 
-  /** Whoever has named a topic just now: a question that is under way does not name it. */
+  /** Waits for the refresh in flight, which does not include a topic that was just added. */
   async #questionUnderWay(): Promise<void> {
     await this.#refreshing?.catch(() => {});
   }
 
   /**
-   * A refresh for whoever does not wait for it. When it fails, or is left out since a large answer
-   * has only just come, its next user asks again.
+   * Starts a background refresh, unless a large response has just arrived. Errors are ignored
+   * because callers request another refresh when they retry.
    */
   refreshSoon(): void {
     if (this.ageMs < this.#restMs) return;
@@ -195,8 +194,8 @@ export class Metadata {
   }
 
   /**
-   * Takes over what an error reply says about the leader (KIP-951). True when that was news. A
-   * reply about an earlier topic of that name says nothing of the one that is there now.
+   * Applies the leader hint from an error response (KIP-951), and returns true if it was new. A
+   * hint about an earlier topic with the same name is ignored.
    */
   learnLeader(
     { name, topicId }: Pick<TopicInfo, "name" | "topicId">,
@@ -215,7 +214,7 @@ export class Metadata {
     return true;
   }
 
-  /** Asks whether each partition of these topics has a leader by now: no, while nobody answers. */
+  /** Refreshes and returns whether all partitions have a leader. False if no broker responds. */
   async areLed(names: readonly string[]): Promise<boolean> {
     for (const name of names) this.#passing.add(name);
     try {
@@ -300,9 +299,9 @@ export class Metadata {
   }
 
   /**
-   * A broker that lags knows the topic that was there before this one, or none. To believe it would
-   * read, or write, an old topic and then the new one from its beginning once more. Lagging passes:
-   * after a while an answer that seems old comes from a cluster that began anew.
+   * Detects a response from a lagging broker that does not yet know that the topic was recreated.
+   * Trusting it would switch to the old topic and then restart the new one from its beginning. The
+   * check expires after `lagMsMax`, since a lower offset may also mean a rebuilt cluster.
    */
   #isOutdated({ name, topicId }: Pick<TopicInfo, "name" | "topicId">, offset: number): boolean {
     const known = this.#lastKnown(name);
@@ -330,7 +329,7 @@ export class Metadata {
   }
 }
 
-/** As fields of its own: a copy of a decoded message loses its defaults, which are inherited. */
+/** Copies field by field, because spreading a decoded message loses its inherited defaults. */
 function own({ partition, leaderId, leaderEpoch, replicas, isr }: PartitionInfo): PartitionInfo {
   return { partition, leaderId, leaderEpoch, replicas, isr };
 }

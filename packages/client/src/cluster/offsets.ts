@@ -12,20 +12,20 @@ export interface OffsetQuestion {
   readonly timestampMs: number;
 }
 
-/** What to ask for instead of a time. */
+/** The special timestamps of Kafka's ListOffsets. */
 export const offsetKinds = { latest: -1, earliest: -2, maxTimestamp: -3 } as const;
 
 export interface FoundOffset {
   readonly topic: string;
   readonly partition: number;
   readonly topicId: string;
-  /** -1 when no record is that new. */
+  /** -1 if no record is that recent. */
   readonly offset: number;
   readonly timestampMs: number;
   readonly leaderEpoch: number;
 }
 
-/** The time to ask for; undefined for a plain offset, which needs no question. */
+/** Returns the ListOffsets timestamp for a position, or undefined if it is already an offset. */
 export function timestampOf(position: StartPosition | "maxTimestamp"): number | undefined {
   const kind = typeof position === "string" ? offsetKinds[position] : undefined;
   if (kind !== undefined) return kind;
@@ -36,19 +36,19 @@ export function timestampOf(position: StartPosition | "maxTimestamp"): number | 
   if (Number.isSafeInteger(timestampMs) && timestampMs >= 0) return timestampMs;
   throw new SordiniError(
     "INVALID_TIMESTAMP",
-    `${timestampMs} is no time: give whole milliseconds since 1970`,
+    `Invalid timestamp ${timestampMs}: expected whole milliseconds since 1970`,
   );
 }
 
-/** For programs without types: a bigint, say. */
+/** The error for a position of the wrong type, such as a bigint. */
 function noPosition(position: unknown): SordiniError {
-  const what = `${shown(position)} is no position: give "earliest", "latest", a number`;
+  const what = `Invalid position ${shown(position)}: expected "earliest", "latest", a number`;
   return new SordiniError("INVALID_REQUEST", `${what}, a Date or { timestampMs }`);
 }
 
 /**
- * Asks the partitions' leaders, in the order of the questions. What trying again does not cure in
- * requestTimeoutMs is `refused`; unless that makes an answer of it, the first such error is thrown.
+ * Looks up offsets at the partitions' leaders and returns them in the order of the queries. An
+ * error that retries cannot fix within requestTimeoutMs goes to `onError`, which throws by default.
  */
 export function listOffsets<Refused = never>(
   context: LeadersContext,
@@ -61,8 +61,8 @@ export function listOffsets<Refused = never>(
 export type FoundOffsets = ReadonlyMap<OffsetQuestion, FoundOffset>;
 
 /**
- * As `listOffsets`, and tells `onRound` before each further round what is known by then. When that
- * returns true, what is missing may take longer than requestTimeoutMs.
+ * Like `listOffsets`, but calls `onRound` with the results so far before each retry. If that
+ * returns true, retries continue past requestTimeoutMs.
  */
 export async function findOffsets(
   context: LeadersContext,

@@ -2,7 +2,7 @@ import type { LeadersContext } from "./leader-questions.ts";
 import { checkArray, checkTypes, refuseUnknown } from "../options.ts";
 import type { TopicPartition } from "../types/topic.ts";
 
-/** Topic and partition alone, checked: results of other calls, which have more, may be passed. */
+/** Validates and copies `topic` and `partition`. Extra fields are dropped, not rejected. */
 export function toPlace({ topic, partition }: TopicPartition): TopicPartition {
   const place = { topic, partition };
   const known = Object.keys(place);
@@ -11,7 +11,7 @@ export function toPlace({ topic, partition }: TopicPartition): TopicPartition {
   return place;
 }
 
-/** The partitions that are named; a topic's name means all of its. */
+/** Expands each topic name to all partitions of that topic. */
 export async function placesOf(
   { brokers, metadata, topicTimeoutMs, wait }: LeadersContext,
   sources: readonly (string | TopicPartition)[],
@@ -26,17 +26,17 @@ export async function placesOf(
   return (await Promise.all(listed)).flat();
 }
 
-/** `orders-0` */
+/** Formats a partition as `orders-0`. */
 export function placeName({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
 }
 
-/** By `placeName`. */
+/** Indexes items by `partitionName`. */
 export function byPlace<P extends TopicPartition>(places: readonly P[]): Map<string, P> {
   return new Map(places.map((place) => [placeName(place), place]));
 }
 
-/** Each partition once, by topic and number. */
+/** Removes duplicates and sorts by topic, then by partition. */
 export function inOrder<P extends TopicPartition>(places: readonly P[]): P[] {
   return [...byPlace(places).values()].sort((a, b) => {
     if (a.topic === b.topic) return a.partition - b.partition;

@@ -7,12 +7,12 @@ import type { Address } from "../runtime/address.ts";
 import type { ConnectionKind, Connections, Lane } from "./connections.ts";
 
 export interface StreamEvents<M extends Method> {
-  /** There is a connection. Not every transport can say so. */
+  /** Called once connected. Not every transport reports this. */
   onConnected?(): void;
   onMessage(message: ReceivedResponseOf<M>): void;
-  /** The transport takes more again after `write` has returned false. */
+  /** Called when writing may resume after `write` returned false. */
   onDrain(): void;
-  /** The stream ended, but not by our own `cancel`; called once, nothing follows. */
+  /** Called once, as the last event, when the stream ends for any reason other than `cancel`. */
   onClosed(error: SordiniError): void;
 }
 
@@ -29,8 +29,8 @@ interface StreamPlace extends StreamContext {
 }
 
 /**
- * Opens a stream to a broker. Does not throw, nor does the stream: what the
- * transport throws ends the stream like anything else that befalls it.
+ * Opens a stream to a broker. Neither this function nor the stream throws: an exception from the
+ * transport closes the stream and is reported through `onClosed`.
  */
 export function openStream<M extends Method>(
   { connections, timers, guard, address, kind = "data" }: StreamPlace,
@@ -77,7 +77,7 @@ export function openStream<M extends Method>(
       end();
       attempt(
         () => stream?.cancel(),
-        () => undefined, // it is given up either way
+        () => undefined, // The stream is abandoned either way.
       );
     },
   };

@@ -4,22 +4,22 @@ import type { Wait } from "../waits.ts";
 import { gaveUp } from "./attempts.ts";
 
 export interface LookUpOptions {
-  /** How long a topic is waited for that brokers say is not there. */
+  /** How long to keep trying while brokers report that the topic does not exist. */
   readonly topicTimeoutMs: number;
-  /** How long an answer is waited for. */
+  /** How long to keep trying while no broker responds. */
   readonly timeoutMs: number;
   readonly signal?: AbortSignal | undefined;
   readonly wait?: Wait | undefined;
 }
 
-/** How the search for one topic goes, and when it is to be given up. */
+/** Tracks the attempts to look up one topic, and decides when to give up. */
 export class TopicSearch {
   readonly #clock: Clock;
   readonly #options: LookUpOptions;
   readonly #startMs: Millis;
-  /** What addresses said since a broker answered last. */
+  /** The error of each address since a broker last responded. */
   readonly #tried = new Map<string, SordiniError>();
-  /** The last answer: no such topic, or not now. */
+  /** The error for this topic in the last response. */
   #denial: SordiniError | null = null;
   #unknownSinceMs: Millis | null = null;
 
@@ -43,7 +43,7 @@ export class TopicSearch {
   }
 
   answered(denial: SordiniError | undefined): void {
-    if (denial === undefined) return; // nothing was asked about this topic
+    if (denial === undefined) return; // The refresh did not include this topic.
     this.#tried.clear();
     this.#denial = denial;
     this.wait?.failed(denial);
@@ -51,7 +51,7 @@ export class TopicSearch {
     else this.#unknownSinceMs = null;
   }
 
-  /** The error to give up with; null while there is time left. */
+  /** Returns the error to fail with, or null if the lookup should continue. */
   failure(): SordiniError | null {
     const now = this.#clock.monotonicMs();
     const denial = this.#denial;

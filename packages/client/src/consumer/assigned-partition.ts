@@ -3,43 +3,43 @@ import type { SordiniError } from "../errors.ts";
 import type { TopicDefinition, TopicPartition } from "../types/topic.ts";
 import type { Stuck } from "../waits.ts";
 
-/** Brings batches of partitions, until it is told to leave one out. */
+/** The stream that delivers a partition's batches. */
 interface BatchSource {
   unassign(partition: AssignedPartition): void;
 }
 
-/** The program said so; its group is moving it; handlers are far behind with it. */
+/** Why a partition is paused: a `pause` call, a rebalance, or a large handler backlog. */
 export type PauseReason = "program" | "rebalance" | "backlog";
 
-/** One partition that is read, and how far. */
+/** The fetch state of one partition that the consumer is reading. */
 export class AssignedPartition implements TopicPartition {
   readonly topic: string;
   readonly partition: number;
-  /** How keys and values are read; undefined: as bytes. */
+  /** How keys and values are decoded. Undefined means raw bytes. */
   readonly definition: TopicDefinition | undefined;
-  /** Of the topic whose offsets these are: another one of this name counts anew. */
+  /** The id of the topic that the offsets refer to. A recreated topic has a new id. */
   topicId: string;
-  /** Reading began, or begins anew, at the first record of the topic, whichever that is. */
+  /** Whether reading starts at the topic's first record, even if its offset is above 0. */
   isAtStart = false;
-  /** Offset of the next record that the program gets. */
+  /** The offset of the next record to deliver to the application. */
   position: number;
-  /** Offset after the last batch that was given to the program: where fetching begins anew. */
+  /** The offset after the last delivered batch, where a new fetch resumes. */
   nextOffset: number;
-  /** A leader of an earlier epoch may lack what was read, here or by its group (KIP-320). */
+  /** The last consumed or committed epoch. An older leader may lack those records (KIP-320). */
   leaderEpoch = -1;
-  /** With `stopAtEnd`: nothing is read from here on. */
+  /** The offset at which reading stops with `stopAtEnd`, and otherwise Infinity. */
   readonly endOffset: number;
-  /** Batches that arrive under another id belong to the time before a seek or a move. Grows. */
+  /** Increases with each seek or leader change. Batches with an older id are stale. */
   assignmentId = 0;
-  /** Grows when the rest of a batch that the program is reading must not be given out. */
+  /** Increases when the rest of the current batch must be discarded. */
   version = 0;
-  /** How often the program has called `seek`: the last call counts, whichever ends last. */
+  /** Counts `seek` calls, so that the last call wins even if an earlier one finishes later. */
   seeks = 0;
-  /** Nothing is fetched while there is one. */
+  /** The partition is fetched only while this set is empty. */
   readonly pauses = new Set<PauseReason>();
-  /** The stream that brings its batches; null while it waits to be placed on one. */
+  /** The stream that delivers its batches, or null while it is not attached to one. */
   stream: BatchSource | null = null;
-  /** Of which topic and under which leader it was placed last: a stream knows it by that. */
+  /** The topic id and leader epoch with which it was last attached to a stream. */
   placedAt: { readonly topicId: string; readonly leaderEpoch: number } | null = null;
   placedAtMs: Millis = 0;
   retryAtMs = 0;
@@ -70,7 +70,7 @@ export class AssignedPartition implements TopicPartition {
     return this.nextOffset >= this.endOffset;
   }
 
-  /** What there is to tell while nothing can be read; null while something may come. */
+  /** The state to report to `onWaiting`, or null if the partition is healthy. */
   get stuck(): Stuck | null {
     const sinceMs = this.#stuckSinceMs;
     if (sinceMs === null) return null;
@@ -91,7 +91,7 @@ export class AssignedPartition implements TopicPartition {
     this.unknownSinceMs = null;
   }
 
-  /** Another topic has this name now: its first record is the next one. */
+  /** Switches to a recreated topic with the same name. */
   startAnew(topicId: string): void {
     this.topicId = topicId;
     this.leaderEpoch = -1;
@@ -99,7 +99,7 @@ export class AssignedPartition implements TopicPartition {
     this.retryAtMs = 0;
   }
 
-  /** Continues at another offset, whatever was given out before. */
+  /** Continues at `offset`, regardless of what was delivered before. */
   moveTo(offset: number): void {
     if (offset > this.nextOffset) this.leaderEpoch = -1;
     this.position = offset;

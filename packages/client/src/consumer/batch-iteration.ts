@@ -16,19 +16,19 @@ import { Fetcher } from "./fetcher.ts";
 import type { FetchedBatch } from "./record.ts";
 import { resolveOffset } from "./start.ts";
 
-/** Whoever decides which partitions an iteration reads: the program by name, or its group. */
+/** Decides which partitions an iteration reads: either an explicit list or a consumer group. */
 export interface PartitionSupply {
-  /** No partition is still to come: the iteration ends when all are read to their ends ... */
+  /** Returns true if no more partitions will be added, so that the iteration may end. */
   isWhole(): boolean;
-  /** ... and then with this error, where some could not be supplied. */
+  /** The error to end with if some partitions could not be added. */
   readonly shortfall?: SordiniError | null;
-  /** The first batch is asked for. Never rejects. */
+  /** Called when the first batch is requested. Never rejects. */
   start?(iteration: BatchIteration): Promise<void>;
-  /** Topics may have changed. */
+  /** Called when topic metadata may have changed. */
   onMetadata?(iteration: BatchIteration): void;
-  /** The partition goes on from another offset than where it was. */
+  /** Called after a seek or an offset reset. */
   onMoved?(partition: AssignedPartition): void;
-  /** Nothing more is given out. */
+  /** Called when the iteration ends or fails. */
   onOver?(): void;
 }
 
@@ -44,8 +44,8 @@ export interface IterationContext {
 }
 
 /**
- * One iteration over batches: begins when the first is asked for, ends with `return`, an error, an
- * abort or `stop`. Batches that have arrived are given out without waiting.
+ * An async iterator over fetched batches. It starts at the first `next` and ends on `return`, an
+ * error, an abort or `stop`. Buffered batches are returned without waiting.
  */
 export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   readonly #context: IterationContext;
@@ -55,12 +55,12 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   readonly #partitions = new Map<string, AssignedPartition>();
   #isStarted = false;
   #chunk: Chunk | null = null;
-  /** Another thread unpacks the next batch: whoever else asks for one comes after it. */
+  /** Whether the thread pool is decompressing the next batch. Later `next` calls wait for it. */
   #isUnpacking = false;
   #failure: { readonly reason: unknown } | null = null;
   #isEnded = false;
   readonly #changes = new Changes();
-  /** Ends questions that are under way. */
+  /** Aborts in-flight requests when the iteration ends. */
   readonly #ending = new AbortController();
   readonly #guard = new Guard((error) => this.fail(error));
   readonly #runtime: Runtime;
@@ -85,14 +85,14 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   }
 
   /**
-   * Has `listener` called in the very moment in which a batch is taken out of what has arrived.
-   * Whoever waits for `next` hears of it a little later, when the partition may have been moved.
+   * Calls `listener` synchronously when a batch leaves the buffer. The promise from `next` resolves
+   * later, and by then a seek may have moved the partition.
    */
   listen(listener: (batch: FetchedBatch, partition: AssignedPartition) => void): void {
     this.#onTaken = listener;
   }
 
-  /** Nothing more is to be given out: `next` says whether by an end or by an error. */
+  /** Whether the iteration has ended or failed. */
   get isOver(): boolean {
     return this.#isEnded || this.#failure !== null;
   }
@@ -114,11 +114,11 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     return Promise.resolve({ done: true, value: undefined });
   }
 
-  /** Ends the iteration, and a `next` that waits. */
+  /** Ends the iteration, including a pending `next`. */
   stop(): void {
     if (this.#isEnded) return;
     this.#isEnded = true;
-    this.#ending.abort(new SordiniError("CLIENT_CLOSED", "the iteration has ended"));
+    this.#ending.abort(new SordiniError("CLIENT_CLOSED", "The iteration has ended"));
     this.#context.signal?.removeEventListener("abort", this.#onAbort);
     this.#fetcher?.close();
     this.#fetcher = null;
@@ -137,12 +137,12 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     return this.#partitions.get(placeName(place));
   }
 
-  /** The offset of a position in one of its partitions. */
+  /** Resolves a start position to an offset. */
   offsetOf(place: TopicPartition & { readonly from: StartPosition }): Promise<number> {
     return this.asking((context) => resolveOffset(context, place));
   }
 
-  /** Reads these too, each from its position on. */
+  /** Starts reading these partitions, each from its position. */
   add(partitions: readonly AssignedPartition[]): void {
     if (!this.#isEnded) this.#fetcher ??= this.#newFetcher();
     for (const partition of partitions) {
@@ -151,20 +151,20 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     }
   }
 
-  /** Gives out nothing more of it, not even the rest of a batch. */
+  /** Stops reading the partition, and discards the rest of its current batch. */
   remove(partition: AssignedPartition): void {
     partition.moveTo(partition.position);
     this.#fetcher?.unassign(partition);
     this.#partitions.delete(placeName(partition));
   }
 
-  /** Goes on at `offset`; what was fetched of the partition is dropped. */
+  /** Seeks to `offset` and discards the partition's buffered batches. */
   moveTo(partition: AssignedPartition, offset: number): void {
     this.#fetchFrom(partition, offset);
     this.#context.supply.onMoved?.(partition);
   }
 
-  /** What was given out last has not reached the program: it is given out once more. */
+  /** Rewinds to a record that did not reach the application, so that it is delivered again. */
   putBack(partition: AssignedPartition, offset: number): void {
     this.#fetchFrom(partition, offset);
   }
@@ -187,7 +187,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     this.#context.supply.onOver?.();
   }
 
-  /** A `next` that waits looks again. */
+  /** Makes a pending `next` recheck its state. */
   wake(): void {
     this.#changes.tell();
   }
@@ -203,7 +203,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     this.wake();
   }
 
-  /** The next batch of what has arrived; null when there is none, or all was read. */
+  /** Returns the next buffered batch, or null if there is none. */
   #nextArrived(): FetchedBatch | Promise<FetchedBatch | null> | null {
     if (this.#isUnpacking) return null;
     for (;;) {
@@ -212,7 +212,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
       const chunk = this.#chunk;
       const { partition } = chunk;
       const batch = chunk.isStale || partition.isFinished ? null : chunk.next();
-      // Nothing more is wanted of it, least of all from another topic of its name.
+      // Stop fetching a finished partition, so that deleting its topic cannot fail the iteration.
       if (partition.isFinished) this.#fetcher?.unassign(partition);
       if (batch instanceof Promise) return this.#takenLater(batch, partition);
       if (batch !== null) return this.#taken(batch, partition);
@@ -221,7 +221,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     }
   }
 
-  /** The program has it from now on: a pause or a seek that comes next finds it there. */
+  /** Marks the batch as delivered, so that a following pause or seek sees the new position. */
   #taken(batch: FetchedBatch, partition: AssignedPartition): FetchedBatch {
     partition.position = batch.nextOffset;
     this.#onTaken(batch, partition);
@@ -238,7 +238,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     return this.#taken(batch, partition);
   }
 
-  /** Waits for a batch that is decompressed elsewhere; null once a seek has made it void. */
+  /** Awaits a batch from the thread pool. It is null if a seek discarded it in the meantime. */
   async #unpacked(
     packed: Promise<FetchedBatch | null>,
   ): Promise<IteratorResult<FetchedBatch, undefined>> {
@@ -293,7 +293,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     }
   }
 
-  /** A question to brokers: this iteration's end ends it, and its waiting is told. */
+  /** Runs a request that is aborted when the iteration ends and is reported to `onWaiting`. */
   asking<T>(ask: (context: LeadersContext) => Promise<T>): Promise<T> {
     const wait = new Wait(this.#runtime.clock);
     const { signal } = this.#ending;
@@ -331,10 +331,10 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     try {
       const place = { topic, partition: index, from: outOfRange };
       const offset = await this.offsetOf(place);
-      // A seek that came in between has said where to go on.
+      // A seek during the lookup takes precedence.
       if (partition.version === version && !this.#isEnded) this.moveTo(partition, offset);
     } catch (failure) {
-      // Nor does it matter where a partition began that the topic of this name no longer has.
+      // Ignore the failure if a seek or a recreated topic made the lookup obsolete.
       if (partition.version === version) this.fail(failure);
     }
   }

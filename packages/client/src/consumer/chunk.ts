@@ -23,7 +23,7 @@ export interface ChunkOptions {
   readonly decompressedBytesMax: number;
 }
 
-/** Whole batches of one partition as they arrived, read one after the other. */
+/** The batches of one partition from one response, which are read in order. */
 export class Chunk {
   readonly partition: AssignedPartition;
   readonly #options: ChunkOptions;
@@ -36,23 +36,20 @@ export class Chunk {
     this.#assignmentId = options.partition.assignmentId;
   }
 
-  /** From before a seek or a move to another broker: not to be given out. */
+  /** Whether the chunk predates a seek or a leader change and must be discarded. */
   get isStale(): boolean {
     return this.partition.assignmentId !== this.#assignmentId;
   }
 
-  /**
-   * Gives the bytes back to the broker's credit. To be called once, when nothing is read any more.
-   */
+  /** Returns the chunk's bytes to the stream's flow-control credit. Call it exactly once. */
   release(): void {
     this.#options.stream.giveBack(this.#options.bytes.length);
   }
 
   /**
-   * The next batch with records for the program, or null at the end. Moves what is fetched next
-   * behind it, and the position up to it. A promise when it is decompressed on another thread; that
-   * of null when a seek has made the batch void meanwhile. Throws SordiniError CORRUPT_MESSAGE for
-   * bytes that are damaged.
+   * Returns the next batch with records for the application, or null at the end, and advances the
+   * partition's `nextOffset`. Returns a promise if the batch is decompressed on the thread pool;
+   * that resolves to null if a seek intervened. Throws CORRUPT_MESSAGE for corrupt data.
    */
   next(): FetchedBatch | Promise<FetchedBatch | null> | null {
     const { bytes } = this.#options;
@@ -80,7 +77,7 @@ export class Chunk {
       const isWhole =
         bytes.length - position >= batchOverheadBytes &&
         batchSizeAt(bytes, position) <= bytes.length - position;
-      if (!isWhole) throw new MalformedError("the broker cut a batch");
+      if (!isWhole) throw new MalformedError("the batch is truncated");
       if (!isBatchIntact(bytes, position, systemCrc32c)) {
         throw new MalformedError("the CRC-32C does not match");
       }

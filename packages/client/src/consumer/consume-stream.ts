@@ -8,14 +8,14 @@ import type { OpenStream } from "../runtime/transport.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 
 export interface ConsumeStreamEvents {
-  /** Whole batches of one partition, or its error: then the broker has unassigned it. */
+  /** Delivers a partition's batches or its error. An error also unassigns the partition. */
   onConsumed(partition: AssignedPartition, message: ConsumedPartitionMessage): void;
   onClosed(error: SordiniError): void;
 }
 
 export interface ConsumeStreamOptions extends StreamContext {
   readonly leader: Leader;
-  /** Bytes of batches that may be on their way or unread. */
+  /** The maximum bytes that may be in flight or unread. */
   readonly creditBytes: number;
   readonly minBytes: number;
   readonly maxWaitMs: number;
@@ -28,12 +28,12 @@ export class ConsumeStream {
   readonly #options: ConsumeStreamOptions;
   readonly #stream: OpenStream<typeof clientService.consume>;
   readonly #assigned = new Map<string, AssignedPartition>();
-  /** What the broker is told at the end of this turn: to assign it, if it is assigned by then. */
+  /** Partitions whose assignment changed in this tick. The changes are sent together. */
   readonly #changes = new Map<string, Place>();
   #isTelling = false;
   #usedBytes = 0;
   #isOpen = true;
-  /** As far as the transport can say. */
+  /** Stays false if the transport does not report connections. */
   isConnected = false;
 
   constructor(options: ConsumeStreamOptions) {
@@ -65,7 +65,7 @@ export class ConsumeStream {
     return [...this.#assigned.values()];
   }
 
-  /** Asks for the partition's batches from its `nextOffset` on, under its `assignmentId`. */
+  /** Subscribes to the partition's batches from its `nextOffset`, tagged with `assignmentId`. */
   assign(partition: AssignedPartition, at: NonNullable<AssignedPartition["placedAt"]>): void {
     partition.stream = this;
     partition.placedAt = at;
@@ -81,7 +81,7 @@ export class ConsumeStream {
     if (this.#assigned.delete(partitionKey(place.topicId, place.partition))) this.#change(place);
   }
 
-  /** Batches of that many bytes were read or dropped: the broker may send as many again. */
+  /** Returns credit for bytes that were read or dropped, so that the broker can send more. */
   giveBack(bytes: number): void {
     this.#usedBytes += bytes;
     if (!this.#isOpen || this.#usedBytes < this.#options.creditBytes * creditReturnShare) return;
@@ -128,7 +128,7 @@ export class ConsumeStream {
       return [{ topicId, partition, leaderEpoch, offset, assignmentId }];
     });
     const unassign = changes.flatMap(([key, place]) => (this.#assigned.has(key) ? [] : [place]));
-    // Brokers bound the lists of one message.
+    // Brokers limit the number of partitions in one message.
     const step = assignmentsPerMessageMax;
     for (let from = 0; from < Math.max(assign.length, unassign.length); from += step) {
       const to = from + step;

@@ -15,16 +15,16 @@ import { ConsumeStream } from "./consume-stream.ts";
 
 export interface FetcherEvents {
   onChunk(chunk: Chunk): void;
-  /** The offset is not in the log: the partition is unassigned. */
+  /** The fetch offset is outside the log. The partition has been unassigned. */
   onOutOfRange(partition: AssignedPartition, error: SordiniError): void;
-  /** Trying again would not help. */
+  /** A non-retriable error occurred. */
   onFailed(error: SordiniError): void;
-  /** Topics may have changed; called before the fetcher itself makes anything of it. */
+  /** Topic metadata may have changed. Called before the fetcher reacts to the change. */
   onMetadata(): void;
 }
 
 export interface FetcherOptions {
-  /** Its timers are guarded. */
+  /** A runtime whose timers are wrapped by `guard`. */
   readonly runtime: Runtime;
   readonly connections: Connections;
   readonly metadata: Metadata;
@@ -34,13 +34,13 @@ export interface FetcherOptions {
   readonly events: FetcherEvents;
 }
 
-/** Keeps each partition on a stream from its leader, whoever that is at the moment. */
+/** Keeps each assigned partition attached to a stream from its current leader. */
 export class Fetcher {
   readonly #options: FetcherOptions;
   readonly #streams = new Map<number, ConsumeStream>();
-  /** Partitions without a stream, to be placed on one. */
+  /** Partitions that are waiting to be attached to a stream. */
   readonly #unplaced = new Set<AssignedPartition>();
-  /** The newest that is known of each topic; a deleted one stays as it was. */
+  /** The latest metadata of each topic. A deleted topic keeps its last entry. */
   readonly #topics = new Map<string, TopicInfo>();
   readonly #stopListening: () => void;
   #ticking: Timer;
@@ -54,7 +54,7 @@ export class Fetcher {
     this.#ticking = this.#tickLater();
   }
 
-  /** Fetches from the partition's `nextOffset` on; what was fetched before becomes stale. */
+  /** Fetches from the partition's `nextOffset`. Batches that were fetched earlier become stale. */
   assign(partition: AssignedPartition): void {
     this.unassign(partition);
     partition.retryAtMs = 0;
@@ -76,7 +76,7 @@ export class Fetcher {
     this.#streams.clear();
   }
 
-  /** Also finds out about a leader that fell silent, and about partitions that were added. */
+  /** Refreshes metadata periodically, to detect unresponsive leaders and new partitions. */
   #tickLater(): Timer {
     const { runtime, metadata } = this.#options;
     return runtime.timers.after(consumerTickMs, () => {
@@ -90,7 +90,7 @@ export class Fetcher {
     for (const { stuck } of this.#unplaced) if (stuck !== null) yield stuck;
     for (const { isConnected, partitions } of this.#streams.values()) {
       for (const partition of partitions) {
-        // Without a record there is no other sign that all is well.
+        // An idle partition gets no responses, so a connection without errors counts as healthy.
         const isWell = isConnected && this.#nowMs - partition.placedAtMs > waitingAfterMs;
         if (isWell) partition.recovered();
         if (partition.stuck !== null) yield partition.stuck;
@@ -125,7 +125,7 @@ export class Fetcher {
     this.#streamTo(leader).assign(partition, at);
   }
 
-  /** Never another topic of its name, in which its offset would mean nothing. */
+  /** Ignores a recreated topic with the same name, where the offset would be meaningless. */
   #topicOf({ topic, topicId }: AssignedPartition): TopicInfo | undefined {
     const newest = this.#options.metadata.topic(topic);
     if (newest !== undefined) this.#topics.set(topic, newest);
@@ -189,7 +189,7 @@ export class Fetcher {
       events.onFailed(error);
       return;
     }
-    this.unassign(partition); // what is buffered is fetched again, from the new leader
+    this.unassign(partition); // Buffered batches are fetched again from the new leader.
     const { currentLeader, topicId } = message;
     const isNews =
       currentLeader !== null &&
@@ -234,7 +234,7 @@ export class Fetcher {
     for (const stream of this.#streams.values()) {
       for (const partition of stream.partitions) {
         if (!this.#hasNewLeader(partition)) continue;
-        // The old leader may be cut off and never say so.
+        // The old leader may be partitioned from the cluster and never report the change.
         this.unassign(partition);
         this.#unplaced.add(partition);
       }
@@ -254,12 +254,12 @@ export class Fetcher {
     const leader = topic && this.#options.metadata.leaderOf(topic, partition.partition);
     if (leader === undefined) return false;
     const { placedAt } = partition;
-    // Epochs of another topic of this name count anew.
+    // Leader epochs restart when a topic is recreated.
     return placedAt?.topicId !== topic?.topicId || leader.epoch > (placedAt?.leaderEpoch ?? -1);
   }
 }
 
 function noLeader({ topic, partition }: AssignedPartition): SordiniError {
-  const what = `${topic}-${partition} has no leader at the moment`;
+  const what = `${topic}-${partition} currently has no leader`;
   return new SordiniError("LEADER_NOT_AVAILABLE", what, { topic, partition });
 }

@@ -14,12 +14,12 @@ export interface NamedPartitionsContext {
   readonly sources: readonly Source[];
 }
 
-/** What a consumer without a group reads: the partitions that it names, as their topics change. */
+/** Supplies the partitions of a consumer without a group, and follows changes to their topics. */
 export class NamedPartitions implements PartitionSupply {
   readonly #context: NamedPartitionsContext;
-  /** Partitions that are to be read as soon as it is known from where. */
+  /** Partitions whose start offset is still being looked up. */
   #sought: readonly TopicPartition[] = [];
-  /** Why that stays unknown, for whoever was promised an end. */
+  /** With `stopAtEnd`, the error that prevented a start offset from being found. */
   shortfall: SordiniError | null = null;
   #hasBegun = false;
 
@@ -49,7 +49,7 @@ export class NamedPartitions implements PartitionSupply {
         });
       });
     } catch (error) {
-      // What can be read to its end is given out first.
+      // Deliver the readable partitions before failing.
       const isLate = this.#sought.length > 0 && error instanceof SordiniError && error.retriable;
       if (isLate && stopAtEnd) this.shortfall = error;
       else iteration.fail(error);
@@ -69,9 +69,9 @@ export class NamedPartitions implements PartitionSupply {
   }
 
   /**
-   * The topic was deleted and another one created under its name, in which an offset of the old one
-   * means nothing. All that it holds came after reading had begun: so whatever `from` said, it is
-   * read from its first record on. Only an end that was promised is one that cannot be reached.
+   * Handles a topic that was deleted and recreated. All of its records were produced after the
+   * consumer started, so it is read from the beginning regardless of `from`. With `stopAtEnd` the
+   * iteration fails, because the original end offset can no longer be reached.
    */
   #startAnew(
     iteration: BatchIteration,
@@ -81,7 +81,7 @@ export class NamedPartitions implements PartitionSupply {
     const { settings, sources } = this.#context;
     const place = { topic: name, partition: partition.partition };
     if (settings.stopAtEnd) {
-      const what = `topic "${name}" was deleted and created again before it was read to its end`;
+      const what = `Topic "${name}" was deleted and recreated before it was read to the end`;
       iteration.fail(new SordiniError("UNKNOWN_TOPIC_ID", what, place));
       return;
     }
@@ -96,7 +96,7 @@ export class NamedPartitions implements PartitionSupply {
     else iteration.remove(partition);
   }
 
-  /** Partitions that were added to a topic are read from their beginning. */
+  /** Reads partitions that were added to a topic from their beginning. */
   #addPartitions(iteration: BatchIteration): void {
     const { sources, metadata, settings } = this.#context;
     if (settings.stopAtEnd) return;

@@ -8,18 +8,16 @@ type AnyRecord = ConsumedRecord<unknown, unknown>;
 interface Current {
   readonly records: Iterator<AnyRecord, undefined>;
   readonly partition: AssignedPartition;
-  /** Another version of the partition than this: a seek or a pause made the rest void. */
+  /** If the partition's version differs, a seek or pause has discarded the remaining records. */
   readonly version: number;
   readonly nextOffset: number;
 }
 
-/**
- * Records one at a time, out of the batches of a BatchIteration: what has arrived costs no waiting.
- */
+/** Flattens a `BatchIteration` into records. Buffered records are returned without waiting. */
 export class RecordIteration implements AsyncIterableIterator<AnyRecord> {
   readonly #batches: BatchIteration;
   #current: Current | null = null;
-  /** The record that is waited for; whoever asks for another one meanwhile comes after it. */
+  /** The pending `next` call. Concurrent calls queue behind it to preserve order. */
   #waiting: Promise<unknown> | null = null;
 
   constructor(batches: BatchIteration) {

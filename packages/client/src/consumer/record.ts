@@ -16,12 +16,12 @@ export interface BatchSource {
   readonly definition: TopicDefinition | undefined;
   readonly header: BatchHeader;
   readonly recordBytes: Uint8Array;
-  /** Records below it are left out: the batch began before the offset that was asked for. */
+  /** Records below this offset are skipped, because a batch may start before the fetch offset. */
   readonly firstOffset: number;
   readonly highWatermark: number;
 }
 
-/** See `ConsumedBatch`. Records are parsed while they are iterated. */
+/** Implements `ConsumedBatch`. Records are parsed lazily during iteration. */
 export class FetchedBatch implements ConsumedBatch<ConsumedRecord<unknown, unknown>> {
   readonly #source: BatchSource;
   readonly topic: string;
@@ -49,7 +49,7 @@ export class FetchedBatch implements ConsumedBatch<ConsumedRecord<unknown, unkno
     return this.#source.header.sizeBytes;
   }
 
-  /** What its records take in memory. */
+  /** The size of the records after decompression. */
   get unpackedBytes(): number {
     return this.#source.recordBytes.length;
   }
@@ -69,7 +69,7 @@ export class FetchedBatch implements ConsumedBatch<ConsumedRecord<unknown, unkno
   }
 }
 
-/** A hand-written iterator: a generator would cost as much as the rest of a small record. */
+/** Not a generator, because a generator would double the cost of reading a small record. */
 class RecordIterator implements Iterator<FetchedRecord, undefined> {
   readonly #source: BatchSource;
   readonly #reader: ByteReader;
@@ -102,9 +102,9 @@ type Side = "key" | "value";
 const unread = Symbol("unread");
 
 /**
- * All fields are own and enumerable, so that spread and a test's `toEqual` see them. A side with a
- * serde is an accessor that decodes at the first access and keeps the result: a record that cannot
- * be decoded then fails where the program reads it, and not the whole iteration.
+ * Implements `ConsumedRecord`. All fields are own and enumerable, so that spread and `toEqual` see
+ * them. A key or value with a serde is decoded on first access and cached. A bad record therefore
+ * throws where the application reads it, instead of failing the whole iteration.
  */
 export class FetchedRecord implements ConsumedRecord<unknown, unknown> {
   readonly topic: string;
@@ -119,7 +119,7 @@ export class FetchedRecord implements ConsumedRecord<unknown, unknown> {
   #key: unknown = unread;
   #value: unknown = unread;
 
-  // Shared accessors keep all records of one shape, which V8 needs to be fast.
+  // Sharing the accessors gives all records the same V8 hidden class, which keeps access fast.
   static readonly #lazyKey: PropertyDescriptor = {
     enumerable: true,
     get(this: FetchedRecord): unknown {
@@ -151,7 +151,7 @@ export class FetchedRecord implements ConsumedRecord<unknown, unknown> {
     this.headers = new Headers(view, source);
   }
 
-  /** Key and value as they are stored, whether or not they can be decoded. */
+  /** Returns the raw key and value, even if they cannot be decoded. */
   static bytesOf(record: FetchedRecord): Pick<RecordView, Side> {
     return record.#view;
   }
@@ -164,7 +164,7 @@ export class FetchedRecord implements ConsumedRecord<unknown, unknown> {
     return this.#plain((side) => ({ [side]: readable(this[side]) }));
   }
 
-  /** A record that cannot be decoded is the one that gets logged: it shows its bytes, and why. */
+  /** Never throws, so that a bad record can be logged: it shows the raw bytes and the error. */
   #plain(show: (side: Side) => object): object {
     const fieldsOf = (side: Side): object => {
       try {
@@ -187,13 +187,13 @@ export class FetchedRecord implements ConsumedRecord<unknown, unknown> {
     } catch (error) {
       const { topic, partition, offset } = this;
       const where = `${side} of ${topic}-${partition} at offset ${offset}`;
-      const message = `${where} cannot be read: ${(error as Error).message}`;
+      const message = `Cannot deserialize the ${where}: ${(error as Error).message}`;
       throw new SerializationError(message, { topic, partition, cause: error });
     }
   }
 }
 
-/** Parsed when they are first asked for. */
+/** Record headers, which are parsed on first access. */
 class Headers implements RecordHeaders {
   readonly #view: RecordView;
   readonly #source: BatchSource;
@@ -244,7 +244,7 @@ class Headers implements RecordHeaders {
   }
 }
 
-/** Bytes as text where they are UTF-8, else as base64 under another name, so that none is lost. */
+/** Represents bytes as text if they are valid UTF-8, and otherwise as base64 under another key. */
 function asJson(side: Side, value: unknown): object {
   if (!(value instanceof Uint8Array)) return { [side]: value };
   const bytes = Buffer.from(value.buffer, value.byteOffset, value.length);
@@ -252,27 +252,27 @@ function asJson(side: Side, value: unknown): object {
   return { [`${side}Base64`]: bytes.toString("base64") };
 }
 
-/** `<bytes 'SFO'>`: a person can read it, and does not take it for a string. */
+/** Shows UTF-8 bytes as `<bytes 'SFO'>`, which is readable but distinct from a string. */
 function readable(value: unknown): unknown {
   if (!(value instanceof Uint8Array) || !isUtf8(value)) return value;
   return { [inspect.custom]: () => `<bytes ${inspect(utf8Decode(value))}>` };
 }
 
 /**
- * The error for bytes that are not what a broker may store, or that take more memory than this
- * consumer allows. Other errors are given back as they are.
+ * Converts a MalformedError (a corrupt or oversized batch) to CORRUPT_MESSAGE. Returns other errors
+ * unchanged.
  */
 export function damaged(
   { place, header }: Pick<BatchSource, "place" | "header">,
   error: unknown,
 ): unknown {
   if (!(error instanceof MalformedError)) return error;
-  const where = `batch at offset ${header.baseOffset} of ${place.topic}-${place.partition}`;
+  const where = `The batch at offset ${header.baseOffset} of ${place.topic}-${place.partition}`;
   const { topic, partition } = place;
   const what =
     error instanceof DecompressedTooLargeError
-      ? `unpacks to more than this consumer's decompressedBytesMax: ${error.message}`
-      : `is damaged: ${error.message}`;
+      ? `exceeds decompressedBytesMax when decompressed: ${error.message}`
+      : `is corrupt: ${error.message}`;
   return new SordiniError("CORRUPT_MESSAGE", `${where} ${what}`, {
     topic,
     partition,

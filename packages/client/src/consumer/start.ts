@@ -14,15 +14,15 @@ import type { PartitionSource, Source, StartPosition } from "../types/consumer.t
 import type { Topic, TopicDefinition, TopicPartition } from "../types/topic.ts";
 import { AssignedPartition } from "./assigned-partition.ts";
 
-/** A partition that is to be read, and from where. */
+/** A partition to read, with its start position. */
 export interface Wanted extends TopicPartition {
   readonly definition: TopicDefinition | undefined;
   readonly from: StartPosition;
-  /** What its group has committed with `from`. */
+  /** The leader epoch that the group committed with `from`. */
   readonly leaderEpoch?: number;
 }
 
-/** Finds out which partitions the sources are. */
+/** Expands the sources to partitions. Rejects if a partition is missing or listed twice. */
 export async function partitionsOf(
   context: LeadersContext,
   sources: readonly Source[],
@@ -35,15 +35,16 @@ export async function partitionsOf(
 }
 
 export interface StartOptions extends Pick<ConsumerSettings, "stopAtEnd" | "outOfRange"> {
-  /** Called with partitions as soon as it is known where they begin, and with those left. */
+  /** Called with the partitions whose start offsets were found, and with those still pending. */
   readonly onFound: (partitions: AssignedPartition[], left: readonly Wanted[]) => void;
 }
 
 /**
- * Finds out where each partition begins and, with `stopAtEnd`, ends. All begin together, unless
- * that takes longer than `startTogetherMs`: one without a leader must not hold up the others. It is
- * then waited for without end, as if it had lost its leader later. Only who was promised an end, or
- * can read nothing at all, gets the error after requestTimeoutMs.
+ * Looks up each partition's start offset and, with `stopAtEnd`, its end offset.
+ *
+ * All partitions start together if the lookup finishes within `startTogetherMs`. After that, a
+ * leaderless partition no longer delays the others and is retried indefinitely. The lookup fails
+ * after requestTimeoutMs only with `stopAtEnd`, or if no partition could start.
  */
 export async function findStarts(
   context: LeadersContext,
@@ -85,7 +86,8 @@ export async function findStarts(
 }
 
 /**
- * An offset beyond the promised end is never fetched, so no broker says that it is out of range.
+ * Applies `outOfRange` to a start offset beyond the `stopAtEnd` offset. Such an offset is never
+ * fetched, so no broker would report it.
  */
 function bringBack(assigned: AssignedPartition, outOfRange: StartOptions["outOfRange"]): void {
   const { topic, partition, position, endOffset } = assigned;
@@ -97,8 +99,8 @@ function bringBack(assigned: AssignedPartition, outOfRange: StartOptions["outOfR
 }
 
 /**
- * An offset is one of the topic that is there now: what is known of the topic may be of an earlier
- * one of its name. When nobody can be asked, what is known has to do.
+ * Refreshes metadata before an explicit offset is bound to a topic id, because the topic may have
+ * been recreated. Falls back to the cache if no broker responds.
  */
 async function freshen(
   { metadata }: LeadersContext,
@@ -112,7 +114,7 @@ async function freshen(
   }
 }
 
-/** The offset of a position in one partition. A time after the last record means the end. */
+/** Resolves a position to an offset. A time after the last record resolves to the end. */
 export async function resolveOffset(context: LeadersContext, place: Place): Promise<number> {
   const search = searchOf(place, { stopAtEnd: false });
   const found = await findOffsets(context, questionsOf(search));
@@ -146,7 +148,7 @@ async function wantedOf(
   }
   const { partition } = source;
   const known = ["topic", "partition", "from"];
-  refuseUnknown(source, { what: "a partition to be read", known });
+  refuseUnknown(source, { what: "a partition source", known });
   if (partitions[partition] === undefined) throw noPartition({ topic: name, partition });
   return [{ topic: name, partition, definition, from: source.from ?? from }];
 }
@@ -156,14 +158,14 @@ function refuseRepeated(wanted: readonly TopicPartition[]): void {
   for (const { topic, partition } of wanted) {
     const key = `${topic}-${partition}`;
     if (seen.has(key)) {
-      const what = `${key} is named twice; name each partition once`;
+      const what = `${key} is listed more than once`;
       throw new SordiniError("INVALID_REQUEST", what, { topic, partition });
     }
     seen.add(key);
   }
 }
 
-/** What is to be asked about one partition; null: nothing. */
+/** The offset lookups that one partition needs. Null means that no lookup is needed. */
 interface Search {
   readonly start: OffsetQuestion | null;
   readonly end: OffsetQuestion | null;
@@ -181,13 +183,13 @@ function searchOf(
     checkOffset(from as number);
     return { start: null, end: stopAtEnd ? latest : null };
   }
-  // Brokers refuse the same question twice.
+  // Reuse one query, because brokers reject duplicates in a request.
   if (timestampMs === latest.timestampMs) return { start: latest, end: latest };
   const isTime = timestampMs >= 0;
   return { start: { topic, partition, timestampMs }, end: stopAtEnd || isTime ? latest : null };
 }
 
-/** The end first: what is written before the answer about a time is then not passed over. */
+/** Puts the end first, so that records produced between the two lookups are not skipped. */
 function questionsOf({ start, end }: Search): OffsetQuestion[] {
   return [...new Set([end, start])].filter((question) => question !== null);
 }
@@ -198,7 +200,7 @@ interface Answered {
   readonly found: FoundOffsets;
 }
 
-/** The first offset, and the id of the topic whose offset it is. */
+/** Returns the start offset, and the id of the topic that it refers to. */
 function startIn(
   { metadata }: LeadersContext,
   { place: { topic, from }, search: { start, end }, found }: Answered,
@@ -211,11 +213,11 @@ function startIn(
   return found.get(end as OffsetQuestion) as FoundOffset;
 }
 
-/** Returns it. Throws INVALID_REQUEST. */
+/** Returns `offset` if it is valid, and throws INVALID_REQUEST otherwise. */
 export function checkOffset(offset: number): number {
   if (Number.isSafeInteger(offset) && offset >= 0) return offset;
   throw new SordiniError(
     "INVALID_REQUEST",
-    `${offset} is no offset: give a whole number from 0 on`,
+    `Invalid offset ${offset}: expected a non-negative integer`,
   );
 }

@@ -7,7 +7,7 @@ export interface GroupPartition extends TopicPartition {
   readonly topicId: string;
 }
 
-/** A record, or a batch, that was taken for the program. */
+/** A record or batch that was handed to the application. */
 export interface Work {
   readonly claim: Claim;
   readonly offset: number;
@@ -15,35 +15,36 @@ export interface Work {
   isFinished: boolean;
 }
 
-/** How far a partition has come. A greater offset is further only within one round. */
+/** A partition's progress. Offsets are comparable only within the same round. */
 export interface Progress {
   readonly offset: number;
-  /** Grows whenever reading goes on from elsewhere. */
+  /** Increases with each seek or offset reset. */
   readonly round: number;
 }
 
 /**
- * One partition for as long as this member has it, and how much of it is finished. A partition that
- * comes back is another claim: nothing that was begun under the old one can be committed.
+ * A member's ownership of one partition, with the offset up to which processing has finished. A
+ * partition that is reassigned to the member gets a new claim, so that work from the old claim can
+ * never be committed.
  */
 export class Claim implements GroupPartition {
   readonly topic: string;
   readonly topicId: string;
   readonly partition: number;
   readonly assigned: AssignedPartition;
-  /** Aborted when no more work may begin ... */
+  /** Aborted when no new work may start. */
   readonly revoked = new AbortController();
-  /** ... and when another member may have the partition. */
+  /** Aborted when another member may own the partition. */
   readonly released = new AbortController();
-  /** `onAssigned` has returned: until then the program may choose another start. */
+  /** Whether `onAssigned` has returned. Until then, the application may still seek. */
   isAccepted = false;
-  /** In the order of offsets. Invariant: the first is not finished. */
+  /** Work in offset order. The first entry is always unfinished. */
   readonly #open = new Fifo<Work>();
   #offset: number;
   #round = 0;
   #committed: Progress;
 
-  /** `committed`: the group's offset; negative: it has none. */
+  /** `committed` is the group's committed offset, or a negative number if it has none. */
   constructor(assigned: AssignedPartition, committed: number) {
     this.topic = assigned.topic;
     this.topicId = assigned.topicId;
@@ -51,8 +52,8 @@ export class Claim implements GroupPartition {
     this.assigned = assigned;
     this.#offset = assigned.position;
     this.#committed = { offset: committed, round: 0 };
-    if (this.#offset < committed) this.moveTo(this.#offset); // it was out of range
-    // Each handler may listen, and Node warns of a leak at the eleventh.
+    if (this.#offset < committed) this.moveTo(this.#offset); // The offset was out of range.
+    // Every handler may add a listener, and Node warns of a leak above ten.
     setMaxListeners(0, this.revoked.signal, this.released.signal);
   }
 
@@ -64,7 +65,7 @@ export class Claim implements GroupPartition {
     return this.released.signal.aborted;
   }
 
-  /** All before it is finished. */
+  /** The offset before which all records are finished. */
   get offset(): number {
     return this.#offset;
   }
@@ -73,14 +74,14 @@ export class Claim implements GroupPartition {
     return this.#round;
   }
 
-  /** Work from the first unfinished one on: what a crash would repeat. */
+  /** The amount of work that a crash would repeat: everything from the first unfinished item. */
   get openCount(): number {
     return this.#open.length;
   }
 
-  /** What there is to commit: all before it is finished. Null: the group is as far already. */
+  /** The progress to commit, or null if there is nothing new. */
   get uncommitted(): Progress | null {
-    if (this.isReleased) return null; // the rest is for its next owner
+    if (this.isReleased) return null; // The partition belongs to its next owner.
     const isNews = this.#offset > this.#committed.offset || this.#round > this.#committed.round;
     return isNews ? { offset: this.#offset, round: this.#round } : null;
   }
@@ -102,7 +103,7 @@ export class Claim implements GroupPartition {
     }
   }
 
-  /** Reading goes on at `offset`: what was taken before counts no more, finished or not. */
+  /** Continues at `offset` and forgets all earlier work, finished or not. */
   moveTo(offset: number): void {
     this.#open.drain();
     this.#offset = offset;

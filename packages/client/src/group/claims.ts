@@ -19,39 +19,38 @@ export interface ClaimsOptions {
   readonly commits: CommitQueue;
   readonly inHand: InHand;
   readonly hooks: Hooks;
-  /** The program is a loop, in which `commit` counts the record in hand as finished. */
+  /** Whether the application iterates. Then `commit` counts the current record as finished. */
   readonly isLoop: boolean;
   readonly onChanged: () => void;
-  /** The member owns less than its coordinator believes. */
+  /** Called when the member has released partitions, which the coordinator must be told. */
   readonly onReleased: () => void;
   readonly onFailed: (error: unknown) => void;
 }
 
-/** A partition that the member is to have. */
+/** A partition in the member's target assignment. */
 interface Target extends GroupPartition {
-  /** Null until it is known where reading begins. */
+  /** Null until the start offset is known. */
   claim: Claim | null;
 }
 
 /**
- * Leads the program from the partitions that it has to those that it is to have, one step at a
- * time. A partition is given up in this order, which is what keeps a rebalance from repeating or
- * skipping a record: no new work, the work in hand, `onRevoked`, the commit, and only then the
- * coordinator.
+ * Reconciles the partitions that the application holds with its target assignment, one step at a
+ * time. To avoid repeating or skipping records, a revocation always follows this order: stop new
+ * work, finish active work, call `onRevoked`, commit, and only then notify the coordinator.
  */
 export class Claims {
   readonly #options: ClaimsOptions;
   readonly #changes = new Changes();
-  /** By topic id and partition. */
+  /** Keyed by topic id and partition. */
   #targets = new Map<string, Target>();
-  /** Those that the program was told of, by name. */
+  /** The partitions that were announced to the application, keyed by `partitionName`. */
   readonly #held = new Map<string, Claim>();
-  /** Those that it has yet to be told it has lost. */
+  /** Lost partitions for which `onLost` has not been called yet. */
   readonly #lost: Claim[] = [];
   #isSettled = false;
   #isIdle = false;
   #isLeaving = false;
-  /** No record of any partition may be handed out. */
+  /** While true, no record of any partition may be delivered. */
   isExclusive = false;
 
   constructor(options: ClaimsOptions) {
@@ -62,12 +61,12 @@ export class Claims {
     return [...this.#held.values()];
   }
 
-  /** What it reads, or may yet begin to. */
+  /** The partitions that the member is reading or is about to read. */
   get owned(): readonly GroupPartition[] {
     return [...this.#targets.values(), ...this.#held.values()];
   }
 
-  /** It reads all that it is to read. */
+  /** Whether the assignment is stable and the member is reading all of it. */
   get isWhole(): boolean {
     return this.#isSettled && this.#isIdle && this.#held.size === this.#targets.size;
   }
@@ -92,7 +91,7 @@ export class Claims {
     this.#wake();
   }
 
-  /** Others may have the partitions already: nothing is waited for, and nothing committed. */
+  /** Drops all partitions without waiting or committing, since others may already own them. */
   lose(why: unknown): void {
     const { commits, inHand } = this.#options;
     this.#targets = new Map();
@@ -106,13 +105,13 @@ export class Claims {
     this.#wake();
   }
 
-  /** Gives all partitions up, and takes no more. */
+  /** Revokes all partitions and ignores further assignments. */
   leave(): void {
     this.assign({ partitions: [], isSettled: false });
     this.#isLeaving = true;
   }
 
-  /** Resolves once it has left, and the program has heard all. */
+  /** Runs the reconciliation loop. Resolves after `leave`, once all hooks have returned. */
   async follow(): Promise<void> {
     for (;;) {
       this.isExclusive = false;
@@ -124,15 +123,15 @@ export class Claims {
     }
   }
 
-  /** Commits what is finished, unless the program does that itself. */
+  /** Commits finished work, unless auto-commit is disabled. */
   async autoCommit(claims: readonly Claim[]): Promise<void> {
     const { group, commits } = this.#options;
     const due = group.autoCommitMs === false ? [] : claims.filter(({ isAccepted }) => isAccepted);
     try {
-      // Also of nothing: commits that the program has asked for come before what follows.
+      // Even an empty commit waits for the commits that the application requested earlier.
       await commits.add(due.map((claim) => ({ claim })));
     } catch (error) {
-      // That partitions are lost is for `onLost` to tell.
+      // Lost partitions are reported through `onLost` instead.
       if (!claims.some((claim) => claim.isReleased)) throw error;
     }
   }
@@ -147,7 +146,7 @@ export class Claims {
     );
     if (found.length === 0) return null;
     this.isExclusive = this.#stopsLoop("onAssigned");
-    // A handler from before a loss must not run beside its successor, nor commit in its place.
+    // A handler from a lost claim must finish first, or it could commit for the new claim.
     const busy = byPlace(inHand.all.map(({ claim }) => claim));
     const free = found.filter((claim) =>
       this.isExclusive ? busy.size === 0 : !busy.has(placeName(claim)),
@@ -156,12 +155,12 @@ export class Claims {
     return Promise.race([inHand.changed(), this.#changes.next()]);
   }
 
-  /** A commit in the hook would take the record that the loop is at for finished. */
+  /** Returns true if the loop must pause, as a commit in the hook would include its record. */
   #stopsLoop(hook: HookName): boolean {
     return this.#options.isLoop && this.#options.group[hook] !== undefined;
   }
 
-  /** The loop need not wait for the commit that follows. */
+  /** Calls the hook, then lets the loop resume without waiting for the commit that follows. */
   async #tell(hook: HookName, claims: readonly Claim[]): Promise<void> {
     await this.#options.hooks.call(hook, claims);
     this.isExclusive = false;
@@ -170,7 +169,7 @@ export class Claims {
 
   #search(targets: readonly Target[]): void {
     const { iteration, starts, onFailed } = this.#options;
-    // A partition that went and came back is another target: its offset may have moved since.
+    // Compare by identity: if a partition left and returned, its committed offset may differ.
     const left = () =>
       targets.filter((each) => each.claim === null && this.#targets.get(keyOf(each)) === each);
     const onFound = (claims: readonly Claim[]): void => {
@@ -194,7 +193,7 @@ export class Claims {
     iteration.add(claims.map(({ assigned }) => assigned));
     await this.#tell("onAssigned", claims);
     for (const claim of claims) claim.isAccepted = true;
-    // Where a new group begins: after a crash "latest" would be another place.
+    // Commit the start offset, because after a crash "latest" would resolve to a later one.
     await this.autoCommit(claims);
     for (const { isRevoked, assigned } of claims) {
       if (!isRevoked) iteration.resume(assigned, "rebalance");
@@ -234,7 +233,7 @@ export class Claims {
 }
 
 export function notOwned({ topic, partition }: TopicPartition): SordiniError {
-  const what = `${topic}-${partition} is not assigned to this consumer: only its owner commits it`;
+  const what = `Cannot commit ${topic}-${partition}: it is not assigned to this consumer`;
   return new SordiniError("INVALID_REQUEST", what, { topic, partition });
 }
 

@@ -4,12 +4,12 @@ import type { Claim, Progress } from "./claim.ts";
 
 export interface CommitEntry {
   readonly claim: Claim;
-  /** Default: what is finished when the commit is sent. */
+  /** An explicit offset. By default, the claim's progress at the time of sending is used. */
   readonly given?: Progress;
   readonly metadata?: string;
 }
 
-/** What is sent to the coordinator next. It stays the next until it is settled. */
+/** The next commit request. It stays at the head of the queue until `settle` is called. */
 export interface Commit {
   readonly offsets: ReturnType<typeof offsetOf>[];
   readonly settle: (refusal: SordiniError | null) => void;
@@ -20,9 +20,9 @@ interface Queued extends PromiseWithResolvers<void> {
 }
 
 /**
- * A member's commits, in the order in which they were asked for. The coordinator checks the epoch
- * of a commit but not its partitions: that none is sent for a partition that was given up, where it
- * would move the next owner's offset, is seen to here (I41).
+ * Queues a member's commits in request order. The coordinator checks a commit's epoch but not its
+ * partitions, so this queue must drop commits for released partitions. Otherwise they could
+ * overwrite the next owner's offset (I41).
  */
 export class CommitQueue {
   readonly #queued = new Set<Queued>();
@@ -32,7 +32,7 @@ export class CommitQueue {
     this.#onAdded = onAdded;
   }
 
-  /** Resolves once it, and all before it, are committed; for however long that takes. */
+  /** Resolves once these entries and all earlier ones are committed. There is no timeout. */
   async add(all: readonly CommitEntry[]): Promise<void> {
     if (this.#queued.size === 0 && dueOf(all).length === 0) return;
     const parts = inRequests(all).map((entries) => ({ entries, ...Promise.withResolvers<void>() }));
@@ -58,14 +58,14 @@ export class CommitQueue {
     return null;
   }
 
-  /** The partitions are lost. */
+  /** Rejects all queued commits. */
   failAll(why: unknown): void {
     for (const { reject } of this.#queued) reject(why);
     this.#queued.clear();
   }
 }
 
-/** At least one. A request that is too large would end the stream, and the membership with it. */
+/** Splits entries into one or more requests. An oversized request would end the session. */
 function inRequests(all: readonly CommitEntry[]): CommitEntry[][] {
   const requests: CommitEntry[][] = [];
   let entries: CommitEntry[] = [];
@@ -92,7 +92,7 @@ function dueOf(entries: readonly CommitEntry[]) {
 function offsetOf({ claim, progress, metadata }: ReturnType<typeof dueOf>[number]) {
   const { topicId, partition, position, leaderEpoch } = claim.assigned;
   const { offset } = progress;
-  // Of what was not read the epoch may be a later one, and Kafka's clients would see a truncation.
+  // Omit the epoch for an unread offset. A wrong one looks like truncation to Kafka's clients.
   return {
     topicId,
     partition,

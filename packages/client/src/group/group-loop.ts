@@ -5,8 +5,8 @@ import type { Membership } from "./membership.ts";
 type SpanOf<Item> = (item: Item) => Pick<Work, "offset" | "nextOffset">;
 
 /**
- * `items`, records or batches of the membership's iteration, for a member's `for await`: each is
- * finished when the next one is asked for, and the loop ends only after the member has left.
+ * Wraps an iterator of records or batches for a group member's `for await` loop. An item counts as
+ * finished when the next one is requested. The loop ends only after the member has left the group.
  */
 export function groupLoop<Item extends TopicPartition>(
   membership: Membership,
@@ -16,7 +16,7 @@ export function groupLoop<Item extends TopicPartition>(
   const generator = handOut(membership, items, spanOf);
   return {
     next: () => generator.next(),
-    // A generator's own `return` would wait behind a `next` that waits for records.
+    // The generator's own `return` would queue behind a `next` that is waiting for records.
     async return() {
       await membership.leave();
       const result = await generator.return(undefined);
@@ -46,7 +46,7 @@ async function* handOut<Item extends TopicPartition>(
       const claim = claims.find(next.value);
       const span = spanOf(next.value);
       if (claim === undefined || claim.isRevoked) continue;
-      // A seek came while it was on its way here.
+      // Skip the item if a seek happened after it left the buffer.
       if (claim.assigned.position !== span.nextOffset) continue;
       if (!membership.mayHandOut) {
         iteration.putBack(claim.assigned, span.offset);
@@ -60,6 +60,6 @@ async function* handOut<Item extends TopicPartition>(
     }
   } finally {
     await membership.leave();
-    membership.throwIfFailed(); // which matters more than the reason of an abort
+    membership.throwIfFailed(); // A failure takes precedence over an abort reason.
   }
 }

@@ -4,11 +4,11 @@ import type { TopicPartition } from "../types/topic.ts";
 
 export type HookName = "onAssigned" | "onRevoked" | "onLost";
 
-/** Calls the program's rebalance hooks, and knows which one has not returned. */
+/** Calls the application's rebalance hooks, and tracks the one that is running. */
 export class Hooks {
   readonly #options: GroupOptions;
   readonly #clock: Clock;
-  /** `place` is the first of its partitions. */
+  /** The running hook, with the first of its partitions. */
   running: { name: HookName; place: TopicPartition; sinceMs: Millis } | null = null;
 
   constructor(options: GroupOptions, clock: Clock) {
@@ -16,7 +16,7 @@ export class Hooks {
     this.#clock = clock;
   }
 
-  /** One at a time. No hook is called for no partitions. */
+  /** Calls the hook unless `partitions` is empty. Calls must not overlap. */
   async call(name: HookName, partitions: readonly TopicPartition[]): Promise<void> {
     const hook = this.#options[name];
     const [place] = partitions;

@@ -2,10 +2,10 @@ import type { Clock, Millis } from "@sordini/base";
 import { Changes } from "../changes.ts";
 import type { Work } from "./claim.ts";
 
-/** The work that the program is busy with at the moment. */
+/** Tracks the records and batches that the application is currently processing. */
 export class InHand {
   readonly #clock: Clock;
-  /** With when each began, the oldest first; Infinity: it waits for the SDK, not the program. */
+  /** Start times, oldest first. Infinity marks work that is waiting for the SDK. */
   readonly #since = new Map<Work, Millis>();
   readonly #changes = new Changes();
 
@@ -17,19 +17,19 @@ export class InHand {
     return [...this.#since.keys()];
   }
 
-  /** What the program has had for longest. */
+  /** The work that the application has been processing for the longest time. */
   get oldest(): { readonly work: Work; readonly sinceMs: Millis } | null {
     for (const [work, sinceMs] of this.#since) if (sinceMs !== Infinity) return { work, sinceMs };
     return null;
   }
 
-  /** Also of another attempt at the same work, whose time counts anew. */
+  /** Starts the work's processing timer, or restarts it for a retry. */
   begin(work: Work): void {
     this.#since.delete(work);
     this.#since.set(work, this.#clock.monotonicMs());
   }
 
-  /** It stays in hand, but cannot hang until it begins again. */
+  /** Keeps the work active but stops its timer until the next `begin`. */
   rest(work: Work): void {
     this.#since.set(work, Infinity);
   }
@@ -39,14 +39,14 @@ export class InHand {
     this.#changes.tell();
   }
 
-  /** Resolves once no work is in hand that `matters`, but for that of lost partitions. */
+  /** Resolves once no active work satisfies `matters`. Work on lost partitions is ignored. */
   without(matters: (work: Work) => boolean): Promise<void> {
     return this.#changes.until(() =>
       this.all.every((work) => work.claim.isReleased || !matters(work)),
     );
   }
 
-  /** Resolves when some work ends, or is lost. */
+  /** Resolves when any work ends or partitions are lost. */
   changed(): Promise<void> {
     return this.#changes.next();
   }

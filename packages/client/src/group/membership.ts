@@ -22,18 +22,18 @@ import type { Subscription } from "./subscription.ts";
 export interface MembershipOptions extends Omit<IterationContext, "supply"> {
   readonly group: GroupSettings;
   readonly subscription: Subscription;
-  /** The program is a loop, and no handler. */
+  /** True for `subscribe` and `batches`, and false for `run`. */
   readonly isLoop: boolean;
 }
 
-/** One stay of a consumer in its group: from the first record that is asked for until it leaves. */
+/** A consumer's membership in its group, from the first requested record until it leaves. */
 export class Membership {
   readonly iteration: BatchIteration;
   readonly claims: Claims;
   readonly inHand: InHand;
-  /** Told whenever there may be something new to hand out, or nothing any more. */
+  /** Notified whenever the ability to deliver records may have changed. */
   readonly changes = new Changes();
-  /** Batches that were taken from the iteration and are not worked off: it must not end yet. */
+  /** Returns true while handlers have unprocessed batches, which keeps the iteration open. */
   hasBacklog: () => boolean = () => false;
   readonly #options: MembershipOptions;
   readonly #runtime: Runtime;
@@ -45,16 +45,16 @@ export class Membership {
   readonly #ending = new AbortController();
   readonly #following: Promise<void>;
   #speaking: Promise<void> = Promise.resolve();
-  /** Resolves when the time for leaving in good order is up. */
+  /** Resolves when the time for a graceful leave has run out. */
   readonly #overdue = Promise.withResolvers<void>();
-  /** Null until it begins to leave. */
+  /** Null until the member starts to leave. */
   #left: Promise<void> | null = null;
-  /** It has no partitions any more: nothing that goes wrong matters to the program. */
+  /** Whether all partitions are released. Later errors no longer affect the application. */
   #isDone = false;
   #failure: { readonly reason: unknown } | null = null;
   #hasBegun = false;
   #isHanging = false;
-  /** The loop was at a record when the member began to leave. */
+  /** Whether the loop was processing a record when the member started to leave. */
   #hasDroppedWork = false;
   #breakAtMs: Millis = 0;
 
@@ -70,7 +70,7 @@ export class Membership {
     this.inHand = new InHand(this.#runtime.clock);
     this.iteration = new BatchIteration({
       ...options,
-      // The coordinator takes a deleted topic away.
+      // The coordinator revokes a deleted topic, so the fetcher need not time out.
       settings: { ...settings, topicTimeoutMs: Infinity },
       supply: {
         isWhole: () => settings.stopAtEnd && this.claims.isWhole && !this.hasBacklog(),
@@ -80,7 +80,7 @@ export class Membership {
         },
         onOver: () => this.changes.tell(),
       },
-      // The consumer is free for another iteration only once it has left.
+      // The consumer can start another iteration only after the member has left.
       onEnd: () => {},
     });
     this.claims = new Claims({
@@ -119,19 +119,19 @@ export class Membership {
     return this.#options.isLoop;
   }
 
-  /** It was aborted before it began to join: it never will, and has nothing to leave. */
+  /** Whether it was aborted before it started to join, so that there is nothing to leave. */
   get isVoid(): boolean {
     return !this.#hasBegun && this.iteration.isOver;
   }
 
-  /** Whether the program may be given a record now; `changes` tells when to ask again. */
+  /** Whether a record may be delivered now. Recheck after `changes` is notified. */
   get mayHandOut(): boolean {
     return !this.claims.isExclusive && this.#nowMs < this.#session.sureUntilMs;
   }
 
   /**
-   * Null, or a turn of the event loop to wait for. Records that have arrived are handed out without
-   * any I/O between them, and would keep heartbeats and commits from being sent.
+   * Returns a promise for the next event-loop tick if the time slice is used up, and otherwise
+   * null. Delivering buffered records involves no I/O, so it could starve heartbeats and commits.
    */
   takeBreak(): Promise<void> | null {
     if (this.#nowMs < this.#breakAtMs) return null;
@@ -143,7 +143,7 @@ export class Membership {
     });
   }
 
-  /** Begins to join, once `ready` has resolved. What goes wrong ends the iteration. */
+  /** Starts to join the group once `ready` has resolved. Any error fails the iteration. */
   async join(ready?: (signal: AbortSignal | undefined) => Promise<void>): Promise<void> {
     const { autoCommitMs, maxProcessingMs } = this.#options.group;
     this.#hasBegun = true;
@@ -176,7 +176,7 @@ export class Membership {
       this.claims.held.map((claim) => ({ claim }));
     const { requestTimeoutMs } = context.brokers;
     if (await within(this.#runtime, this.#commits.add(entries), requestTimeoutMs)) return;
-    throw this.#timedOut("the commit was not acknowledged", requestTimeoutMs);
+    throw this.#timedOut("The commit was not acknowledged", requestTimeoutMs);
   }
 
   wake(): void {
@@ -184,21 +184,21 @@ export class Membership {
     this.changes.tell();
   }
 
-  /** Ends the iteration with an error. What is finished is still committed. */
+  /** Fails the iteration. Finished work is still committed. */
   fail(reason: unknown): void {
     this.#failure ??= { reason };
     this.iteration.fail(reason);
   }
 
-  /** Throws what went wrong, also if that was while it left. */
+  /** Throws the first failure, including one that happened while leaving. */
   throwIfFailed(): void {
     if (this.#failure !== null) throw this.#failure.reason;
   }
 
   /**
-   * Gives the partitions up in good order, and leaves; after `timeoutMs` it loses them instead.
-   * Never rejects. A later call with less time shortens the wait of an earlier one; a call that
-   * names no time does not, and as the first one has requestTimeoutMs.
+   * Revokes all partitions gracefully and leaves the group. After `timeoutMs` (by default
+   * requestTimeoutMs), the partitions are treated as lost. Never rejects. Calling it again with an
+   * explicit, shorter timeout also shortens the earlier call.
    */
   async leave(timeoutMs?: number): Promise<void> {
     if (this.#left !== null && timeoutMs === undefined) return this.#left;
@@ -206,7 +206,7 @@ export class Membership {
     this.#left ??= this.#leave();
     if (await within(this.#runtime, this.#left, ms)) return;
     if (this.claims.held.length > 0) {
-      this.#abandon(this.#timedOut("handlers, hooks and the last commit did not end", ms));
+      this.#abandon(this.#timedOut("Handlers, hooks and the final commit did not finish", ms));
     }
     this.#overdue.resolve();
     await this.#left;
@@ -214,7 +214,7 @@ export class Membership {
 
   async #leave(): Promise<void> {
     this.iteration.stop();
-    // It may be the loop's own body that waits for this.
+    // Do not wait for the loop's current record, because the loop body may be awaiting this call.
     this.#hasDroppedWork = this.isLoop && this.inHand.all.length > 0;
     if (this.isLoop) for (const work of this.inHand.all) this.inHand.end(work);
     this.claims.leave();
@@ -222,13 +222,13 @@ export class Membership {
     this.#isDone = true;
     this.#session.leave({ keepsPlace: !this.#isHanging });
     await within(this.#runtime, this.#speaking, leaveWaitMsMax);
-    const left = new SordiniError("CLIENT_CLOSED", "the consumer has left its group");
+    const left = new SordiniError("CLIENT_CLOSED", "The consumer has left its group");
     this.#ending.abort(left);
     this.#commits.failAll(left);
     this.#options.onEnd();
   }
 
-  /** There is no leaving in good order. */
+  /** Leaves without committing, and treats all partitions as lost. */
   #abandon(reason: unknown): void {
     if (this.#isDone) return;
     this.fail(reason);
@@ -252,7 +252,7 @@ export class Membership {
     if (due.length > 0) await this.claims.autoCommit(due);
   }
 
-  /** Tells the program what takes long. Throws when it hangs itself. */
+  /** Reports slow work to `onWaiting`. Throws if the application exceeds `maxProcessingMs`. */
   #watch(): void {
     const { maxProcessingMs } = this.#options.group;
     const stuck: Stuck[] = [...(this.#session.trouble?.stuck ?? [])];
@@ -261,11 +261,11 @@ export class Membership {
     if (busy !== null && (busy.isWaitedFor || tookMs > maxProcessingMs / 2)) {
       const { name, place, sinceMs } = busy;
       const what =
-        `${name} of ${placeName(place)} has been in processing for ${inSeconds(tookMs)}; ` +
-        `after ${inSeconds(maxProcessingMs)} (maxProcessingMs) the consumer leaves its group`;
+        `Processing ${name} of ${placeName(place)} has taken ${inSeconds(tookMs)}. ` +
+        `The consumer leaves its group after ${inSeconds(maxProcessingMs)} (maxProcessingMs).`;
       const error = new SordiniError("PROCESSING_TIMED_OUT", what, place);
       this.#isHanging = tookMs > maxProcessingMs;
-      // `onLost` would have to wait for the hook that runs.
+      // Do not wait for `onLost`, which would queue behind the hanging hook.
       if (this.#isHanging && this.#hooks.running !== null) this.#overdue.resolve();
       if (this.#isHanging) throw error;
       stuck.push({ place, sinceMs, attempts: 0, error });
@@ -273,7 +273,7 @@ export class Membership {
     this.#waits.tell(stuck);
   }
 
-  /** The hook, or the record, that the program has been at for longest. */
+  /** Returns the hook or record that the application has been processing for the longest time. */
   #busiest() {
     const hook = this.#hooks.running;
     const { work, sinceMs = Infinity } = this.inHand.oldest ?? {};
@@ -283,10 +283,12 @@ export class Membership {
     return { name: `offset ${offset}`, place: claim, sinceMs, isWaitedFor: claim.isRevoked };
   }
 
-  /** A commit of nothing must not pass for one of the record that its caller is at. */
+  /**
+   * Throws if the caller's record cannot be committed, so that an empty commit does not succeed.
+   */
   #throwIfWorkIsVoid(): void {
     if (this.#hasDroppedWork) {
-      const what = "the consumer is leaving its group: the next owner reads this record again";
+      const what = "The consumer is leaving its group. The next owner will read this record again.";
       throw new SordiniError("CLIENT_CLOSED", what);
     }
     const { all } = this.inHand;
@@ -308,7 +310,7 @@ export class Membership {
     if (metadata.length <= groupTextLengthMax) {
       return { claim, given: { offset, round: claim.round }, metadata };
     }
-    const what = `${metadata.length} characters of metadata exceed offset.metadata.max.bytes`;
+    const what = `Offset metadata of ${metadata.length} characters exceeds offset.metadata.max.bytes`;
     throw new SordiniError("OFFSET_METADATA_TOO_LARGE", what, claim);
   }
 

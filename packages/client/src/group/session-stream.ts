@@ -14,11 +14,11 @@ export interface SessionStreamOptions extends CoordinatorContext, Omit<StreamCon
   readonly groupId: string;
   readonly address: Address;
   readonly onNews: () => void;
-  /** Called once, however it ends. */
+  /** Called once when the stream ends for any reason. */
   readonly onClosed: () => void;
 }
 
-/** One stream to one coordinator, as questions and answers. */
+/** A request-response channel over one stream to a group coordinator. */
 export class SessionStream {
   readonly #options: SessionStreamOptions;
   readonly #stream: OpenStream<typeof groupService.session>;
@@ -39,7 +39,7 @@ export class SessionStream {
     return this.#closedBy === null;
   }
 
-  /** One at a time. Rejects when the stream ends, which it also does when no answer comes. */
+  /** Sends a request. Only one may be in flight. Rejects if the stream ends or times out. */
   async ask(request: Request): Promise<Answer> {
     if (this.#closedBy !== null) throw this.#closedBy;
     const { timers } = this.#options.runtime;
@@ -68,16 +68,16 @@ export class SessionStream {
     this.#options.onClosed();
   }
 
-  /** A coordinator that is frozen, or cut off, does not say that it has a successor. */
+  /** Checks for a new coordinator, since a frozen or isolated one cannot report its successor. */
   async #giveUpIfReplaced(): Promise<void> {
     const { groupId, address } = this.#options;
-    // While nobody knows a better one, this one is waited for.
+    // If the lookup fails, keep waiting for the current coordinator.
     const found = await findCoordinator(this.#options, groupId).catch(() => address);
     if (formatEndpoint(found) !== formatEndpoint(address)) this.#giveUp();
   }
 
   #giveUp(): void {
     const target = formatEndpoint(this.#options.address);
-    this.close(new TimeoutError(`the group's coordinator at ${target} does not answer`));
+    this.close(new TimeoutError(`The group coordinator at ${target} is not responding`));
   }
 }

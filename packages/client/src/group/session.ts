@@ -21,7 +21,7 @@ import type { Subscription } from "./subscription.ts";
 
 export interface Assignment {
   readonly partitions: readonly GroupPartition[];
-  /** False: it changes again once somebody has given partitions up. */
+  /** False while the assignment still depends on another member releasing partitions. */
   readonly isSettled: boolean;
 }
 
@@ -30,15 +30,15 @@ export interface SessionOptions extends CoordinatorContext, Omit<StreamContext, 
   readonly group: GroupSettings;
   readonly subscription: Subscription;
   readonly commits: CommitQueue;
-  /** What nobody else may be given yet. */
+  /** Returns the partitions that the coordinator must not assign to another member yet. */
   readonly owned: () => Iterable<GroupPartition>;
-  /** After each heartbeat, changed or not. */
+  /** Called after each heartbeat, even if the assignment is unchanged. */
   readonly onAssignment: (assignment: Assignment) => void;
-  /** The member is none any more: it must own nothing when this returns, and joins anew. */
+  /** Called when the member was fenced. It must drop all partitions before the session rejoins. */
   readonly onFenced: (why: SordiniError) => void;
 }
 
-/** What a heartbeat says in place of a member epoch (KIP-848). */
+/** The special member epochs of a heartbeat (KIP-848). */
 const epochs = { joining: 0, leaving: -1, away: -2 } as const;
 
 const fencings: ReadonlySet<string> = new Set([
@@ -49,25 +49,27 @@ const fencings: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * A member's conversation with its coordinator, whoever that is at the moment: heartbeats and
- * commits, one at a time, each repeated until it is answered (docs/adr/0026).
+ * Sends a member's heartbeats and commits to its current coordinator, one at a time, and retries
+ * each until it gets a response (docs/adr/0026).
  */
 export class Session {
   readonly #options: SessionOptions;
   readonly #changes = new Changes();
   #stream: SessionStream | null = null;
-  /** Of the last stream: tried first, since a grace leaves no time for a search. */
+  /**
+   * The last stream's address. It is tried first, as the grace period is too short for a lookup.
+   */
   #address: Address | null = null;
   #welcome = { memberId: "", sessionTimeoutMs: 0, graceMs: 0 };
   #epoch: number = epochs.joining;
   #lastEpoch: number | null = null;
   #heartbeatAtMs: Millis = 0;
   #isHeartbeatDue = true;
-  /** When the last heartbeat was sent that the coordinator took; null: it never joined. */
+  /** When the last accepted heartbeat was sent. Null if the member has never joined. */
   #heardMs: Millis | null = null;
-  /** Until then nobody else is given its partitions, as far as it can know. */
+  /** Until this time, the coordinator will not reassign the member's partitions. */
   sureUntilMs: Millis = Number.NEGATIVE_INFINITY;
-  /** Null while all goes well. */
+  /** The current series of failures, or null while the session is healthy. */
   trouble: Wait | null = null;
 
   constructor(options: SessionOptions) {
@@ -81,7 +83,7 @@ export class Session {
     return this.#epoch > 0 ? { id: this.#welcome.memberId, epoch: this.#epoch } : undefined;
   }
 
-  /** Joins, and stays until it has left. Rejects with what trying again cannot cure. */
+  /** Joins the group and runs until the member leaves. Rejects with a fatal error. */
   async run(): Promise<void> {
     const { runtime, signal } = this.#options;
     let failures = 0;
@@ -94,11 +96,11 @@ export class Session {
         await pause(runtime, retryDelayMs(runtime.rng, ++failures), signal);
       }
     }
-    // Whatever becomes of it: the end of the stream says the same, a little later.
+    // Ignore a failure: closing the stream also removes the member, only slightly later.
     await this.#stream?.ask({ heartbeat: { memberEpoch: this.#lastEpoch } }).catch(() => null);
   }
 
-  /** There is a commit in the queue. */
+  /** Wakes the session, for example to send a queued commit. */
   wake(): void {
     this.#changes.tell();
   }
@@ -108,7 +110,7 @@ export class Session {
     this.wake();
   }
 
-  /** `keepsPlace`: the partitions of a static member wait for its next process. */
+  /** Leaves the group. With `keepsAssignment`, a static member's partitions await its restart. */
   leave({ keepsPlace }: { readonly keepsPlace: boolean }): void {
     const isStatic = this.#options.group.instanceId !== undefined;
     this.#lastEpoch = isStatic && keepsPlace ? epochs.away : epochs.leaving;
@@ -124,7 +126,7 @@ export class Session {
     const commit = commits.next();
     if (commit !== null) return this.#commit(stream, commit);
     this.trouble = null;
-    // No race with a timer: each would leave a listener on the promise that nobody resolves.
+    // Promise.race with a timer would leak a listener on the notifier's promise each time.
     const timer = runtime.timers.after(Math.ceil(idleMs), () => this.wake());
     return this.#changes.next().finally(() => timer.cancel());
   }
@@ -158,7 +160,7 @@ export class Session {
       topics: [...subscription.topics.keys()],
       topicPattern: subscription.pattern,
       assignor: group.assignor ?? "",
-      // The record in hand, and then hook and commit.
+      // Allow for the current record, plus the hook and the commit.
       rebalanceTimeoutMs: Math.min(group.maxProcessingMs + sureMsMax, answerWaitMsMax),
       owned: byTopic(owned()),
     };
@@ -187,17 +189,17 @@ export class Session {
     this.trouble = null;
   }
 
-  /** Throws when there is no going on. */
+  /** Prepares to retry after an error, or throws it if it is fatal. */
   #recover(error: unknown): void {
     const { runtime, brokers } = this.#options;
     if (!(error instanceof SordiniError)) throw error;
-    // What got no answer may have been carried out: the next heartbeat tells the epoch.
+    // The request may have taken effect without a response. A heartbeat resynchronizes the epoch.
     this.#isHeartbeatDue = true;
     const isMember = this.#epoch !== epochs.joining;
-    // A join is fenced too, when it commits too slowly; but a group of another kind takes none.
+    // A slow join can be fenced and retried, but a group of another type rejects every join.
     const isUnwelcome = !isMember && error.code === "GROUP_ID_NOT_FOUND";
     if (isFencing(error) && !isUnwelcome) return this.#fenced(error);
-    // A coordinator that was long in coming has only just begun to wait for the last process.
+    // Restart the timeout: a new coordinator has only just begun waiting for the old instance.
     const isUnreleased = error.code === "UNRELEASED_INSTANCE_ID";
     if (isUnreleased && this.trouble?.stuck[0]?.error?.code !== error.code) this.trouble = null;
     this.trouble ??= new Wait(runtime.clock);
@@ -209,7 +211,7 @@ export class Session {
   }
 
   #patienceMs({ code, retriable }: SordiniError): number {
-    // The last process of a static member may have died just now.
+    // The previous process of this static member may have died only moments ago.
     if (code === "UNRELEASED_INSTANCE_ID") return instanceReleaseMs;
     if (!retriable) return 0;
     return this.#heardMs === null ? this.#options.brokers.requestTimeoutMs : Infinity;
@@ -218,7 +220,7 @@ export class Session {
   #fenced(cause: SordiniError): void {
     this.#epoch = epochs.joining;
     this.sureUntilMs = Number.NEGATIVE_INFINITY;
-    const what = `the consumer has lost its partitions in group "${this.#options.group.group}"`;
+    const what = `The consumer has lost its partitions in group "${this.#options.group.group}"`;
     const why = new SordiniError("FENCED_MEMBER_EPOCH", `${what}: ${cause.message}`, { cause });
     this.#options.onFenced(why);
   }
@@ -234,7 +236,7 @@ function isFencing(error: unknown): boolean {
 
 function present<T>(field: T | null): T {
   if (field !== null) return field;
-  throw new SordiniError("UNKNOWN_SERVER_ERROR", "the coordinator has answered another question");
+  throw new SordiniError("UNKNOWN_SERVER_ERROR", "The coordinator sent an unexpected response");
 }
 
 function byTopic(partitions: Iterable<GroupPartition>) {

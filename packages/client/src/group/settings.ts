@@ -9,7 +9,7 @@ export interface GroupSettings extends GroupOptions {
   readonly maxProcessingMs: number;
 }
 
-/** Null: the consumer has no group. Throws INVALID_GROUP_ID and INVALID_CONFIG. */
+/** Validates the group options and applies defaults. Returns null if there is no group. */
 export function groupSettings(options: GroupOptions): GroupSettings | null {
   const { group, autoCommitMs = autoCommitMsDefault } = options;
   const { maxProcessingMs = maxProcessingMsDefault } = options;
@@ -25,12 +25,12 @@ export function groupSettings(options: GroupOptions): GroupSettings | null {
   for (const name of ["group", "instanceId"] as const) {
     const length = options[name]?.length ?? 1;
     if (length >= 1 && length <= groupTextLengthMax) continue;
-    const what = `${name} has ${length} characters; it may have 1 to ${groupTextLengthMax}`;
+    const what = `${name} must have 1 to ${groupTextLengthMax} characters, got ${length}`;
     throw new SordiniError(name === "group" ? "INVALID_GROUP_ID" : "INVALID_CONFIG", what);
   }
   return { ...options, group, autoCommitMs, maxProcessingMs };
 }
 
 export function needsGroup(what: string): SordiniError {
-  return invalid(`${what} needs a consumer group: client.consumer({ group: "..." })`);
+  return invalid(`${what} requires a consumer group: client.consumer({ group: "..." })`);
 }

@@ -20,12 +20,12 @@ export interface StartsOptions {
 }
 
 export interface StartSearch {
-  /** Those that are neither found yet, nor taken away again. */
+  /** Returns the partitions that are still assigned and have no start offset yet. */
   readonly left: () => readonly GroupPartition[];
   readonly onFound: (claims: readonly Claim[]) => void;
 }
 
-/** What the group has committed in `partitions`, in their order; a negative offset is none. */
+/** Fetches the group's committed offsets in request order. A negative offset means none. */
 export function fetchCommitted(
   context: CoordinatorContext,
   groupId: string,
@@ -37,17 +37,17 @@ export function fetchCommitted(
   });
 }
 
-/** Finds out where a member begins to read the partitions that it is given. */
+/** Finds the start offsets of a member's newly assigned partitions. */
 export class Starts {
   readonly #options: StartsOptions;
-  /** Partitions by topic id, when the member came. */
+  /** The partition count of each topic id at the time the member joined. */
   readonly #sizes = new Map<string, number>();
 
   constructor(options: StartsOptions) {
     this.#options = options;
   }
 
-  /** Before the member joins. Rejects for a topic that it names and that is not there. */
+  /** Must run before the member joins. Rejects if a subscribed topic does not exist. */
   async prepare(context: LeadersContext): Promise<void> {
     const { subscription, settings } = this.#options;
     const topics = [...subscription.topics.keys()];
@@ -59,10 +59,10 @@ export class Starts {
     }
   }
 
-  /** Asks until nothing is left. A partition without a leader holds up no other. */
+  /** Retries until all start offsets are found. A leaderless partition delays no other one. */
   async find(context: LeadersContext, { left, onFound }: StartSearch): Promise<void> {
     const { runtime, metadata, signal, wait } = context;
-    // A topic that is not there is waited for by asking again: it may be taken away meanwhile.
+    // Use a short timeout and retry, because a missing topic may be revoked in the meantime.
     const topicTimeoutMs = Math.min(context.topicTimeoutMs, startTogetherMs);
     for (let attempt = 1; left().length > 0; attempt++) {
       try {
@@ -72,7 +72,7 @@ export class Starts {
         wait?.failed(error);
       }
       if (left().length === 0) return;
-      // The coordinator may know of a topic, or a partition, before this client does.
+      // The coordinator may learn of a topic or partition before this client does.
       await pause(runtime, retryDelayMs(runtime.rng, attempt), signal);
       await metadata.tryRefresh();
     }
@@ -110,7 +110,7 @@ export class Starts {
   #startOf({ topicId, partition, offset }: GroupPartition & { offset: number }): StartPosition {
     if (offset >= 0) return offset;
     const { from } = this.#options.settings;
-    // All that a partition holds which is younger than the member came after "latest".
+    // A partition created after the member joined holds only records newer than "latest".
     const isNew = from === "latest" && partition >= (this.#sizes.get(topicId) ?? 0);
     return isNew || offset === offsetKinds.earliest ? "earliest" : from;
   }
@@ -118,7 +118,7 @@ export class Starts {
 
 type Sizes = readonly { readonly topicId: string; readonly partitions: readonly unknown[] }[];
 
-/** Members that start together share one question. When it fails, what is known has to do. */
+/** Members that start together share one refresh. If it fails, cached metadata is used. */
 async function namedTopics({ metadata }: LeadersContext, names: readonly string[]) {
   await metadata.tryRefresh();
   return names.flatMap((name) => metadata.topic(name) ?? []);

@@ -6,9 +6,9 @@ import type { TopicDefinition } from "../types/topic.ts";
 
 /** The topics that a member wants to read. */
 export class Subscription {
-  /** By name, with how they are decoded. */
+  /** The subscribed topics by name, each with its definition. */
   readonly topics = new Map<string, TopicDefinition | undefined>();
-  /** As the coordinator takes it: RE2, for whole names. Empty: none. */
+  /** The RE2 pattern for the coordinator, which matches whole names. Empty if there is none. */
   readonly pattern: string;
   readonly #patterns: RegExp[] = [];
 
@@ -18,7 +18,7 @@ export class Subscription {
       else if (!isPartitionSource(source))
         this.topics.set(topicNameOf(source), definitionOf(source));
       else {
-        const what = "a group chooses its members' partitions: name the topic, or leave out group";
+        const what = "A group member cannot select partitions. Subscribe to the topic or omit group.";
         throw new SordiniError("INVALID_REQUEST", what);
       }
     }
@@ -27,7 +27,7 @@ export class Subscription {
       .map(({ source, ignoreCase }) => `.*(?${ignoreCase ? "i" : ""}:${source}).*`)
       .join("|");
     if (this.pattern.length > groupTextLengthMax) {
-      const what = `a pattern of ${this.pattern.length} characters is too long: name the topics`;
+      const what = `The pattern is too long (${this.pattern.length} characters). List the topics.`;
       throw new SordiniError("INVALID_REGULAR_EXPRESSION", what);
     }
   }

@@ -4,41 +4,41 @@ import type { OnDelivery, RecordMetadata } from "../types/producer.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { callBack } from "../waiting.ts";
 
-/** What became of a batch, or of one record of it. */
+/** The delivery result of a batch, or of one of its records. */
 export type Outcome =
   | { readonly error: null; readonly offset: number; readonly partition: number }
   | { readonly error: SordiniError; readonly offset: -1 };
 
 /**
- * The records that share one fate: gathered, sent and acknowledged together. Whoever waits for one
- * of them waits for the batch's one promise, or is called back.
+ * Records that are sent and acknowledged together. Each record either has a callback or waits on
+ * the batch's shared promise.
  */
 export class Batch {
   readonly place: TopicPartition;
   readonly createdMs: number;
-  /** Records so far. */
+  /** The number of records. */
   count = 0;
-  /** What the batch takes of the producer's buffer until it is settled. */
+  /** The buffer space that the batch occupies until it is settled. */
   bufferedBytes = 0;
-  /** The batch as it is sent; null until it is closed and, where that is wanted, compressed. */
+  /** The encoded batch. Null until the batch is closed and compressed. */
   bytes: Uint8Array | null = null;
-  /** It has its place in the producer's sequence, which a retry must not change. */
+  /** Whether the batch has its sequence number, which a retry must not change. */
   isSealed = false;
   /**
-   * The batches that left together with this one, when nobody knows whether they were stored: to be
-   * recognized, they have to come again as they came.
+   * The batches that were sent together with this one, if the outcome of that request is unknown.
+   * The leader only detects the duplicates if the retry contains the same batches.
    */
   sentWith: readonly Batch[] | null = null;
-  /** The batch uncompressed, while it is being compressed on another thread. */
+  /** The uncompressed batch, while the thread pool is compressing it. */
   plain: Uint8Array | null = null;
-  /** Called back in order of the records; null for those that are awaited. */
+  /** One entry per record. Null marks a record that is awaited instead. */
   readonly #callbacks: (OnDelivery | null)[] = [];
   #outcome: Outcome | null = null;
-  /** Set when the batch was split: each record's own outcome, in the order of the records. */
+  /** The outcome of each record. Set only if the batch was split. */
   #outcomes: readonly Outcome[] | null = null;
   #shared: PromiseWithResolvers<void> | null = null;
   #waiting: (() => void)[] = [];
-  /** Indexes of records whose partition the program named; null: of none. */
+  /** The indexes of records with an explicit partition, or null if there are none. */
   #pinned: Set<number> | null = null;
 
   constructor(place: TopicPartition, createdMs: number) {
@@ -50,18 +50,18 @@ export class Batch {
     return this.#outcome !== null;
   }
 
-  /** Counts a record whose fate is told to `callback`. */
+  /** Registers a record whose result goes to `callback`. */
   add(callback: OnDelivery | null): void {
     this.count++;
     this.#callbacks.push(callback);
   }
 
-  /** Counts a record whose fate is awaited. */
+  /** Registers a record and returns a promise for its result. */
   addAwaited(): Promise<RecordMetadata> {
     const index = this.count;
     this.add(null);
     this.#shared ??= Promise.withResolvers<void>();
-    // A promise that is made by `then` costs half of one with functions that settle it.
+    // A promise from `then` costs half as much as one with its own resolver functions.
     return this.#shared.promise.then(() => {
       const error = this.errorOf(index);
       if (error !== null) throw error;
@@ -69,7 +69,7 @@ export class Batch {
     });
   }
 
-  /** The record that is counted next belongs to this very partition: the program said so. */
+  /** Marks the next record as having an explicit partition. */
   pinNext(): void {
     this.#pinned ??= new Set();
     this.#pinned.add(this.count);
@@ -79,7 +79,7 @@ export class Batch {
     return this.#pinned?.has(index) === true;
   }
 
-  /** Acknowledged, with the first record's offset (-1: the broker does not say), or failed. */
+  /** Completes the batch with an error or with its base offset, which is -1 if unknown. */
   settle(outcome: Outcome): void {
     assert(this.#outcome === null, "a batch is settled once");
     this.#outcome = outcome;
@@ -100,24 +100,24 @@ export class Batch {
     this.settle(outcomes.find(({ error }) => error !== null) ?? (outcomes[0] as Outcome));
   }
 
-  /** Why the record failed; null when it did not. Only after the batch is settled. */
+  /** Returns the record's error, or null if it was stored. The batch must be settled. */
   errorOf(index: number): SordiniError | null {
     const outcome = this.#outcomes?.[index] ?? this.#outcome;
     assert(outcome !== null, "the batch is not settled yet");
     return outcome.error;
   }
 
-  /** Where the record is. Only after the batch is settled. */
+  /** Returns the record's partition and offset. The batch must be settled. */
   placeOf(index: number): RecordMetadata {
     const { topic, partition } = this.place;
     const own = this.#outcomes?.[index];
-    // Not always the batch's partition: a topic that was created again may have moved it.
+    // The record may have moved to another partition if the topic was recreated.
     if (own?.error === null) return { topic, partition: own.partition, offset: own.offset };
     const first = own === undefined && this.#outcome !== null ? this.#outcome.offset : -1;
     return { topic, partition, offset: first < 0 ? -1 : first + index };
   }
 
-  /** Resolves once the batch is settled, however that ends. */
+  /** Resolves once the batch has succeeded or failed. */
   whenSettled(): Promise<void> {
     if (this.isSettled) return Promise.resolve();
     return new Promise((resolve) => this.#waiting.push(resolve));

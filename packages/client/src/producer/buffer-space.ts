@@ -1,10 +1,10 @@
-/** Counts the bytes of records that are not settled, and wakes whoever waits for room. */
+/** Accounts for the bytes of unacknowledged records, and signals when space is available. */
 export class BufferSpace {
   readonly #bytesMax: number;
   readonly #onRoom: () => void;
   #usedBytes = 0;
 
-  /** `onRoom` is called whenever bytes were freed and there is room. */
+  /** `onSpace` is called whenever bytes are freed and usage is below the limit. */
   constructor(bytesMax: number, onRoom: () => void) {
     this.#bytesMax = bytesMax;
     this.#onRoom = onRoom;
@@ -14,7 +14,7 @@ export class BufferSpace {
     return this.#usedBytes;
   }
 
-  /** A record may be taken; the last one may go beyond the bound by its own size. */
+  /** Whether another record may be added. That record may exceed the limit by its own size. */
   get hasRoom(): boolean {
     return this.#usedBytes < this.#bytesMax;
   }

@@ -1,9 +1,7 @@
 import { BatchBuilder } from "@sordini/records";
 import { spareBuildersMax } from "../limits.ts";
 
-/**
- * Batch buffers go from batch to batch and from partition to partition; a few idle ones are kept.
- */
+/** A small pool of batch buffers that all partitions share. */
 export class Builders {
   readonly #bytesMax: number;
   readonly #spare: BatchBuilder[] = [];

@@ -7,13 +7,13 @@ import type { Bytes, Serde, Topic } from "../types/topic.ts";
 type AnyRecord = OutgoingRecord<unknown, unknown>;
 type AnySerde = Serde<never, unknown>;
 
-/** A record's key, value and headers as bytes or text. Throws SerializationError. */
+/** Serializes a record's key, value and headers. Throws SerializationError. */
 export function contentOf(topic: Topic, record: AnyRecord): RecordContent {
   const definition = typeof topic === "string" ? undefined : topic;
   const name = nameOf(topic);
   if (typeof record !== "object" || record === null || Array.isArray(record)) {
-    const hint = Array.isArray(record) ? "; sendMany takes several" : "";
-    const what = `a record is an object, { key, value, headers }, not ${shown(record)}${hint}`;
+    const hint = Array.isArray(record) ? ". Use sendMany for several records." : "";
+    const what = `A record must be an object { key, value, headers }, got ${shown(record)}${hint}`;
     throw new SerializationError(what, { topic: name });
   }
   const { key = null, value, headers } = record;
@@ -24,7 +24,7 @@ export function contentOf(topic: Topic, record: AnyRecord): RecordContent {
   };
 }
 
-/** For a record that has to wait: the program may use its memory again once it has given it. */
+/** Copies a record that must wait, because the caller may reuse its buffers after `send`. */
 export function copyOf({ key, value, headers }: RecordContent): RecordContent {
   return {
     key: copied(key),
@@ -39,7 +39,7 @@ function copied<T>(bytes: T): T | Uint8Array {
 
 interface Part {
   readonly topic: string;
-  /** What of the record it is. */
+  /** Either "key" or "value". */
   readonly side: string;
 }
 
@@ -49,14 +49,14 @@ function toBytes(serde: AnySerde | undefined, value: unknown, part: Part): Bytes
   return checked(bytes, part);
 }
 
-// The types of the topic's definition have said already that the serde takes this value.
+// The cast is safe because the topic definition's types already constrain the value.
 function serialize(serde: AnySerde, value: unknown, { topic, side }: Part): unknown {
   try {
     return serde.serialize(value as never);
   } catch (error) {
     const isSerde = typeof serde?.serialize === "function";
     const why = isSerde ? (error as Error).message : notASerde(side, serde);
-    const what = `${side} cannot be written: ${why}`;
+    const what = `Cannot serialize the ${side}: ${why}`;
     throw new SerializationError(what, { topic, cause: error });
   }
 }
@@ -65,24 +65,24 @@ function checked(bytes: unknown, { topic, side }: Part): Bytes {
   if (isBytes(bytes)) return bytes;
   const found = bytes === undefined ? "missing" : `of type ${typeof bytes}`;
   throw new SerializationError(
-    `${side} is ${found}; give bytes, text or null, or a topic with a serde for its ${side}`,
+    `The ${side} is ${found}. Pass bytes, a string or null, or define a ${side} serde.`,
     { topic },
   );
 }
 
 function toHeaders(headers: unknown, topic: string): readonly RecordHeader[] {
   const malformed = (found: string): SerializationError =>
-    new SerializationError(`${found}; give { name: value } or [[name, value], ...]`, { topic });
+    new SerializationError(`${found}. Pass { name: value } or [[name, value], ...]`, { topic });
   if (typeof headers !== "object" || headers === null) {
     throw malformed(`headers is ${shown(headers)}`);
   }
   const pairs = Symbol.iterator in headers ? headers : Object.entries(headers);
   return Array.from(pairs as Iterable<unknown>, (pair, index) => {
-    if (!Array.isArray(pair) || pair.length !== 2) throw malformed(`header ${index} is not a pair`);
+    if (!Array.isArray(pair) || pair.length !== 2) throw malformed(`Header ${index} is not a pair`);
     const [key, value] = pair as unknown[];
-    if (typeof key !== "string") throw malformed(`the name of header ${index} is ${shown(key)}`);
+    if (typeof key !== "string") throw malformed(`The name of header ${index} is ${shown(key)}`);
     if (value === null || isBytes(value)) return { key, value };
-    const what = `header "${key}" is ${shown(value)}; give bytes, text or null`;
+    const what = `Header "${key}" must be bytes, a string or null, got ${shown(value)}`;
     throw new SerializationError(what, { topic });
   });
 }
@@ -91,10 +91,10 @@ function isBytes(value: unknown): value is Bytes {
   return typeof value === "string" || value instanceof Uint8Array;
 }
 
-/** Throws for what is no topic, such as the one argument of kafkajs' `send`. */
+/** Returns the topic's name. Throws for anything else, such as kafkajs's `send` argument. */
 export function nameOf(topic: Topic | undefined): string {
   const name = typeof topic === "string" ? topic : topic?.name;
   if (typeof name === "string") return name;
-  const what = `the topic is ${shown(topic)}; give its name or { name }: send("orders", { value })`;
+  const what = `Expected a topic name or { name }, as in send("orders", record), got ${shown(topic)}`;
   throw new SordiniError("INVALID_TOPIC_EXCEPTION", what);
 }

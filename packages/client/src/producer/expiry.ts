@@ -8,7 +8,7 @@ export interface ExpiryTimes {
 }
 
 /**
- * Fails what has waited for too long, or for a topic that is gone. What is under way is left alone.
+ * Fails batches that have timed out or whose topic was deleted. Skips a queue that is in flight.
  */
 export function expireBatches(queue: PartitionQueue, times: ExpiryTimes): void {
   const { now, deliveryTimeoutMs, topicTimeoutMs } = times;
@@ -26,7 +26,7 @@ export function expireBatches(queue: PartitionQueue, times: ExpiryTimes): void {
     () => {
       const tries = queue.failures === 1 ? "1 attempt" : `${queue.failures} attempts`;
       const why = queue.lastError === null ? "" : `; last error: ${queue.lastError.message}`;
-      const what = `not acknowledged within ${deliveryTimeoutMs} ms after ${tries}${why}`;
+      const what = `Not acknowledged within ${deliveryTimeoutMs} ms after ${tries}${why}`;
       return new TimeoutError(what, { ...place, cause: queue.lastError });
     },
     ({ createdMs }) => now - createdMs >= deliveryTimeoutMs,
@@ -34,6 +34,6 @@ export function expireBatches(queue: PartitionQueue, times: ExpiryTimes): void {
 }
 
 function topicGone({ place, lastError }: PartitionQueue): SordiniError {
-  const what = `there is no topic "${place.topic}" any more`;
+  const what = `Topic "${place.topic}" no longer exists`;
   return new SordiniError("UNKNOWN_TOPIC_OR_PARTITION", what, { ...place, cause: lastError });
 }

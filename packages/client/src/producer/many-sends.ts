@@ -5,21 +5,21 @@ import type { WaitingMany } from "./topic-entry.ts";
 
 export interface ManySends<R> {
   readonly records: Iterable<R>;
-  /** Puts a record into its batch, for which there is room. Throws where it cannot be sent. */
+  /** Appends a record to its batch. Space must be available. Throws for an invalid record. */
   readonly put: (record: R, onDelivery: OnDelivery) => void;
   readonly sinceMs: Millis;
   readonly signal: AbortSignal | undefined;
 }
 
 /**
- * A `sendMany` as one place in its topic's line, which it keeps until its last record is taken.
- * Records are taken as there is room, so the iterable may be longer than memory.
+ * Represents a `sendMany` call as one entry in its topic's wait queue. Records are pulled from the
+ * iterable as buffer space allows, so the iterable may be larger than memory.
  */
 export function waitingMany<R>({ records, put, sinceMs, signal }: ManySends<R>): WaitingMany {
   const outcome = Promise.withResolvers<RecordMetadata[]>();
   const places: RecordMetadata[] = [];
   let firstError: SordiniError | null = null;
-  /** The records that are under way, and the iterable itself. */
+  /** The number of unsettled records, plus one until the iterable is exhausted. */
   let open = 1;
   const settleOne = (): void => {
     if (--open > 0) return;
@@ -47,7 +47,7 @@ export function waitingMany<R>({ records, put, sinceMs, signal }: ManySends<R>):
     }
   }
 
-  // Who gathers records in an array empties it once he has handed it over.
+  // Copy an array, because callers often clear and reuse it right after the call.
   const steps = putEach(Array.isArray(records) ? [...records] : records);
   outcome.promise.catch(() => steps.return(undefined));
   return { kind: "many", sinceMs, outcome, putNext: () => steps.next().done !== true };

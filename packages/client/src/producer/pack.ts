@@ -12,14 +12,14 @@ import { nodeCompression } from "@sordini/compression";
 import { offLoopBytesMin } from "../limits.ts";
 import { compressOffLoop, hasOffLoopForm } from "../off-loop.ts";
 
-/** A closed batch, but for its seal; or uncompressed and on its way there. */
+/** An encoded batch without its sequence number and CRC. It may still be compressing. */
 export type Packed =
   | { readonly bytes: Uint8Array; readonly plain: null }
   | { readonly bytes: Promise<Uint8Array>; readonly plain: Uint8Array };
 
 /**
- * Closes a batch; the builder is free then. Compression of a small one happens at once; that of a
- * large one on another thread, where the codec has such a form.
+ * Encodes a batch, after which the builder can be reused. Large gzip and zstd batches are
+ * compressed on the thread pool, and all others synchronously.
  */
 export function pack(builder: BatchBuilder, codec: CompressionCodec): Packed {
   if (builder.sizeBytes < offLoopBytesMin || !hasOffLoopForm(codec)) {
@@ -32,7 +32,7 @@ export function pack(builder: BatchBuilder, codec: CompressionCodec): Packed {
   return { bytes, plain };
 }
 
-/** The CRC covers the place in the producer's sequence, which is given when the batch leaves. */
+/** The CRC covers the sequence number, so it is computed when the batch is first sent. */
 const later: Crc32c = () => 0;
 
 function assemble(plain: Uint8Array, block: Uint8Array, codec: CompressionCodec): Uint8Array {

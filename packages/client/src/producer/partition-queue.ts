@@ -26,60 +26,58 @@ export interface QueueContext {
   readonly compression: CompressionCodec;
   readonly space: BufferSpace;
   readonly guard: Guard;
-  /** Null: the producer is not idempotent. */
+  /** Null if the producer is not idempotent. */
   readonly name: ProducerName | null;
-  /** A batch is full, or was compressed on another thread: it need not linger any longer. */
+  /** Called when a batch is full or has finished compressing, and should be sent. */
   readonly onReady: () => void;
 }
 
-/** Batches in a row that are under way to their leader together, and share its answer. */
+/** Consecutive batches of one partition that are sent in one request and share its result. */
 export interface Run {
   readonly queue: PartitionQueue;
   readonly batches: readonly Batch[];
   readonly sizeBytes: number;
-  /** The answer, if it is an error that trying again does not cure. */
+  /** The non-retriable error that the leader returned, if any. */
   refusal: SordiniError | null;
 }
 
 /**
- * One partition's records on their way: an open batch that takes more, closed ones in order, and
- * runs that are under way. Without sequence numbers that is one run: a broker could not tell that
- * an earlier one is missing, and would store a second one before the first one's retry.
+ * The unacknowledged records of one partition: an open batch, closed batches in order, and record
+ * sets in flight.
  *
- * With them a leader stores nothing behind a gap, and knows what comes again. So whatever befalls
- * one run, all go back to the front and leave again in their order. An idempotent producer's batch
- * whose fate is not known never gets another place in the sequence, as it might be stored twice.
+ * Without idempotence only one record set may be in flight, or a later one could overtake a retry.
+ * With idempotence the leader rejects gaps and detects duplicates, so after any failure all record
+ * sets are requeued and resent in order. A batch with an unknown outcome never gets a new sequence
+ * number, because it could then be stored twice.
  */
 export class PartitionQueue {
   readonly place: TopicPartition;
   readonly #context: QueueContext;
   #open: { readonly batch: Batch; readonly builder: BatchBuilder } | null = null;
   readonly #closed: Batch[] = [];
-  /** In the order in which they left. */
+  /** In the order in which they were sent. */
   #underWay: Run[] = [];
   readonly #sequence: Sequence;
-  /** The leader has acknowledged something, so that it knows where the sequence is. */
+  /** Whether the leader has acknowledged a batch, and so knows the current sequence. */
   #isSteady = false;
-  /** Bytes of records that wait here or are under way. */
+  /** Bytes of records that are queued or in flight. */
   bufferedBytes = 0;
-  /** Bytes of all records that ever came here. */
+  /** Total bytes ever appended. */
   takenBytes = 0;
-  /** Not to be sent before; set after a failure. */
+  /** The earliest time of the next attempt after a failure. */
   retryAtMs = 0;
-  /** Of the leader that was sent to last. */
+  /** The epoch of the leader that the last request went to. */
   leaderEpoch = -1;
-  /** Failures in a row. */
+  /** The number of consecutive failures. */
   failures = 0;
   lastError: SordiniError | null = null;
-  /** Since when nothing has moved: the first failure, or a request without an answer. */
+  /** When progress stopped: the first failure, or the start of an unanswered request. */
   #stuckSinceMs: Millis | null = null;
-  /** Since when brokers say that there is no such topic. */
+  /** When brokers started to report that the topic does not exist. */
   unknownSinceMs: number | null = null;
-  /**
-   * 1 after a broker refused a run of several batches: which of them it meant is found one by one.
-   */
+  /** Drops to 1 after a multi-batch record set is rejected, to find the offending batch. */
   #runBatchesMax = batchesPerRequestMax;
-  /** Set while the sender has this queue on its list. */
+  /** Whether the queue is on the sender's ready list. */
   isListed = false;
 
   constructor(place: TopicPartition, context: QueueContext) {
@@ -92,7 +90,7 @@ export class PartitionQueue {
     return this.#underWay.length > 0;
   }
 
-  /** False: what became of it is known, or was asked for anew. */
+  /** Returns false if the record set has been settled or requeued. */
   isAwaited(run: Run): boolean {
     return this.#underWay.includes(run);
   }
@@ -101,14 +99,14 @@ export class PartitionQueue {
     return this.#underWay[0];
   }
 
-  /** False: an idempotent producer that has no id yet. */
+  /** False while an idempotent producer is waiting for its producer id. */
   get isNamed(): boolean {
     return this.#sequence.isReady;
   }
 
   /**
-   * Another run may leave. Behind one that is under way only what is full: the rest gathers
-   * meanwhile, since many small batches cost more than they gain.
+   * Whether another record set may be sent. Only full batches are pipelined behind one in flight,
+   * because many small batches cost more than they gain.
    */
   get isFree(): boolean {
     if (this.#underWay.length === 0) return true;
@@ -119,36 +117,36 @@ export class PartitionQueue {
     return this.#open === null && this.#closed.length === 0;
   }
 
-  /** When the oldest batch that is not under way was begun; undefined when there is none. */
+  /** The creation time of the oldest unsent batch, if there is one. */
   get oldestMs(): number | undefined {
     return (this.#closed[0] ?? this.#open?.batch)?.createdMs;
   }
 
-  /** There is a batch that no record can be added to any more. */
+  /** Whether a closed batch is waiting to be sent. */
   get hasClosed(): boolean {
     return this.#closed.length > 0;
   }
 
-  /** What there is to tell while nothing moves; null while something may. */
+  /** The state to report to `onWaiting`, or null if the queue is making progress. */
   get stuck(): Stuck | null {
     const { place, failures: attempts, lastError: error } = this;
     const sinceMs = this.#stuckSinceMs;
     return sinceMs === null ? null : { place, sinceMs, attempts, error };
   }
 
-  /** It is its leader's turn: to answer, or to grant credit. */
+  /** Records that the queue is waiting for a response or for credit from its leader. */
   waits(): void {
     this.#stuckSinceMs ??= this.#context.clock.monotonicMs();
   }
 
-  /** An attempt failed, whether or not anything of this queue was under way. */
+  /** Records a failed attempt, even if nothing was in flight. */
   failed(error: SordiniError): void {
     this.failures++;
     this.lastError = error;
     this.waits();
   }
 
-  /** Puts the record into the open batch, which is returned. Throws MESSAGE_TOO_LARGE. */
+  /** Appends the record and returns its batch. Throws MESSAGE_TOO_LARGE. */
   append(content: RecordContent, timestampMs: Millis): Batch {
     const open = this.#open ?? this.#begin();
     const before = open.builder.sizeBytes;
@@ -165,7 +163,7 @@ export class PartitionQueue {
     return this.append(content, timestampMs);
   }
 
-  /** Ends the open batch: what comes next goes into another one. */
+  /** Closes the open batch, so that the next record starts a new one. */
   close(): void {
     if (this.#open === null) return;
     const { batch, builder } = this.#open;
@@ -175,7 +173,7 @@ export class PartitionQueue {
     this.#context.builders.giveBack(builder);
   }
 
-  /** Takes what may be sent next, at least one batch and otherwise up to `bytesMax`. */
+  /** Takes the next batches to send, up to `bytesMax` but at least one if any is ready. */
   takeRun(bytesMax: number): Run | null {
     if (this.#closed.length === 0) this.close();
     const batches = this.#closed.splice(0, this.#countNext(bytesMax));
@@ -188,7 +186,7 @@ export class PartitionQueue {
     return run;
   }
 
-  /** The run was stored, the first record at `baseOffset` (-1: not known). */
+  /** Completes a stored record set. `baseOffset` is -1 if it is unknown. */
   succeed(run: Run, baseOffset: number): void {
     let offset = baseOffset;
     this.#underWay = this.#underWay.filter((other) => other !== run);
@@ -201,7 +199,7 @@ export class PartitionQueue {
     }
   }
 
-  /** What is under way goes back to the front, to be sent again in the same order. */
+  /** Moves everything in flight back to the front of the queue, in the same order. */
   retryRuns(): void {
     if (this.#sequence.isCounted) {
       for (const { batches } of this.#underWay) {
@@ -213,24 +211,24 @@ export class PartitionQueue {
   }
 
   /**
-   * Whether an error that trying again does not cure is the last word on the first run under way.
-   * It is not when a leader does not know what was acknowledged before, and this run may be stored:
-   * another leader may have taken over, unheard of by that one and by us, and know both.
+   * Returns whether a non-retriable error is final for the first record set in flight. A sequence
+   * error is not final if an earlier attempt may have been stored: this leader may be stale, and
+   * its successor may have those batches.
    */
   isRefused({ batches }: Run, { code }: SordiniError): boolean {
     return !sequenceErrors.has(code) || batches[0]?.sentWith === null;
   }
 
   /**
-   * The run was refused for good, and with it what is under way behind it. Several batches are
-   * tried one by one; one batch is halved where its other records may fare better; what is left has
-   * failed, unless all that it needs is another place in the producer's sequence.
+   * Handles a final rejection, and requeues everything in flight. A sequence error starts a new
+   * producer epoch. Otherwise, several batches are retried one by one, a single batch is split if
+   * only some of its records may be at fault, and anything else fails.
    */
   refuseRun({ batches }: Run, error: SordiniError): void {
     this.#takeBack();
     this.#recovered();
     if (sequenceErrors.has(error.code)) {
-      // A leader lacks what was acknowledged before, or somebody else writes under this id.
+      // The leader lacks acknowledged batches, or another producer is using this id.
       if (error.code === "INVALID_PRODUCER_EPOCH") this.#sequence.rename();
       this.#isSteady = false;
       return this.#beginEpoch();
@@ -251,9 +249,9 @@ export class PartitionQueue {
   }
 
   /**
-   * Fails batches from the front while `isDue` says so; nothing of them is under way. With one that
-   * may be stored fail the others of which that is not known: without it they are out of order, and
-   * in another place of the sequence they might be stored twice.
+   * Fails batches from the front while `isDue` returns true. Nothing may be in flight. If a batch
+   * with an unknown outcome fails, so do the following ones with an unknown outcome: their sequence
+   * numbers now follow a gap, and new numbers could store them twice.
    */
   failWaiting(error: () => SordiniError, isDue: (batch: Batch) => boolean): void {
     const first = this.#closed[0] ?? this.#open?.batch;
@@ -270,13 +268,13 @@ export class PartitionQueue {
     if (this.#closed.length === 0) this.failWaiting(error, isDue);
   }
 
-  /** Every batch that is not settled yet, in order. */
+  /** Returns all unsettled batches in order. */
   unsettled(): readonly Batch[] {
     const open = this.#open === null ? [] : [this.#open.batch];
     return [...this.#underWay.flatMap(({ batches }) => batches), ...this.#closed, ...open];
   }
 
-  /** Nothing that was learnt under the topic's last id holds under its new one. */
+  /** Resets the leader and sequence state after the topic was recreated. */
   restart(): void {
     this.leaderEpoch = -1;
     this.retryAtMs = 0;
@@ -285,7 +283,7 @@ export class PartitionQueue {
     this.#beginEpoch();
   }
 
-  /** Gives away every batch, closed; nothing of them is under way. */
+  /** Closes, removes and returns all batches. Nothing may be in flight. */
   takeAll(): readonly Batch[] {
     this.close();
     const batches = this.#closed.splice(0);
@@ -293,9 +291,9 @@ export class PartitionQueue {
     return batches;
   }
 
-  /** Takes over a batch that was made of another queue's. */
+  /** Appends a batch that was built from another queue's records. */
   adopt({ batch, builder }: Part): void {
-    this.close(); // the order is that of adoption
+    this.close(); // Closing the open batch keeps the records in order.
     this.bufferedBytes += batch.bufferedBytes;
     this.#closed.push(batch);
     this.#pack(batch, builder);
@@ -312,13 +310,12 @@ export class PartitionQueue {
     this.#open = null;
   }
 
-  /** A record that is larger than a batch should be gets a batch of its own. */
+  /** Puts a record that exceeds the batch size into a batch of its own. */
   #appendAlone(content: RecordContent, timestampMs: Millis): Batch {
     const builder = new BatchBuilder({ bytesMax: singleRecordBatchBytesMax });
     if (!builder.append(content, timestampMs)) {
-      const most = singleRecordBatchBytesMax;
-      const what = `the record has more than ${most} bytes, which no setting allows`;
-      throw new SordiniError("MESSAGE_TOO_LARGE", `${what}: send parts`, this.place);
+      const what = `The record exceeds the limit of ${singleRecordBatchBytesMax} bytes. Split it.`;
+      throw new SordiniError("MESSAGE_TOO_LARGE", what, this.place);
     }
     const batch = new Batch(this.place, this.#context.clock.monotonicMs());
     this.#count(batch, builder.sizeBytes);
@@ -329,8 +326,8 @@ export class PartitionQueue {
   }
 
   /**
-   * Gives a closed batch its bytes, now or later. What compressing throws is told later too: the
-   * record that closed the batch may be another one's.
+   * Encodes a closed batch, possibly asynchronously. A compression error is always reported
+   * asynchronously, because the `send` that closed the batch belongs to a different record.
    */
   #pack(batch: Batch, builder: BatchBuilder): void {
     const { compression, guard, onReady } = this.#context;
@@ -358,7 +355,7 @@ export class PartitionQueue {
     const at = this.#closed.indexOf(batch);
     if (at < 0) return;
     this.#closed.splice(at, 1);
-    const what = `the batch could not be compressed: ${String(cause)}`;
+    const what = `Cannot compress the batch: ${String(cause)}`;
     this.#settle(batch, {
       error: new SordiniError("UNKNOWN_SERVER_ERROR", what, { ...this.place, cause }),
       offset: -1,
@@ -379,7 +376,7 @@ export class PartitionQueue {
     batch.settle(outcome);
   }
 
-  /** Batches that may leave now, besides those that are under way; none behind a refused one. */
+  /** How many more batches may be sent now. None may follow a rejected record set. */
   get #leavingMax(): number {
     if (!this.#sequence.isCounted) return this.#runBatchesMax;
     let count = 0;
@@ -405,7 +402,7 @@ export class PartitionQueue {
     return count;
   }
 
-  /** Gives a batch that leaves its place in the producer's sequence; its size. */
+  /** Assigns the batch its sequence number on the first send, and returns its size. */
   #seal(batch: Batch): number {
     const bytes = batch.bytes as Uint8Array;
     if (!batch.isSealed) {
@@ -420,7 +417,7 @@ export class PartitionQueue {
     this.#underWay = [];
   }
 
-  /** What waits here is not stored, and begins the sequence anew. */
+  /** Restarts the sequence in a new epoch. No queued batch may have been stored. */
   #beginEpoch(): void {
     const isKnown = this.#sequence.beginEpoch();
     this.#isSteady &&= isKnown;
@@ -440,24 +437,24 @@ export class PartitionQueue {
   }
 }
 
-/** What to do about a record that its topic does not take. */
+/** Adds advice to a MESSAGE_TOO_LARGE error for a single record. */
 function ofOneRecord(error: SordiniError): SordiniError {
   const { code, topic, partition } = error;
   if (code !== "MESSAGE_TOO_LARGE") return error;
   const what =
-    `the record is too large for topic "${topic}": ${error.message}; raise that setting of the ` +
-    "topic (alterConfigs, `sordini topic alter`), or send less";
+    `The record is too large for topic "${topic}": ${error.message}; send a smaller record, or ` +
+    "raise that limit with alterConfigs or `sordini topic alter`";
   return new SordiniError(code, what, { topic, partition, cause: error });
 }
 
-/** The batch is not the next one of its producer, as far as the leader knows. */
+/** Errors that mean the leader expected a different sequence number or epoch. */
 const sequenceErrors: ReadonlySet<string> = new Set([
   "OUT_OF_ORDER_SEQUENCE_NUMBER",
   "INVALID_PRODUCER_EPOCH",
   "UNKNOWN_PRODUCER_ID",
 ]);
 
-/** Errors that say something of the batch's size, or of some record in it. */
+/** Errors that are caused by the batch's size or by one of its records. */
 const recordErrors: ReadonlySet<string> = new Set([
   "MESSAGE_TOO_LARGE",
   "RECORD_LIST_TOO_LARGE",
@@ -465,7 +462,7 @@ const recordErrors: ReadonlySet<string> = new Set([
   "INVALID_TIMESTAMP",
 ]);
 
-/** The halves of a batch; none when it cannot be halved, for whatever reason. */
+/** Returns the two halves of a batch, or an empty list if it cannot be split. */
 function partsOf(batch: Batch): readonly Part[] {
   try {
     return splitBatch(batch);

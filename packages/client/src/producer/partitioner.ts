@@ -2,8 +2,8 @@ import { utf8Encode, wordAt } from "@sordini/base";
 import type { Bytes } from "../types/topic.ts";
 
 /**
- * The partition of a key as Java's client chooses it, so that equal keys from any client land
- * together. Text is hashed as UTF-8. An empty key is a key.
+ * Chooses a key's partition exactly as the Java client does, so that all clients agree. Strings are
+ * hashed as UTF-8. An empty key is hashed like any other.
  */
 export function partitionOfKey(key: Bytes, partitionCount: number): number {
   return (murmur2(bytesOf(key)) & 0x7fff_ffff) % partitionCount;
@@ -18,7 +18,7 @@ function bytesOf(key: Bytes): Uint8Array {
   return scratch.subarray(0, key.length);
 }
 
-// Most keys are short ASCII; for those this loop takes a fifth of the time of the text encoder.
+// Most keys are short ASCII strings, for which this loop is five times faster than TextEncoder.
 function copyAscii(key: string): boolean {
   for (let i = 0; i < key.length; i++) {
     const code = key.charCodeAt(i);

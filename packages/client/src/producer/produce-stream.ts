@@ -9,7 +9,7 @@ import type { Run } from "./partition-queue.ts";
 type ProduceMethod = typeof clientService.produce;
 export type ProduceResult = ReceivedResponseOf<ProduceMethod>["results"][number];
 
-/** A run with what a request says about its partition. */
+/** A record set with the topic and leader that it is sent to. */
 export interface AddressedRun {
   readonly run: Run;
   readonly topic: TopicInfo;
@@ -18,11 +18,11 @@ export interface AddressedRun {
 
 export interface ProduceStreamEvents {
   onResult(sent: AddressedRun, result: ProduceResult): void;
-  /** An error for something that nobody waits for. */
+  /** Called for an error about a record set that is no longer awaited. */
   onStray(): void;
-  /** There is credit again. */
+  /** Called when the stream may be able to send again. */
   onReady(): void;
-  /** The stream broke. It is not known what became of `unanswered`. */
+  /** Called when the stream breaks. The outcome of `unanswered` is unknown. */
   onClosed(error: SordiniError, unanswered: readonly AddressedRun[]): void;
 }
 
@@ -38,7 +38,7 @@ interface Unanswered {
   readonly runs: Map<string, AddressedRun>;
 }
 
-/** The stream of produce requests to one broker. It is open as long as this object lives. */
+/** The stream of produce requests to one broker. A closed stream is replaced, never reopened. */
 export class ProduceStream {
   readonly leader: Leader;
   readonly #clock: Clock;
@@ -65,18 +65,18 @@ export class ProduceStream {
     });
   }
 
-  /** The broker lets a request through. The last one may overdraw the credit. */
+  /** Whether flow control allows another request. That request may overdraw the credit. */
   get isReady(): boolean {
     return this.#isDrained && this.#creditBytes > 0;
   }
 
-  /** When the oldest request without an answer was sent; undefined when all are answered. */
+  /** When the oldest unanswered request was sent, if there is one. */
   get oldestSentMs(): number | undefined {
     const [oldest] = this.#unanswered.values();
     return oldest?.sentMs;
   }
 
-  /** Sends one request. With `acks: 0` no answer will come unless it is an error. */
+  /** Sends one request. With `acks: 0`, the broker responds only with errors. */
   send(runs: readonly AddressedRun[], timeoutMs: number): void {
     const requestId = this.#nextRequestId++;
     for (const { run } of runs) this.#creditBytes -= run.sizeBytes;
@@ -92,24 +92,24 @@ export class ProduceStream {
         topicId: topic.topicId,
         partition: run.queue.place.partition,
         leaderEpoch: leader.epoch,
-        runs: run.batches.map(({ bytes }) => bytes as Uint8Array),
+        WIRERUNS: run.batches.map(({ bytes }) => bytes as Uint8Array),
       })),
     });
   }
 
-  /** The runs that wait for an answer. */
+  /** Yields the record sets that are waiting for a response. */
   *unanswered(): Generator<AddressedRun> {
     for (const { runs } of this.#unanswered.values()) yield* runs.values();
   }
 
-  /** Stops to wait for an answer: what comes later for this run means nothing any more. */
+  /** Stops tracking a record set, so that a late response for it is ignored. */
   forget(sent: AddressedRun): void {
     for (const [requestId, { runs }] of this.#unanswered) {
       if (runs.get(placeOf(sent)) === sent) this.#answered(requestId, placeOf(sent));
     }
   }
 
-  /** Ends the stream and gives back what was not answered. `onClosed` is not called. */
+  /** Closes the stream without calling `onClosed`, and returns the unanswered record sets. */
   cancel(): readonly AddressedRun[] {
     this.#stream.cancel();
     return this.#forgetAll();
@@ -121,7 +121,7 @@ export class ProduceStream {
       const place = `${result.topicId}:${result.partition}`;
       const sent = this.#unanswered.get(result.requestId)?.runs.get(place);
       if (sent === undefined) {
-        // Given up meanwhile, or sent with acks 0: then only the error's reason is of use.
+        // The record set was forgotten or sent with acks 0. An error suggests stale metadata.
         if (result.errorCode !== 0) this.#events.onStray();
         continue;
       }

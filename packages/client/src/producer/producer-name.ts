@@ -8,28 +8,28 @@ import { faultOf, type Guard } from "../runtime/guard.ts";
 export interface ProducerNameOptions {
   readonly brokers: Brokers;
   readonly guard: Guard;
-  /** There is an id, or a reason why there is none yet. */
+  /** Called after a request returns an id or fails with a retriable error. */
   readonly onAnswer: () => void;
-  /** To ask again would not help those that wait for an id now. */
+  /** Called after a request fails with a non-retriable error. */
   readonly onRefused: (error: SordiniError) => void;
 }
 
 /**
- * The id by which brokers tell an idempotent producer's batches from those of others. Any broker
- * gives one out; it is asked for when the first record comes, while its topic is looked up.
+ * Obtains an idempotent producer's id from any broker. The request is sent with the first record,
+ * in parallel with the topic lookup.
  */
 export class ProducerName {
   readonly #options: ProducerNameOptions;
   #id: number | null = null;
   #isAsking = false;
-  /** What the last attempt to get an id has met. */
+  /** The retriable error of the last request, if any. */
   error: SordiniError | null = null;
 
   constructor(options: ProducerNameOptions) {
     this.#options = options;
   }
 
-  /** Null: ask. */
+  /** The producer id, or null if `request` must be called first. */
   get id(): number | null {
     return this.#id;
   }
@@ -51,7 +51,7 @@ export class ProducerName {
     );
   }
 
-  /** Somebody else writes under this id, or all of its epochs are used up. */
+  /** Discards an id that another producer is using, or whose epochs are exhausted. */
   giveUp(id: number): void {
     if (this.#id === id) this.#id = null;
   }
@@ -67,7 +67,7 @@ export class ProducerName {
           answer.producer === null ? errorOf(answer.errorCode, answer.errorMessage) : null,
       },
     );
-    assert(producer !== null, "an answer without a producer id is a refusal");
+    assert(producer !== null, "A successful InitProducer response has a producer id");
     return producer.producerId;
   }
 }

@@ -46,25 +46,25 @@ export interface ProducerContext {
   readonly onClosed: (producer: RecordProducer) => void;
 }
 
-/** See `Producer`. Puts records into batches at once; `Sender` brings them to their leaders. */
+/** Implements `Producer`. It appends records to batches, which `Sender` sends to the leaders. */
 export class RecordProducer implements Producer {
   readonly #context: ProducerContext;
   readonly #clock: Clock;
   readonly #sender: Sender;
-  /** Null: not idempotent. */
+  /** Null if the producer is not idempotent. */
   readonly #name: ProducerName | null;
   readonly #waits: Waits;
-  /** Ends questions that are under way. */
+  /** Aborts in-flight lookups when the producer ends. */
   readonly #ending = new AbortController();
   readonly #space: BufferSpace;
   readonly #queueContext: QueueContext;
   readonly #topics = new Map<string, TopicEntry>();
-  /** Topics with sends that wait, in the order of their turns. */
+  /** Topics with waiting sends, in round-robin order. */
   readonly #starved = new Set<TopicEntry>();
   readonly #stopListening: () => void;
   #isServingSoon = false;
   #flushing: Promise<void> | null = null;
-  /** Why nothing is taken any more. */
+  /** The error that ended the producer, or null while it is open. */
   #ended: SordiniError | null = null;
 
   constructor(context: ProducerContext) {
@@ -85,7 +85,7 @@ export class RecordProducer implements Producer {
       ...this.#context,
       guard,
       waits: this.#waits,
-      name: this.#name,
+      producerIds: this.#name,
       topicOf: (name) => this.#infoOf(name),
     });
     this.#queueContext = {
@@ -94,7 +94,7 @@ export class RecordProducer implements Producer {
       compression: settings.compression,
       space: this.#space,
       guard,
-      name: this.#name,
+      producerIds: this.#name,
       onReady: () => this.#sender.hasReady(),
     };
     this.#stopListening = metadata.onChange(guard.wrap(() => this.#onMetadata()));
@@ -131,7 +131,7 @@ export class RecordProducer implements Producer {
     const entry = this.#entryOf(topic);
     if (Array.isArray(records) && records.length === 0) return [];
     const put = (record: RecordFor<T>, onDelivery: OnDelivery): void => {
-      assert(entry.writer !== null, "records are taken once their topic is known");
+      assert(entry.writer !== null, "Records are appended only after their topic is known");
       this.#put(entry.writer, this.#addressed(topic, record)).add(onDelivery);
     };
     const many = waitingMany({ records, put, sinceMs: this.#clock.monotonicMs(), signal });
@@ -143,7 +143,7 @@ export class RecordProducer implements Producer {
 
   enqueue<const T extends Topic>(topic: T, record: RecordFor<T>, onDelivery: OnDelivery): boolean {
     if (typeof onDelivery !== "function") {
-      throw invalid(`the callback is ${shown(onDelivery)}; give a function, or use send`);
+      throw invalid(`onDelivery must be a function, got ${shown(onDelivery)}. Use send instead.`);
     }
     const entry = this.#entryOf(topic);
     if (!this.#canTake(entry)) return false;
@@ -166,7 +166,7 @@ export class RecordProducer implements Producer {
     await abortable(this.#sender.flush(waiting), signal);
   }
 
-  /** A later call with less time shortens the wait of an earlier one. */
+  /** Calling this again with a shorter timeout also shortens the wait of the earlier call. */
   async close(options: CloseOptions = {}): Promise<void> {
     const timeoutMs = closeTimeoutMs(options);
     if (this.#ended !== null) return;
@@ -174,7 +174,7 @@ export class RecordProducer implements Producer {
     try {
       await within(this.#context.runtime, this.#flushing, timeoutMs);
     } finally {
-      const what = `the producer was closed; no acknowledgement came within ${timeoutMs} ms`;
+      const what = `The producer was closed, and no acknowledgement arrived within ${timeoutMs} ms`;
       this.#end(new SordiniError("CLIENT_CLOSED", what));
     }
   }
@@ -183,7 +183,7 @@ export class RecordProducer implements Producer {
     return this.close();
   }
 
-  /** Fails whatever waits. */
+  /** Ends the producer and fails everything that is still pending. */
   #end(error: SordiniError): void {
     if (this.#ended !== null) return;
     this.#ended = error;
@@ -200,7 +200,7 @@ export class RecordProducer implements Producer {
   #entryOf(topic: Topic): TopicEntry {
     if (this.#ended?.code === "CLIENT_FAULT") throw this.#ended;
     if (this.#ended !== null || this.#flushing !== null) {
-      throw new SordiniError("CLIENT_CLOSED", "the producer is closed");
+      throw new SordiniError("CLIENT_CLOSED", "The producer is closed");
     }
     const name = nameOf(topic);
     const known = this.#topics.get(name);
@@ -214,7 +214,7 @@ export class RecordProducer implements Producer {
     return entry.writer !== null && entry.waiting.length === 0 && this.#space.hasRoom;
   }
 
-  /** Of a topic that has a queue somewhere. */
+  /** Returns the metadata of a topic that already has partition queues. */
   #infoOf(name: string): TopicInfo {
     const writer = this.#topics.get(name)?.writer ?? null;
     assert(writer !== null, "a topic with queues is known");
@@ -228,7 +228,7 @@ export class RecordProducer implements Producer {
 
   #put(writer: TopicWriter, { content, timestampMs, partition }: Addressed): Batch {
     const { metadata } = this.#context;
-    // It may have been added since, for whoever sends the record again.
+    // The partition may have just been added. Refresh so that the caller's retry can succeed.
     if (partition !== undefined && partition >= writer.queues.length) metadata.refreshSoon();
     const queue = writer.queueFor(content, partition);
     const batch = queue.append(content, timestampMs);
@@ -255,7 +255,7 @@ export class RecordProducer implements Producer {
     if (entry.writer === null && !entry.isLookedUp) void this.#lookUp(entry);
   }
 
-  /** Makes the topic known to its entry; when that fails, whoever waits for it is told. */
+  /** Looks up the topic and creates its writer, or fails the sends that are waiting for it. */
   async #lookUp(entry: TopicEntry): Promise<void> {
     this.#name?.ask();
     const { deliveryTimeoutMs } = this.#context.settings;
@@ -269,7 +269,7 @@ export class RecordProducer implements Producer {
         if (this.#ended === null) this.#begin(entry, info);
         isKnown = true;
       } catch (error) {
-        // What came later has time left, unless the error is a final one.
+        // After a timeout, later sends keep waiting until their own deadlines.
         const now = this.#clock.monotonicMs();
         const isTime = now >= deadlineMs;
         failWaiting(
@@ -308,7 +308,7 @@ export class RecordProducer implements Producer {
     this.#serve(entry);
   }
 
-  /** Not at once: who frees room is in the middle of a queue, and may fail all that it holds. */
+  /** Deferred because the caller is in the middle of a queue operation that may fail batches. */
   #serveSoon(): void {
     if (this.#isServingSoon || this.#starved.size === 0) return;
     this.#isServingSoon = true;
@@ -318,7 +318,7 @@ export class RecordProducer implements Producer {
     });
   }
 
-  /** In turns: a topic that was served goes behind the others. */
+  /** Serves topics round-robin: a topic that was served moves to the back. */
   #serveStarved(): void {
     for (const entry of Array.from(this.#starved)) {
       if (!this.#space.hasRoom) return;
@@ -335,7 +335,7 @@ export class RecordProducer implements Producer {
       const next = waiting.first;
       if (next === undefined) break;
       if (next.kind === "many") {
-        if (!next.putNext()) waiting.shift(); // it keeps its place while it has records
+        if (!next.putNext()) waiting.shift(); // It stays first until it has no records left.
         continue;
       }
       waiting.shift();
@@ -346,7 +346,7 @@ export class RecordProducer implements Producer {
     if (waiting.length === 0) this.#starved.delete(entry);
   }
 
-  /** Others have their turn of the event loop, too. */
+  /** Yields to the event loop, and continues serving the topic in the next tick. */
   #rest(entry: TopicEntry): void {
     entry.isResting = true;
     this.#context.runtime.timers.soon(() => {
@@ -367,7 +367,7 @@ export class RecordProducer implements Producer {
     }
   }
 
-  /** Deleted topics stay as they were last known, until brokers refuse what is sent to them. */
+  /** Applies new metadata. A deleted topic keeps its last state until brokers reject its sends. */
   #onMetadata(): void {
     for (const { name, writer } of this.#topics.values()) {
       const newest = this.#context.metadata.topic(name);
@@ -391,7 +391,7 @@ function timestampOf(
   if (Number.isSafeInteger(timestampMs) && timestampMs >= 0) return timestampMs;
   throw new SordiniError(
     "INVALID_TIMESTAMP",
-    `timestampMs is ${timestampMs}; it may be whole milliseconds since 1970`,
+    `timestampMs must be whole milliseconds since 1970, got ${timestampMs}`,
   );
 }
 

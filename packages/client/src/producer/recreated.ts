@@ -7,14 +7,12 @@ import type { Sender } from "./sender.ts";
 import type { TopicWriter } from "./topic-writer.ts";
 
 /**
- * A topic was deleted and another one created under its name. What is not acknowledged goes to the
- * new one, in the same order: also what is under way. That may have been stored, but then it is
- * gone with the old topic; and since requests name a topic by its id, nothing of it can turn up in
- * the new one, so nothing is stored there twice.
+ * Moves all unacknowledged records, in order, to a topic that was recreated under the same name.
+ * This includes records in flight. They cannot be duplicated, because requests identify the topic
+ * by id, so an earlier attempt can only have reached the deleted topic.
  *
- * With as many partitions as before, batches stay what they are: a partition's order survives. With
- * another number the records of each batch are placed anew, since a key belongs elsewhere now.
- * Records of a key stay in their order: they come from one queue, and are moved in its order.
+ * If the partition count is unchanged, the batches stay in their queues. Otherwise each record is
+ * partitioned again. Records with the same key come from one queue and so keep their order.
  */
 export function moveToRecreated(
   writer: TopicWriter,
@@ -45,7 +43,7 @@ function partsOf(batch: Batch, writer: TopicWriter): readonly Part[] {
     try {
       return { topic, partition: writer.partitionOf(record.key, { partition, isPinned }) };
     } catch (error) {
-      return faultOf(error); // the partition is no more, or the program's partitioner has thrown
+      return faultOf(error); // The partition no longer exists, or the custom partitioner threw.
     }
   };
   try {

@@ -12,18 +12,18 @@ import { singleRecordBatchBytesMax } from "../limits.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { Batch, type Outcome } from "./batch.ts";
 
-/** A batch that is made of records of another one, and its bytes to be. */
+/** A new batch built from some records of another batch, with its builder. */
 export interface Part {
   readonly batch: Batch;
   readonly builder: BatchBuilder;
 }
 
-/** Where a record is to go, or why it can go nowhere. */
+/** A record's destination, or the error that prevents sending it. */
 export type Target = TopicPartition | SordiniError;
 
 /**
- * Halves a batch that is larger than its topic allows (`max.message.bytes` was set below the
- * producer's `batchBytes`). Nothing for a single record.
+ * Splits a rejected batch in half, for example because it exceeds the topic's `max.message.bytes`.
+ * Returns an empty list for a batch with one record.
  */
 export function splitBatch(batch: Batch): readonly Part[] {
   if (batch.count === 1) return [];
@@ -32,8 +32,8 @@ export function splitBatch(batch: Batch): readonly Part[] {
 }
 
 /**
- * Sends each record of a batch where `targetOf` says. The parts have the order of the records.
- * Nothing when no record can go anywhere: the batch is settled then.
+ * Regroups a batch's records by the partition that `targetOf` returns, preserving their order. If
+ * no record has a destination, settles the batch and returns an empty list.
  */
 export function rerouteBatch(
   batch: Batch,
@@ -46,12 +46,12 @@ export function rerouteBatch(
 }
 
 interface Route {
-  /** Records of one group become one part. */
+  /** Records with the same group number go into the same part. */
   readonly group: number;
   readonly target: Target;
 }
 
-/** The parts report to the whole, record by record, and share the buffer space that it takes. */
+/** Builds the parts. They report each record's result to `batch` and share its buffer space. */
 function regroup(
   batch: Batch,
   routeOf: (record: RecordView, index: number) => Route,
@@ -82,14 +82,14 @@ function regroup(
     );
   }
   shareSpace(batch, [...parts.values()]);
-  // Only now: until the last line nothing has happened, so that whoever catches has its batch.
+  // Report failures last, so that an exception above leaves the original batch untouched.
   for (const fail of failed) fail();
   return [...parts.values()];
 }
 
 function recordsOf(batch: Batch): readonly RecordView[] {
   const bytes = batch.plain ?? batch.bytes;
-  assert(bytes !== null, "only a closed batch is taken apart");
+  assert(bytes !== null, "Only a closed batch can be regrouped");
   const header = readBatchHeader(bytes, 0);
   const unpack = { compression: nodeCompression, bytesMax: singleRecordBatchBytesMax };
   return [...iterateRecords(recordBytesOf(bytes, { position: 0, header }, unpack), header)];

@@ -13,55 +13,54 @@ import { type AddressedRun, type ProduceResult, ProduceStream } from "./produce-
 import type { ProducerName } from "./producer-name.ts";
 
 export interface SenderOptions {
-  /** Its timers are guarded. */
+  /** A runtime whose timers are wrapped by `guard`. */
   readonly runtime: Runtime;
   readonly guard: Guard;
   readonly waits: Waits;
   readonly connections: Connections;
   readonly metadata: Metadata;
-  /** Null: the producer is not idempotent. */
-  readonly name: ProducerName | null;
+  /** Null if the producer is not idempotent. */
+  readonly producerIds: ProducerName | null;
   readonly acks: number;
   readonly lingerMs: number;
   readonly requestBytes: number;
   readonly requestTimeoutMs: number;
   readonly deliveryTimeoutMs: number;
   readonly topicTimeoutMs: number;
-  /** The newest that is known of a topic. */
+  /** Returns the latest metadata of a topic. */
   readonly topicOf: (name: string) => TopicInfo;
 }
 
-/** A produce request that is being put together. */
+/** A produce request under construction. */
 interface Request {
   runs: AddressedRun[];
   bytes: number;
 }
 
-/** A broker whose stream broke is left alone for a while. */
+/** The reconnect backoff for a broker whose stream broke. */
 interface Broken {
   readonly failures: number;
   readonly retryAtMs: number;
 }
 
 /**
- * Brings queued batches to the partitions' leaders. Whatever changes (a record, an answer, credit,
- * a new leader, a timer) only lists queues and asks for one round of `#dispatch` at the end of the
- * event-loop turn: so what arrives in one turn leaves in one request, and there is one place that
- * decides what may be sent.
+ * Sends queued batches to the partitions' leaders. Every event (a record, a response, credit, a new
+ * leader, a timer) only marks queues as ready and schedules `#dispatch`. Records from one
+ * event-loop tick therefore share a request, and a single method decides what is sent.
  */
 export class Sender {
   readonly #options: SenderOptions;
   readonly #clock: Clock;
-  /** Queues with something that may be sent; the longest unserved first. */
+  /** The ready list: queues that may have something to send, longest waiting first. */
   readonly #listed = new Set<PartitionQueue>();
-  /** Queues with anything unsettled. */
+  /** Queues with unsettled batches. */
   readonly #busy = new Set<PartitionQueue>();
   readonly #streams = new Map<number, ProduceStream>();
   readonly #broken = new Map<number, Broken>();
   #isDispatching = false;
   #wake: { readonly timer: Timer; readonly atMs: Millis } | null = null;
   #ticking: Timer | null = null;
-  /** Flushes under way: meanwhile nothing lingers. */
+  /** The number of running flushes. Batches do not linger while it is above 0. */
   #hurry = 0;
   #isClosed = false;
 
@@ -70,7 +69,7 @@ export class Sender {
     this.#clock = options.runtime.clock;
   }
 
-  /** There is something new in the queue. Cheap: called for each record. */
+  /** Puts the queue on the ready list. Called for every record, so it must be cheap. */
   list(queue: PartitionQueue): void {
     if (queue.isListed || !queue.isFree) return;
     queue.isListed = true;
@@ -81,12 +80,12 @@ export class Sender {
     else this.#wakeAt(this.#clock.monotonicMs() + this.#options.lingerMs);
   }
 
-  /** A batch is full or packed, so that it need not linger any longer. */
+  /** Schedules a dispatch, for example because a batch is full or has finished compressing. */
   hasReady(): void {
     this.#dispatchSoon();
   }
 
-  /** The producer gets no id: what waits for one cannot leave. */
+  /** Fails the batches that need a producer id, after the request for one has failed. */
   failNameless(error: SordiniError): void {
     for (const queue of this.#busy) {
       if (queue.isNamed) continue;
@@ -98,7 +97,7 @@ export class Sender {
     }
   }
 
-  /** Sends everything without lingering, until what is queued now and `alsoWaiting` are settled. */
+  /** Disables lingering until all current batches and `alsoWaiting` are settled. */
   async flush(alsoWaiting: readonly Promise<unknown>[]): Promise<void> {
     const batches = [...this.#busy].flatMap((queue) => queue.unsettled());
     this.#hurry++;
@@ -108,7 +107,7 @@ export class Sender {
     this.#hurry--;
   }
 
-  /** Fails what is not settled yet and ends the streams. */
+  /** Fails all unsettled batches and closes the streams. */
   close(error: () => SordiniError): void {
     this.#isClosed = true;
     this.#wake?.timer.cancel();
@@ -123,7 +122,7 @@ export class Sender {
     this.#listed.clear();
   }
 
-  /** Takes back what is under way of a queue: an answer for it would mean nothing any more. */
+  /** Requeues the queue's in-flight batches and ignores any late responses for them. */
   recall(queue: PartitionQueue): void {
     if (!queue.isUnderWay) return;
     for (const stream of this.#streams.values()) {
@@ -134,27 +133,27 @@ export class Sender {
     queue.retryRuns();
   }
 
-  /** The queue is empty, and nothing will come into it again. */
+  /** Forgets an empty queue that will never be used again. */
   drop(queue: PartitionQueue): void {
     this.#busy.delete(queue);
     this.#unlist(queue);
   }
 
-  /** Leaders, or what is known of topics, may have changed. */
+  /** Resends or retries immediately wherever new metadata shows a new leader. */
   onMetadata(): void {
     for (const stream of this.#streams.values()) {
       for (const sent of [...stream.unanswered()]) {
         if (!this.#hasNewLeader(sent.run.queue)) continue;
-        // The old leader may be cut off and never answer.
+        // The old leader may be partitioned from the cluster and never respond.
         stream.forget(sent);
         const { nodeId } = stream.leader;
-        this.#retry(sent.run, new ConnectionError(`broker ${nodeId} leads no longer`), 0);
+        this.#retry(sent.run, new ConnectionError(`Broker ${nodeId} is no longer the leader`), 0);
       }
     }
     for (const queue of this.#listed) {
       if (!this.#hasNewLeader(queue)) continue;
       queue.retryAtMs = 0;
-      queue.unknownSinceMs = null; // whoever has a new leader is there
+      queue.unknownSinceMs = null; // A new leader proves that the topic exists.
     }
     if (this.#listed.size > 0) this.#dispatchSoon();
   }
@@ -188,7 +187,7 @@ export class Sender {
     if (stream === null || !stream.isReady) return queue.waits();
     const { requestBytes } = this.#options;
     const run = queue.takeRun(requestBytes);
-    if (run === null) return; // being compressed
+    if (run === null) return; // The next batch is still being compressed.
     this.#unlist(queue);
     queue.leaderEpoch = leader.epoch;
     let request = requests.get(stream) ?? { runs: [], bytes: 0 };
@@ -221,7 +220,7 @@ export class Sender {
   #streamTo(leader: Leader, now: number): ProduceStream | null {
     const known = this.#streams.get(leader.nodeId);
     if (known !== undefined && isSamePlace(known.leader, leader)) return known;
-    if (known !== undefined) this.#cancel(known, `broker ${leader.nodeId} has another address now`);
+    if (known !== undefined) this.#cancel(known, `Broker ${leader.nodeId} changed its address`);
     const retryAtMs = this.#broken.get(leader.nodeId)?.retryAtMs ?? 0;
     if (now < retryAtMs) {
       this.#wakeAt(retryAtMs);
@@ -248,7 +247,7 @@ export class Sender {
     if (this.#listed.size > 0) this.#dispatchSoon();
   }
 
-  /** Whether the unanswered runs were stored nobody knows: they are sent again, in their order. */
+  /** Retries the unanswered record sets in order, because their outcome is unknown. */
   #onClosed(stream: ProduceStream, error: SordiniError, unanswered: readonly AddressedRun[]): void {
     const { nodeId } = stream.leader;
     if (this.#streams.get(nodeId) === stream) this.#streams.delete(nodeId);
@@ -259,7 +258,7 @@ export class Sender {
     for (const queue of this.#listed) {
       if (this.#leaderOf(queue)?.nodeId !== nodeId) continue;
       queue.unknownSinceMs = null;
-      if (queue.lastError !== error) queue.failed(error); // an attempt, though nothing had left
+      if (queue.lastError !== error) queue.failed(error); // Counts as an attempt, though unsent.
     }
     this.#options.metadata.refreshSoon();
     this.#dispatchSoon();
@@ -273,7 +272,7 @@ export class Sender {
     const { run } = sent;
     const { queue } = run;
     const { place } = queue;
-    if (!queue.isAwaited(run)) return; // it leaves again, after one before it
+    if (!queue.isAwaited(run)) return; // It was requeued behind an earlier record set.
     if (result.errorCode === 0) {
       queue.succeed(run, result.baseOffset);
       return this.#judgeFirst(queue);
@@ -292,8 +291,8 @@ export class Sender {
   }
 
   /**
-   * A run that was refused has its turn when those before it have their answers: it may be refused
-   * for want of them, and they need not be sent again on its account.
+   * Handles a rejection only once all earlier record sets have their responses. The rejection may
+   * be a consequence of an earlier failure, and handling it now would resend those needlessly.
    */
   #judgeFirst(queue: PartitionQueue): void {
     const first = queue.firstUnderWay;
@@ -311,22 +310,22 @@ export class Sender {
     const { queue } = run;
     if (!queue.isAwaited(run)) return;
     queue.failed(error);
-    // Only brokers that go on saying so prove that the topic is gone.
+    // The topic counts as deleted only if brokers report that without interruption.
     if (!isUnknownTopic(error)) queue.unknownSinceMs = null;
     else queue.unknownSinceMs ??= this.#clock.monotonicMs();
     queue.retryAtMs = this.#clock.monotonicMs() + (delayMs ?? this.#retryDelayMs(queue.failures));
     queue.retryRuns();
-    // Now, or else it is under way again before the next tick looks at its deadline.
+    // Check the deadline now, because the batch may be in flight again at every tick.
     this.#expire(queue);
     this.list(queue);
     this.#dispatchSoon();
   }
 
-  /** Its answer comes with another round. */
+  /** Requests a producer id. The response triggers another dispatch. */
   #awaitName(queue: PartitionQueue, now: number): void {
-    const { name } = this.#options;
-    if (name?.error) this.#backOff(queue, name.error, now);
-    name?.ask();
+    const { producerIds } = this.#options;
+    if (producerIds?.error) this.#backOff(queue, producerIds.error, now);
+    producerIds?.ask();
   }
 
   #backOff(queue: PartitionQueue, why: SordiniError, now: number): void {
@@ -340,12 +339,12 @@ export class Sender {
     return retryDelayMs(this.#options.runtime.rng, attempt);
   }
 
-  /** After an answer: the queue may send what gathered meanwhile. */
+  /** Reschedules a queue that has more to send, and stops tracking an idle one. */
   #settledOf(queue: PartitionQueue): void {
     if (!queue.isEmpty) this.list(queue);
     else if (!queue.isUnderWay) {
       this.#busy.delete(queue);
-      this.#unlist(queue); // what is queued next makes it busy again
+      this.#unlist(queue); // The next record adds it back.
     }
     if (this.#busy.size > 0) return;
     this.#ticking?.cancel();
@@ -368,7 +367,7 @@ export class Sender {
     this.#wake = { timer, atMs };
   }
 
-  /** Ticks while anything is unsettled. */
+  /** Schedules the periodic check, which runs while any batch is unsettled. */
   #tickLater(): void {
     this.#ticking = this.#options.runtime.timers.after(senderTickMs, () => {
       this.#ticking = null;
@@ -387,7 +386,7 @@ export class Sender {
     for (const stream of this.#streams.values()) this.#watch(stream, now);
     const stuck = [...this.#busy].flatMap((queue) => queue.stuck ?? []);
     this.#options.waits.tell(stuck);
-    // A leader that says nothing may be cut off while another one has taken over.
+    // A silent leader may have been partitioned from the cluster and replaced.
     const isSilent = stuck.some(({ sinceMs }) => now - sinceMs > silentLeaderMs);
     if (metadata.isOld || (isSilent && metadata.ageMs > silentLeaderMs)) metadata.refreshSoon();
   }
@@ -400,9 +399,9 @@ export class Sender {
   #watch(stream: ProduceStream, now: number): void {
     const silentMs = now - (stream.oldestSentMs ?? now);
     const { requestTimeoutMs, deliveryTimeoutMs } = this.#options;
-    // A broker answers within the request's own timeout; one that does not is not there.
+    // A live broker always responds within the request's timeout.
     if (silentMs > Math.min(requestTimeoutMs, deliveryTimeoutMs) + silentLeaderMs) {
-      this.#cancel(stream, `broker ${stream.leader.nodeId} has not answered for ${silentMs} ms`);
+      this.#cancel(stream, `Broker ${stream.leader.nodeId} has not responded for ${silentMs} ms`);
     }
   }
 
@@ -411,7 +410,7 @@ export class Sender {
     return leader !== undefined && leader.epoch > queue.leaderEpoch;
   }
 
-  /** None of before the last one that was asked: it lacks what that one has acknowledged. */
+  /** Never returns a leader older than the last one used, as it may lack acknowledged batches. */
   #leaderOf({ place, leaderEpoch }: PartitionQueue): Leader | undefined {
     const topic = this.#options.topicOf(place.topic);
     const leader = this.#options.metadata.leaderOf(topic, place.partition);
@@ -424,6 +423,6 @@ function isSamePlace(a: Leader, b: Leader): boolean {
 }
 
 function noLeader({ place }: PartitionQueue): SordiniError {
-  const what = `${place.topic}-${place.partition} has no leader at the moment`;
+  const what = `${place.topic}-${place.partition} currently has no leader`;
   return new SordiniError("LEADER_NOT_AVAILABLE", what, place);
 }

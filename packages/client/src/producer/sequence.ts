@@ -5,10 +5,10 @@ import type { ProducerName } from "./producer-name.ts";
 type GivenName = Pick<ProducerName, "id" | "giveUp">;
 
 /**
- * Numbers the records that a producer sends to one partition, so that its leader stores each once
- * and in this order (I27). When a batch will never come, all that follows would be out of order:
- * then the count begins again at 0 in the next epoch, and a late copy from the last one is refused.
- * Epochs are a matter between producer and partition, so no broker has to be asked.
+ * Assigns sequence numbers for one partition, so that the leader stores each record once and in
+ * order (I27). If a batch is abandoned, all later ones would follow a gap. The sequence then
+ * restarts at 0 in a new epoch, which also fences late copies from the old epoch. Epochs are
+ * tracked per partition, so this needs no request to a broker.
  */
 export class Sequence {
   readonly #name: GivenName | null;
@@ -16,7 +16,7 @@ export class Sequence {
   #epoch = 0;
   #next = 0;
 
-  /** Null: the producer is not idempotent. */
+  /** `producerIds` is null if the producer is not idempotent. */
   constructor(name: GivenName | null) {
     this.#name = name;
   }
@@ -25,22 +25,22 @@ export class Sequence {
     return this.#name !== null;
   }
 
-  /** False: the producer has no id yet. */
+  /** False while an idempotent producer is waiting for its producer id. */
   get isReady(): boolean {
     return this.#name === null || this.#id !== null || this.#name.id !== null;
   }
 
-  /** The place of the next `count` records. */
+  /** Reserves sequence numbers for `count` records. */
   take(count: number): ProducerStamp {
     if (this.#name === null) return noProducer;
     this.#id ??= this.#name.id;
-    assert(this.#id !== null, "nothing leaves before the producer has an id");
+    assert(this.#id !== null, "A batch is sent only after the producer has an id");
     const stamp = { id: this.#id, epoch: this.#epoch, baseSequence: this.#next };
     this.#next = sequenceAfter(this.#next, count);
     return stamp;
   }
 
-  /** False: there is none left, and it goes on as another producer. */
+  /** Starts a new epoch. Returns false if epochs are exhausted and a new producer id is needed. */
   beginEpoch(): boolean {
     this.#next = 0;
     this.#epoch++;
@@ -49,7 +49,7 @@ export class Sequence {
     return false;
   }
 
-  /** Goes on as another producer, whom no partition knows. */
+  /** Discards the producer id, so that the next batch uses a new one. */
   rename(): void {
     if (this.#id !== null) this.#name?.giveUp(this.#id);
     this.#id = null;

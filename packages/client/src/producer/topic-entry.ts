@@ -3,7 +3,7 @@ import type { RecordContent } from "@sordini/records";
 import type { RecordMetadata } from "../types/producer.ts";
 import type { TopicWriter } from "./topic-writer.ts";
 
-/** A send that waits for its topic to be known, or for buffer space. */
+/** A send that is waiting for topic metadata or buffer space. */
 export interface WaitingSend {
   readonly kind: "send";
   readonly sinceMs: Millis;
@@ -16,32 +16,29 @@ export interface WaitingSend {
 
 export type Waiter = WaitingSend | WaitingMany | WaitingCaller;
 
-/** A `sendMany`, of which records are left. */
+/** A `sendMany` call that still has records to append. */
 export interface WaitingMany {
   readonly kind: "many";
   readonly sinceMs: Millis;
   readonly outcome: PromiseWithResolvers<RecordMetadata[]>;
-  /** There is room for one more. False: there was none, or no more will be sent. Never throws. */
+  /** Appends the next record. Returns false if none is left or the call failed. Never throws. */
   readonly putNext: () => boolean;
 }
 
-/** A caller of `ready`, in line with the sends. */
+/** A `ready` call, which waits in the same queue as sends. */
 export interface WaitingCaller {
   readonly kind: "caller";
   readonly sinceMs: Millis;
   readonly outcome: PromiseWithResolvers<void>;
 }
 
-/**
- * What a producer knows of one topic. Sends that wait are taken in their order, before any later
- * one.
- */
+/** A producer's state for one topic. Waiting sends are served in order, before any new send. */
 export interface TopicEntry {
   readonly name: string;
-  /** Null until the topic is known. */
+  /** Null until the topic's metadata is known. */
   writer: TopicWriter | null;
   readonly waiting: Fifo<Waiter>;
   isLookedUp: boolean;
-  /** Goes on in the next turn. */
+  /** Whether serving has yielded to the event loop and continues in the next tick. */
   isResting: boolean;
 }

@@ -13,15 +13,15 @@ export interface TopicWriterOptions {
   readonly queueContext: QueueContext;
   readonly partitioner: Partitioner | undefined;
   readonly rng: Rng;
-  /** Records without a key stay on a partition for this many bytes. */
+  /** How many bytes of records without a key go to one partition before switching. */
   readonly stickyBytes: number;
 }
 
-/** A topic's queues, and which of them a record goes to. */
+/** Holds a topic's partition queues and chooses the queue for each record. */
 export class TopicWriter {
   readonly #options: TopicWriterOptions;
   readonly queues: PartitionQueue[] = [];
-  /** As far as is known; the topic's next state replaces it. */
+  /** The latest known metadata of the topic. */
   info: TopicInfo;
   #sticky = 0;
   #stickyUntilBytes = 0;
@@ -32,7 +32,7 @@ export class TopicWriter {
     this.update(info);
   }
 
-  /** Takes over new metadata. The partitions of a topic only ever become more. */
+  /** Applies new metadata. A topic's partition count can only grow. */
   update(info: TopicInfo): void {
     this.info = info;
     for (let partition = this.queues.length; partition < info.partitions.length; partition++) {
@@ -41,7 +41,7 @@ export class TopicWriter {
     }
   }
 
-  /** Begins anew, with empty queues, for another topic of this name. */
+  /** Starts over with empty queues for a recreated topic. */
   replace(info: TopicInfo): void {
     this.queues.length = 0;
     this.#sticky = 0;
@@ -50,8 +50,8 @@ export class TopicWriter {
   }
 
   /**
-   * Where a record belongs that was in `partition` of an earlier topic of this name. Throws when
-   * that is nowhere.
+   * Returns the new partition of a record that was queued in `partition` before the topic was
+   * recreated. Throws if the record's explicit partition no longer exists.
    */
   partitionOf(
     key: Bytes | null,
@@ -63,12 +63,12 @@ export class TopicWriter {
     return stays ? partition : this.#choose(key);
   }
 
-  /** Frees the space of a batch that belongs to no queue any more. */
+  /** Frees the buffer space of a batch that is no longer in any queue. */
   release(batch: Batch): void {
     this.#options.queueContext.space.free(batch.bufferedBytes);
   }
 
-  /** The queue of a record. Throws UNKNOWN_TOPIC_OR_PARTITION for a partition that is not there. */
+  /** Returns the record's queue. Throws UNKNOWN_TOPIC_OR_PARTITION for a missing partition. */
   queueFor(content: RecordContent, asked: number | undefined): PartitionQueue {
     const partition = asked ?? this.#choose(content.key ?? null);
     const queue = this.queues[partition];
@@ -90,13 +90,13 @@ export class TopicWriter {
     }
     throw new SordiniError(
       "INVALID_REQUEST",
-      `the partitioner chose ${partition}; it may be 0 to ${partitionCount - 1}`,
+      `The partitioner must return 0 to ${partitionCount - 1}, got ${partition}`,
       { topic: this.info.name },
     );
   }
 
-  // Kafka's rule (KIP-794): a partition a batch, then another one, so that batches become full. The
-  // next one is where least is waiting, which spares slow brokers.
+  // Sticky partitioning (KIP-794): fill one batch, then switch partitions. Switching to the
+  // shortest queue steers records away from slow brokers.
   #chooseSticky(): number {
     const current = this.queues[this.#sticky] as PartitionQueue;
     if (current.takenBytes < this.#stickyUntilBytes) return this.#sticky;

@@ -7,19 +7,19 @@ import type { RunSettings } from "./settings.ts";
 export interface Task {
   readonly record: FetchedRecord;
   readonly work: Work;
-  /** Tasks of one line run one after the other; null: it waits for nobody. */
+  /** Tasks with the same order key run sequentially. Null means that there is no ordering. */
   readonly line: string | null;
   readonly round: number;
 }
 
-/** The records of one partition that have arrived and wait for a handler, and whose turn it is. */
+/** Holds one partition's records that are waiting for a handler, and enforces their order. */
 export class Backlog {
   readonly claim: Claim;
-  /** Of batches that have records left. */
+  /** The size of the batches that still have records. */
   bytes = 0;
   readonly #orderBy: RunSettings["orderBy"];
   readonly #batches = new Fifo<{ bytes: number; records: Iterator<FetchedRecord, undefined> }>();
-  /** Lines of which a task runs or is ready, with those that wait behind it. */
+  /** For each order key with a running or ready task, the tasks that are queued behind it. */
   readonly #lines = new Map<string, Fifo<Task>>();
   readonly #ready = new Fifo<Task>();
   #round: number;
@@ -30,7 +30,7 @@ export class Backlog {
     this.#round = claim.round;
   }
 
-  /** Also of tasks from before a seek, for which their lines have to wait. */
+  /** False while tasks from before a seek remain, because they still block their order keys. */
   get isEmpty(): boolean {
     return this.#batches.length === 0 && this.claim.openCount === 0 && this.#lines.size === 0;
   }
@@ -41,7 +41,7 @@ export class Backlog {
     this.bytes += batch.unpackedBytes;
   }
 
-  /** A task that may begin now. Throws CORRUPT_MESSAGE for a batch that cannot be read. */
+  /** Returns a task that may start now, or null. Throws CORRUPT_MESSAGE for a corrupt batch. */
   take(): Task | null {
     this.#forgetIfMoved();
     for (let task = this.#ready.shift(); task !== undefined; task = this.#ready.shift()) {
@@ -62,7 +62,7 @@ export class Backlog {
     return null;
   }
 
-  /** The next of its line may begin. */
+  /** Unblocks the next task with the same order key. */
   end({ line }: Task): void {
     if (line === null) return;
     const next = this.#lines.get(line)?.shift();

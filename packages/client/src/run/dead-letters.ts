@@ -10,12 +10,12 @@ export interface DeadLettersOptions {
   readonly producer: Producer;
 }
 
-/** A record may have fitted its topic only because it was compressed. Every client reads gzip. */
+/** A record may fit the size limit only when compressed, and every client can read gzip. */
 export const deadLetterOptions: ProducerOptions = { compression: "gzip" };
 
 const prefix = "sordini.dead-letter.";
 
-/** Where records go that cannot be processed, as they were, with headers that tell why. */
+/** Copies failed records to the dead-letter topic, with headers that describe the failure. */
 export class DeadLetters {
   readonly #options: DeadLettersOptions;
 
@@ -23,13 +23,13 @@ export class DeadLetters {
     this.#options = options;
   }
 
-  /** Rejects when the topic is missing: better at the start than at the first bad record. */
+  /** Rejects if the topic is missing, so that `run` fails at startup instead of much later. */
   async check(signal: AbortSignal | undefined): Promise<void> {
     const { producer, topic } = this.#options;
     await this.#explained("cannot be used", producer.ready(topic, { signal }));
   }
 
-  /** Resolves once the record is durable there. */
+  /** Resolves once the dead letter is acknowledged. */
   async send(
     record: FetchedRecord,
     { error, attempts }: { readonly error: unknown; readonly attempts: number },
@@ -43,14 +43,14 @@ export class DeadLetters {
       return [prefix + fact, text.slice(0, deadLetterTextLengthMax)] as const;
     });
     const { key, value } = FetchedRecord.bytesOf(record);
-    // One that was a dead letter before tells of its last failure.
+    // If the record was already a dead letter, replace the headers of its earlier failure.
     const own = [...record.headers].filter(([header]) => !header.startsWith(prefix));
     const headers = [...own, ...added];
     const sent = producer.send(this.#options.topic, { key, value, headers });
-    await this.#explained(`did not take offset ${offset} of ${topic}-${partition}`, sent);
+    await this.#explained(`did not accept offset ${offset} of ${topic}-${partition}`, sent);
   }
 
-  /** What is still under way is of records that are not committed, and will be read again. */
+  /** Does not flush: pending dead letters belong to uncommitted records, which are redelivered. */
   close(): Promise<void> {
     return this.#options.producer.close({ timeoutMs: 0 });
   }
@@ -61,7 +61,7 @@ export class DeadLetters {
       await action;
     } catch (cause) {
       if (!(cause instanceof SordiniError)) throw cause;
-      const message = `the dead-letter topic "${topic}" ${what}: ${cause.message}`;
+      const message = `The dead-letter topic "${topic}" ${what}: ${cause.message}`;
       throw new SordiniError(cause.code, message, { topic, cause });
     }
   }

@@ -16,18 +16,18 @@ export interface RunnerOptions extends RunSettings {
   readonly membership: Membership;
   readonly handler: Handler<FetchedRecord>;
   readonly deadLetters: DeadLetters | null;
-  /** Of all backlogs together. */
+  /** The limit for all backlogs together. */
   readonly backlogBytesMax: number;
 }
 
 /**
- * `consumer.run`. Batches are taken from the iteration only while a handler could be busy and is
- * not, so that slow handlers slow the brokers' streams down. A partition whose backlog grows large
- * meanwhile is paused: it must not fill the room that the others need.
+ * Implements `consumer.run`. It takes batches from the iteration only while a handler is idle, so
+ * slow handlers apply backpressure to the brokers. A partition with a large backlog is paused so
+ * that it cannot use up the buffer of the others.
  */
 export class Runner {
   readonly #options: RunnerOptions;
-  /** The one whose turn it is first. */
+  /** In round-robin order. */
   readonly #backlogs = new Map<Claim, Backlog>();
   readonly #appetite = new Changes();
   #isHungry = false;
@@ -49,7 +49,7 @@ export class Runner {
     } finally {
       await membership.leave();
       await deadLetters?.close();
-      membership.throwIfFailed(); // which matters more than the reason of an abort
+      membership.throwIfFailed(); // A failure takes precedence over an abort reason.
     }
   }
 
@@ -87,7 +87,7 @@ export class Runner {
     this.#appetite.tell();
   }
 
-  /** False: none may begin. */
+  /** Starts one task. Returns false if none is ready. */
   #beginTask(): boolean {
     for (const [claim, backlog] of this.#backlogs) {
       if (claim.isRevoked) this.#backlogs.delete(claim);
@@ -108,9 +108,9 @@ export class Runner {
     const shareBytes = backlogBytesMax * backlogShareMax;
     let heldBytes = 0;
     for (const { claim, bytes, isEmpty } of this.#backlogs.values()) {
-      // Each task is looked for among all backlogs, and most of thousands of partitions are idle.
+      // Drop empty backlogs, because `#beginTask` scans them all and most partitions are idle.
       if (isEmpty) this.#backlogs.delete(claim);
-      // The program may have paused them until it has read something else.
+      // Ignore partitions that the application paused, as it may need other records first.
       if (!claim.assigned.pauses.has("program")) heldBytes += bytes;
       if (bytes > shareBytes) iteration.pause(claim.assigned, "backlog");
       else if (bytes <= shareBytes / 2) iteration.resume(claim.assigned, "backlog");
@@ -135,7 +135,7 @@ export class Runner {
     membership.changes.tell();
   }
 
-  /** False: unfinished. The partition went to another owner, or reading goes on elsewhere. */
+  /** Returns false if the record stays unfinished because of a rebalance, seek or shutdown. */
   async #process({ record, work, round }: Task): Promise<boolean> {
     const { membership, handler, attempts, deadLetters, onError } = this.#options;
     const { claim } = work;
@@ -147,13 +147,13 @@ export class Runner {
       } catch (error) {
         const isLast = attempt >= attempts || error instanceof SerializationError;
         const { topic, partition, offset } = record;
-        // Still in hand: a hook that hangs is noticed as a handler is.
+        // The work is still active here, so a hanging `onError` is detected like a handler.
         if (onError) await onError(error, { topic, partition, offset, attempt, isLast });
         membership.inHand.rest(work);
         if (claim.isReleased || claim.round !== round) return false;
         if (isLast) {
           if (deadLetters === null) throw error;
-          // A program that ends closes what its handlers need: that is no fault of the record.
+          // During shutdown, handlers often fail on closed resources. The record is not to blame.
           if (membership.iteration.isOver) return false;
           await deadLetters.send(record, { error, attempts: attempt });
           return true;
@@ -164,7 +164,7 @@ export class Runner {
     return false;
   }
 
-  /** Until the next attempt may begin, or none will. */
+  /** Waits until the next attempt may start or the partition is revoked. */
   async #backOff(claim: Claim, attempt: number): Promise<void> {
     const { runtime, membership, backoffMsFirst, backoffMsMax } = this.#options;
     const delayMs = Math.min(backoffMsFirst * 2 ** Math.min(attempt - 1, 53), backoffMsMax);

@@ -10,7 +10,7 @@ export interface RunSettings extends Required<Pick<RunOptions, "concurrency" | "
   readonly backoffMsMax: number;
 }
 
-/** With defaults. Throws INVALID_CONFIG. */
+/** Validates the options of `run` and applies defaults. Throws INVALID_CONFIG. */
 export function runSettings(options: RunOptions): RunSettings {
   const known = ["concurrency", "orderBy", "retry", "deadLetter", "onError", "signal"];
   refuseUnknown(options, { what: "run", known });

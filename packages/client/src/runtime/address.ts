@@ -6,18 +6,15 @@ export interface Address {
   readonly port: number;
 }
 
-/**
- * Reads `host:port` items. Throws SordiniError INVALID_CONFIG that quotes the item that is wrong.
- */
+/** Parses `host:port` addresses. Throws INVALID_CONFIG, quoting the first invalid one. */
 export function parseBootstrap(
   bootstrap: string | readonly string[] | undefined,
 ): readonly Address[] {
-  // Of a variable that is not set, a program without types makes undefined. A list's text is that
-  // of its items, with commas.
+  // An unset environment variable arrives as undefined. String() joins an array with commas.
   const items = String(bootstrap ?? "").split(",");
   const addresses = items.map((item) => item.trim()).filter((item) => item !== "");
   if (addresses.length === 0) {
-    throw new SordiniError("INVALID_CONFIG", "bootstrap names no broker; give host:port");
+    throw new SordiniError("INVALID_CONFIG", "bootstrap is empty. Pass at least one host:port.");
   }
   return addresses.map(parseAddress);
 }
@@ -29,7 +26,7 @@ function parseAddress(text: string): Address {
   if (host === undefined || !(port >= 1 && port <= 65_535)) {
     throw new SordiniError(
       "INVALID_CONFIG",
-      `bootstrap "${text}" is not host:port with a port from 1 to 65535`,
+      `bootstrap must be host:port with a port from 1 to 65535, got "${text}"`,
     );
   }
   return { host, port };

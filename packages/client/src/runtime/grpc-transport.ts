@@ -15,13 +15,13 @@ import { answerWaitMsMax } from "../limits.ts";
 import type { Connection, OpenStream, StreamHandlers, Transport } from "./transport.ts";
 
 export interface GrpcTransportOptions {
-  /** Names the program in the brokers' logs. */
+  /** Identifies the application in the brokers' logs. */
   readonly clientId: string;
-  /** A stream without a connection ends after this long. */
+  /** A stream fails if it has no connection after this long. */
   readonly connectTimeoutMs: number;
 }
 
-/** The wire over grpc-js. */
+/** Implements `Transport` with grpc-js. */
 export class GrpcTransport implements Transport {
   readonly #options: ChannelOptions;
   readonly #connectTimeoutMs: number;
@@ -80,7 +80,7 @@ class GrpcConnection implements Connection {
       if (open) handlers.onDrain();
     });
     stream.on("error", (error: ServiceError) => close(toCallError(error)));
-    // A refused connection ends the stream; one that is swallowed by a firewall would not.
+    // A refused connection fails the stream, but one that a firewall drops needs this timeout.
     this.#client.waitForReady(deadlineIn(this.#connectTimeoutMs), (error) => {
       if (error === undefined || error === null) {
         if (open) handlers.onConnected?.();
@@ -104,7 +104,7 @@ class GrpcConnection implements Connection {
   }
 }
 
-/** As grpc-js takes it: a wall time in milliseconds. */
+/** Converts a timeout to the wall-clock deadline that grpc-js expects. */
 function deadlineIn(ms: number): number {
   return Date.now() + Math.min(ms, answerWaitMsMax);
 }

@@ -2,10 +2,10 @@ import type { Timers } from "@sordini/base";
 import { SordiniError } from "../errors.ts";
 
 /**
- * Whatever the world calls in the SDK (a timer, a message, an answer from another thread) comes in
- * through a guard: an exception there has no caller to catch it and would end the program. Instead
- * the guard's owner, a producer or an iteration, fails everything that waits for it and ends: its
- * state may be half changed, and a promise that is rejected is better than one that never settles.
+ * Wraps every callback that enters the SDK from a timer, the network or the thread pool. An
+ * exception there has no caller and would crash the application. The guard reports it to its owner
+ * (a producer or an iteration) instead. The owner's state may be inconsistent by then, so it
+ * rejects all pending promises and shuts down.
  */
 export class Guard {
   readonly #onFault: (error: SordiniError) => void;
@@ -14,7 +14,7 @@ export class Guard {
     this.#onFault = onFault;
   }
 
-  /** `callback`, but what it throws goes to the owner. */
+  /** Returns a version of `callback` that reports exceptions to the owner. */
   wrap<A extends unknown[]>(callback: (...args: A) => void): (...args: A) => void {
     return (...args) => {
       try {
@@ -36,15 +36,15 @@ export class Guard {
     try {
       this.#onFault(faultOf(cause));
     } catch {
-      // Failing what waits failed as well: there is nobody left to be told.
+      // The fault handler also threw, and there is nowhere left to report it.
     }
   }
 }
 
-/** The error for what should not have been thrown. */
+/** Wraps an unexpected exception in CLIENT_FAULT. A SordiniError is returned unchanged. */
 export function faultOf(cause: unknown): SordiniError {
   if (cause instanceof SordiniError) return cause;
   const said = cause instanceof Error ? cause.message : String(cause);
-  const what = `the SDK met an error that it did not expect: ${said}`;
+  const what = `Unexpected error in the SDK: ${said}`;
   return new SordiniError("CLIENT_FAULT", what, { cause });
 }

@@ -2,13 +2,13 @@ import type { Clock, Rng, Timers } from "@sordini/base";
 import type { Transport } from "./transport.ts";
 
 /**
- * Everything by which a client reaches the world. Whatever is in here decides alone when things
- * happen, so that the same client runs under real and under simulated time.
+ * The client's only source of time, randomness and network access. Replacing it lets the same
+ * client run in the deterministic simulator.
  */
 export interface Runtime {
   readonly clock: Clock;
   readonly timers: Timers;
-  /** For jitter, and for where to begin. */
+  /** Used for retry jitter and for choosing a sticky partition. */
   readonly rng: Rng;
   readonly transport: Transport;
 }

@@ -21,7 +21,7 @@ const systemRng: Rng = {
   uint32: () => Math.floor(Math.random() * 0x1_0000_0000),
 };
 
-/** Real time, chance and network. */
+/** Returns the runtime with the system clock, `Math.random` and gRPC. */
 export function systemRuntime(options: GrpcTransportOptions): Runtime {
   return {
     clock: systemClock,

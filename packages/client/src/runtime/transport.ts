@@ -1,18 +1,18 @@
 import type { CallError, Method, ReceivedResponseOf, RequestOf } from "@sordini/rpc";
 import type { Address } from "./address.ts";
 
-// The wire as the client sees it: typed messages there and back, and CallError for what fails as a
-// whole. grpc-transport.ts is the one implementation for real networks; a simulator has another.
+// The client's view of the network: typed messages, and CallError for failed calls. It is
+// implemented by grpc-transport.ts and by the simulator.
 
 export interface Transport {
-  /** Where calls to a broker go. Connects when the first one is made, and anew after a loss. */
+  /** Returns a connection that connects on first use and reconnects after a failure. */
   connect(address: Address): Connection;
 }
 
 export interface Connection {
   /**
-   * Asks once. Rejects with CallError, whose kind says whether the broker may have heard of it;
-   * `timedOut` after `timeoutMs`.
+   * Sends one request without retries. Rejects with a CallError whose kind tells whether the broker
+   * may have received the request. The kind is `timedOut` after `timeoutMs`.
    */
   unary<M extends Method>(
     method: M,
@@ -26,18 +26,18 @@ export interface Connection {
 }
 
 export interface StreamHandlers<M extends Method> {
-  /** There is a connection. Not every transport can say so. */
+  /** Called once connected. Not every transport reports this. */
   onConnected?(): void;
   onMessage(message: ReceivedResponseOf<M>): void;
-  /** The transport takes more again after `write` has returned false. */
+  /** Called when writing may resume after `write` returned false. */
   onDrain(): void;
-  /** The stream ended, but not by our own `cancel`; called once, nothing follows. */
+  /** Called once, as the last event, when the stream ends for any reason other than `cancel`. */
   onClosed(error: CallError): void;
 }
 
 export interface OpenStream<M extends Method> {
-  /** False: take a break until `onDrain`. What is written to a stream that has ended is lost. */
+  /** Returns false if the caller should wait for `onDrain`. Writes after the end are dropped. */
   write(message: RequestOf<M>): boolean;
-  /** Ends the stream at once, without `onClosed`. */
+  /** Ends the stream immediately, without calling `onClosed`. */
   cancel(): void;
 }

@@ -11,34 +11,39 @@ import type {
   ResetOffset,
 } from "./group-admin.ts";
 
-// Java's verbs and semantics. Results come in the order of the request. Items succeed or fail one
-// by one: if any fails, the call rejects with the code of the first, and `items` of that error
-// tells what became of each. Only where a result has an `error` of its own, the call resolves.
 
-/** A typed topic is one, too: `{ ...orders, partitions: 3 }`. Brokers are not told its types. */
+/**
+ * A topic to create. You can spread a typed topic into it: `{ ...orders, partitions: 3 }`. Its
+ * serdes are not sent to the cluster.
+ */
 export interface NewTopic extends TopicDefinition {
-  /** Default: the broker's `num.partitions`. */
+  /** The number of partitions. Default: the broker's `num.partitions`. */
   readonly partitions?: number;
-  /** Default: the broker's `default.replication.factor`. */
+  /** The number of replicas per partition. Default: the broker's `default.replication.factor`. */
   readonly replicationFactor?: number;
-  /** Replicas by partition, the preferred leader first; instead of the two numbers. */
+  /** An explicit replica placement, instead of `partitions` and `replicationFactor`. */
   readonly assignments?: readonly ReplicaAssignment[];
+  /** Topic settings, such as `{ "min.insync.replicas": "2" }`. */
   readonly config?: Readonly<Record<string, string>>;
 }
 
+/** The brokers that hold one partition. */
 export interface ReplicaAssignment {
   readonly partition: number;
+  /** Broker ids. The first one is the preferred leader. */
   readonly replicas: readonly number[];
 }
 
+/** A result of `createTopics`. */
 export interface CreatedTopic {
   readonly name: string;
-  /** Null with `validateOnly`. */
+  /** The topic's id, or null with `validateOnly`. */
   readonly topicId: string | null;
   readonly partitions: number;
   readonly replicationFactor: number;
 }
 
+/** A result of `listTopics`. */
 export interface TopicListing {
   readonly name: string;
   readonly topicId: string;
@@ -46,98 +51,112 @@ export interface TopicListing {
   readonly replicationFactor: number;
 }
 
+/** A result of `describeTopics`. */
 export interface TopicDescription {
   readonly name: string;
   readonly topicId: string;
   readonly partitions: readonly PartitionDescription[];
 }
 
+/** The leader and replicas of a partition. */
 export interface PartitionDescription {
   readonly partition: number;
-  /** Null while there is no leader. */
+  /** The leader's broker id, or null if the partition has no leader. */
   readonly leader: number | null;
   readonly leaderEpoch: number;
+  /** The broker ids of all replicas, starting with the preferred leader. */
   readonly replicas: readonly number[];
+  /** The broker ids of the in-sync replicas. */
   readonly isr: readonly number[];
 }
 
+/** Something that has settings. */
 export interface ConfigResource {
   readonly type: "topic" | "group" | "broker" | "cluster";
-  /** Topic name, group id or node id; empty for the cluster's defaults. */
+  /** The topic name, group id or node id. Use an empty string for the cluster-wide defaults. */
   readonly name: string;
 }
 
+/** A change to one setting, for `alterConfigs`. */
 export interface ConfigChange {
   readonly resource: ConfigResource;
   readonly key: string;
-  /** Null: back to the default. */
+  /** The new value, or null to restore the default. */
   readonly value: string | null;
-  /** Of a list: add the items of `value` to those in force, or take them from it. */
+  /** For a list setting, adds or removes the items in `value` instead of replacing the list. */
   readonly items?: "append" | "subtract";
 }
 
+/** A result of `describeConfigs`. */
 export interface DescribedConfig {
   readonly resource: ConfigResource;
   readonly entries: readonly ConfigEntry[];
 }
 
+/** A setting and its effective value. */
 export interface ConfigEntry {
   readonly key: string;
-  /** Null: it has none, which only settings of brokers may. */
+  /** The effective value. Only a broker setting can be null, which means that it is unset. */
   readonly value: string | null;
-  /** Its source: "topic", "group", "broker", "cluster", "static" (the file) or "default". */
+  /** The value's origin: "topic", "group", "broker", "cluster", "static" (file) or "default". */
   readonly source: string;
+  /** A description of the setting. */
   readonly documentation: string;
   /** "boolean", "int", "long", "double", "string" or "list". */
   readonly type: string;
-  /** To change it, a server must be started anew. */
+  /** Whether changing the setting requires a server restart. */
   readonly readOnly: boolean;
-  /** Every value that it was given, by the name under which it was; the first is in force. */
+  /** All values that apply to the setting, in order of precedence. The first is effective. */
   readonly synonyms: readonly Pick<ConfigEntry, "key" | "value" | "source">[];
 }
 
+/** A result of `electLeaders`. */
 export interface ElectionResult extends TopicPartition {
-  /** Null when there was no election; `error` says why. */
+  /** The new leader's broker id, or null if `error` is set. */
   readonly leader: number | null;
-  /** ELECTION_NOT_NEEDED where the leader is the right one already. */
+  /** Why no leader was elected. `ELECTION_NOT_NEEDED` means that the right broker already leads. */
   readonly error: SordiniError | null;
 }
 
+/** The result of `describeCluster`. */
 export interface ClusterDescription {
   readonly clusterId: string;
-  /** Node id of the active controller; null while none is known. */
+  /** The node id of the active controller, or null if none is known. */
   readonly controllerId: number | null;
   readonly brokers: readonly BrokerDescription[];
-  /** The finalized level of metadata.version; see `finalizeMetadataVersion`. */
+  /** The finalized level of `metadata.version`. See `finalizeMetadataVersion`. */
   readonly metadataVersion: number;
 }
 
+/** A registered broker. */
 export interface BrokerDescription {
   readonly nodeId: number;
   readonly host: string;
   readonly port: number;
   readonly rack: string | null;
-  /** Not part of the cluster's work at the moment: down, starting or shutting down. */
+  /** True while the broker is down, starting or shutting down. */
   readonly fenced: boolean;
-  /** Replicas and leaders on this broker. */
+  /** The number of replicas on this broker. */
   readonly partitions: number;
+  /** The number of partitions that this broker leads. */
   readonly leaders: number;
 }
 
+/** The state of the controllers' Raft quorum. */
 export interface QuorumDescription {
   readonly leaderId: number;
   readonly leaderEpoch: number;
   readonly highWatermark: number;
   readonly voters: readonly QuorumReplica[];
   readonly observers: readonly QuorumReplica[];
-  /** How many controllers the leader's `controller.quorum.voters` lists; null if unknown. */
+  /** How many controllers the leader's `controller.quorum.voters` lists, or null if unknown. */
   readonly configuredVoterCount: number | null;
 }
 
-/** A controller that votes. A new directory makes it another voter: replace the old one by it. */
+/** A voting controller. A node with a new metadata directory counts as a different voter. */
 export interface QuorumVoter {
   readonly nodeId: number;
-  /** Of what is told, the first characters; they are enough to name it by, as are fewer. */
+  /** The id of the metadata directory. Results show a prefix, and requests accept any prefix. */
   readonly directoryId: string;
 }
 
@@ -147,138 +166,167 @@ export interface NewQuorumVoter extends QuorumVoter {
   readonly endpoint?: string;
 }
 
+/** A voter or observer, as the quorum's leader sees it. */
 export interface QuorumReplica {
   readonly nodeId: number;
   readonly directoryId: string;
-  /** `host:port` of its controller listener; null if the leader does not know it. */
+  /** The `host:port` of its controller listener, or null if the leader does not know it. */
   readonly endpoint: string | null;
   readonly logEndOffset: number;
-  /** Since the leader last heard of it; 0 for the leader, null for never. */
+  /** Milliseconds since the leader last heard from it: 0 for the leader, and null for never. */
   readonly lastContactMs: number | null;
-  /** Since it last held everything that the leader holds; null for never. */
+  /** Milliseconds since it was last fully caught up with the leader, or null for never. */
   readonly lastCaughtUpMs: number | null;
 }
 
+/** A result of `listOffsets`. */
 export interface ListedOffset extends TopicPartition {
-  /** Null when no record is that new. */
+  /** The offset, or null if no record is as recent as the requested time. */
   readonly offset: number | null;
-  /** Of that record; null for earliest and latest. */
+  /** The timestamp of the record at `offset`. Null for "earliest" and "latest". */
   readonly timestampMs: number | null;
   readonly leaderEpoch: number;
 }
 
+/** A request to delete a partition's oldest records. */
 export interface RecordDeletion extends TopicPartition {
-  /** The first offset to keep; "latest": all that is committed when the call begins goes. */
+  /** The first offset to keep. "latest" deletes all records committed before the call. */
   readonly beforeOffset: number | "latest";
 }
 
+/** A result of `deleteRecords`. */
 export interface DeletedRecords extends TopicPartition {
-  /** Where every replica in sync starts by now, or later. Null when there is an `error`. */
+  /** The lowest log start offset among the in-sync replicas, or null if `error` is set. */
   readonly lowWatermark: number | null;
   /**
-   * Nothing was deleted with OFFSET_OUT_OF_RANGE, since so much is not committed yet, and with
-   * POLICY_VIOLATION, since `cleanup.policy` is `compact` alone.
+   * Why the deletion failed. Nothing was deleted after `OFFSET_OUT_OF_RANGE` (the offset is above
+   * the high watermark) or `POLICY_VIOLATION` (`cleanup.policy` is only `compact`).
    */
   readonly error: SordiniError | null;
 }
 
+/** A result of `describeLogDirs`. */
 export interface BrokerLogDirs {
   readonly nodeId: number;
-  /** Empty when there is an `error`. */
+  /** The broker's log directories. Empty if `error` is set. */
   readonly logDirs: readonly LogDirDescription[];
-  /** Why the broker did not answer. */
+  /** Why the broker could not be queried, or null. */
   readonly error: SordiniError | null;
 }
 
+/** One log directory of a broker. */
 export interface LogDirDescription {
   readonly path: string;
-  /** False: its disk is full, or has failed. */
+  /** False if the disk is full or has failed. */
   readonly online: boolean;
-  /** The size of its file system; null if the broker does not know it. */
+  /** The size of the file system, or null if unknown. */
   readonly totalBytes: number | null;
-  /** How much of the file system the broker may still use; null if it does not know. */
+  /** The free space that the broker can use, or null if unknown. */
   readonly usableBytes: number | null;
-  /** In order of topic and partition. */
+  /** The replicas in this directory, sorted by topic and partition. */
   readonly replicas: readonly (TopicPartition & { readonly sizeBytes: number })[];
 }
 
+/** Options for admin calls that change something. */
 export interface ChangeOptions {
-  /** Check everything, change nothing. */
+  /** Validates the request without applying it (a dry run). Default: false. */
   readonly validateOnly?: boolean;
 }
 
-/** Any broker takes these calls; what only the active controller can do is forwarded there. */
+/**
+ * Manages topics, settings, consumer groups and the cluster. The methods follow Kafka's Java admin
+ * client, and results are in request order.
+ *
+ * The items of a call succeed or fail individually. If any item fails, the call rejects with the
+ * first error, whose `items` lists every result. The exceptions are calls whose results have their
+ * own `error` field: those resolve.
+ */
 export interface Admin extends AsyncDisposable {
-  /** Resolves once the controllers have committed the topics and this client can see them. */
+  /**
+   * Creates topics, and waits up to 5 s for their partitions to have leaders. Rejects with
+   * `TOPIC_ALREADY_EXISTS` if a name is taken.
+   */
   createTopics(topics: readonly NewTopic[], options?: ChangeOptions): Promise<CreatedTopic[]>;
+  /** Deletes topics and all of their records. This cannot be undone. */
   deleteTopics(names: readonly string[]): Promise<void>;
+  /** Lists the cluster's topics. */
   listTopics(): Promise<TopicListing[]>;
+  /** Returns the partitions, leaders and replicas of each topic. */
   describeTopics(names: readonly string[]): Promise<TopicDescription[]>;
-  /** `count` is the new total. */
+  /** Adds partitions to topics. `count` is the new total, not the number to add. */
   createPartitions(
     topics: readonly {
       readonly name: string;
       readonly count: number;
-      /** For the added partitions; default: placed by the controller. */
+      /** The placement of the new partitions. By default, the controller chooses. */
       readonly assignments?: readonly ReplicaAssignment[];
     }[],
     options?: ChangeOptions,
   ): Promise<void>;
+  /** Changes settings without a restart. Settings that you do not list keep their values. */
   alterConfigs(changes: readonly ConfigChange[], options?: ChangeOptions): Promise<void>;
-  /** Every setting of a topic or a broker; of the cluster those that are set for all brokers. */
+  /** Returns all settings of each resource. For the cluster, returns only those that are set. */
   describeConfigs(resources: readonly ConfigResource[]): Promise<DescribedConfig[]>;
-  /** Preferred leaders, or with `unclean` any live replica. Default: all that need one. */
+  /**
+   * Moves leadership to the preferred replicas, by default for all partitions that need it. With
+   * `unclean`, a partition without a live in-sync replica elects an out-of-sync one, which can lose
+   * acknowledged records. Each partition's result has its own `error`.
+   */
   electLeaders(options?: {
     readonly partitions?: readonly TopicPartition[];
-    /** A replica outside the ISR may lead where no member of it lives: records may be lost. */
+    /** Allows an out-of-sync replica to lead if no in-sync one is alive. May lose records. */
     readonly unclean?: boolean;
   }): Promise<ElectionResult[]>;
+  /** Removes the registration of a broker that is gone for good or has lost its disk. */
   unregisterBroker(nodeId: number): Promise<void>;
   /**
-   * Lets the cluster use what came with `level` of metadata.version, default the newest, and
-   * answers with that level. To be called once every node runs the new version:
-   * INVALID_UPDATE_VERSION names one that does not. There is no way back.
+   * Completes an upgrade by raising `metadata.version` to `level` (default: the latest), and
+   * returns the new level. This cannot be undone. Rejects with `INVALID_UPDATE_VERSION` if a node
+   * still runs an older version.
    */
   finalizeMetadataVersion(level?: number): Promise<number>;
+  /** Returns the cluster id, the active controller and the brokers. */
   describeCluster(): Promise<ClusterDescription>;
+  /** Returns the leader, voters and observers of the controller quorum. */
   describeQuorum(): Promise<QuorumDescription>;
   /**
-   * A controller that runs and follows, one of `observers`, becomes a voter, and the call answers
-   * with all voters. One change at a time. Rejects with DUPLICATE_VOTER when that node is a voter
-   * already, with TimeoutError when it does not catch up in time, and with INVALID_REQUEST when it
-   * advertises another endpoint than the given one. Its endpoint is stored in the Raft log, so no
-   * other node needs new settings.
+   * Promotes a running observer to a voter, and returns all voters. Only one change can run at a
+   * time. The voter's endpoint is stored in the Raft log, so other nodes need no new settings.
+   *
+   * Rejects with `DUPLICATE_VOTER` if the node is already a voter, with `TimeoutError` if it does
+   * not catch up in time, and with `INVALID_REQUEST` if it advertises a different endpoint.
    */
   addQuorumVoter(voter: NewQuorumVoter): Promise<QuorumVoter[]>;
   /**
-   * A voter stops voting; it goes on as an observer while it runs. Rejects with VOTER_NOT_FOUND,
-   * and with INVALID_REQUEST for the last voter and where no quorum would be left.
+   * Demotes a voter to an observer, and returns the remaining voters. Rejects with
+   * `VOTER_NOT_FOUND`, or with `INVALID_REQUEST` if the remaining voters could not form a quorum.
    */
   removeQuorumVoter(voter: QuorumVoter): Promise<QuorumVoter[]>;
-  /** One offset a partition, from the partitions' leaders. A bare name means all its partitions. */
+  /** Returns each partition's offset at the given position. A topic name means all partitions. */
   listOffsets(
     sources: readonly (string | TopicPartition)[],
     at: StartPosition | "maxTimestamp",
   ): Promise<ListedOffset[]>;
   /**
-   * Deletes the oldest records of partitions, for good: whoever leads next does not have them
-   * either. Each deletion has its own result.
+   * Permanently deletes the records before an offset, on all replicas. Each partition's result has
+   * its own `error`.
    */
   deleteRecords(deletions: readonly RecordDeletion[]): Promise<DeletedRecords[]>;
-  /** What these brokers, by default all, keep on their disks. Each has its own result. */
+  /** Returns the disk usage of brokers, by default all. Each result has its own `error`. */
   describeLogDirs(nodeIds?: readonly number[]): Promise<BrokerLogDirs[]>;
 
-  /** In order of name. Never a part only: it rejects if a coordinator does not answer in time. */
+  /** Lists consumer groups by name. Rejects instead of returning a partial list. */
   listGroups(filter?: GroupFilter): Promise<GroupListing[]>;
-  /** Members and their partitions, of either protocol. Rejects with GROUP_ID_NOT_FOUND. */
+  /** Returns each group's members and assignments. Rejects with `GROUP_ID_NOT_FOUND`. */
   describeGroups(groups: readonly string[]): Promise<GroupDescription[]>;
-  /** As `describeGroups`, and how far each group is behind in each of its partitions. */
+  /** Like `describeGroups`, and also returns the lag of each partition. */
   describeGroupLag(groups: readonly string[]): Promise<GroupLag[]>;
-  /** What a group has committed, in order of topic and partition; nothing for an unknown group. */
+  /** Returns a group's committed offsets, sorted by partition. Empty for an unknown group. */
   listGroupOffsets(group: string): Promise<GroupOffset[]>;
   /**
-   * Sets where a group goes on, and creates it if need be; `validateOnly` is a dry run. Rejects,
-   * with nothing changed, with NON_EMPTY_GROUP while it has members and with OFFSET_OUT_OF_RANGE.
+   * Sets a group's committed offsets, and creates the group if needed. Changes nothing and rejects
+   * if the group has members (`NON_EMPTY_GROUP`) or an offset is outside the log
+   * (`OFFSET_OUT_OF_RANGE`).
    */
   resetGroupOffsets(
     group: string,
@@ -286,14 +334,15 @@ export interface Admin extends AsyncDisposable {
     options?: ChangeOptions,
   ): Promise<ResetOffset[]>;
   /**
-   * Deletes committed offsets, and resolves to the partitions that had one. Rejects with
-   * GROUP_SUBSCRIBED_TO_TOPIC while a member subscribes to the topic (KIP-496).
+   * Deletes committed offsets, and returns the partitions that had one. Rejects with
+   * `GROUP_SUBSCRIBED_TO_TOPIC` while a member subscribes to the topic (KIP-496).
    */
   deleteGroupOffsets(
     group: string,
     topics: readonly (string | TopicPartition)[],
   ): Promise<TopicPartition[]>;
-  /** Deletes groups with their offsets. NON_EMPTY_GROUP while one has members. */
+  /** Deletes groups and their offsets. Rejects with `NON_EMPTY_GROUP` if a group has members. */
   deleteGroups(groups: readonly string[]): Promise<void>;
+  /** Does nothing, because the client owns the connections. It exists for `await using`. */
   close(): Promise<void>;
 }

@@ -3,36 +3,36 @@ import type { Consumer, ConsumerOptions } from "./consumer.ts";
 import type { Producer, ProducerOptions } from "./producer.ts";
 import type { OnWaiting } from "./waiting.ts";
 
+/** Options for `new Client()`. */
 export interface ClientOptions {
-  /** `host:port`, several as a list or separated by commas. One that answers is enough. */
+  /** Brokers as `host:port`, in an array or separated by commas. One reachable broker is enough. */
   readonly bootstrap: string | readonly string[];
-  /** Names this program in the brokers' logs. Default "sordini-client". */
+  /** Identifies this application in the brokers' logs. Default: "sordini-client". */
   readonly clientId?: string;
-  /** A connection that is not there by then is given up, and tried again. Default 3 s. */
+  /** How long to wait for a connection before trying again. Default: 3 s. */
   readonly connectTimeoutMs?: number;
   /**
-   * One request with its retries: an admin call, or the beginning of a consumer's reading. Brokers
-   * that cannot be reached are waited for until then. Default 30 s.
+   * The timeout of an admin call or a consumer's initial lookups, including retries while brokers
+   * are unreachable. Default: 30 s.
    */
   readonly requestTimeoutMs?: number;
-  /**
-   * Metadata is asked for anew at this age; earlier when an answer shows it to be old. Default 60
-   * s.
-   */
+  /** The age at which metadata is refreshed. Errors trigger an earlier refresh. Default: 60 s. */
   readonly metadataMaxAgeMs?: number;
   /**
-   * Called when an admin call has waited for a second, and every five seconds while that lasts.
-   * Producers and consumers that have no `onWaiting` of their own call it too.
+   * Called when an admin call has been blocked for one second, and then every five seconds. It is
+   * also the default for the client's producers and consumers.
    */
   readonly onWaiting?: OnWaiting;
 }
 
-/** What `Client` offers; connections are opened when they are first needed. */
+/** The methods of `Client`. */
 export interface ClientApi extends AsyncDisposable {
+  /** Creates a producer. Throws if an option is unknown or invalid. */
   producer(options?: ProducerOptions): Producer;
-  /** Throws SordiniError INVALID_CONFIG or INVALID_GROUP_ID for options that cannot be meant. */
+  /** Creates a consumer. Throws `INVALID_CONFIG` or `INVALID_GROUP_ID` for an invalid option. */
   consumer(options?: ConsumerOptions): Consumer;
+  /** Creates an admin client. */
   admin(): Admin;
-  /** Closes consumers (which commit first), producers (which flush first) and connections. */
+  /** Closes all consumers (which commit first), producers (which flush first) and connections. */
   close(options?: { readonly timeoutMs?: number }): Promise<void>;
 }

@@ -10,7 +10,9 @@ import type { CloseOptions } from "./producer.ts";
 import type { ReceivedKey, ReceivedValue, Topic, TopicPartition } from "./topic.ts";
 import type { OnWaiting } from "./waiting.ts";
 
-/** Where to read from: an offset, or a time (the first record at or after it). */
+/**
+ * Where to start reading. A number is an offset. A time selects the first record at or after it.
+ */
 export type StartPosition =
   | "earliest"
   | "latest"
@@ -18,26 +20,28 @@ export type StartPosition =
   | Date
   | { readonly timestampMs: number };
 
-/** What to read: a topic with all its partitions, or one partition of it. */
+/** What to read: all partitions of a topic, or a single partition. */
 export type Source = Topic | PartitionSource;
 
+/** A single partition to read. Only a consumer without a group can use this. */
 export interface PartitionSource<T extends Topic = Topic> {
   readonly topic: T;
   readonly partition: number;
-  /** Default: the consumer's `from`. */
+  /** Where to start in this partition. Default: the consumer's `from`. */
   readonly from?: StartPosition;
 }
 
 /**
- * One source, or several. A member of a group may name topics by a RegExp, also future ones; no
- * RegExp matches an internal topic.
+ * One source or an array of them. A group member can also use a RegExp, which matches existing and
+ * future topics but never internal ones. The coordinator evaluates it with RE2, so lookaround and
+ * backreferences are not supported.
  */
 export type Sources<S extends Source | RegExp> = S | readonly S[];
 
 type TopicOf<S> = S extends RegExp ? string : S extends PartitionSource<infer T> ? T : S;
 type NameOf<T extends Topic> = T extends { readonly name: infer Name extends string } ? Name : T;
 
-/** Records of these sources; a union where their topics differ, which `record.topic` narrows. */
+/** The record type of these sources. For several topics it is a union, narrowed by `topic`. */
 export type RecordsOf<S extends Source | RegExp> =
   TopicOf<S> extends infer T
     ? T extends Topic
@@ -46,112 +50,127 @@ export type RecordsOf<S extends Source | RegExp> =
     : never;
 
 /**
- * One record. Key, value and headers are decoded when they are asked for; bytes are views that keep
- * their whole batch in memory, so copy what is to live long.
+ * A consumed record. The key, value and headers are decoded on first access. Byte arrays are views
+ * that keep their whole batch in memory, so copy any that you keep for long.
  */
 export interface ConsumedRecord<Key = Uint8Array, Value = Uint8Array, Name extends string = string>
   extends TopicPartition {
   readonly topic: Name;
   readonly offset: number;
-  /** Milliseconds since 1970. */
+  /** The record's timestamp, in milliseconds since 1970. */
   readonly timestampMs: number;
-  /** Throws SerializationError when the bytes do not follow the topic's definition. */
+  /** The key, or null. Reading it throws `SerializationError` if it cannot be deserialized. */
   readonly key: Key | null;
-  /** Null is a tombstone. Throws SerializationError as `key` does. */
+  /** The value, or null for a tombstone. Reading it can throw `SerializationError`, like `key`. */
   readonly value: Value | null;
   readonly headers: RecordHeaders;
 }
 
-/** Headers in the order in which they were sent; a name may repeat. */
+/** A record's headers, in the order in which they were sent. A name may occur more than once. */
 export interface RecordHeaders extends Iterable<readonly [name: string, value: Uint8Array | null]> {
-  /** The last value of that name as text; null when it has none, undefined when it is absent. */
+  /**
+   * Returns the last value for `name` as a string, null if that is null, or undefined if absent.
+   */
   get(name: string): string | null | undefined;
-  /** All values of that name as bytes. */
+  /** Returns all values for `name` as bytes. */
   getAll(name: string): (Uint8Array | null)[];
+  /** Returns whether a header with this name exists. */
   has(name: string): boolean;
+  /** The number of headers. */
   readonly size: number;
 }
 
-/** One record batch as its producer made it. Iterate it, once or more often, for its records. */
+/** A record batch as the producer wrote it. You can iterate over its records more than once. */
 export interface ConsumedBatch<R = ConsumedRecord> extends TopicPartition, Iterable<R> {
-  /** Offset of the first record that is yielded. */
+  /** The offset of the first record that the batch yields. */
   readonly firstOffset: number;
-  /** The offset after the batch: what to store in order to go on from here. */
+  /** The offset after this batch. Store it to resume from here. */
   readonly nextOffset: number;
-  /**
-   * Where committed records ended when the batch was read; `highWatermark - nextOffset` is the lag.
-   */
+  /** The high watermark when the batch was fetched. The lag is `highWatermark - nextOffset`. */
   readonly highWatermark: number;
-  /** Bytes of the batch as it was stored. */
+  /** The stored size of the batch, after compression. */
   readonly sizeBytes: number;
 }
 
+/** Options for `client.consumer()`. */
 export interface ConsumerOptions extends GroupOptions {
   /**
-   * Default "latest". In a group only for partitions in which it has committed nothing, such as
-   * those that were added while no member ran: say "earliest" where no record may be passed over.
+   * Where to start reading. Default: "latest". In a group, this applies only to partitions without
+   * a committed offset, including ones added while no member was running. Use "earliest" if no
+   * record may be skipped.
    */
   readonly from?: StartPosition;
-  /** Ends the iteration where each partition ended when it began, instead of waiting for more. */
+  /** Stops at the end offsets that the partitions had when reading started. Default: false. */
   readonly stopAtEnd?: boolean;
   /**
-   * Where to go on when the offset is no longer, or not yet, in the log. Default "error"; in a
-   * group "earliest", since an error would meet each of its members in turn.
+   * What to do if the offset is outside the log. Default: "error" without a group. In a group the
+   * default is "earliest", because an error would fail every member in turn.
    */
   readonly outOfRange?: "earliest" | "latest" | "error";
-  /** Batches that are received and not yet read, in bytes. Default 16 MiB. */
+  /** The maximum bytes of fetched but unread batches. Default: 16 MiB. */
   readonly fetchBytes?: number;
-  /** A broker waits until this many bytes are there ... Default 1. */
+  /** How many bytes a broker accumulates before it sends them. Default: 1. */
   readonly minBytes?: number;
-  /** ... but not longer than this. Default 500 ms. */
+  /** The longest that a broker waits for `minBytes`. Default: 500 ms. */
   readonly maxWaitMs?: number;
   /**
-   * Most bytes of one batch when decompressed; above it reading fails, and says so.
-   * Default 128 MiB, the most that a broker accepts.
+   * The maximum size of a batch after decompression. A larger batch fails the iteration. Default:
+   * 128 MiB, which is also the brokers' limit.
    */
   readonly decompressedBytesMax?: number;
-  /** How long a topic is waited for that brokers say is not there. Default 2 s. */
+  /**
+   * How long to wait for a topic that does not exist, in case it was just created. Default: 2 s.
+   */
   readonly topicTimeoutMs?: number;
   /**
-   * Called when a partition could not be read for a second and is tried on (no leader, no
-   * connection), or where to begin could not be asked for as long, and every five seconds while
-   * that lasts. Default: the client's.
+   * Called when reading has been blocked for one second, for example by a missing leader, and then
+   * every five seconds. Default: the client's `onWaiting`.
    */
   readonly onWaiting?: OnWaiting;
 }
 
+/** Options for `subscribe` and `batches`. */
 export interface IterationOptions {
-  /** Abort makes the iteration throw `signal.reason`. */
+  /** Aborting this signal makes the iteration throw `signal.reason`. */
   readonly signal?: AbortSignal | undefined;
 }
 
+/** A result of `consumer.lag()`. */
 export interface ConsumerLag extends TopicPartition {
-  /** Offsets between the consumer's position and the high watermark. */
+  /** The number of offsets between the consumer's position and the high watermark. */
   readonly lag: number;
 }
 
 /**
- * Reads partitions: those that its group gives it, or without a group all that it names, and then
- * offsets are the program's to keep. One iteration, or `run`, at a time; leaving its loop closes
- * its streams, and leaves the group.
+ * Reads records. With a `group`, it reads the partitions that the group assigns to it and commits
+ * its progress. Without one, it reads every partition that you specify, and you track the offsets.
+ *
+ * A consumer runs one iteration or `run` call at a time. Exiting the loop closes its streams and
+ * leaves the group.
  */
 export interface Consumer extends AsyncDisposable {
-  /** Records, one at a time. Order holds within a partition. */
+  /**
+   * Yields records one at a time, in order within each partition.
+   *
+   * @example for await (const record of consumer.subscribe("orders")) console.log(record.offset);
+   */
   subscribe<const S extends Source | RegExp>(
     sources: Sources<S>,
     options?: IterationOptions,
   ): AsyncIterableIterator<RecordsOf<S>>;
 
-  /** Whole batches, the quick way: `for await` over batches, a plain `for` over their records. */
+  /** Yields whole batches, which is faster. Iterate over each batch with a plain `for` loop. */
   batches<const S extends Source | RegExp>(
     sources: Sources<S>,
     options?: IterationOptions,
   ): AsyncIterableIterator<ConsumedBatch<RecordsOf<S>>>;
 
   /**
-   * Calls `handler` for each record, at least once; needs a group. Resolves after `close`, or at
-   * the end with `stopAtEnd`. Rejects with the error of a record that has failed for good and has
-   * no dead-letter topic to go to: the group's next member begins with that record.
+   * Calls `handler` at least once for each record. Requires a `group`. Resolves after `close`, or
+   * at the end with `stopAtEnd`.
+   *
+   * If a record fails its last attempt and there is no `deadLetter` topic, `run` rejects with that
+   * error. The partition's next owner then starts at the same record.
    */
   run<const S extends Topic | RegExp>(
     topics: Sources<S>,
@@ -160,41 +179,46 @@ export interface Consumer extends AsyncDisposable {
   ): Promise<void>;
 
   /**
-   * Commits `offsets`, or else all that is finished and the record that the loop is at; resolves
-   * once that is durable. The record of a handler is not finished before that has returned: name
-   * its offset + 1. Only while it is a member: in its loop, a handler or a hook. Rejects with
-   * FENCED_MEMBER_EPOCH when the partitions were lost (the loop may go on), INVALID_REQUEST for a
-   * partition that is not its own, OFFSET_METADATA_TOO_LARGE, and TimeoutError.
+   * Commits `offsets`, and resolves once the commit is durable. Without arguments, it commits all
+   * finished records and the loop's current record. A handler's record is not finished until the
+   * handler returns, so to commit it from there, pass its offset + 1.
+   *
+   * Call this only from the loop, a handler or a rebalance hook. Rejects with `FENCED_MEMBER_EPOCH`
+   * if the partitions were lost (the loop can continue), `INVALID_REQUEST` for a partition that is
+   * not assigned, `OFFSET_METADATA_TOO_LARGE` or `TimeoutError`.
    */
   commit(offsets?: readonly OffsetToCommit[]): Promise<void>;
-  /** What its group has committed in these partitions; default: in its assignment. */
+  /** Returns the group's committed offsets for `partitions`, by default the current assignment. */
   committed(partitions?: readonly TopicPartition[]): Promise<ConsumerOffset[]>;
-  /** How far it is behind in each partition of its assignment. */
+  /** Returns the lag of each assigned partition. */
   lag(): Promise<ConsumerLag[]>;
-  /** Undefined while it is no member of a group. */
+  /** The member's id and epoch, or undefined while the consumer is not in a group. */
   readonly member: MemberIdentity | undefined;
 
-  /** Goes on from elsewhere. What was received and not yielded yet is dropped. */
+  /** Moves a partition to another position, and discards its fetched but unread records. */
   seek(target: TopicPartition & { readonly to: StartPosition }): Promise<void>;
   /**
-   * Yields nothing of these partitions until `resume`, which goes on where they were. A member
-   * passes over those that it does not have, and a partition that it gets anew is not paused.
+   * Stops delivering records from these partitions until `resume`. A group member ignores
+   * partitions that it does not own, and a partition is no longer paused once it is reassigned.
    */
   pause(partitions: Iterable<TopicPartition>): void;
+  /** Resumes paused partitions where they left off. */
   resume(partitions: Iterable<TopicPartition>): void;
-  /** Offset of the next record to be yielded, or with `run` of the first unfinished one. */
+  /** Returns the offset of the next record to yield or, with `run`, of the first unfinished one. */
   position(partition: TopicPartition): number | undefined;
   /**
-   * The partitions that the running iteration reads. One whose beginning cannot be found yet, since
-   * it has no leader, comes later: it holds up no other one.
+   * The partitions that the consumer is reading. A partition without a leader appears later, once
+   * its start offset is known.
    */
   readonly assignment: readonly TopicPartition[];
 
   /**
-   * Ends a running iteration as `break` does. A member commits what is finished and leaves its
-   * group; it waits up to `timeoutMs` for handlers of `run`, but not for a loop, whose record in
-   * hand is read again (abort its signal to have it finished). What fails is thrown by the loop, or
-   * by `run`. A handler or a hook may call it, but not await it: it would wait for itself.
+   * Ends the iteration, commits finished records and leaves the group. Errors are thrown by the
+   * loop or by `run`, not by `close`.
+   *
+   * It waits up to `timeoutMs` for the handlers of `run`. It does not wait for a loop body, whose
+   * current record is delivered again; to let that record finish, abort the loop's signal instead.
+   * Do not await `close` inside a handler or hook, because it would wait for itself.
    */
   close(options?: CloseOptions): Promise<void>;
 }

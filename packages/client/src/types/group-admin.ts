@@ -2,12 +2,18 @@ import type { SordiniError } from "../errors.ts";
 import type { StartPosition } from "./consumer.ts";
 import type { TopicPartition } from "./topic.ts";
 
-// Consumer groups as an administrator sees them; the calls are in `Admin`.
+// The types for the consumer group methods of `Admin`.
 
-/** "consumer": the coordinator assigns (KIP-848), as for this SDK. "classic": a member does. */
+/**
+ * A group's protocol. With "consumer" (KIP-848), which this SDK uses, the coordinator assigns
+ * partitions. With "classic", a member assigns them.
+ */
 export type GroupType = "classic" | "consumer";
 
-/** A classic group that is not stable prepares or completes a rebalance; the other reconciles. */
+/**
+ * A group's state. A rebalancing "classic" group is in "PreparingRebalance" or
+ * "CompletingRebalance". A rebalancing "consumer" group is in "Reconciling".
+ */
 export type GroupState =
   | "Empty"
   | "Stable"
@@ -15,81 +21,90 @@ export type GroupState =
   | "CompletingRebalance"
   | "Reconciling";
 
-/** A list that is absent or empty means all. */
+/** A filter for `listGroups`. A missing or empty list matches everything. */
 export interface GroupFilter {
   readonly states?: readonly GroupState[] | undefined;
   readonly types?: readonly GroupType[] | undefined;
 }
 
+/** A result of `listGroups`. */
 export interface GroupListing {
   readonly group: string;
   readonly type: GroupType;
   readonly state: GroupState;
-  /** "consumer", "connect", ...; null for a group that only keeps offsets. */
+  /** For example "consumer" or "connect". Null for a group that only stores offsets. */
   readonly protocolType: string | null;
 }
 
+/** A result of `describeGroups`. */
 export interface GroupDescription extends GroupListing {
-  /** Null while a classic group is not stable. */
+  /** The name of the assignor. Null while a classic group is not stable. */
   readonly assignor: string | null;
   readonly members: readonly MemberDescription[];
 }
 
+/** One member of a group. */
 export interface MemberDescription {
   readonly memberId: string;
-  /** Of a static member (KIP-345). */
+  /** The instance id of a static member (KIP-345), and otherwise null. */
   readonly instanceId: string | null;
   readonly clientId: string;
   readonly host: string;
-  /** Empty while a classic group rebalances, and for other protocol types than "consumer". */
+  /** Its partitions. Empty during a classic rebalance, or if the protocol is not "consumer". */
   readonly assignment: readonly TopicPartition[];
-  /** What it will have; differs from `assignment` only while the group is "Reconciling". */
+  /** The partitions that it will own. Differs from `assignment` only while "Reconciling". */
   readonly targetAssignment: readonly TopicPartition[];
 }
 
+/** A result of `listGroupOffsets`. */
 export interface GroupOffset extends TopicPartition {
-  /** Of the next record that the group reads. */
+  /** The offset of the next record that the group will read. */
   readonly offset: number;
-  /** What the member committed with it. */
+  /** The metadata that was committed with the offset. */
   readonly metadata: string;
 }
 
+/** A result of `describeGroupLag`. */
 export interface GroupLag extends GroupDescription {
-  /** Those that are assigned or have a committed offset, in order of topic and number. */
+  /** The partitions that are assigned or have a committed offset, in sorted order. */
   readonly partitions: readonly GroupPartitionLag[];
 }
 
+/** A group's progress in one partition. */
 export interface GroupPartitionLag extends TopicPartition {
-  /** Null: none is committed. */
+  /** The committed offset, or null if there is none. */
   readonly offset: number | null;
-  /** The high watermark; null when there is an `error`. */
+  /** The high watermark, or null if `error` is set. */
   readonly endOffset: number | null;
-  /** Offsets left to read, without those that retention has deleted. Null if either above is. */
+  /** The offsets left to read, excluding deleted ones. Null if `offset` or `endOffset` is null. */
   readonly lag: number | null;
-  /** Null: it is assigned to nobody. */
+  /** The member that owns the partition, or null if it is unassigned. */
   readonly memberId: string | null;
-  /** Why the end is not known: the partition has no leader, for instance. */
+  /** Why the end offset is unknown, for example because the partition has no leader. */
   readonly error: SordiniError | null;
 }
 
 /**
- * A time after the last record means the end. A shift counts from the committed offset, and stops
- * at the start and the end of the log. An offset outside of the log is refused.
+ * The target of an offset reset. A time after the last record means the end of the log. `shiftBy`
+ * is relative to the committed offset and is clamped to the log. An explicit offset outside the log
+ * is rejected.
  */
 export type ResetPosition = StartPosition | { readonly shiftBy: number };
 
-/** One position for many partitions, or an offset for each, as `listGroupOffsets` gives them. */
+/** Either one position for many partitions, or an explicit offset for each partition. */
 export type GroupReset =
   | {
       readonly to: ResetPosition;
-      /** A name means all its partitions. Default: the partitions with a committed offset. */
+      /** A topic name means all partitions. Default: the partitions with a committed offset. */
       readonly topics?: readonly (string | TopicPartition)[] | undefined;
     }
   | { readonly offsets: readonly (TopicPartition & { readonly offset: number })[] };
 
+/** A result of `resetGroupOffsets`. */
 export interface ResetOffset extends TopicPartition {
-  /** Null: none was committed. */
+  /** The committed offset before the reset, or null if there was none. */
   readonly previousOffset: number | null;
+  /** The committed offset after the reset. */
   readonly offset: number;
   /** The high watermark. */
   readonly endOffset: number;

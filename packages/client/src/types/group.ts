@@ -1,119 +1,130 @@
 import type { Topic, TopicPartition } from "./topic.ts";
 
-/** Awaited; hooks never overlap each other. What one throws ends the iteration, or `run`. */
+/** A rebalance callback. Hooks are awaited and never overlap. An exception ends the iteration. */
 export type RebalanceHook = (partitions: readonly TopicPartition[]) => unknown;
 
-/** Options of a consumer that is a member of a group. All others need `group`. */
+/** The consumer options for groups. All of them require `group`. */
 export interface GroupOptions {
   /**
-   * Consumers of one group share the partitions of their topics, and each goes on at the offset
-   * that the group has committed. A consumer is a member while it iterates, or runs.
+   * The group id. Members of a group share the partitions of their topics and resume from the
+   * group's committed offsets. A consumer is a member while it iterates or runs.
    */
   readonly group?: string | undefined;
   /**
-   * Makes it a static member (KIP-345): when it ends, its partitions wait for the next consumer of
-   * this name, for up to the brokers' `group.consumer.session.timeout.ms`.
+   * Makes the consumer a static member (KIP-345). When it stops, its partitions stay reserved for
+   * the next consumer with this id, for up to `group.consumer.session.timeout.ms`.
    */
   readonly instanceId?: string | undefined;
-  /** How the coordinator shares partitions out (KIP-848). Default: "uniform". */
+  /** How the coordinator distributes partitions (KIP-848). Default: "uniform". */
   readonly assignor?: "uniform" | "range";
   /**
-   * What is finished is committed this often, and before a partition is given up. A record, or a
-   * batch, is finished when the loop asks for the next one, or its handler has returned: the one at
-   * which a loop breaks or throws is read again. False: only `commit` commits. Default 1 s.
+   * How often finished records are committed. They are also committed before a partition is
+   * revoked. Set it to false to commit only with `commit`. Default: 1 s.
+   *
+   * A record or batch is finished when the loop requests the next one or its handler returns. The
+   * record at which a loop breaks or throws is therefore delivered again.
    */
   readonly autoCommitMs?: number | false;
   /**
-   * A record, a batch or a hook that takes longer is taken to hang: the consumer leaves its group,
-   * calls `onLost` and fails with PROCESSING_TIMED_OUT. Kafka's `max.poll.interval.ms`. Default 5
+   * The time limit for one record, batch or hook, like Kafka's `max.poll.interval.ms`. After that,
+   * the consumer leaves its group, calls `onLost` and fails with `PROCESSING_TIMED_OUT`. Default: 5
    * minutes.
    */
   readonly maxProcessingMs?: number;
   /**
-   * Before the first record of these partitions, which are new to it: the place to `seek`. A loop
-   * is at no record of any partition meanwhile.
+   * Called before the first record of newly assigned partitions. You can `seek` here. A loop
+   * processes no records while this hook runs.
    */
   readonly onAssigned?: RebalanceHook;
   /**
-   * After the last record of these partitions, and before another member gets them: the place to
-   * `commit`. A loop gets no record of any partition meanwhile.
+   * Called after the last record of revoked partitions, before another member gets them. You can
+   * `commit` here. A loop processes no records while this hook runs.
    */
   readonly onRevoked?: RebalanceHook;
   /**
-   * These partitions were taken away without notice: the member was cut off, or its event loop
-   * stood still for seconds. What it had not committed is processed again. It joins anew by itself.
+   * Called when partitions were lost without a revocation, for example after a network failure or
+   * an event-loop stall of several seconds. Uncommitted records are delivered again. The consumer
+   * rejoins automatically.
    */
   readonly onLost?: RebalanceHook;
 }
 
-/** A member as its coordinator knows it. */
+/** A group member's identity at its coordinator. */
 export interface MemberIdentity {
   readonly id: string;
-  /** The member epoch: grows whenever the group shares out anew. */
+  /** The member epoch, which increases with each rebalance. */
   readonly epoch: number;
 }
 
+/** An explicit offset for `consumer.commit()`. */
 export interface OffsetToCommit extends TopicPartition {
-  /** Of the next record to be read: that of the last one processed, plus one. */
+  /** The offset of the next record to read, which is the last processed offset plus one. */
   readonly offset: number;
-  /** Kept with it, up to the brokers' `offset.metadata.max.bytes`. */
+  /** A string to store with the offset, limited by `offset.metadata.max.bytes`. */
   readonly metadata?: string;
 }
 
+/** A result of `consumer.committed()`. */
 export interface ConsumerOffset extends TopicPartition {
-  /** Null: the group has committed none. */
+  /** The committed offset, or null if there is none. */
   readonly offset: number | null;
   readonly metadata: string;
 }
 
+/** The second argument of a `Handler`. */
 export interface HandlerContext {
-  /** From 1. */
+  /** The attempt number, starting at 1. */
   readonly attempt: number;
-  /** Aborted when the partition is lost: another member may be processing the record by then. */
+  /** Aborted if the partition is lost. Another member may then be processing the same record. */
   readonly signal: AbortSignal;
 }
 
-/** Awaited. The record is finished when it returns, and has failed when it throws. */
+/** Processes one record and may be async. Returning finishes the record, and throwing fails it. */
 export type Handler<R> = (record: R, context: HandlerContext) => unknown;
 
+/** Options for `consumer.run()`. */
 export interface RunOptions {
-  /** Handlers that run at the same time. Default 1. */
+  /** The maximum number of handlers that run at the same time. Default: 1. */
   readonly concurrency?: number;
   /**
-   * Which records wait for each other: those of a partition (default), or those of a partition that
-   * have the same key; records without a key then wait for none. Either way an offset is committed
-   * only when all records before it are finished.
+   * Which records are processed sequentially: all records of a partition ("partition", the
+   * default), or those with the same key in a partition ("key"). With "key", records without a key
+   * are unordered. Either way, an offset is committed only when all earlier records are finished.
    */
   readonly orderBy?: "partition" | "key";
-  /** Default: one attempt. A SerializationError is never tried again. */
+  /** How to retry a failed record. Default: no retries. A `SerializationError` is never retried. */
   readonly retry?: RetryOptions;
   /**
-   * A topic, which must exist, for records whose last attempt failed. They keep key, value and
-   * headers, and get the headers `sordini.dead-letter.` `topic`, `partition`, `offset`,
-   * `timestamp`, `group`, `attempts`, `error` and `message`. Without it such a record ends `run`
-   * with its error. A record that fails while `run` ends is left to the next member instead.
+   * An existing topic for records that fail their last attempt. Without it, such a record makes
+   * `run` reject. A record that fails during shutdown is left for the next member instead.
+   *
+   * Dead letters keep their key, value and headers. They gain headers with the prefix
+   * `sordini.dead-letter.`: `topic`, `partition`, `offset`, `timestamp`, `group`, `attempts`,
+   * `error` and `message`.
    */
   readonly deadLetter?: Topic;
   /**
-   * Hears what a handler has thrown, before the record is tried again or becomes a dead letter: the
-   * place to log it. Awaited; what it throws ends `run`.
+   * Called with each handler error, before the record is retried or dead-lettered. Use it for
+   * logging. It is awaited, and an exception from it ends `run`.
    */
   readonly onError?: (error: unknown, failed: FailedAttempt) => unknown;
-  /** Abort ends it as `close` does, and makes it reject with `signal.reason`. */
+  /** Aborting this signal stops `run` as `close` does, but makes it reject with `signal.reason`. */
   readonly signal?: AbortSignal | undefined;
 }
 
+/** The second argument of `onError`. */
 export interface FailedAttempt extends TopicPartition {
   readonly offset: number;
-  /** From 1. */
+  /** The attempt number, starting at 1. */
   readonly attempt: number;
-  /** False: the record is tried again. */
+  /** True if the record will not be retried. */
   readonly isLast: boolean;
 }
 
+/** The retry policy of `consumer.run()`. */
 export interface RetryOptions {
-  /** The first one included. Infinity: until the handler succeeds. */
+  /** The total number of attempts, including the first. Use Infinity to retry until success. */
   readonly attempts: number;
-  /** The pause between attempts: fixed, or doubling from first to most. Default [100, 10_000]. */
-  readonly backoffMs?: number | readonly [first: number, most: number];
+  /** A fixed delay between attempts, or a range in which it doubles. Default: [100, 10_000]. */
+  readonly backoffMs?: number | readonly [initial: number, max: number];
 }

@@ -3,109 +3,124 @@ import type { SordiniError } from "../errors.ts";
 import type { Bytes, SentKey, SentValue, Topic } from "./topic.ts";
 import type { OnWaiting } from "./waiting.ts";
 
-/** Headers to send: an object, or pairs where a name repeats. */
+/** Headers to send. Use an object, or name-value pairs if a name occurs more than once. */
 export type HeadersInput =
   | Readonly<Record<string, Bytes | null>>
   | Iterable<readonly [name: string, value: Bytes | null]>;
 
-/** A record to send. A null value is a tombstone: it deletes the key on a compacted topic. */
+/** A record to send. */
 export interface OutgoingRecord<Key = Bytes, Value = Bytes> {
+  /** The key. Records with the same key go to the same partition. */
   readonly key?: Key | null | undefined;
+  /** The value. Null is a tombstone, which deletes the key in a compacted topic. */
   readonly value: Value | null;
   readonly headers?: HeadersInput | undefined;
-  /** Milliseconds since 1970; default: now. */
+  /** The timestamp, in milliseconds since 1970. Default: the current time. */
   readonly timestampMs?: number | undefined;
-  /** Default: the partitioner's choice. */
+  /** An explicit partition. By default, the partitioner chooses. */
   readonly partition?: number | undefined;
 }
 
+/** The type of record that can be sent to topic `T`. */
 export type RecordFor<T extends Topic> = OutgoingRecord<SentKey<T>, SentValue<T>>;
 
 /** Where a record was stored. */
 export interface RecordMetadata {
   readonly topic: string;
   readonly partition: number;
-  /** -1 with `acks: 0`, where the broker does not answer, and for a record that failed. */
+  /** The record's offset. It is -1 with `acks: 0` and for a record that failed. */
   readonly offset: number;
 }
 
-/** Called once a record: `error` is null when it was acknowledged, `place.offset` is -1 if not. */
-export type OnDelivery = (error: SordiniError | null, place: RecordMetadata) => void;
+/** Called once per record. `error` is null if the record was acknowledged. */
+export type OnDelivery = (error: SordiniError | null, metadata: RecordMetadata) => void;
 
-/** Chooses a partition in [0, partitionCount) from a record's serialized key. */
+/** Returns a partition from 0 to `partitionCount - 1` for a record. */
 export type Partitioner = (choice: PartitionChoice) => number;
 
+/** The argument of a `Partitioner`. */
 export interface PartitionChoice {
   readonly topic: string;
+  /** The serialized key. */
   readonly key: Bytes | null;
   readonly partitionCount: number;
 }
 
+/** How many replicas must have a record before it is acknowledged. See `ProducerOptions`. */
 export type Acks = "all" | 1 | 0;
 
+/** Options for `client.producer()`. */
 export interface ProducerOptions {
   /**
-   * "all" (default): acknowledged once durable on every in-sync replica. 1: once the leader has
-   * written it. 0: never acknowledged, may be lost without notice.
+   * When a record is acknowledged. With "all" (the default), once it is on the disk of every
+   * in-sync replica. With 1, once the leader has written it. With 0, the producer does not wait.
+   * Both 1 and 0 can lose records.
    */
   readonly acks?: Acks;
   /**
-   * Each record is stored once, however often it had to be sent, and in its order. Default: true
-   * with `acks: "all"`, which it needs, else false: then a retry may store records twice.
+   * Stores each record exactly once and in order, even if the producer retries. Requires `acks:
+   * "all"`, and is then true by default. Without it, a retry may create duplicates.
    */
   readonly idempotent?: boolean;
-  /** Default "none". */
+  /** The codec for batches: "none" (the default), "gzip", "snappy", "lz4" or "zstd". */
   readonly compression?: CompressionCodec;
   /**
-   * How long a batch waits for more records. Default 0: it leaves at once while nothing of its
-   * partition is under way, and gathers records meanwhile.
+   * How long a batch waits for more records. Default: 0. Even then, records accumulate into a batch
+   * while the partition's previous request is in flight.
    */
   readonly lingerMs?: number;
-  /** A batch is full at this size before compression. Default 256 KiB, at most 32 MiB. */
+  /** The size at which a batch is full, before compression. Default: 256 KiB. Maximum: 32 MiB. */
   readonly batchBytes?: number;
-  /** Most bytes of one request to one broker. Default 1 MiB, at most 32 MiB. */
+  /** The maximum size of one produce request. Default: 1 MiB. Maximum: 32 MiB. */
   readonly requestBytes?: number;
-  /** Records that are not acknowledged yet, in bytes; `send` waits above it. Default 32 MiB. */
+  /** The memory for unacknowledged records. `send` waits while it is full. Default: 32 MiB. */
   readonly bufferBytes?: number;
   /**
-   * A record fails when it is not acknowledged this long after it found room in the buffer, retries
-   * included. For a topic that is not known yet, since no broker answers, it waits as long. Default
-   * 120 s.
+   * How long a record may stay unacknowledged after it enters the buffer, including retries. The
+   * same limit applies to waiting for topic metadata while no broker responds. Default: 120 s.
    */
   readonly deliveryTimeoutMs?: number;
-  /** How long a topic is waited for that brokers say is not there. Default 2 s. */
+  /**
+   * How long to wait for a topic that does not exist, in case it was just created. Default: 2 s.
+   */
   readonly topicTimeoutMs?: number;
-  /** Default: murmur2 of the key as in Java; without a key one partition a batch. */
+  /**
+   * A custom partitioner. By default, keys are hashed with murmur2 as in the Java client, and
+   * records without a key fill one batch per partition in turn.
+   */
   readonly partitioner?: Partitioner;
   /**
-   * Called when a partition's records have not been acknowledged for a second and are tried on (no
-   * leader, no connection, too few replicas in sync) or a topic could not be looked up for as long,
-   * and every five seconds while that lasts. Default: the client's.
+   * Called when sending has been blocked for one second, for example by a missing leader or too few
+   * in-sync replicas, and then every five seconds. Default: the client's `onWaiting`.
    */
   readonly onWaiting?: OnWaiting;
 }
 
+/** Options for the producer's asynchronous methods. */
 export interface SendOptions {
-  /**
-   * Ends the wait for buffer space or for the acknowledgement, not the delivery of what is sent.
-   */
+  /** Aborts the wait for buffer space or an acknowledgement. A buffered record is still sent. */
   readonly signal?: AbortSignal | undefined;
 }
 
+/** Options for closing a producer or consumer. */
 export interface CloseOptions {
-  /** What is not delivered by then fails. Default 30 s. */
+  /** How long to wait for pending work before abandoning it. Default: 30 s. */
   readonly timeoutMs?: number | undefined;
 }
 
 /**
- * Sends records in batches. Per partition they are stored in the order in which they were sent,
- * each once. See `idempotent`.
+ * Sends records in batches. With the default options, each record is stored exactly once, and the
+ * records of a partition are stored in the order in which you sent them.
  */
 export interface Producer extends AsyncDisposable {
   /**
-   * Resolves once the record is acknowledged as `acks` says, rejects when it cannot be delivered.
-   * Waits for space when `bufferBytes` are used. The failure of a send that nobody awaits is an
-   * unhandled rejection, as of any promise.
+   * Sends a record and resolves once it is acknowledged. Waits if the buffer is full. For high
+   * throughput, start many sends before you await them.
+   *
+   * Rejects if the record cannot be delivered. After a `TimeoutError`, the record may or may not
+   * have been stored, so sending it again can create a duplicate.
+   *
+   * @example const { offset } = await producer.send("orders", { key: "u1", value: "paid" });
    */
   send<const T extends Topic>(
     topic: T,
@@ -114,9 +129,9 @@ export interface Producer extends AsyncDisposable {
   ): Promise<RecordMetadata>;
 
   /**
-   * Resolves in the order of `records` once all are acknowledged; rejects with the first failure.
-   * They are taken as there is room, before whatever is sent to the topic later: leave them as they
-   * are until it has settled.
+   * Sends several records, and resolves to their metadata in order once all are acknowledged.
+   * Rejects with the first failure. The records are read as buffer space allows, ahead of later
+   * sends to the topic, so do not modify them until the promise settles.
    */
   sendMany<const T extends Topic>(
     topic: T,
@@ -125,25 +140,26 @@ export interface Producer extends AsyncDisposable {
   ): Promise<RecordMetadata[]>;
 
   /**
-   * The quick way, without a promise: puts the record into its batch and calls `onDelivery` later.
-   * Never waits. False: there is no space, or the topic is not known yet; nothing was taken then,
-   * and the record is to be offered again after `await producer.ready(topic)`. Throws
-   * SerializationError, or SordiniError for a record that cannot be stored.
+   * The fastest way to send, because it creates no promise. Buffers the record, returns true and
+   * calls `onDelivery` later. Throws if the record is invalid.
+   *
+   * Returns false without buffering the record if the buffer is full or the topic's metadata is not
+   * loaded yet. In that case, call `await producer.ready(topic)` and try again.
    */
   enqueue<const T extends Topic>(topic: T, record: RecordFor<T>, onDelivery: OnDelivery): boolean;
 
-  /** Resolves once `topic` is known and there is buffer space. Rejects for an unknown topic. */
+  /** Resolves once `enqueue` can accept a record for `topic`. Rejects for an unknown topic. */
   ready(topic: Topic, options?: SendOptions): Promise<void>;
 
-  /** Sends what is gathered, and resolves once everything sent before is acknowledged or failed. */
+  /** Sends buffered records immediately, and resolves once each is acknowledged or has failed. */
   flush(options?: SendOptions): Promise<void>;
 
   /**
-   * Flushes within `timeoutMs`, then ends: what is not acknowledged by then is rejected. Never
-   * rejects itself for records that failed.
+   * Flushes for up to `timeoutMs`, then fails the remaining records and closes the producer. Failed
+   * records reject their own promises, not this one.
    */
   close(options?: CloseOptions): Promise<void>;
 
-  /** Bytes of records that are not acknowledged yet. */
+  /** The total size of the records that are not yet acknowledged. */
   readonly bufferedBytes: number;
 }

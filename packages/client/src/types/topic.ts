@@ -1,30 +1,30 @@
-// Topics as a program names them: by a string, or by a definition that says how keys and values are
-// written, from which the types of what is sent and read follow.
+// An application refers to a topic by name, or by a definition with serdes. The types of sent and
+// received records are inferred from the definition.
 
-/** How one side of a record (key or value) becomes bytes and is made of bytes again. */
+/** A serializer and deserializer for a record's key or value. */
 export interface Serde<Sent, Received = Sent> {
-  /** Throws SerializationError when `value` cannot be written. */
+  /** Encodes a value. A returned string is written as UTF-8. Throws if the value is invalid. */
   serialize(value: Sent): Uint8Array | string;
-  /** Throws SerializationError when `bytes` are nothing that `serialize` writes. */
+  /** Decodes a value. Throws if the bytes are invalid. */
   deserialize(bytes: Uint8Array): Received;
 }
 
-/** A typed topic: `{ name: "orders", key: string, value: json(Order) } as const`. */
+/** A typed topic, such as `{ name: "orders", key: string, value: json(Order) } as const`. */
 export interface TopicDefinition<
   Key extends Serde<never, unknown> = Serde<never, unknown>,
   Value extends Serde<never, unknown> = Serde<never, unknown>,
 > {
   readonly name: string;
-  /** Default: bytes. */
+  /** The serde for keys. Default: raw bytes. */
   readonly key?: Key;
-  /** Default: bytes. */
+  /** The serde for values. Default: raw bytes. */
   readonly value?: Value;
 }
 
-/** A topic's name, whose keys and values are bytes, or its definition. */
+/** A topic definition, or just a name if keys and values are raw bytes. */
 export type Topic = string | TopicDefinition;
 
-/** What may be sent where no serde is named; text is written as UTF-8. */
+/** A key or value without a serde. A string is written as UTF-8. */
 export type Bytes = Uint8Array | string;
 
 type SentBy<S> = S extends Serde<infer Sent, unknown> ? Sent : Bytes;
@@ -35,13 +35,16 @@ type SideOf<T, Side extends "key" | "value"> = T extends { readonly [S in Side]:
   ? S
   : undefined;
 
-/** Types of key and value as they are sent to a topic; null is added where records are declared. */
+/** The type of a non-null key that is sent to topic `T`. */
 export type SentKey<T extends Topic> = SentBy<SideOf<T, "key">>;
+/** The type of a non-null value that is sent to topic `T`. */
 export type SentValue<T extends Topic> = SentBy<SideOf<T, "value">>;
-/** Types of key and value as they are read from a topic. */
+/** The type of a non-null key that is received from topic `T`. */
 export type ReceivedKey<T extends Topic> = ReceivedBy<SideOf<T, "key">>;
+/** The type of a non-null value that is received from topic `T`. */
 export type ReceivedValue<T extends Topic> = ReceivedBy<SideOf<T, "value">>;
 
+/** One partition of a topic. */
 export interface TopicPartition {
   readonly topic: string;
   readonly partition: number;

@@ -1,19 +1,22 @@
 import type { SordiniError } from "../errors.ts";
 
-/** Something that a producer, a consumer or an admin call waits for, and goes on trying. */
+/** Describes the operation that has been blocked for the longest time and is still retrying. */
 export interface Waiting {
-  /** What waits longest: a partition; a topic, while nothing is known of it; null: any broker. */
+  /** The topic that it is waiting for, or null if it is waiting for any broker. */
   readonly topic: string | null;
+  /** The partition that it is waiting for, or null if it is not waiting for a specific one. */
   readonly partition: number | null;
-  /** How many partitions wait, this one included. */
+  /** The total number of blocked partitions. */
   readonly partitions: number;
+  /** How long it has been blocked. */
   readonly waitedMs: number;
-  /** Attempts that failed since it last went well. */
+  /** The number of consecutive failed attempts. */
   readonly attempts: number;
-  /** Why the last one failed; null: there is no answer yet. */
+  /** The error of the last attempt, or null if there has been no response yet. */
   readonly error: SordiniError | null;
-  /** All of it in a sentence for a log or a terminal. */
+  /** A one-line summary for a log or terminal. */
   readonly message: string;
 }
 
+/** Receives reports about blocked operations, whose retries are otherwise silent. */
 export type OnWaiting = (waiting: Waiting) => void;
