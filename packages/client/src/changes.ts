@@ -1,8 +1,8 @@
 /** A condition variable. Waiters recheck their condition after each notification. */
-export class Changes {
+export class Notifier {
   #next: PromiseWithResolvers<void> | null = null;
 
-  tell(): void {
+  notify(): void {
     this.#next?.resolve();
     this.#next = null;
   }
@@ -13,7 +13,7 @@ export class Changes {
     return this.#next.promise;
   }
 
-  async until(isSo: () => boolean): Promise<void> {
-    while (!isSo()) await this.next();
+  async until(condition: () => boolean): Promise<void> {
+    while (!condition()) await this.next();
   }
 }

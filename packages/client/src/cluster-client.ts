@@ -7,7 +7,7 @@ import type { LeadersContext } from "./cluster/leader-questions.ts";
 import { SordiniError } from "./errors.ts";
 import { groupSettings } from "./group/settings.ts";
 import {
-  answerWaitMsMax,
+  requestTimeoutMsMax,
   connectTimeoutMsDefault,
   metadataMaxAgeMsDefault,
   requestTimeoutMsDefault,
@@ -52,7 +52,7 @@ export class ClusterClient implements ClientApi {
     checkNumbers(times, { connectTimeoutMs: 1, requestTimeoutMs: 1, metadataMaxAgeMs: 1 });
     const bootstrap = parseBootstrap(options.bootstrap);
     // The timeout is also sent to brokers, in a 32-bit field.
-    this.#requestTimeoutMs = Math.min(requestTimeoutMs, answerWaitMsMax);
+    this.#requestTimeoutMs = Math.min(requestTimeoutMs, requestTimeoutMsMax);
     this.#onWaiting = options.onWaiting;
     this.#runtime = runtime;
     this.#connections = new Connections(runtime.transport);
@@ -67,14 +67,14 @@ export class ClusterClient implements ClientApi {
   }
 
   producer(options: ProducerOptions = {}): Producer {
-    this.#refuseWhenClosed();
+    this.#throwIfClosed();
     const producer = new RecordProducer({
       runtime: this.#runtime,
       connections: this.#connections,
       metadata: this.#metadata,
       brokers: this.#brokers,
       requestTimeoutMs: this.#requestTimeoutMs,
-      settings: this.#heard(producerSettings(options)),
+      settings: this.#withOnWaiting(producerSettings(options)),
       onClosed: (closed) => this.#producers.delete(closed),
     });
     this.#producers.add(producer);
@@ -82,8 +82,8 @@ export class ClusterClient implements ClientApi {
   }
 
   consumer(options: ConsumerOptions = {}): Consumer {
-    this.#refuseWhenClosed();
-    const settings = this.#heard(consumerSettings(options));
+    this.#throwIfClosed();
+    const settings = this.#withOnWaiting(consumerSettings(options));
     const consumer = new RecordConsumer({
       runtime: this.#runtime,
       connections: this.#connections,
@@ -99,7 +99,7 @@ export class ClusterClient implements ClientApi {
   }
 
   admin(): Admin {
-    this.#refuseWhenClosed();
+    this.#throwIfClosed();
     return new ClusterAdmin({
       runtime: this.#runtime,
       brokers: this.#brokers,
@@ -125,7 +125,7 @@ export class ClusterClient implements ClientApi {
     return this.close();
   }
 
-  #heard<S extends { readonly onWaiting: OnWaiting | undefined }>(settings: S): S {
+  #withOnWaiting<S extends { readonly onWaiting: OnWaiting | undefined }>(settings: S): S {
     return { ...settings, onWaiting: settings.onWaiting ?? this.#onWaiting };
   }
 
@@ -138,7 +138,7 @@ export class ClusterClient implements ClientApi {
     };
   }
 
-  #refuseWhenClosed(): void {
+  #throwIfClosed(): void {
     if (this.#isClosed) throw new SordiniError("CLIENT_CLOSED", "The client is closed");
   }
 }

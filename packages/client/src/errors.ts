@@ -1,15 +1,15 @@
 import { type ErrorName, errorName, isRetriable } from "@sordini/base";
 
 /** One of Kafka's error names, or an error that only the SDK can raise. */
-export type ErrorCode = ErrorName | OwnCode;
+export type ErrorCode = ErrorName | SdkErrorCode;
 
 /**
  * CLIENT_FAULT is an unexpected exception inside the SDK. PROCESSING_TIMED_OUT means that a group
  * member spent more than `maxProcessingMs` on one record.
  */
-type OwnCode = "CLIENT_CLOSED" | "CLIENT_FAULT" | "PROCESSING_TIMED_OUT";
+type SdkErrorCode = "CLIENT_CLOSED" | "CLIENT_FAULT" | "PROCESSING_TIMED_OUT";
 
-export interface ErrorFacts {
+export interface ErrorDetails {
   readonly topic?: string | undefined;
   readonly partition?: number | undefined;
   readonly cause?: unknown;
@@ -40,13 +40,13 @@ export class SordiniError extends Error {
   /** For an admin call with several items, the result of each item in request order. */
   readonly items: readonly ItemResult[] | undefined;
 
-  constructor(code: ErrorCode, message: string, facts: ErrorFacts = {}) {
-    super(message, facts.cause === undefined ? {} : { cause: facts.cause });
+  constructor(code: ErrorCode, message: string, details: ErrorDetails = {}) {
+    super(message, details.cause === undefined ? {} : { cause: details.cause });
     this.code = code;
-    this.retriable = !isOwnCode(code) && isRetriable(code);
-    this.topic = facts.topic;
-    this.partition = facts.partition;
-    this.items = facts.items;
+    this.retriable = !isSdkErrorCode(code) && isRetriable(code);
+    this.topic = details.topic;
+    this.partition = details.partition;
+    this.items = details.items;
   }
 
   /** Returns the error's fields, including the message that `JSON.stringify` would omit. */
@@ -56,7 +56,7 @@ export class SordiniError extends Error {
   }
 }
 
-function isOwnCode(code: ErrorCode): code is OwnCode {
+function isSdkErrorCode(code: ErrorCode): code is SdkErrorCode {
   return code === "CLIENT_CLOSED" || code === "CLIENT_FAULT" || code === "PROCESSING_TIMED_OUT";
 }
 
@@ -64,8 +64,8 @@ function isOwnCode(code: ErrorCode): code is OwnCode {
 export class TimeoutError extends SordiniError {
   override readonly name = "TimeoutError";
 
-  constructor(message: string, facts: ErrorFacts = {}) {
-    super("REQUEST_TIMED_OUT", message, facts);
+  constructor(message: string, details: ErrorDetails = {}) {
+    super("REQUEST_TIMED_OUT", message, details);
   }
 }
 
@@ -73,8 +73,8 @@ export class TimeoutError extends SordiniError {
 export class ConnectionError extends SordiniError {
   override readonly name = "ConnectionError";
 
-  constructor(message: string, facts: ErrorFacts = {}) {
-    super("NETWORK_EXCEPTION", message, facts);
+  constructor(message: string, details: ErrorDetails = {}) {
+    super("NETWORK_EXCEPTION", message, details);
   }
 }
 
@@ -82,8 +82,8 @@ export class ConnectionError extends SordiniError {
 export class SerializationError extends SordiniError {
   override readonly name = "SerializationError";
 
-  constructor(message: string, facts: ErrorFacts = {}) {
-    super("INVALID_RECORD", message, facts);
+  constructor(message: string, details: ErrorDetails = {}) {
+    super("INVALID_RECORD", message, details);
   }
 }
 
@@ -93,12 +93,12 @@ export function isUnknownTopic({ code }: SordiniError): boolean {
 }
 
 /** Converts an error code and message from a broker's response to a SordiniError. */
-export function errorOf(errorCode: number, message: string, facts: ErrorFacts = {}): SordiniError {
+export function errorOf(errorCode: number, message: string, details: ErrorDetails = {}): SordiniError {
   const code = errorName(errorCode);
-  const said = message === "" ? code : message;
+  const detail = message === "" ? code : message;
   // The broker only knows the topic id here, so add the name for the user.
-  const isNameless = code === "UNKNOWN_TOPIC_ID" && facts.topic !== undefined;
-  const text = isNameless ? `Topic "${facts.topic}" not found: ${said}` : said;
-  if (code === "REQUEST_TIMED_OUT") return new TimeoutError(text, facts);
-  return new SordiniError(code, text, facts);
+  const lacksTopicName = code === "UNKNOWN_TOPIC_ID" && details.topic !== undefined;
+  const text = lacksTopicName ? `Topic "${details.topic}" not found: ${detail}` : detail;
+  if (code === "REQUEST_TIMED_OUT") return new TimeoutError(text, details);
+  return new SordiniError(code, text, details);
 }

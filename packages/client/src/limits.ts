@@ -12,7 +12,7 @@ export const closeTimeoutMsDefault = 30_000;
  * The longest request timeout, about 23 days. grpc-js ignores or rejects much later deadlines, and
  * its servers treat them as expired.
  */
-export const answerWaitMsMax = 2_000_000_000;
+export const requestTimeoutMsMax = 2_000_000_000;
 /** Brokers allow 128 streams, but that count includes recently cancelled ones. */
 export const streamsPerConnectionMax = 64;
 export const metadataMaxAgeMsDefault = 60_000;
@@ -28,9 +28,9 @@ export const retryDelayMsMax = 100;
  * A retry backs off 1 ms for this many partitions. Polling thousands of partitions in a tight loop
  * would slow the brokers down further.
  */
-export const partitionsAskedAgainPerMs = 40;
+export const retriedPartitionsPerMs = 40;
 /** The upper bound of that backoff. */
-export const wideRetryDelayMsMax = 500;
+export const bulkRetryDelayMsMax = 500;
 /** How long an operation must be blocked before `onWaiting` is called. */
 export const waitingAfterMs = 1_000;
 /** The interval between later `onWaiting` calls. */
@@ -44,7 +44,7 @@ export const partitionsPerRequestMax = 5_000;
 /** Topics or config resources per admin request. */
 export const changesPerRequestMax = 500;
 /** The number of groups that one admin call processes concurrently. */
-export const groupsAtOnceMax = 16;
+export const concurrentGroupsMax = 16;
 /** Offsets per commit request, which is 300 kB with the longest topic names. */
 export const groupOffsetsPerRequestMax = 1_000;
 /** Items that an admin error's message lists. `error.items` has all of them. */
@@ -59,11 +59,11 @@ export const deliveryTimeoutMsDefault = 120_000;
 /** The maximum uncompressed size of a multi-record batch, and of a multi-batch request. */
 export const batchBytesMax = 32 << 20;
 /** The largest uncompressed batch that any broker accepts. */
-export const singleRecordBatchBytesMax = decompressedBytesMax;
+export const uncompressedBatchBytesMax = decompressedBytesMax;
 /** Batches of one partition per request. Brokers allow 1,024. */
 export const batchesPerRequestMax = 256;
 /** Queued sends that are moved into batches in one event-loop tick. */
-export const servedPerTurnMax = 5_000;
+export const sendsPerTickMax = 5_000;
 /** Idle batch buffers that are kept for reuse. */
 export const spareBuildersMax = 32;
 /** From this size on, gzip and zstd run on the thread pool. */
@@ -90,7 +90,7 @@ export const coordinatorCallMs = 6_000;
 /** The longest heartbeat interval. Heartbeats are how a member detects a silent coordinator. */
 export const heartbeatMsMax = 2_000;
 /** Brokers keep a silent connection at least this long, so a heartbeat is valid for as long. */
-export const sureMsMax = 5_000;
+export const leaseMsMax = 5_000;
 /** How long a static member waits for the coordinator to notice that its predecessor died. */
 export const instanceReleaseMs = 3_000;
 /** How long a member waits for the response to its leave request. */
@@ -100,7 +100,7 @@ export const commitMetadataLengthMax = 200_000;
 export const autoCommitMsDefault = 1_000;
 export const maxProcessingMsDefault = 300_000;
 /** How long a member delivers records before it yields to the event loop. */
-export const busyMsMax = 10;
+export const timeSliceMs = 10;
 /** The most characters that a coordinator accepts in a group id, pattern or offset metadata. */
 export const groupTextLengthMax = 10_000;
 export const backoffMsDefault = [100, 10_000] as const;

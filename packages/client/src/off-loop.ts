@@ -15,8 +15,8 @@ const zstdOptions = { params: { [constants.ZSTD_c_compressionLevel]: 1 } };
 
 type Codec = "gzip" | "zstd";
 
-const pack = { gzip: promisify(gzip), zstd: promisify(zlib.zstdCompress) };
-const unpack = { gzip: promisify(gunzip), zstd: promisify(zlib.zstdDecompress) };
+const compress = { gzip: promisify(gzip), zstd: promisify(zlib.zstdCompress) };
+const decompress = { gzip: promisify(gunzip), zstd: promisify(zlib.zstdDecompress) };
 
 export function hasOffLoopForm(codec: CompressionCodec): codec is Codec {
   return codec === "gzip" || codec === "zstd";
@@ -30,7 +30,7 @@ export function isForOffLoop(codec: CompressionCodec, block: Uint8Array): codec 
 }
 
 export function compressOffLoop(codec: Codec, bytes: Uint8Array): Promise<Uint8Array> {
-  return codec === "gzip" ? pack.gzip(bytes, gzipOptions) : pack.zstd(bytes, zstdOptions);
+  return codec === "gzip" ? compress.gzip(bytes, gzipOptions) : compress.zstd(bytes, zstdOptions);
 }
 
 /** Rejects with DecompressedTooLargeError if the output would exceed `bytesMax`. */
@@ -39,12 +39,12 @@ export async function decompressOffLoop(
   { bytes, bytesMax }: { readonly bytes: Uint8Array; readonly bytesMax: number },
 ): Promise<Uint8Array> {
   const parts: Uint8Array[] = [];
-  let room = bytesMax;
+  let bytesLeft = bytesMax;
   try {
     for (const part of codec === "zstd" ? zstdFrames(bytes) : [bytes]) {
-      const plain = await unpack[codec](part, { maxOutputLength: Math.max(1, room) });
-      if (plain.length > room) throw new DecompressedTooLargeError(`more than ${bytesMax} bytes`);
-      room -= plain.length;
+      const plain = await decompress[codec](part, { maxOutputLength: Math.max(1, bytesLeft) });
+      if (plain.length > bytesLeft) throw new DecompressedTooLargeError(`more than ${bytesMax} bytes`);
+      bytesLeft -= plain.length;
       parts.push(plain);
     }
     return parts.length === 1 ? (parts[0] as Uint8Array) : Buffer.concat(parts);

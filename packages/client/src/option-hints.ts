@@ -27,15 +27,15 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Returns the known option that `name` probably means, allowing for typos and other clients. */
-export function meantOption(name: string, known: readonly string[]): string | undefined {
-  const given = folded(name);
-  const translated = known.find((ours) => otherNames[ours]?.map(folded).includes(given));
+export function suggestOption(name: string, known: readonly string[]): string | undefined {
+  const given = normalize(name);
+  const translated = known.find((ours) => otherNames[ours]?.map(normalize).includes(given));
   if (translated !== undefined) return translated;
-  const [nearest] = nearestNames(given, known.map(folded));
-  return known.find((ours) => folded(ours) === nearest);
+  const [nearest] = nearestNames(given, known.map(normalize));
+  return known.find((ours) => normalize(ours) === nearest);
 }
 
 /** Normalizes a name, so that `group.id`, `group_id` and `groupId` compare equal. */
-function folded(name: string): string {
+function normalize(name: string): string {
   return name.toLowerCase().replaceAll(/[._-]/g, "");
 }

@@ -5,16 +5,16 @@ import {
   batchBytesDefault,
   batchBytesMax,
   bufferBytesDefault,
-  clientIdLengthMax,
+  headerTextLengthMax,
   closeTimeoutMsDefault,
-  decompressedBytesMaxDefault,
+  uncompressedBatchBytesMax,
   deliveryTimeoutMsDefault,
   fetchBytesDefault,
   fetchWaitMsDefault,
   requestBytesDefault,
   topicTimeoutMsDefault,
 } from "./limits.ts";
-import { meantOption } from "./option-hints.ts";
+import { suggestOption } from "./option-hints.ts";
 import type { ClientOptions } from "./types/client.ts";
 import type { OnWaiting } from "./types/waiting.ts";
 import type { ConsumerOptions } from "./types/consumer.ts";
@@ -34,11 +34,11 @@ const clientOptionNames: readonly (keyof ClientOptions)[] = [
 ];
 
 export function checkClientOptions(options: ClientOptions): void {
-  refuseUnknown(options, { what: "a client", known: clientOptionNames });
+  checkOptionNames(options, { subject: "a client", known: clientOptionNames });
   checkTypes(options, { clientId: "string", onWaiting: "function" });
   const length = options.clientId?.length ?? 0;
-  if (length > clientIdLengthMax) {
-    throw invalid(`clientId must have at most ${clientIdLengthMax} characters, got ${length}`);
+  if (length > headerTextLengthMax) {
+    throw invalid(`clientId must have at most ${headerTextLengthMax} characters, got ${length}`);
   }
 }
 
@@ -48,7 +48,7 @@ export function checkClientOptions(options: ClientOptions): void {
  */
 export function closeTimeoutMs({ timeoutMs = closeTimeoutMsDefault }: CloseOptions): number {
   if (typeof timeoutMs === "number" && !Number.isNaN(timeoutMs)) return Math.max(0, timeoutMs);
-  throw invalid(`timeoutMs must be a number, got ${shown(timeoutMs)}`);
+  throw invalid(`timeoutMs must be a number, got ${formatValue(timeoutMs)}`);
 }
 
 export interface ProducerSettings
@@ -73,7 +73,7 @@ export function producerSettings(options: ProducerOptions): ProducerSettings {
     partitioner: options.partitioner,
     onWaiting: options.onWaiting,
   };
-  refuseUnknown(options, { what: "a producer", known: Object.keys(settings) });
+  checkOptionNames(options, { subject: "a producer", known: Object.keys(settings) });
   checkTypes(settings, { idempotent: "boolean", partitioner: "function", onWaiting: "function" });
   if (!compressionCodecs.includes(settings.compression)) {
     const allowed = compressionCodecs.join(", ");
@@ -94,7 +94,7 @@ function acksNumber(acks: Acks): number {
   if (acks === 1 || acks === 0) return acks;
   throw new SordiniError(
     "INVALID_REQUIRED_ACKS",
-    `acks must be "all", 1 or 0, got ${shown(acks)}`,
+    `acks must be "all", 1 or 0, got ${formatValue(acks)}`,
   );
 }
 
@@ -122,12 +122,12 @@ export function consumerSettings(options: ConsumerOptions): ConsumerSettings {
     fetchBytes: options.fetchBytes ?? fetchBytesDefault,
     minBytes: options.minBytes ?? 1,
     maxWaitMs: options.maxWaitMs ?? fetchWaitMsDefault,
-    decompressedBytesMax: options.decompressedBytesMax ?? decompressedBytesMaxDefault,
+    decompressedBytesMax: options.decompressedBytesMax ?? uncompressedBatchBytesMax,
     topicTimeoutMs: options.topicTimeoutMs ?? topicTimeoutMsDefault,
     onWaiting: options.onWaiting,
   } as const;
-  refuseUnknown(options, {
-    what: "a consumer",
+  checkOptionNames(options, {
+    subject: "a consumer",
     known: [...groupOptionNames, ...Object.keys(settings)],
   });
   checkNumbers(settings, { fetchBytes: 1, minBytes: 0, maxWaitMs: 1 });
@@ -139,7 +139,7 @@ export function consumerSettings(options: ConsumerOptions): ConsumerSettings {
 
 export interface OptionNames {
   /** What the options belong to, including the article, such as "a producer". */
-  readonly what: string;
+  readonly subject: string;
   readonly known: readonly string[];
   /** The options in `known` that have no default. */
   readonly required?: readonly string[];
@@ -149,35 +149,35 @@ export interface OptionNames {
  * Throws for an unknown option or a missing required one. In untyped code, a mistyped option or one
  * from another client would otherwise be ignored silently.
  */
-export function refuseUnknown(options: unknown, { what, known, required = [] }: OptionNames): void {
+export function checkOptionNames(options: unknown, { subject, known, required = [] }: OptionNames): void {
   if (typeof options !== "object" || options === null || Array.isArray(options)) {
     const shape = (required.length > 0 ? required : known).join(", ");
-    throw invalid(`Expected an object { ${shape} } for ${what}, got ${shown(options)}`);
+    throw invalid(`Expected an object { ${shape} } for ${subject}, got ${formatValue(options)}`);
   }
   const unknown = Object.keys(options).find((name) => !known.includes(name));
   if (unknown !== undefined) {
     if (["ssl", "tls", "sasl"].includes(unknown)) {
-      throw invalid(`Unsupported option ${unknown} for ${what}: Sordini has no TLS or SASL yet`);
+      throw invalid(`Unsupported option ${unknown} for ${subject}: Sordini has no TLS or SASL yet`);
     }
-    const meant = meantOption(unknown, known);
-    const hint = meant === undefined ? "" : ` (did you mean ${meant}?)`;
+    const suggestion = suggestOption(unknown, known);
+    const hint = suggestion === undefined ? "" : ` (did you mean ${suggestion}?)`;
     const all = known.toSorted().join(", ");
-    throw invalid(`Unknown option ${unknown} for ${what}${hint}. Valid options: ${all}`);
+    throw invalid(`Unknown option ${unknown} for ${subject}${hint}. Valid options: ${all}`);
   }
   const missing = required.find((name) => Reflect.get(options, name) === undefined);
-  if (missing !== undefined) throw invalid(`Missing option ${missing} for ${what}`);
+  if (missing !== undefined) throw invalid(`Missing option ${missing} for ${subject}`);
 }
 
 const optionTypes = {
-  string: { words: "a string", test: (value: unknown) => typeof value === "string" },
-  boolean: { words: "true or false", test: (value: unknown) => typeof value === "boolean" },
-  function: { words: "a function", test: (value: unknown) => typeof value === "function" },
+  string: { description: "a string", test: (value: unknown) => typeof value === "string" },
+  boolean: { description: "true or false", test: (value: unknown) => typeof value === "boolean" },
+  function: { description: "a function", test: (value: unknown) => typeof value === "function" },
   signal: {
-    words: "an AbortSignal, such as an AbortController's .signal",
+    description: "an AbortSignal, such as an AbortController's .signal",
     test: (value: unknown) => value === null || "aborted" in Object(value),
   },
   int32: {
-    words: "a 32-bit integer",
+    description: "a 32-bit integer",
     test: (value: unknown) => typeof value === "number" && value === (value | 0),
   },
 } as const;
@@ -196,33 +196,33 @@ export function checkTypes(
     if (typeof value === "string") checkWellFormed(value, name);
     const isList = typeof type !== "string";
     if (isList ? type.includes(value as string) : optionTypes[type].test(value)) continue;
-    const allowed = isList ? `one of ${type.map(shown).join(", ")}` : optionTypes[type].words;
-    throw invalid(`${name} must be ${allowed}, got ${shown(value)}`);
+    const allowed = isList ? `one of ${type.map(formatValue).join(", ")}` : optionTypes[type].description;
+    throw invalid(`${name} must be ${allowed}, got ${formatValue(value)}`);
   }
 }
 
 /** Throws unless `names` is an array of strings. */
-export function checkNames(names: readonly unknown[], what: string): void {
-  checkArray(names, what);
+export function checkNames(names: readonly unknown[], subject: string): void {
+  checkArray(names, subject);
   for (const name of names) {
-    if (typeof name !== "string") throw invalid(`The ${what} must be strings, got ${shown(name)}`);
-    checkWellFormed(name, `one of the ${what}`);
+    if (typeof name !== "string") throw invalid(`The ${subject} must be strings, got ${formatValue(name)}`);
+    checkWellFormed(name, `one of the ${subject}`);
   }
 }
 
 /** Throws for a string with a lone surrogate, which brokers could not decode as UTF-8. */
-export function checkWellFormed(text: string, what: string): void {
-  if (!text.isWellFormed()) throw invalid(`Invalid Unicode in ${what}: ${shown(text)}`);
+export function checkWellFormed(text: string, subject: string): void {
+  if (!text.isWellFormed()) throw invalid(`Invalid Unicode in ${subject}: ${formatValue(text)}`);
 }
 
 /** Returns the message for a topic definition whose key or value is not a serde. */
 export function notASerde(side: string, given: unknown): string {
   const allowed = "bytes, string, json(), json(schema) or { serialize, deserialize }";
-  return `the topic's ${side} must be ${allowed}, got ${shown(given)}`;
+  return `the topic's ${side} must be ${allowed}, got ${formatValue(given)}`;
 }
 
 /** Formats any value for an error message. Strings are quoted so that "5" differs from 5. */
-export function shown(value: unknown): string {
+export function formatValue(value: unknown): string {
   if (typeof value === "string") return quoted(value);
   if (typeof value === "bigint") return `${value}n`;
   if (typeof value === "function") return "a function";
@@ -238,24 +238,24 @@ export function checkNumbers(
   for (const [name, minimum] of Object.entries(minimums)) {
     const value = (options as Record<string, unknown>)[name];
     if (Number.isSafeInteger(value) && (value as number) >= minimum) continue;
-    throw invalid(`${name} must be an integer of at least ${minimum}, got ${shown(value)}`);
+    throw invalid(`${name} must be an integer of at least ${minimum}, got ${formatValue(value)}`);
   }
 }
 
 /** Throws unless `value` is an array. A bare string would be iterated letter by letter. */
-export function checkArray(value: unknown, what: string): void {
-  if (!Array.isArray(value)) throw notSeveral(value, what);
+export function checkArray(value: unknown, subject: string): void {
+  if (!Array.isArray(value)) throw notAList(value, subject);
 }
 
 /** Like `checkArray`, but also accepts other iterables such as a Set or a generator. */
-export function checkIterable(value: unknown, what: string): void {
+export function checkIterable(value: unknown, subject: string): void {
   const isIterable = typeof value === "object" && value !== null && Symbol.iterator in value;
-  if (!isIterable) throw notSeveral(value, what);
+  if (!isIterable) throw notAList(value, subject);
 }
 
-function notSeveral(value: unknown, what: string): SordiniError {
+function notAList(value: unknown, subject: string): SordiniError {
   const given = typeof value === "string" ? `"${value}"` : `a value of type ${typeof value}`;
-  return invalid(`The ${what} must be an array, even for a single item, got ${given}`);
+  return invalid(`The ${subject} must be an array, even for a single item, got ${given}`);
 }
 
 export function invalid(message: string): SordiniError {

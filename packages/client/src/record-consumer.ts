@@ -1,5 +1,5 @@
 import { listOffsets, offsetKinds, timestampOf } from "./cluster/offsets.ts";
-import { toPlace } from "./cluster/places.ts";
+import { toTopicPartition } from "./cluster/places.ts";
 import type { AssignedPartition } from "./consumer/assigned-partition.ts";
 import { BatchIteration, type IterationContext } from "./consumer/batch-iteration.ts";
 import { NamedPartitions } from "./consumer/named-partitions.ts";
@@ -18,8 +18,8 @@ import {
   closeTimeoutMs,
   invalid,
   notASerde,
-  refuseUnknown,
-  shown,
+  checkOptionNames,
+  formatValue,
 } from "./options.ts";
 import { deadLetterOptions, DeadLetters } from "./run/dead-letters.ts";
 import { Runner } from "./run/runner.ts";
@@ -45,7 +45,7 @@ import type { CloseOptions, Producer, ProducerOptions } from "./types/producer.t
 import type { Topic, TopicDefinition, TopicPartition } from "./types/topic.ts";
 import { abortable } from "./waiting.ts";
 
-export interface ConsumerContext extends Omit<IterationContext, "supply" | "signal" | "onEnd"> {
+export interface ConsumerContext extends Omit<IterationContext, "provider" | "signal" | "onEnd"> {
   readonly group: GroupSettings | null;
   /** Creates the producer for dead letters. */
   readonly newProducer: (options: ProducerOptions) => Producer;
@@ -108,15 +108,15 @@ export class RecordConsumer implements Consumer {
   ): Promise<void> {
     const { runtime, settings, newProducer } = this.#context;
     const group = this.#groupFor("run");
-    this.#refuseUnlessFree();
+    this.#throwIfBusy();
     if (typeof handler !== "function") {
       const example = 'run("orders", (record) => { ... })';
-      throw invalid(`The handler must be a function, got ${shown(handler)}. Example: ${example}`);
+      throw invalid(`The handler must be a function, got ${formatValue(handler)}. Example: ${example}`);
     }
-    const how = runSettings(options);
+    const config = runSettings(options);
     const subscription = new Subscription(listOf(topics));
     const { signal } = options;
-    const topic = how.deadLetter;
+    const topic = config.deadLetter;
     if (topic !== undefined && subscription.includes(topic)) {
       throw invalid(`deadLetter must not be a topic that this consumer reads, got "${topic}"`);
     }
@@ -130,7 +130,7 @@ export class RecordConsumer implements Consumer {
           });
     const { membership } = this.#join({ group, subscription, signal, isLoop: false });
     await new Runner({
-      ...how,
+      ...config,
       runtime,
       membership,
       handler: handler as unknown as Handler<FetchedRecord>,
@@ -153,23 +153,23 @@ export class RecordConsumer implements Consumer {
     const membership = this.#running?.membership;
     if (membership) return membership.commit(offsets);
     this.#closing.signal.throwIfAborted();
-    const what = "The consumer is not a group member now. Commit inside its loop or in onRevoked.";
-    throw new SordiniError("INVALID_REQUEST", what);
+    const message = "The consumer is not a group member now. Commit inside its loop or in onRevoked.";
+    throw new SordiniError("INVALID_REQUEST", message);
   }
 
   async committed(partitions = this.assignment): Promise<ConsumerOffset[]> {
     const { group } = this.#groupFor("committed");
     checkArray(partitions, "partitions");
     if (partitions.length === 0) return [];
-    const offsets = await fetchCommitted(this.#context.offsets, group, partitions.map(toPlace));
+    const offsets = await fetchCommitted(this.#context.offsets, group, partitions.map(toTopicPartition));
     return offsets.map(({ topic, partition, offset, metadata }) => {
       return { topic, partition, offset: offset < 0 ? null : offset, metadata };
     });
   }
 
   async lag(): Promise<ConsumerLag[]> {
-    const asked = this.assignment.map((place) => ({ ...place, timestampMs: offsetKinds.latest }));
-    const ends = await listOffsets(this.#context.offsets, asked);
+    const requested = this.assignment.map((topicPartition) => ({ ...topicPartition, timestampMs: offsetKinds.latest }));
+    const ends = await listOffsets(this.#context.offsets, requested);
     return ends.flatMap(({ topic, partition, offset }) => {
       const position = this.position({ topic, partition });
       return position === undefined
@@ -210,10 +210,10 @@ export class RecordConsumer implements Consumer {
     this.#running?.membership?.wake();
   }
 
-  position(place: TopicPartition): number | undefined {
+  position(topicPartition: TopicPartition): number | undefined {
     const { iteration, membership } = this.#running ?? {};
-    if (membership?.isLoop === false) return membership.claims.find(place)?.offset;
-    return iteration?.find(place)?.position;
+    if (membership?.isLoop === false) return membership.claims.find(topicPartition)?.offset;
+    return iteration?.find(topicPartition)?.position;
   }
 
   async close(options: CloseOptions = {}): Promise<void> {
@@ -229,60 +229,60 @@ export class RecordConsumer implements Consumer {
   }
 
   #beginLoop(sources: readonly (Source | RegExp)[], options: IterationOptions): Running {
-    refuseUnknown(options, { what: "an iteration", known: ["signal"] });
-    this.#refuseUnlessFree();
+    checkOptionNames(options, { subject: "an iteration", known: ["signal"] });
+    this.#throwIfBusy();
     const { group } = this.#context;
     const { signal } = options;
     if (group !== null) {
       return this.#join({ group, subscription: new Subscription(sources), signal, isLoop: true });
     }
     if (!sources.every(isNamed)) throw needsGroup("a RegExp");
-    const supply = new NamedPartitions({ ...this.#context, sources });
-    const iteration = new BatchIteration({ ...this.#context, supply, signal, onEnd: this.#onEnd });
+    const provider = new NamedPartitions({ ...this.#context, sources });
+    const iteration = new BatchIteration({ ...this.#context, provider, signal, onEnd: this.#onEnd });
     this.#running = { iteration, membership: null };
     return this.#running;
   }
 
-  #join(how: Pick<MembershipOptions, "group" | "subscription" | "signal" | "isLoop">) {
+  #join(config: Pick<MembershipOptions, "group" | "subscription" | "signal" | "isLoop">) {
     // A membership that was aborted before joining may end after the next one has started.
     const onEnd = (): void => {
       if (this.#running?.membership === membership) this.#onEnd();
     };
-    const membership: Membership = new Membership({ ...this.#context, ...how, onEnd });
+    const membership: Membership = new Membership({ ...this.#context, ...config, onEnd });
     const running = { iteration: membership.iteration, membership };
     this.#running = running;
     return running;
   }
 
-  #refuseUnlessFree(): void {
+  #throwIfBusy(): void {
     this.#closing.signal.throwIfAborted();
-    if (this.#running === null || this.#running.membership?.isVoid === true) return;
-    const what = "The consumer is already iterating. End that iteration or use another consumer.";
-    throw new SordiniError("INVALID_REQUEST", what);
+    if (this.#running === null || this.#running.membership?.isAbortedEarly === true) return;
+    const message = "The consumer is already iterating. End that iteration or use another consumer.";
+    throw new SordiniError("INVALID_REQUEST", message);
   }
 
-  #groupFor(what: string): GroupSettings {
-    if (this.#context.group === null) throw needsGroup(what);
+  #groupFor(subject: string): GroupSettings {
+    if (this.#context.group === null) throw needsGroup(subject);
     return this.#context.group;
   }
 
   /**
    * Skips partitions that a member has lost, so that a late `resume` from a timer does not throw.
    */
-  *#stillAssigned(places: Iterable<TopicPartition>) {
-    for (const place of places) {
-      const isGone = this.#context.group !== null && this.position(toPlace(place)) === undefined;
-      if (!isGone) yield this.#assigned(place);
+  *#stillAssigned(topicPartitions: Iterable<TopicPartition>) {
+    for (const topicPartition of topicPartitions) {
+      const isGone = this.#context.group !== null && this.position(toTopicPartition(topicPartition)) === undefined;
+      if (!isGone) yield this.#assigned(topicPartition);
     }
   }
 
-  #assigned(place: TopicPartition): readonly [BatchIteration, AssignedPartition] {
+  #assigned(topicPartition: TopicPartition): readonly [BatchIteration, AssignedPartition] {
     const iteration = this.#running?.iteration;
-    const assigned = iteration?.find(place);
+    const assigned = iteration?.find(topicPartition);
     if (iteration !== undefined && assigned !== undefined) return [iteration, assigned];
-    const { topic, partition } = place;
-    const what = `${topic}-${partition} is not assigned to this consumer`;
-    throw new SordiniError("INVALID_REQUEST", what, { topic, partition });
+    const { topic, partition } = topicPartition;
+    const message = `${topic}-${partition} is not assigned to this consumer`;
+    throw new SordiniError("INVALID_REQUEST", message, { topic, partition });
   }
 }
 
@@ -299,7 +299,7 @@ function listOf(sources: Sources<Source | RegExp>): readonly (Source | RegExp)[]
       continue;
     }
     const shapes = '"orders", { name: "orders", key, value } or { topic: "orders", partition: 0 }';
-    throw invalid(`A source must be ${shapes}, or an array of these, got ${shown(source)}`);
+    throw invalid(`A source must be ${shapes}, or an array of these, got ${formatValue(source)}`);
   }
   return list;
 }
@@ -309,7 +309,7 @@ function checkSerdes(topic: TopicDefinition): void {
   for (const side of ["key", "value"] as const) {
     const serde = topic[side];
     if (serde === undefined || typeof serde?.deserialize === "function") continue;
-    throw invalid(`Cannot read ${shown(topic.name)}: ${notASerde(side, serde)}`);
+    throw invalid(`Cannot read ${formatValue(topic.name)}: ${notASerde(side, serde)}`);
   }
 }
 

@@ -76,7 +76,7 @@ function fromJson(value: Uint8Array): unknown {
 function check(
   schema: StandardSchema,
   value: unknown,
-  what = "the value does not match its schema",
+  problem = "the value does not match its schema",
 ): unknown {
   const result = schema["~standard"].validate(value);
   if (result instanceof Promise) {
@@ -87,7 +87,7 @@ function check(
   }
   if (result.issues === undefined) return result.value;
   const issues = result.issues.map(describeIssue).join("; ");
-  throw new SerializationError(`${what}: ${issues}`);
+  throw new SerializationError(`${problem}: ${issues}`);
 }
 
 function describeIssue({ message, path }: SchemaIssue): string {

@@ -1,9 +1,9 @@
 import type { Rng, Timer } from "@sordini/base";
 import {
-  partitionsAskedAgainPerMs,
+  retriedPartitionsPerMs,
   retryDelayMsMax,
   retryDelayMsMin,
-  wideRetryDelayMsMax,
+  bulkRetryDelayMsMax,
 } from "./limits.ts";
 import type { Runtime } from "./runtime/runtime.ts";
 
@@ -21,8 +21,8 @@ export function retryDelayMs(rng: Rng, attempt: number): number {
 }
 
 /** Returns the minimum backoff before retrying a request for this many partitions. */
-export function wideRetryDelayMs(partitionCount: number): number {
-  return Math.min(Math.floor(partitionCount / partitionsAskedAgainPerMs), wideRetryDelayMsMax);
+export function bulkRetryDelayMs(partitionCount: number): number {
+  return Math.min(Math.floor(partitionCount / retriedPartitionsPerMs), bulkRetryDelayMsMax);
 }
 
 /** Formats a duration for messages, such as "1.5 s". */

@@ -6,14 +6,14 @@ import type { OnWaiting, Waiting } from "./types/waiting.ts";
 import { callBack, inSeconds } from "./waiting.ts";
 
 /** What is awaited: a partition, a topic (`partition` is null) or any broker (both are null). */
-export interface Awaited {
+export interface WaitTarget {
   readonly topic: string | null;
   readonly partition: number | null;
 }
 
 /** An operation that is making no progress. */
 export interface Stuck {
-  readonly place: Awaited;
+  readonly target: WaitTarget;
   readonly sinceMs: Millis;
   readonly attempts: number;
   readonly error: SordiniError | null;
@@ -22,7 +22,7 @@ export interface Stuck {
 /** Records what one call is waiting for, and its failed attempts. */
 export class Wait {
   /** Initially any broker. */
-  places: readonly Awaited[] = [{ topic: null, partition: null }];
+  targets: readonly WaitTarget[] = [{ topic: null, partition: null }];
   readonly sinceMs: Millis;
   #attempts = 0;
   #error: SordiniError | null = null;
@@ -39,7 +39,7 @@ export class Wait {
   get stuck(): readonly Stuck[] {
     const { sinceMs } = this;
     const state = { sinceMs, attempts: this.#attempts, error: this.#error };
-    return this.places.map((place) => ({ place, ...state }));
+    return this.targets.map((target) => ({ target, ...state }));
   }
 }
 
@@ -47,7 +47,7 @@ export class Wait {
  * Periodically reports blocked operations to `onWaiting`. Retries are otherwise silent, so a user
  * could not tell a retrying client from a hung one.
  */
-export class Waits {
+export class WaitReporter {
   readonly #runtime: Pick<Runtime, "clock" | "timers">;
   readonly #onWaiting: OnWaiting | undefined;
   readonly #open = new Set<Wait>();
@@ -76,7 +76,7 @@ export class Waits {
   }
 
   /** Reports the longest wait, if a report is due. Call it often with everything that is stuck. */
-  tell(stuck: Iterable<Stuck>): void {
+  report(stuck: Iterable<Stuck>): void {
     const onWaiting = this.#onWaiting;
     const now = this.#runtime.clock.monotonicMs();
     if (onWaiting === undefined || now < this.#notBeforeMs) return;
@@ -85,7 +85,7 @@ export class Waits {
     const partitions = new Set<string>();
     for (const one of this.#all(stuck)) {
       if (now - one.sinceMs < waitingAfterMs) continue;
-      if (one.place.partition !== null) partitions.add(nameOf(one.place));
+      if (one.target.partition !== null) partitions.add(nameOf(one.target));
       if (longest === null || one.sinceMs < longest.sinceMs) longest = one;
     }
     if (longest === null) return;
@@ -102,25 +102,25 @@ export class Waits {
   #tickLater(): Timer {
     return this.#runtime.timers.after(waitingAfterMs / 4, () => {
       this.#ticking = this.#tickLater();
-      this.tell([]);
+      this.report([]);
     });
   }
 }
 
 function describe(
-  { place, sinceMs, attempts, error }: Stuck,
+  { target, sinceMs, attempts, error }: Stuck,
   { now, partitions }: { readonly now: Millis; readonly partitions: number },
 ): Waiting {
-  const { topic, partition } = place;
+  const { topic, partition } = target;
   const waitedMs = Math.round(now - sinceMs);
   const others = partition === null ? partitions : partitions - 1;
   const more = others === 0 ? "" : ` and ${others} more`;
-  const why = error === null ? "no response yet" : error.message;
-  const message = `waiting for ${nameOf(place)}${more} for ${inSeconds(waitedMs)}: ${why}`;
+  const reason = error === null ? "no response yet" : error.message;
+  const message = `waiting for ${nameOf(target)}${more} for ${inSeconds(waitedMs)}: ${reason}`;
   return { topic, partition, partitions, waitedMs, attempts, error, message };
 }
 
-function nameOf({ topic, partition }: Awaited): string {
+function nameOf({ topic, partition }: WaitTarget): string {
   if (topic === null) return "a broker";
   return partition === null ? `topic "${topic}"` : `${topic}-${partition}`;
 }

@@ -53,26 +53,26 @@ import type {
 import type { OnWaiting } from "../types/waiting.ts";
 import type { StartPosition } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { checkArray, checkNames, checkTypes, refuseUnknown } from "../options.ts";
+import { checkArray, checkNames, checkTypes, checkOptionNames } from "../options.ts";
 import { pause, retryDelayMs } from "../waiting.ts";
-import { Wait, Waits } from "../waits.ts";
+import { Wait, WaitReporter } from "../waits.ts";
 import { deleteRecords } from "./delete-records.ts";
 import { describeConfigs } from "./describe-configs.ts";
 import { describeLogDirs } from "./describe-log-dirs.ts";
 import { deleteGroupOffsets, describeLag, isCommitted, storedOffsets } from "./group-offsets.ts";
 import { deleteGroup, describeGroup, eachGroup, listGroups } from "./groups.ts";
-import { askEach, type Outcome, throwIfFailed, valuesOf } from "./items.ts";
-import { placesOf, toPlace } from "../cluster/places.ts";
+import { sendInChunks, type Outcome, throwIfFailed, valuesOf } from "./items.ts";
+import { expandPartitions, toTopicPartition } from "../cluster/places.ts";
 import { resetOffsets } from "./reset-offsets.ts";
 import {
   brokerIn,
-  isTrialOnly,
+  isValidateOnly,
   resourceName,
   resourceOutcome,
   toBroker,
   toChange,
   toDescription,
-  toGrowth,
+  toNewPartitions,
   toListing,
   toNewTopic,
   topicOutcome,
@@ -89,11 +89,11 @@ export interface AdminContext {
 }
 
 /** Read-only calls can safely be retried on another broker when one is slow. */
-const question = { attemptMs: 5 * attemptTimeoutMsMax };
+const readOnlyCall = { attemptMs: 5 * attemptTimeoutMsMax };
 
-const ofNames = { countMax: namesPerRequestMax, nameOf: (name: string) => name };
-const ofTopics = { countMax: changesPerRequestMax, nameOf: ({ name }: { name: string }) => name };
-const ofChanges = {
+const nameChunks = { countMax: namesPerRequestMax, nameOf: (name: string) => name };
+const topicChunks = { countMax: changesPerRequestMax, nameOf: ({ name }: { name: string }) => name };
+const configChunks = {
   countMax: changesPerRequestMax,
   nameOf: ({ resource }: { resource: ConfigResource }) => resourceName(resource),
 };
@@ -101,14 +101,14 @@ const ofChanges = {
 /** Implements `Admin` on top of the client's shared connections and metadata. */
 export class ClusterAdmin implements Admin {
   readonly #context: AdminContext;
-  readonly #waits: Waits;
+  readonly #waits: WaitReporter;
 
   constructor(context: AdminContext) {
     const { runtime, onWaiting } = context;
     this.#context = context;
     // A failure while reporting a wait must not fail the admin call.
     const timers = new Guard(() => undefined).timers(runtime.timers);
-    this.#waits = new Waits({ clock: runtime.clock, timers }, onWaiting);
+    this.#waits = new WaitReporter({ clock: runtime.clock, timers }, onWaiting);
   }
 
   async createTopics(
@@ -116,12 +116,12 @@ export class ClusterAdmin implements Admin {
     options: ChangeOptions = {},
   ): Promise<CreatedTopic[]> {
     checkArray(topics, "topics to create");
-    const validateOnly = isTrialOnly(options);
-    const created = await askEach(topics.map(toNewTopic), ofTopics, async (chunk) => {
+    const validateOnly = isValidateOnly(options);
+    const created = await sendInChunks(topics.map(toNewTopic), topicChunks, async (chunk) => {
       const request = { topics: chunk, validateOnly, timeoutMs: this.#timeoutMs };
       return (await this.#call(adminService.createTopics, request)).topics.map(topicOutcome);
     });
-    if (!validateOnly) await this.#untilLed(created);
+    if (!validateOnly) await this.#waitForLeaders(created);
     return valuesOf(created, ({ name, topicId, partitions, replicationFactor }) => ({
       name,
       topicId: topicId || null,
@@ -132,7 +132,7 @@ export class ClusterAdmin implements Admin {
 
   async deleteTopics(names: readonly string[]): Promise<void> {
     checkNames(names, "topics to delete");
-    const deleted = await askEach(names, ofNames, async (chunk) => {
+    const deleted = await sendInChunks(names, nameChunks, async (chunk) => {
       const request = { names: chunk, timeoutMs: this.#timeoutMs };
       return (await this.#call(adminService.deleteTopics, request)).topics.map(topicOutcome);
     });
@@ -142,14 +142,14 @@ export class ClusterAdmin implements Admin {
 
   async listTopics(): Promise<TopicListing[]> {
     const request = { allTopics: true };
-    const { topics } = await this.#call(clientService.getMetadata, request, question);
+    const { topics } = await this.#call(clientService.getMetadata, request, readOnlyCall);
     return topics.map(toListing);
   }
 
   async describeTopics(names: readonly string[]): Promise<TopicDescription[]> {
     checkNames(names, "topics to describe");
-    const described = await askEach(names, ofNames, async (chunk) => {
-      const { topics } = await this.#call(clientService.getMetadata, { topics: chunk }, question);
+    const described = await sendInChunks(names, nameChunks, async (chunk) => {
+      const { topics } = await this.#call(clientService.getMetadata, { topics: chunk }, readOnlyCall);
       return topics.map(topicOutcome);
     });
     return valuesOf(described, toDescription);
@@ -160,19 +160,19 @@ export class ClusterAdmin implements Admin {
     options: ChangeOptions = {},
   ): Promise<void> {
     checkArray(topics, "topics to add partitions to");
-    const validateOnly = isTrialOnly(options);
-    const grown = await askEach(topics.map(toGrowth), ofTopics, async (chunk) => {
+    const validateOnly = isValidateOnly(options);
+    const results = await sendInChunks(topics.map(toNewPartitions), topicChunks, async (chunk) => {
       const request = { topics: chunk, validateOnly, timeoutMs: this.#timeoutMs };
       return (await this.#call(adminService.createPartitions, request)).topics.map(topicOutcome);
     });
-    if (!validateOnly) await this.#untilLed(grown);
-    throwIfFailed(grown);
+    if (!validateOnly) await this.#waitForLeaders(results);
+    throwIfFailed(results);
   }
 
   async alterConfigs(changes: readonly ConfigChange[], options: ChangeOptions = {}): Promise<void> {
     checkArray(changes, "config changes");
-    const validateOnly = isTrialOnly(options);
-    const altered = await askEach(changes.map(toChange), ofChanges, async (chunk) => {
+    const validateOnly = isValidateOnly(options);
+    const altered = await sendInChunks(changes.map(toChange), configChunks, async (chunk) => {
       const request = { changes: chunk, validateOnly, timeoutMs: this.#timeoutMs };
       return (await this.#call(adminService.alterConfigs, request)).results.map(resourceOutcome);
     });
@@ -181,27 +181,27 @@ export class ClusterAdmin implements Admin {
 
   async describeConfigs(resources: readonly ConfigResource[]): Promise<DescribedConfig[]> {
     checkArray(resources, "resources to describe");
-    const survey = {
+    const describer = {
       brokers: this.#context.brokers,
-      ask: async (asked: readonly ConfigResource[]) => {
-        const request = { resources: [...asked] };
-        return (await this.#call(adminService.describeConfigs, request, question)).resources;
+      describeAtAnyBroker: async (requested: readonly ConfigResource[]) => {
+        const request = { resources: [...requested] };
+        return (await this.#call(adminService.describeConfigs, request, readOnlyCall)).resources;
       },
       describeCluster: () => this.describeCluster(),
     };
-    return describeConfigs(survey, resources);
+    return describeConfigs(describer, resources);
   }
 
   async electLeaders(
     options: NonNullable<Parameters<Admin["electLeaders"]>[0]> = {},
   ): Promise<ElectionResult[]> {
-    refuseUnknown(options, { what: "electLeaders", known: ["partitions", "unclean"] });
+    checkOptionNames(options, { subject: "electLeaders", known: ["partitions", "unclean"] });
     checkTypes(options, { unclean: "boolean" });
     const { partitions, unclean = false } = options;
     if (partitions !== undefined) checkArray(partitions, "partitions");
     const results = await inChunks(partitions ?? [], partitionsPerRequestMax, async (chunk) => {
       const request = {
-        partitions: chunk.map(toPlace),
+        partitions: chunk.map(toTopicPartition),
         allPartitions: partitions === undefined,
         unclean,
         timeoutMs: this.#timeoutMs,
@@ -232,7 +232,7 @@ export class ClusterAdmin implements Admin {
     const { clusterId, controllerId, brokers, metadataVersion } = await this.#call(
       adminService.describeCluster,
       {},
-      question,
+      readOnlyCall,
     );
     return {
       clusterId,
@@ -243,7 +243,7 @@ export class ClusterAdmin implements Admin {
   }
 
   async describeQuorum(): Promise<QuorumDescription> {
-    const quorum = await this.#call(adminService.describeQuorum, {}, question);
+    const quorum = await this.#call(adminService.describeQuorum, {}, readOnlyCall);
     if (quorum.errorCode !== 0) throw errorOf(quorum.errorCode, quorum.errorMessage);
     const { leaderId, leaderEpoch, highWatermark, voters, observers } = quorum;
     return {
@@ -272,7 +272,7 @@ export class ClusterAdmin implements Admin {
   ): Promise<QuorumVoter[]> {
     const named = { nodeId, directoryId };
     const known = Object.keys(named);
-    refuseUnknown(named, { what: "a voter", known, required: known });
+    checkOptionNames(named, { subject: "a voter", known, required: known });
     checkTypes(named, { nodeId: "int32", directoryId: "string" });
     const request = { voter: named, timeoutMs: this.#timeoutMs };
     const { voters } = await this.#call(method, { ...request, ...more });
@@ -290,9 +290,9 @@ export class ClusterAdmin implements Admin {
         "listOffsets takes a time, \"earliest\", \"latest\" or \"maxTimestamp\", not an offset",
       );
     }
-    const found = await this.#asking(async (context) => {
-      const asked = (await placesOf(context, sources)).map((place) => ({ ...place, timestampMs }));
-      return listOffsets(context, asked);
+    const found = await this.#withRequestContext(async (context) => {
+      const requested = (await expandPartitions(context, sources)).map((topicPartition) => ({ ...topicPartition, timestampMs }));
+      return listOffsets(context, requested);
     });
     return found.map(({ topic, partition, offset, timestampMs: time, leaderEpoch }) => ({
       topic,
@@ -304,30 +304,30 @@ export class ClusterAdmin implements Admin {
   }
 
   deleteRecords(deletions: readonly RecordDeletion[]): Promise<DeletedRecords[]> {
-    return this.#asking((context) => deleteRecords(context, deletions));
+    return this.#withRequestContext((context) => deleteRecords(context, deletions));
   }
 
   async describeLogDirs(nodeIds?: readonly number[]): Promise<BrokerLogDirs[]> {
     if (nodeIds !== undefined) checkArray(nodeIds, "brokers");
     const cluster = await this.describeCluster();
-    const asked = nodeIds?.map((nodeId) => brokerIn(cluster, nodeId)) ?? cluster.brokers;
-    return Promise.all(asked.map((broker) => describeLogDirs(this.#context.brokers, broker)));
+    const requested = nodeIds?.map((nodeId) => brokerIn(cluster, nodeId)) ?? cluster.brokers;
+    return Promise.all(requested.map((broker) => describeLogDirs(this.#context.brokers, broker)));
   }
 
   listGroups(filter: GroupFilter = {}): Promise<GroupListing[]> {
-    return this.#asking((context) => listGroups(context, filter));
+    return this.#withRequestContext((context) => listGroups(context, filter));
   }
 
   describeGroups(groups: readonly string[]): Promise<GroupDescription[]> {
-    return this.#asking((context) => eachGroup(context, groups, describeGroup));
+    return this.#withRequestContext((context) => eachGroup(context, groups, describeGroup));
   }
 
   describeGroupLag(groups: readonly string[]): Promise<GroupLag[]> {
-    return this.#asking((context) => eachGroup(context, groups, describeLag));
+    return this.#withRequestContext((context) => eachGroup(context, groups, describeLag));
   }
 
   async listGroupOffsets(group: string): Promise<GroupOffset[]> {
-    return (await this.#asking((context) => storedOffsets(context, group))).filter(isCommitted);
+    return (await this.#withRequestContext((context) => storedOffsets(context, group))).filter(isCommitted);
   }
 
   async resetGroupOffsets(
@@ -335,19 +335,19 @@ export class ClusterAdmin implements Admin {
     reset: GroupReset,
     options: ChangeOptions = {},
   ): Promise<ResetOffset[]> {
-    const validateOnly = isTrialOnly(options);
-    return this.#asking((context) => resetOffsets(context, group, { reset, validateOnly }));
+    const validateOnly = isValidateOnly(options);
+    return this.#withRequestContext((context) => resetOffsets(context, group, { reset, validateOnly }));
   }
 
   deleteGroupOffsets(
     group: string,
     topics: readonly (string | TopicPartition)[],
   ): Promise<TopicPartition[]> {
-    return this.#asking((context) => deleteGroupOffsets(context, group, topics));
+    return this.#withRequestContext((context) => deleteGroupOffsets(context, group, topics));
   }
 
   async deleteGroups(groups: readonly string[]): Promise<void> {
-    await this.#asking((context) => eachGroup(context, groups, deleteGroup));
+    await this.#withRequestContext((context) => eachGroup(context, groups, deleteGroup));
   }
 
   /** Does nothing, because the connections belong to the client. */
@@ -378,7 +378,7 @@ export class ClusterAdmin implements Admin {
   }
 
   /** Runs a call to leaders or coordinators, and reports it to `onWaiting` if it is slow. */
-  #asking<T>(call: (context: LeadersContext) => Promise<T>): Promise<T> {
+  #withRequestContext<T>(call: (context: LeadersContext) => Promise<T>): Promise<T> {
     return this.#waiting((wait) => call({ ...this.#context.leaders, wait }));
   }
 
@@ -387,14 +387,14 @@ export class ClusterAdmin implements Admin {
    * not retry. Brokers learn of a topic shortly after the controller commits it. The wait is
    * bounded because a partition may have no live replica.
    */
-  async #untilLed(topics: readonly Outcome<unknown>[]): Promise<void> {
+  async #waitForLeaders(topics: readonly Outcome<unknown>[]): Promise<void> {
     const names = topics.filter(({ error }) => error === null).map(({ name }) => name);
     if (names.length === 0) return;
     const { metadata, runtime } = this.#context;
     const { clock, rng } = runtime;
     const deadlineMs = clock.monotonicMs() + leadersWaitMsMax;
     for (let attempt = 1; clock.monotonicMs() < deadlineMs; attempt++) {
-      if (await metadata.areLed(names)) return;
+      if (await metadata.haveLeaders(names)) return;
       await pause(runtime, retryDelayMs(rng, attempt));
     }
   }

@@ -1,9 +1,9 @@
 import { clientService } from "@sordini/rpc";
-import { type Ask, askLeaders, type LeadersContext } from "../cluster/leader-questions.ts";
+import { type RoutedQuery, callLeaders, type LeadersContext } from "../cluster/leader-questions.ts";
 import { type FoundOffset, listOffsets, offsetKinds } from "../cluster/offsets.ts";
 import { SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax } from "../limits.ts";
-import { checkArray, refuseUnknown } from "../options.ts";
+import { checkArray, checkOptionNames } from "../options.ts";
 import type { DeletedRecords, RecordDeletion } from "../types/admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
 
@@ -22,23 +22,23 @@ const replicasWaitMs = 4 * attemptTimeoutMsMax;
  */
 export async function deleteRecords(
   context: LeadersContext,
-  asked: readonly RecordDeletion[],
+  requested: readonly RecordDeletion[],
 ): Promise<DeletedRecords[]> {
-  checkArray(asked, "records to delete");
-  for (const each of asked) checkDeletion(each);
-  const latest = asked.filter(({ beforeOffset }) => beforeOffset === "latest");
-  const questions = latest.map(({ topic, partition }) => {
+  checkArray(requested, "records to delete");
+  for (const each of requested) checkDeletion(each);
+  const latest = requested.filter(({ beforeOffset }) => beforeOffset === "latest");
+  const queries = latest.map(({ topic, partition }) => {
     return { topic, partition, timestampMs: offsetKinds.latest };
   });
-  const listed = await listOffsets(context, questions, (_, error) => error);
+  const listed = await listOffsets(context, queries, (_, error) => error);
   const ends = new Map(latest.map((each, index) => [each, listed[index]]));
-  const deletions = asked.map((each) => deletionOf(each, ends.get(each)));
+  const deletions = requested.map((each) => deletionOf(each, ends.get(each)));
   const possible = deletions.filter((each) => !(each instanceof SordiniError)) as Deletion[];
   const deleted = await deleteAtLeaders(context, possible);
   const results = new Map(possible.map((each, index) => [each, deleted[index]]));
   return deletions.map((each, index) => {
     if (!(each instanceof SordiniError)) return results.get(each) as DeletedRecords;
-    return failed(asked[index] as RecordDeletion, each);
+    return failed(requested[index] as RecordDeletion, each);
   });
 }
 
@@ -55,22 +55,22 @@ function deleteAtLeaders(
   context: LeadersContext,
   deletions: readonly Deletion[],
 ): Promise<DeletedRecords[]> {
-  return askLeaders(context, deletions, {
-    send: async (address, asks: readonly Ask<Deletion>[]) => {
-      const partitions = asks.map(({ question, topicId, leaderEpoch }) => {
-        const { partition, beforeOffset } = question;
-        question.topicId ??= topicId;
-        return { topicId: question.topicId, partition, leaderEpoch, beforeOffset };
+  return callLeaders(context, deletions, {
+    send: async (address, routed: readonly RoutedQuery<Deletion>[]) => {
+      const partitions = routed.map(({ query, topicId, leaderEpoch }) => {
+        const { partition, beforeOffset } = query;
+        query.topicId ??= topicId;
+        return { topicId: query.topicId, partition, leaderEpoch, beforeOffset };
       });
       const { deleteRecords: method } = clientService;
       const request = { partitions, timeoutMs: replicasWaitMs };
       const call = { method, request, ms: replicasWaitMs + attemptTimeoutMsMax };
       return (await context.brokers.callAtLeader(address, call)).partitions;
     },
-    answerOf: ({ question: { topic, partition } }, { lowWatermark }) => {
+    toResult: ({ query: { topic, partition } }, { lowWatermark }) => {
       return { topic, partition, lowWatermark, error: null };
     },
-    refused: failed,
+    onError: failed,
   });
 }
 
@@ -81,10 +81,10 @@ function failed({ topic, partition }: TopicPartition, error: SordiniError): Dele
 /** Rejects malformed input from untyped callers, and numbers that protobuf would coerce. */
 function checkDeletion(deletion: RecordDeletion): void {
   const known = ["topic", "partition", "beforeOffset"];
-  refuseUnknown(deletion, { what: "a deletion", known, required: known });
+  checkOptionNames(deletion, { subject: "a deletion", known, required: known });
   const { topic, partition, beforeOffset } = deletion;
   if (beforeOffset === "latest") return;
   if (Number.isSafeInteger(beforeOffset) && beforeOffset >= 0) return;
-  const what = `beforeOffset must be "latest" or an offset, got ${String(beforeOffset)}`;
-  throw new SordiniError("INVALID_REQUEST", what, { topic, partition });
+  const message = `beforeOffset must be "latest" or an offset, got ${String(beforeOffset)}`;
+  throw new SordiniError("INVALID_REQUEST", message, { topic, partition });
 }

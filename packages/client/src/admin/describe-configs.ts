@@ -8,10 +8,10 @@ import { brokerIn, checkResource, resourceName, resourceOutcome, toResource } fr
 
 type Described = ReceivedResponseOf<typeof adminService.describeConfigs>["resources"][number];
 
-export interface ConfigSurvey {
+export interface ConfigDescriber {
   readonly brokers: Brokers;
   /** Sends the request to any broker. */
-  readonly ask: (resources: readonly ConfigResource[]) => Promise<readonly Described[]>;
+  readonly describeAtAnyBroker: (resources: readonly ConfigResource[]) => Promise<readonly Described[]>;
   readonly describeCluster: () => Promise<ClusterDescription>;
 }
 
@@ -20,15 +20,15 @@ export interface ConfigSurvey {
  * broker can describe the other resources.
  */
 export async function describeConfigs(
-  survey: ConfigSurvey,
+  describer: ConfigDescriber,
   resources: readonly ConfigResource[],
 ): Promise<DescribedConfig[]> {
   for (const resource of resources) checkResource(resource);
   const ofBrokers = resources.filter(({ type }) => type === "broker");
   const others = resources.filter(({ type }) => type !== "broker");
   const [own, shared] = await Promise.all([
-    describeBrokers(survey, ofBrokers),
-    inChunks(others, changesPerRequestMax, (chunk) => survey.ask(chunk)),
+    describeBrokers(describer, ofBrokers),
+    inChunks(others, changesPerRequestMax, (chunk) => describer.describeAtAnyBroker(chunk)),
   ]);
   const outcomes = [...own, ...shared.map(resourceOutcome)];
   const found = new Map([...ofBrokers, ...others].map((each, i) => [each, outcomes[i]]));
@@ -40,7 +40,7 @@ export async function describeConfigs(
 }
 
 async function describeBrokers(
-  { brokers, describeCluster }: ConfigSurvey,
+  { brokers, describeCluster }: ConfigDescriber,
   resources: readonly ConfigResource[],
 ): Promise<readonly Outcome<Described>[]> {
   if (resources.length === 0) return [];

@@ -3,7 +3,7 @@ import type { Brokers } from "../cluster/brokers.ts";
 import { attemptTimeoutMsMax } from "../limits.ts";
 import type { BrokerDescription, BrokerLogDirs } from "../types/admin.ts";
 import { settled } from "./items.ts";
-import { inOrder } from "../cluster/places.ts";
+import { sortPartitions } from "../cluster/places.ts";
 
 /** Describes one broker's log directories. Does not retry: a failure is part of the result. */
 export async function describeLogDirs(
@@ -12,15 +12,15 @@ export async function describeLogDirs(
 ): Promise<BrokerLogDirs> {
   const ms = Math.min(5 * attemptTimeoutMsMax, brokers.requestTimeoutMs);
   const call = { method: adminService.describeLogDirs, request: {}, ms };
-  const answer = await settled(`broker ${nodeId}`, brokers.callAtLeader({ host, port }, call));
-  if (answer.error !== null) return { nodeId, logDirs: [], error: answer.error };
-  const logDirs = answer.value.logDirs.map(
+  const response = await settled(`broker ${nodeId}`, brokers.callAtLeader({ host, port }, call));
+  if (response.error !== null) return { nodeId, logDirs: [], error: response.error };
+  const logDirs = response.value.logDirs.map(
     ({ path, online, totalBytes, usableBytes, replicas }) => ({
       path,
       online,
       totalBytes: totalBytes > 0 ? totalBytes : null,
       usableBytes: totalBytes > 0 ? usableBytes : null,
-      replicas: inOrder(replicas).map(({ topic, partition, sizeBytes }) => {
+      replicas: sortPartitions(replicas).map(({ topic, partition, sizeBytes }) => {
         return { topic, partition, sizeBytes };
       }),
     }),

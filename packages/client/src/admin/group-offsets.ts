@@ -1,5 +1,5 @@
 import { adminService, groupService } from "@sordini/rpc";
-import { askCoordinator } from "../cluster/coordinators.ts";
+import { callCoordinator } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-questions.ts";
 import { type FoundOffset, listOffsets, offsetKinds } from "../cluster/offsets.ts";
 import { SordiniError } from "../errors.ts";
@@ -8,8 +8,8 @@ import { checkArray } from "../options.ts";
 import type { GroupLag, GroupOffset } from "../types/group-admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { checkGroup, describeGroup } from "./groups.ts";
-import { type Answer, askEach, outcomeOf, valuesOf } from "./items.ts";
-import { byPlace, inOrder, placeName, toPlace } from "../cluster/places.ts";
+import { type ItemResponse, sendInChunks, outcomeOf, valuesOf } from "./items.ts";
+import { indexByPartition, sortPartitions, partitionName, toTopicPartition } from "../cluster/places.ts";
 
 /** Returns all stored offsets, including the -2 and -1 that kafkajs commits for a reset. */
 export async function storedOffsets(
@@ -17,7 +17,7 @@ export async function storedOffsets(
   groupId: string,
 ): Promise<GroupOffset[]> {
   checkGroup(groupId);
-  const { offsets } = await askCoordinator(context, groupService.fetchOffsets, { groupId });
+  const { offsets } = await callCoordinator(context, groupService.fetchOffsets, { groupId });
   return offsets.map(({ topic, partition, offset, metadata }) => {
     return { topic, partition, offset, metadata };
   });
@@ -34,20 +34,20 @@ export async function describeLag(context: LeadersContext, group: string): Promi
     storedOffsets(context, group),
   ]);
   const assigned = description.members.flatMap(({ memberId, assignment }) =>
-    assignment.map((place) => ({ ...place, memberId })),
+    assignment.map((topicPartition) => ({ ...topicPartition, memberId })),
   );
-  const [owners, committed] = [byPlace(assigned), byPlace(stored.filter(isCommitted))];
-  const places = inOrder([...assigned, ...stored].map(toPlace));
-  const bounds = await findBounds(context, places);
-  const partitions = places.map((place, index) => {
-    const offset = committed.get(placeName(place))?.offset ?? null;
-    const memberId = owners.get(placeName(place))?.memberId ?? null;
+  const [owners, committed] = [indexByPartition(assigned), indexByPartition(stored.filter(isCommitted))];
+  const topicPartitions = sortPartitions([...assigned, ...stored].map(toTopicPartition));
+  const bounds = await findBounds(context, topicPartitions);
+  const partitions = topicPartitions.map((topicPartition, index) => {
+    const offset = committed.get(partitionName(topicPartition))?.offset ?? null;
+    const memberId = owners.get(partitionName(topicPartition))?.memberId ?? null;
     const log = bounds[index] as Bounds | SordiniError;
     if (log instanceof SordiniError) {
-      return { ...place, offset, endOffset: null, lag: null, memberId, error: log };
+      return { ...topicPartition, offset, endOffset: null, lag: null, memberId, error: log };
     }
     const lag = offset === null ? null : log.end - clamped(offset, log);
-    return { ...place, offset, endOffset: log.end, lag, memberId, error: null };
+    return { ...topicPartition, offset, endOffset: log.end, lag, memberId, error: null };
   });
   return { ...description, partitions };
 }
@@ -65,16 +65,16 @@ export function clamped(offset: number, { start, end }: Bounds): number {
 /** Returns the bounds of each partition, or its error, in the order of `topicPartitions`. */
 export async function findBounds(
   context: LeadersContext,
-  places: readonly TopicPartition[],
+  topicPartitions: readonly TopicPartition[],
 ): Promise<(Bounds | SordiniError)[]> {
   const { metadata } = context;
   const isNew = ({ topic, partition }: TopicPartition): boolean =>
     partition >= (metadata.topic(topic)?.partitions.length ?? Number.POSITIVE_INFINITY);
   // The group may be reading partitions that were added since the last metadata refresh.
-  if (places.some(isNew)) await metadata.tryRefresh();
+  if (topicPartitions.some(isNew)) await metadata.tryRefresh();
   const at = (timestampMs: number) => {
-    const questions = places.map(({ topic, partition }) => ({ topic, partition, timestampMs }));
-    return listOffsets(context, questions, (_, error) => error);
+    const queries = topicPartitions.map(({ topic, partition }) => ({ topic, partition, timestampMs }));
+    return listOffsets(context, queries, (_, error) => error);
   };
   const [starts, ends] = await Promise.all([at(offsetKinds.earliest), at(offsetKinds.latest)]);
   return starts.map((start, index) => {
@@ -92,25 +92,25 @@ export async function deleteGroupOffsets(
 ): Promise<TopicPartition[]> {
   checkArray(sources, "topics and partitions");
   const topics = new Set(sources.filter((source) => typeof source === "string"));
-  const places = byPlace(sources.filter((source) => typeof source !== "string").map(toPlace));
+  const topicPartitions = indexByPartition(sources.filter((source) => typeof source !== "string").map(toTopicPartition));
   const stored = await storedOffsets(context, groupId);
-  const named = stored.filter((each) => topics.has(each.topic) || places.has(placeName(each)));
-  return changeOffsets(named.map(toPlace), (partitions) =>
-    askCoordinator(context, adminService.deleteGroupOffsets, { groupId, partitions }),
+  const named = stored.filter((each) => topics.has(each.topic) || topicPartitions.has(partitionName(each)));
+  return changeOffsets(named.map(toTopicPartition), (partitions) =>
+    callCoordinator(context, adminService.deleteGroupOffsets, { groupId, partitions }),
   );
 }
 
 /** Sends `changes` in chunks and resolves to them. Rejects as `valuesOf` does. */
 export async function changeOffsets<Change extends TopicPartition>(
   changes: readonly Change[],
-  send: (chunk: Change[]) => Promise<{ readonly results: readonly Answer[] }>,
+  send: (chunk: Change[]) => Promise<{ readonly results: readonly ItemResponse[] }>,
 ): Promise<Change[]> {
-  const items = { countMax: groupOffsetsPerRequestMax, nameOf: placeName };
-  const outcomes = await askEach(changes, items, async (chunk) => {
+  const items = { countMax: groupOffsetsPerRequestMax, nameOf: partitionName };
+  const outcomes = await sendInChunks(changes, items, async (chunk) => {
     const { results } = await send(chunk);
     return chunk.map((change, index) => {
-      const { errorCode, errorMessage } = results[index] as Answer;
-      return outcomeOf(placeName(change), { errorCode, errorMessage, change }, toPlace(change));
+      const { errorCode, errorMessage } = results[index] as ItemResponse;
+      return outcomeOf(partitionName(change), { errorCode, errorMessage, change }, toTopicPartition(change));
     });
   });
   return valuesOf(outcomes, ({ change }) => change);

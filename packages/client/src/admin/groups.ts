@@ -1,10 +1,10 @@
 import { adminService, clientService } from "@sordini/rpc";
 import { inChunks } from "../cluster/chunks.ts";
-import { askCoordinator } from "../cluster/coordinators.ts";
-import { askLeaders, type LeadersContext } from "../cluster/leader-questions.ts";
+import { callCoordinator } from "../cluster/coordinators.ts";
+import { callLeaders, type LeadersContext } from "../cluster/leader-questions.ts";
 import { SordiniError } from "../errors.ts";
-import { attemptTimeoutMsMax, coordinatorCallMs, groupsAtOnceMax } from "../limits.ts";
-import { checkArray, checkTypes, refuseUnknown, shown } from "../options.ts";
+import { attemptTimeoutMsMax, coordinatorCallMs, concurrentGroupsMax } from "../limits.ts";
+import { checkArray, checkTypes, checkOptionNames, formatValue } from "../options.ts";
 import type {
   GroupDescription,
   GroupFilter,
@@ -14,7 +14,7 @@ import type {
 } from "../types/group-admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { settled, valuesOf } from "./items.ts";
-import { inOrder } from "../cluster/places.ts";
+import { sortPartitions } from "../cluster/places.ts";
 
 const offsetsTopic = "__consumer_offsets";
 const groupTypes: readonly GroupType[] = ["classic", "consumer"];
@@ -35,17 +35,17 @@ export async function listGroups(
   filter: GroupFilter,
 ): Promise<GroupListing[]> {
   const isWanted = matcherOf(filter);
-  const listed = await askLeaders(context, await offsetsPartitions(context), {
-    send: async (address, asks) => {
-      const request = { partitions: asks.map(({ question }) => question.partition) };
+  const listed = await callLeaders(context, await offsetsPartitions(context), {
+    send: async (address, routed) => {
+      const request = { partitions: routed.map(({ query }) => query.partition) };
       const call = { method: adminService.listGroups, request, ms: coordinatorCallMs };
       const { partitions } = await context.brokers.callAtLeader(address, call);
       return partitions.map(({ errorCode, errorMessage, groups }) => {
         return { errorCode, errorMessage, groups, currentLeader: null };
       });
     },
-    answerOf: (_, { groups }) => groups.map((each) => toListing(each.groupId, each)),
-    refused: (_, error) => {
+    toResult: (_, { groups }) => groups.map((each) => toListing(each.groupId, each)),
+    onError: (_, error) => {
       throw error;
     },
   });
@@ -56,7 +56,7 @@ export async function listGroups(
 }
 
 function matcherOf(filter: GroupFilter) {
-  refuseUnknown(filter, { what: "a group filter", known: ["states", "types"] });
+  checkOptionNames(filter, { subject: "a group filter", known: ["states", "types"] });
   const { states = [], types = [] } = filter;
   checkArray(states, "states");
   checkArray(types, "types");
@@ -91,8 +91,8 @@ export async function describeGroup(
   context: LeadersContext,
   group: string,
 ): Promise<GroupDescription> {
-  const answer = await askCoordinator(context, adminService.describeGroup, { groupId: group });
-  const members = answer.members.map((member) => ({
+  const response = await callCoordinator(context, adminService.describeGroup, { groupId: group });
+  const members = response.members.map((member) => ({
     memberId: member.memberId,
     instanceId: member.instanceId || null,
     clientId: member.clientId,
@@ -100,13 +100,13 @@ export async function describeGroup(
     assignment: toAssignment(member.assignment),
     targetAssignment: toAssignment(member.targetAssignment),
   }));
-  return { ...toListing(group, answer), assignor: answer.assignor || null, members };
+  return { ...toListing(group, response), assignor: response.assignor || null, members };
 }
 
 function toAssignment(
   topics: readonly { readonly topic: string; readonly partitions: readonly number[] }[],
 ): TopicPartition[] {
-  return inOrder(
+  return sortPartitions(
     topics.flatMap(({ topic, partitions }) =>
       partitions.map((partition) => ({ topic, partition })),
     ),
@@ -114,19 +114,19 @@ function toAssignment(
 }
 
 export async function deleteGroup(context: LeadersContext, groupId: string): Promise<void> {
-  await askCoordinator(context, adminService.deleteGroup, { groupId });
+  await callCoordinator(context, adminService.deleteGroup, { groupId });
 }
 
 /** Calls `send` for each group with bounded concurrency. Rejects as `valuesOf` does. */
 export async function eachGroup<Value>(
   context: LeadersContext,
   groups: readonly string[],
-  ask: (context: LeadersContext, group: string) => Promise<Value>,
+  send: (context: LeadersContext, group: string) => Promise<Value>,
 ): Promise<Value[]> {
   checkArray(groups, "groups");
   for (const group of groups) checkGroup(group);
-  const outcomes = await inChunks(groups, groupsAtOnceMax, (chunk) =>
-    Promise.all(chunk.map((group) => settled(group, ask(context, group)))),
+  const outcomes = await inChunks(groups, concurrentGroupsMax, (chunk) =>
+    Promise.all(chunk.map((group) => settled(group, send(context, group)))),
   );
   return valuesOf(outcomes, (value) => value);
 }
@@ -134,5 +134,5 @@ export async function eachGroup<Value>(
 /** Accepts the empty group id, because old Kafka clients commit offsets under it. */
 export function checkGroup(group: unknown): void {
   if (typeof group === "string") return;
-  throw new SordiniError("INVALID_GROUP_ID", `A group id must be a string, got ${shown(group)}`);
+  throw new SordiniError("INVALID_GROUP_ID", `A group id must be a string, got ${formatValue(group)}`);
 }

@@ -1,7 +1,7 @@
 import { inChunks } from "../cluster/chunks.ts";
 import {
   ConnectionError,
-  type ErrorFacts,
+  type ErrorDetails,
   errorOf,
   type ItemResult,
   SordiniError,
@@ -17,19 +17,19 @@ export type Outcome<Value> =
   | { readonly name: string; readonly error: SordiniError };
 
 /** The error fields of one item in a broker's response. */
-export interface Answer {
+export interface ItemResponse {
   readonly errorCode: number;
   readonly errorMessage: string;
 }
 
-export function outcomeOf<A extends Answer>(
+export function outcomeOf<A extends ItemResponse>(
   name: string,
-  answer: A,
-  facts: ErrorFacts = {},
+  response: A,
+  details: ErrorDetails = {},
 ): Outcome<A> {
-  const { errorCode, errorMessage } = answer;
-  if (errorCode === 0) return { name, error: null, value: answer };
-  return { name, error: errorOf(errorCode, errorMessage, facts) };
+  const { errorCode, errorMessage } = response;
+  if (errorCode === 0) return { name, error: null, value: response };
+  return { name, error: errorOf(errorCode, errorMessage, details) };
 }
 
 /** Converts the promise of a single-item call into an `Outcome`. */
@@ -46,17 +46,17 @@ export async function settled<Value>(name: string, call: Promise<Value>): Promis
  * Like `inChunks`, but keeps the outcomes of earlier chunks if a later request fails. The items of
  * that chunk and of all unsent chunks then get the request's error.
  */
-export function askEach<Item, Value>(
+export function sendInChunks<Item, Value>(
   items: readonly Item[],
   { countMax, nameOf }: { readonly countMax: number; readonly nameOf: (item: Item) => string },
-  ask: (chunk: Item[]) => Promise<readonly Outcome<Value>[]>,
+  send: (chunk: Item[]) => Promise<readonly Outcome<Value>[]>,
 ): Promise<Outcome<Value>[]> {
   let isFirst = true;
   let failure: SordiniError | null = null;
   return inChunks(items, countMax, async (chunk) => {
     try {
       if (failure !== null) throw failure;
-      const outcomes = await ask([...chunk]);
+      const outcomes = await send([...chunk]);
       isFirst = false;
       return outcomes;
     } catch (error) {
@@ -90,16 +90,16 @@ export function throwIfFailed(outcomes: readonly Outcome<unknown>[]): void {
 function withItems(first: SordiniError, items: readonly ItemResult[]): SordiniError {
   const reasons = new Set(items.flatMap(({ error }) => error?.message ?? []));
   const done = items.filter(({ error }) => error === null).map(({ name }) => name);
-  const others = done.length === 0 ? "" : ` (succeeded: ${some(done, ", ")})`;
-  const message = some([...reasons], "; ") + others;
+  const others = done.length === 0 ? "" : ` (succeeded: ${joinTruncated(done, ", ")})`;
+  const message = joinTruncated([...reasons], "; ") + others;
   const { code, topic, partition, cause } = first;
-  const facts = { topic, partition, cause, items };
-  if (first instanceof TimeoutError) return new TimeoutError(message, facts);
-  if (first instanceof ConnectionError) return new ConnectionError(message, facts);
-  return new SordiniError(code, message, facts);
+  const details = { topic, partition, cause, items };
+  if (first instanceof TimeoutError) return new TimeoutError(message, details);
+  if (first instanceof ConnectionError) return new ConnectionError(message, details);
+  return new SordiniError(code, message, details);
 }
 
-function some(texts: readonly string[], separator: string): string {
+function joinTruncated(texts: readonly string[], separator: string): string {
   const left = texts.length - itemsInMessageMax;
   const more = left > 0 ? [`and ${left} more`] : [];
   return [...texts.slice(0, itemsInMessageMax), ...more].join(separator);

@@ -1,10 +1,10 @@
 import { quoted } from "@sordini/base";
 import { adminService } from "@sordini/rpc";
-import { askCoordinator } from "../cluster/coordinators.ts";
+import { callCoordinator } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-questions.ts";
 import { listOffsets, timestampOf } from "../cluster/offsets.ts";
 import { SordiniError } from "../errors.ts";
-import { checkArray, checkNumbers, refuseUnknown } from "../options.ts";
+import { checkArray, checkNumbers, checkOptionNames } from "../options.ts";
 import type { GroupReset, ResetOffset, ResetPosition } from "../types/group-admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import {
@@ -17,7 +17,7 @@ import {
 } from "./group-offsets.ts";
 import { checkGroup, describeGroup } from "./groups.ts";
 import { settled } from "./items.ts";
-import { byPlace, inOrder, placeName, placesOf, toPlace } from "../cluster/places.ts";
+import { indexByPartition, sortPartitions, partitionName, expandPartitions, toTopicPartition } from "../cluster/places.ts";
 
 // The client resolves a reset to absolute offsets and validates all of them before it commits any.
 // A dry run therefore uses the same code, and a retried request does not shift twice.
@@ -39,11 +39,11 @@ export async function resetOffsets(
   checkGroup(groupId);
   if (groupId === "") throw new SordiniError("INVALID_GROUP_ID", "The group id must not be empty");
   const targets = await targetsOf(context, groupId, reset);
-  await refuseActive(context, groupId);
+  await checkNoMembers(context, groupId);
   const planned = await plan(context, groupId, targets);
   if (validateOnly || planned.length === 0) return planned;
   return changeOffsets(planned, (offsets) =>
-    askCoordinator(context, adminService.alterGroupOffsets, { groupId, offsets }),
+    callCoordinator(context, adminService.alterGroupOffsets, { groupId, offsets }),
   );
 }
 
@@ -52,37 +52,37 @@ async function targetsOf(
   group: string,
   reset: GroupReset,
 ): Promise<Target[]> {
-  refuseUnknown(reset, { what: "a reset", known: ["to", "topics", "offsets"] });
+  checkOptionNames(reset, { subject: "a reset", known: ["to", "topics", "offsets"] });
   if ("offsets" in reset) {
-    refuseUnknown(reset, { what: "a reset to given offsets", known: ["offsets"] });
+    checkOptionNames(reset, { subject: "a reset to given offsets", known: ["offsets"] });
     return givenTargets(reset.offsets);
   }
   const { to, topics } = reset;
   const goal = goalOf(to);
   // Refresh so that recently added partitions are included.
   if (topics !== undefined) await context.metadata.tryRefresh();
-  const places = await (topics === undefined
+  const topicPartitions = await (topics === undefined
     ? storedOffsets(context, group)
-    : placesOf(context, topics));
-  if (topics === undefined && places.length === 0) {
-    const what = `Group ${quoted(group)} has no committed offsets. Specify the topics to reset.`;
-    throw new SordiniError("GROUP_ID_NOT_FOUND", what);
+    : expandPartitions(context, topics));
+  if (topics === undefined && topicPartitions.length === 0) {
+    const message = `Group ${quoted(group)} has no committed offsets. Specify the topics to reset.`;
+    throw new SordiniError("GROUP_ID_NOT_FOUND", message);
   }
-  return inOrder(places.map((place) => ({ ...toPlace(place), ...goal })));
+  return sortPartitions(topicPartitions.map((topicPartition) => ({ ...toTopicPartition(topicPartition), ...goal })));
 }
 
 function givenTargets(offsets: readonly (TopicPartition & { offset: number })[]): Target[] {
   checkArray(offsets, "offsets");
   const seen = new Set<string>();
   return offsets.map((given) => {
-    const place = toPlace(given);
-    const name = placeName(place);
+    const topicPartition = toTopicPartition(given);
+    const name = partitionName(topicPartition);
     checkNumbers(given, { offset: 0 });
     if (seen.has(name)) {
-      throw new SordiniError("INVALID_REQUEST", `${name} is listed more than once`, place);
+      throw new SordiniError("INVALID_REQUEST", `${name} is listed more than once`, topicPartition);
     }
     seen.add(name);
-    return { ...place, offset: given.offset };
+    return { ...topicPartition, offset: given.offset };
   });
 }
 
@@ -101,18 +101,18 @@ function goalOf(to: ResetPosition): Goal {
  * Throws NON_EMPTY_GROUP if the group has members. The coordinator checks again at the commit, but
  * this check also covers a dry run and can name a member.
  */
-async function refuseActive(context: LeadersContext, group: string): Promise<void> {
+async function checkNoMembers(context: LeadersContext, group: string): Promise<void> {
   const described = await settled(group, describeGroup(context, group));
   if (described.error?.code === "GROUP_ID_NOT_FOUND") return;
   if (described.error !== null) throw described.error;
   const [first, ...others] = described.value.members;
   if (first === undefined) return;
   const more = others.length === 0 ? "" : ` and ${others.length} more`;
-  const who = `${quoted(first.clientId)} at ${first.host}${more}`;
+  const members = `${quoted(first.clientId)} at ${first.host}${more}`;
   const isStatic = described.value.members.some(({ instanceId }) => instanceId !== null);
   const hint = isStatic ? " A static member stays in the group until its session times out." : "";
-  const what = `Group ${quoted(group)} has active members (${who}). Stop them first.${hint}`;
-  throw new SordiniError("NON_EMPTY_GROUP", what);
+  const message = `Group ${quoted(group)} has active members (${members}). Stop them first.${hint}`;
+  throw new SordiniError("NON_EMPTY_GROUP", message);
 }
 
 async function plan(
@@ -120,39 +120,39 @@ async function plan(
   group: string,
   targets: readonly Target[],
 ): Promise<ResetOffset[]> {
-  const committed = byPlace((await storedOffsets(context, group)).filter(isCommitted));
+  const committed = indexByPartition((await storedOffsets(context, group)).filter(isCommitted));
   // Fetch end offsets first, so that records produced between the two lookups are not skipped.
   const logs = (await findBounds(context, targets)).map((log) => {
     if (log instanceof SordiniError) throw log;
     return log;
   });
   const timed = targets.filter((target) => "timestampMs" in target);
-  const found = byPlace(await listOffsets(context, timed));
+  const found = indexByPartition(await listOffsets(context, timed));
   return targets.map((target, index) => {
     const log = logs[index] as Bounds;
-    const previousOffset = committed.get(placeName(target))?.offset ?? null;
-    const foundOffset = found.get(placeName(target))?.offset ?? -1;
+    const previousOffset = committed.get(partitionName(target))?.offset ?? null;
+    const foundOffset = found.get(partitionName(target))?.offset ?? -1;
     const offset = offsetOf(target, { log, previousOffset, foundOffset });
-    return { ...toPlace(target), previousOffset, offset, endOffset: Math.max(log.end, offset) };
+    return { ...toTopicPartition(target), previousOffset, offset, endOffset: Math.max(log.end, offset) };
   });
 }
 
-interface Facts {
+interface PartitionState {
   readonly log: Bounds;
   readonly previousOffset: number | null;
   /** The offset at the target's timestamp, or -1 if no record is that recent. */
   readonly foundOffset: number;
 }
 
-function offsetOf(target: Target, { log, previousOffset, foundOffset }: Facts): number {
+function offsetOf(target: Target, { log, previousOffset, foundOffset }: PartitionState): number {
   if ("timestampMs" in target) return foundOffset < 0 ? log.end : foundOffset;
-  const name = placeName(target);
+  const name = partitionName(target);
   if ("shiftBy" in target) {
     if (previousOffset !== null) return clamped(previousOffset + target.shiftBy, log);
-    const what = `Cannot shift ${name}: it has no committed offset. Select only partitions with one.`;
-    throw new SordiniError("INVALID_REQUEST", what, target);
+    const message = `Cannot shift ${name}: it has no committed offset. Select only partitions with one.`;
+    throw new SordiniError("INVALID_REQUEST", message, target);
   }
   if (clamped(target.offset, log) === target.offset) return target.offset;
-  const what = `Cannot reset ${name} to ${target.offset}: the range is ${log.start} to ${log.end}`;
-  throw new SordiniError("OFFSET_OUT_OF_RANGE", what, target);
+  const message = `Cannot reset ${name} to ${target.offset}: the range is ${log.start} to ${log.end}`;
+  throw new SordiniError("OFFSET_OUT_OF_RANGE", message, target);
 }

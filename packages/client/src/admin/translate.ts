@@ -1,7 +1,7 @@
 import { type Endpoint, formatEndpoint, parseEndpoint } from "@sordini/base";
 import type { adminService, clientService, ReceivedResponseOf } from "@sordini/rpc";
 import { SordiniError } from "../errors.ts";
-import { checkArray, checkTypes, refuseUnknown } from "../options.ts";
+import { checkArray, checkTypes, checkOptionNames } from "../options.ts";
 import type {
   Admin,
   BrokerDescription,
@@ -15,7 +15,7 @@ import type {
   TopicDescription,
   TopicListing,
 } from "../types/admin.ts";
-import { type Answer, type Outcome, outcomeOf } from "./items.ts";
+import { type ItemResponse, type Outcome, outcomeOf } from "./items.ts";
 
 // Converts between the protobuf messages and the public types in types/admin.ts.
 
@@ -23,15 +23,15 @@ type Metadata = ReceivedResponseOf<typeof clientService.getMetadata>;
 type Cluster = ReceivedResponseOf<typeof adminService.describeCluster>;
 type Quorum = ReceivedResponseOf<typeof adminService.describeQuorum>;
 
-type Growth = Parameters<Admin["createPartitions"]>[0][number];
+type NewPartitions = Parameters<Admin["createPartitions"]>[0][number];
 
-export function topicOutcome<A extends Answer & { readonly name: string }>(answer: A): Outcome<A> {
-  return outcomeOf(answer.name, answer, { topic: answer.name });
+export function topicOutcome<A extends ItemResponse & { readonly name: string }>(response: A): Outcome<A> {
+  return outcomeOf(response.name, response, { topic: response.name });
 }
 
 /** Returns `validateOnly`. Rejects unknown options, so that a mistyped dry run changes nothing. */
-export function isTrialOnly(options: ChangeOptions): boolean {
-  refuseUnknown(options, { what: "a change", known: ["validateOnly"] });
+export function isValidateOnly(options: ChangeOptions): boolean {
+  checkOptionNames(options, { subject: "a change", known: ["validateOnly"] });
   checkTypes(options, { validateOnly: "boolean" });
   return options.validateOnly ?? false;
 }
@@ -47,7 +47,7 @@ const newTopicKeys = [
 ];
 
 export function toNewTopic(topic: NewTopic) {
-  refuseUnknown(topic, { what: "a new topic", known: newTopicKeys, required: ["name"] });
+  checkOptionNames(topic, { subject: "a new topic", known: newTopicKeys, required: ["name"] });
   checkTypes(topic, { name: "string", partitions: "int32", replicationFactor: "int32" });
   const { name, partitions = -1, replicationFactor = -1, assignments = [], config = {} } = topic;
   for (const key of Object.keys(config)) checkTypes(config, { [key]: "string" });
@@ -60,11 +60,11 @@ export function toNewTopic(topic: NewTopic) {
   };
 }
 
-export function toGrowth(growth: Growth) {
+export function toNewPartitions(newPartitions: NewPartitions) {
   const known = ["name", "count", "assignments"];
-  refuseUnknown(growth, { what: "a partition increase", known, required: ["name", "count"] });
-  checkTypes(growth, { name: "string", count: "int32" });
-  const { name, count, assignments = [] } = growth;
+  checkOptionNames(newPartitions, { subject: "a partition increase", known, required: ["name", "count"] });
+  checkTypes(newPartitions, { name: "string", count: "int32" });
+  const { name, count, assignments = [] } = newPartitions;
   return {
     name,
     count,
@@ -76,7 +76,7 @@ function toAssignments(assignments: readonly ReplicaAssignment[]) {
   checkArray(assignments, "assignments");
   return assignments.map((assignment) => {
     const known = ["partition", "replicas"];
-    refuseUnknown(assignment, { what: "an assignment", known, required: known });
+    checkOptionNames(assignment, { subject: "an assignment", known, required: known });
     checkArray(assignment.replicas, "replicas");
     return { partition: assignment.partition, replicas: [...assignment.replicas] };
   });
@@ -84,7 +84,7 @@ function toAssignments(assignments: readonly ReplicaAssignment[]) {
 
 export function toChange(change: ConfigChange) {
   const required = ["resource", "key", "value"];
-  refuseUnknown(change, { what: "a config change", known: [...required, "items"], required });
+  checkOptionNames(change, { subject: "a config change", known: [...required, "items"], required });
   const { resource, key, value, items } = change;
   checkResource(resource);
   checkTypes(change, { key: "string", items: ["append", "subtract"] });
@@ -125,8 +125,8 @@ export function brokerIn({ brokers }: ClusterDescription, id: number | string): 
   const broker = brokers.find(({ nodeId }) => String(nodeId) === String(id));
   if (broker !== undefined) return broker;
   const ids = brokers.map(({ nodeId }) => nodeId).join(", ");
-  const what = `Broker ${JSON.stringify(id)} not found. Registered brokers: ${ids}`;
-  throw new SordiniError("BROKER_ID_NOT_REGISTERED", what);
+  const message = `Broker ${JSON.stringify(id)} not found. Registered brokers: ${ids}`;
+  throw new SordiniError("BROKER_ID_NOT_REGISTERED", message);
 }
 
 /** Reads a controller's endpoint, `host:port`. Throws SordiniError for anything else. */
@@ -166,15 +166,15 @@ export function resourceName({ type, name }: ResourceMessage): string {
   return `${type} ${name}`.trimEnd();
 }
 
-export function resourceOutcome<A extends Answer & { readonly resource: ResourceMessage | null }>(
-  answer: A,
+export function resourceOutcome<A extends ItemResponse & { readonly resource: ResourceMessage | null }>(
+  response: A,
 ): Outcome<A> {
-  const resource = toResource(answer.resource);
+  const resource = toResource(response.resource);
   const topic = resource.type === "topic" ? resource.name : undefined;
-  return outcomeOf(resourceName(resource), answer, { topic });
+  return outcomeOf(resourceName(resource), response, { topic });
 }
 
 export function checkResource(resource: ConfigResource): void {
-  refuseUnknown(resource, { what: "a resource", known: ["type", "name"], required: ["type"] });
+  checkOptionNames(resource, { subject: "a resource", known: ["type", "name"], required: ["type"] });
   checkTypes(resource, { type: ["topic", "group", "broker", "cluster"], name: "string" });
 }

@@ -5,19 +5,19 @@ import { inSeconds } from "../waiting.ts";
 export type OnFailed = (error: SordiniError, target: string) => void;
 
 /** Builds the error for a call that ran out of time, listing the last error of each address. */
-export function gaveUp(tried: ReadonlyMap<string, SordiniError>, afterMs: number): SordiniError {
+export function retriesExhausted(tried: ReadonlyMap<string, SordiniError>, afterMs: number): SordiniError {
   // Sort the addresses, because the order of attempts depends on concurrent calls.
-  const inOrder = [...tried].toSorted(([a], [b]) => (a < b ? -1 : 1));
-  const reasons = inOrder.map(([target, { message }]) => withTarget(target, message));
+  const sorted = [...tried].toSorted(([a], [b]) => (a < b ? -1 : 1));
+  const reasons = sorted.map(([target, { message }]) => withTarget(target, message));
   const errors = [...tried.values()];
-  const facts = { cause: errors.at(-1) };
+  const details = { cause: errors.at(-1) };
   const time = `within ${inSeconds(afterMs)}`;
   if (errors.length === 0) return new TimeoutError(`No broker responded ${time}`);
   if (errors.every((error) => error instanceof ConnectionError)) {
-    const what = `No broker could be reached ${time}. Tried ${reasons.join("; ")}`;
-    return new ConnectionError(what, facts);
+    const message = `No broker could be reached ${time}. Tried ${reasons.join("; ")}`;
+    return new ConnectionError(message, details);
   }
-  return new TimeoutError(`No response ${time}: ${reasons.join("; ")}`, facts);
+  return new TimeoutError(`No response ${time}: ${reasons.join("; ")}`, details);
 }
 
 function withTarget(target: string, message: string): string {

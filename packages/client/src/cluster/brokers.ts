@@ -5,7 +5,7 @@ import { attemptTimeoutMsMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { pause, retryDelayMs } from "../waiting.ts";
 import type { Address } from "../runtime/address.ts";
-import { gaveUp, type OnFailed } from "./attempts.ts";
+import { retriesExhausted, type OnFailed } from "./attempts.ts";
 import { fromCallError } from "./call-errors.ts";
 import type { Connections } from "./connections.ts";
 
@@ -23,7 +23,7 @@ export interface CallOptions<Response = unknown> {
   readonly attemptMs?: number;
   readonly onFailed?: OnFailed | undefined;
   /** Returns the error that a response carries, if any, so that the call can be retried. */
-  readonly refusalIn?: (response: Response) => SordiniError | null;
+  readonly errorIn?: (response: Response) => SordiniError | null;
 }
 
 /** Sends requests that any broker can handle. Stays with one broker until it fails. */
@@ -32,11 +32,11 @@ export class Brokers {
   readonly coordinatorSearches = new Map<string, Promise<Address>>();
   readonly #options: BrokersOptions;
   #addresses: readonly Address[];
-  #turn = 0;
+  #index = 0;
   /** Whether any broker has ever responded. */
-  #answered = false;
+  #hasConnected = false;
   /** The reject functions of in-flight calls, so that `close` can abort them. */
-  readonly #underWay = new Set<(error: SordiniError) => void>();
+  readonly #inFlight = new Set<(error: SordiniError) => void>();
 
   constructor(options: BrokersOptions) {
     this.#options = options;
@@ -48,24 +48,24 @@ export class Brokers {
   }
 
   /** Adopts the broker list from metadata. The bootstrap addresses remain as a fallback. */
-  learn(addresses: readonly Address[]): void {
+  setAddresses(addresses: readonly Address[]): void {
     const current = this.#current();
     const all = new Map(
       [...addresses, ...this.#options.bootstrap].map((a) => [formatEndpoint(a), a]),
     );
     this.#addresses = [...all.values()];
     const at = this.#addresses.findIndex((a) => formatEndpoint(a) === formatEndpoint(current));
-    this.#turn = Math.max(0, at);
+    this.#index = Math.max(0, at);
   }
 
   close(): void {
     const error = new SordiniError("CLIENT_CLOSED", "The client is closed");
-    for (const end of this.#underWay) end(error);
+    for (const end of this.#inFlight) end(error);
   }
 
   /** Makes the next call use another broker, for example after a stale response. */
-  moveOn(): void {
-    this.#turn++;
+  rotate(): void {
+    this.#index++;
   }
 
   /**
@@ -81,9 +81,9 @@ export class Brokers {
     const { requestTimeoutMs, runtime } = this.#options;
     const { clock, rng } = runtime;
     const { timeoutMs = requestTimeoutMs, attemptMs = timeoutMs, onFailed } = options;
-    const isQuestion = options.attemptMs !== undefined;
+    const isReadOnly = options.attemptMs !== undefined;
     // A write spends its whole timeout on one broker, so find a reachable broker first.
-    if (!this.#answered && !isQuestion) await this.#connect(onFailed);
+    if (!this.#hasConnected && !isReadOnly) await this.#connect(onFailed);
     const startMs = clock.monotonicMs();
     const tried = new Map<string, SordiniError>();
     for (let attempt = 1; ; attempt++) {
@@ -92,26 +92,26 @@ export class Brokers {
       const ms = leftMs > 0 ? Math.min(attemptMs, leftMs) : attemptMs;
       try {
         const response = await this.callAt(address, { method, request, ms });
-        this.#answered = true;
-        const refusal = options.refusalIn?.(response) ?? null;
-        if (refusal === null) return response;
-        throw refusal;
+        this.#hasConnected = true;
+        const rejection = options.errorIn?.(response) ?? null;
+        if (rejection === null) return response;
+        throw rejection;
       } catch (caught) {
         const error = caught as SordiniError;
-        if (!isWorthRetrying(error, { isQuestion })) throw error;
+        if (!isWorthRetrying(error, { isReadOnly })) throw error;
         const target = formatEndpoint(address);
         // If the deadline shortened this attempt, the address's earlier error is more informative.
-        const isCutShort = ms < attemptMs && error instanceof TimeoutError;
-        if (!isCutShort || !tried.has(target)) {
+        const isShortened = ms < attemptMs && error instanceof TimeoutError;
+        if (!isShortened || !tried.has(target)) {
           tried.set(target, error);
           onFailed?.(error, target);
         }
         // A concurrent call may already have rotated. Rotating again could return to this broker.
-        if (formatEndpoint(this.#current()) === target) this.moveOn();
+        if (formatEndpoint(this.#current()) === target) this.rotate();
       }
       const afterMs = clock.monotonicMs() - startMs;
-      const isPassedOver = isQuestion && attempt < this.#addresses.length;
-      if (afterMs >= timeoutMs && !isPassedOver) throw gaveUp(tried, afterMs);
+      const hasUntriedAddress = isReadOnly && attempt < this.#addresses.length;
+      if (afterMs >= timeoutMs && !hasUntriedAddress) throw retriesExhausted(tried, afterMs);
       if (attempt % this.#addresses.length === 0) {
         await pause(runtime, retryDelayMs(rng, attempt / this.#addresses.length));
       }
@@ -124,7 +124,7 @@ export class Brokers {
     { method, request, ms }: { method: M; request: RequestOf<M>; ms: number },
   ): Promise<ReceivedResponseOf<M>> {
     try {
-      return await this.#ask(address, { method, request, ms });
+      return await this.#send(address, { method, request, ms });
     } catch (error) {
       throw fromCallError(error, formatEndpoint(address));
     }
@@ -136,29 +136,29 @@ export class Brokers {
     call: { method: M; request: RequestOf<M>; ms: number },
   ): Promise<ReceivedResponseOf<M>> {
     try {
-      return await this.#ask(address, call);
+      return await this.#send(address, call);
     } catch (error) {
       throw this.#options.connections.explain(error, address);
     }
   }
 
-  async #ask<M extends Method>(
+  async #send<M extends Method>(
     address: Address,
     { method, request, ms }: { method: M; request: RequestOf<M>; ms: number },
   ): Promise<ReceivedResponseOf<M>> {
     const { connections } = this.#options;
-    const lane = connections.to(address, "control");
-    const answer = lane.connection.unary(method, request, { timeoutMs: Math.max(1, ms) });
+    const pooled = connections.to(address, "control");
+    const pending = pooled.connection.unary(method, request, { timeoutMs: Math.max(1, ms) });
     const closed = Promise.withResolvers<never>();
-    this.#underWay.add(closed.reject);
-    lane.streamCount += 1;
+    this.#inFlight.add(closed.reject);
+    pooled.streamCount += 1;
     try {
-      const response = await Promise.race([answer, closed.promise]);
+      const response = await Promise.race([pending, closed.promise]);
       connections.reached(address);
       return response;
     } finally {
-      this.#underWay.delete(closed.reject);
-      lane.streamCount -= 1;
+      this.#inFlight.delete(closed.reject);
+      pooled.streamCount -= 1;
     }
   }
 
@@ -167,7 +167,7 @@ export class Brokers {
   }
 
   #current(): Address {
-    return this.#addresses[this.#turn % this.#addresses.length] as Address;
+    return this.#addresses[this.#index % this.#addresses.length] as Address;
   }
 }
 
@@ -177,8 +177,8 @@ export class Brokers {
  */
 function isWorthRetrying(
   error: SordiniError,
-  { isQuestion }: { readonly isQuestion: boolean },
+  { isReadOnly }: { readonly isReadOnly: boolean },
 ): boolean {
-  if (error instanceof TimeoutError) return isQuestion;
+  if (error instanceof TimeoutError) return isReadOnly;
   return error.retriable;
 }

@@ -7,27 +7,27 @@ export function fromCallError(error: unknown, target: string): SordiniError {
   if (error instanceof SordiniError) return error;
   if (!(error instanceof CallError)) {
     // The transport threw before anything was sent.
-    const said = error instanceof Error ? error.message : String(error);
-    return new ConnectionError(`${target}: ${said}`, { cause: error });
+    const detail = error instanceof Error ? error.message : String(error);
+    return new ConnectionError(`${target}: ${detail}`, { cause: error });
   }
   const { kind, message, failure } = error;
-  const facts = { cause: error };
-  if (failure !== null) return errorOf(failure.errorCode, message, facts);
+  const details = { cause: error };
+  if (failure !== null) return errorOf(failure.errorCode, message, details);
   switch (kind) {
     case "unreachable":
     case "broken":
-      return new ConnectionError(`${target}: ${message}`, facts);
+      return new ConnectionError(`${target}: ${message}`, details);
     case "cancelled":
-      return new ConnectionError(`${target}: the call was cancelled`, facts);
+      return new ConnectionError(`${target}: the call was cancelled`, details);
     case "timedOut":
-      return new TimeoutError(`${target} did not respond in time`, facts);
+      return new TimeoutError(`${target} did not respond in time`, details);
     case "unknownMethod": {
-      const what = `${target} does not support this call. It is older, or not a broker listener.`;
-      return new SordiniError("UNSUPPORTED_VERSION", what, facts);
+      const message = `${target} does not support this call. It is older, or not a broker listener.`;
+      return new SordiniError("UNSUPPORTED_VERSION", message, details);
     }
     case "refused":
     case "failed":
-      return new SordiniError("UNKNOWN_SERVER_ERROR", `${target}: ${message}`, facts);
+      return new SordiniError("UNKNOWN_SERVER_ERROR", `${target}: ${message}`, details);
     default:
       return unreachable(kind);
   }

@@ -2,14 +2,14 @@
  * Splits `items` into sequential requests, because brokers limit the size of a request. An empty
  * list still sends one request, because for some calls it means "all".
  */
-export async function inChunks<Item, Answer>(
+export async function inChunks<Item, Result>(
   items: readonly Item[],
   countMax: number,
-  ask: (chunk: readonly Item[]) => Promise<readonly Answer[]>,
-): Promise<Answer[]> {
-  const answers: Answer[] = [...(await ask(items.slice(0, countMax)))];
+  send: (chunk: readonly Item[]) => Promise<readonly Result[]>,
+): Promise<Result[]> {
+  const results: Result[] = [...(await send(items.slice(0, countMax)))];
   for (let from = countMax; from < items.length; from += countMax) {
-    for (const answer of await ask(items.slice(from, from + countMax))) answers.push(answer);
+    for (const result of await send(items.slice(from, from + countMax))) results.push(result);
   }
-  return answers;
+  return results;
 }

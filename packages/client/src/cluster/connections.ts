@@ -13,7 +13,7 @@ import { fromCallError } from "./call-errors.ts";
 export type ConnectionKind = "control" | "data" | "session";
 
 /** A connection and its number of open streams. Each in-flight unary call counts as a stream. */
-export interface Lane {
+export interface PooledConnection {
   readonly connection: Connection;
   streamCount: number;
 }
@@ -24,7 +24,7 @@ export interface Lane {
  */
 export class Connections {
   readonly #transport: Transport;
-  readonly #lanes = new Map<string, Lane[]>();
+  readonly #pool = new Map<string, PooledConnection[]>();
   /** Addresses that have responded, with the most recent one last. */
   readonly #reached = new Set<string>();
   #isClosed = false;
@@ -34,15 +34,15 @@ export class Connections {
   }
 
   /** Returns a connection that can take another stream. Throws CLIENT_CLOSED after `close`. */
-  to(address: Address, kind: ConnectionKind): Lane {
+  to(address: Address, kind: ConnectionKind): PooledConnection {
     if (this.#isClosed) throw new SordiniError("CLIENT_CLOSED", "The client is closed");
     const key = `${kind} ${formatEndpoint(address)}`;
-    const lanes = this.#lanes.get(key) ?? [];
-    const known = lanes.find(({ streamCount }) => streamCount < streamsPerConnectionMax);
+    const pool = this.#pool.get(key) ?? [];
+    const known = pool.find(({ streamCount }) => streamCount < streamsPerConnectionMax);
     if (known !== undefined) return known;
-    const lane = { connection: this.#transport.connect(address), streamCount: 0 };
-    this.#lanes.set(key, [...lanes, lane]);
-    return lane;
+    const pooled = { connection: this.#transport.connect(address), streamCount: 0 };
+    this.#pool.set(key, [...pool, pooled]);
+    return pooled;
   }
 
   /** Records that a broker responded at this address. */
@@ -59,18 +59,18 @@ export class Connections {
   explain(error: unknown, address: Address): SordiniError {
     const target = formatEndpoint(address);
     const explained = fromCallError(error, target);
-    const answering = [...this.#reached].at(-1);
+    const reachable = [...this.#reached].at(-1);
     const isUnreachable = error instanceof CallError && error.kind === "unreachable";
-    if (!isUnreachable || answering === undefined || this.#reached.has(target)) return explained;
-    const why =
-      `the cluster is reachable at ${answering}, so this broker is either down or advertises ` +
+    if (!isUnreachable || reachable === undefined || this.#reached.has(target)) return explained;
+    const reason =
+      `the cluster is reachable at ${reachable}, so this broker is either down or advertises ` +
       "an address that this client cannot reach (see advertised.listeners)";
-    return new ConnectionError(`${explained.message}; ${why}`, { cause: error });
+    return new ConnectionError(`${explained.message}; ${reason}`, { cause: error });
   }
 
   close(): void {
     this.#isClosed = true;
-    for (const { connection } of [...this.#lanes.values()].flat()) connection.close();
-    this.#lanes.clear();
+    for (const { connection } of [...this.#pool.values()].flat()) connection.close();
+    this.#pool.clear();
   }
 }

@@ -35,8 +35,8 @@ export async function findCoordinator(
 
 async function searchCoordinator(brokers: Brokers, groupId: string): Promise<Address> {
   const times = { timeoutMs: attemptTimeoutMsMax, attemptMs: attemptTimeoutMsMax };
-  const asked = brokers.call(groupService.findCoordinator, { groupId }, times);
-  const { host, port } = unlessRefused(await asked);
+  const pending = brokers.call(groupService.findCoordinator, { groupId }, times);
+  const { host, port } = throwIfError(await pending);
   return { host, port };
 }
 
@@ -44,7 +44,7 @@ async function searchCoordinator(brokers: Brokers, groupId: string): Promise<Add
  * Sends a request to the group's coordinator, and retries if the coordinator moves. Rejects with a
  * non-retriable error immediately, and with the last retriable error after requestTimeoutMs.
  */
-export async function askCoordinator<M extends CoordinatorMethod>(
+export async function callCoordinator<M extends CoordinatorMethod>(
   context: CoordinatorContext,
   method: M,
   request: RequestOf<M> & { readonly groupId: string },
@@ -55,23 +55,23 @@ export async function askCoordinator<M extends CoordinatorMethod>(
   for (let attempt = 1; ; attempt++) {
     try {
       const address = await findCoordinator(context, request.groupId);
-      const asked = brokers.callAtLeader<M>(address, { method, request, ms });
-      return unlessRefused((await abortable(asked, signal)) as ReceivedResponseOf<M> & Outcome);
+      const pending = brokers.callAtLeader<M>(address, { method, request, ms });
+      return throwIfError((await abortable(pending, signal)) as ReceivedResponseOf<M> & Outcome);
     } catch (error) {
-      if (!mayPass(error) || runtime.clock.monotonicMs() >= deadlineMs) throw error;
+      if (!isRetriableError(error) || runtime.clock.monotonicMs() >= deadlineMs) throw error;
       wait?.failed(error);
-      brokers.moveOn();
+      brokers.rotate();
     }
     await pause(runtime, retryDelayMs(runtime.rng, attempt), signal);
   }
 }
 
 /** Returns the response, or throws the error that it carries. */
-export function unlessRefused<Answer extends Outcome>(answer: Answer): Answer {
-  if (answer.errorCode !== 0) throw errorOf(answer.errorCode, answer.errorMessage);
-  return answer;
+export function throwIfError<Response extends Outcome>(response: Response): Response {
+  if (response.errorCode !== 0) throw errorOf(response.errorCode, response.errorMessage);
+  return response;
 }
 
-export function mayPass(error: unknown): error is SordiniError & { readonly retriable: true } {
+export function isRetriableError(error: unknown): error is SordiniError & { readonly retriable: true } {
   return error instanceof SordiniError && error.retriable;
 }

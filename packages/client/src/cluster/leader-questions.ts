@@ -4,7 +4,7 @@ import { errorOf, SordiniError } from "../errors.ts";
 import { partitionsPerRequestMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { pause, retryDelayMs, wideRetryDelayMs } from "../waiting.ts";
+import { pause, retryDelayMs, bulkRetryDelayMs } from "../waiting.ts";
 import type { Wait } from "../waits.ts";
 import type { Address } from "../runtime/address.ts";
 import type { Brokers } from "./brokers.ts";
@@ -22,8 +22,8 @@ export interface LeadersContext {
 }
 
 /** A per-partition query, with the topic id and leader epoch to send it with. */
-export interface Ask<Question> {
-  readonly question: Question;
+export interface RoutedQuery<Query> {
+  readonly query: Query;
   readonly topicId: string;
   readonly leaderEpoch: number;
 }
@@ -35,104 +35,104 @@ export interface LeaderResult {
   readonly currentLeader: CurrentLeaderMessage | null;
 }
 
-export interface Survey<Question, Result extends LeaderResult, Answer> {
+export interface LeaderCall<Query, Result extends LeaderResult, Value> {
   /** Sends one request to one leader. Results are in the order of `routed`. */
-  send(address: Address, asks: readonly Ask<Question>[]): Promise<readonly Result[]>;
-  answerOf(ask: Ask<Question>, result: Result): Answer;
+  send(address: Address, routed: readonly RoutedQuery<Query>[]): Promise<readonly Result[]>;
+  toResult(routedQuery: RoutedQuery<Query>, result: Result): Value;
   /** Handles an error that is not retriable or outlasted requestTimeoutMs. May throw. */
-  refused(question: Question, error: SordiniError): Answer;
+  onError(query: Query, error: SordiniError): Value;
   /** Called before each retry with the results so far. Return true to ignore the deadline. */
-  onRound?(found: ReadonlyMap<Question, Answer>): boolean;
+  onRound?(found: ReadonlyMap<Query, Value>): boolean;
 }
 
 /**
  * Sends per-partition queries to the partitions' leaders in parallel, and retries when leaders
  * move. Returns the results in the order of the queries.
  */
-export async function askLeaders<Question extends TopicPartition, Result extends LeaderResult, A>(
+export async function callLeaders<Query extends TopicPartition, Result extends LeaderResult, A>(
   context: LeadersContext,
-  questions: readonly Question[],
-  survey: Survey<Question, Result, A>,
+  queries: readonly Query[],
+  leaderCall: LeaderCall<Query, Result, A>,
 ): Promise<A[]> {
   const { brokers, metadata, runtime, signal, wait } = context;
   const { clock, rng } = runtime;
   const deadlineMs = clock.monotonicMs() + brokers.requestTimeoutMs;
-  const found = new Map<Question, A>();
-  const refuse = (question: Question, error: SordiniError): void => {
-    found.set(question, survey.refused(question, error));
+  const found = new Map<Query, A>();
+  const fail = (query: Query, error: SordiniError): void => {
+    found.set(query, leaderCall.onError(query, error));
   };
   let lastError: SordiniError | null = null;
-  for (let attempt = 1; found.size < questions.length; attempt++) {
-    const open = questions.filter((question) => !found.has(question));
+  for (let attempt = 1; found.size < queries.length; attempt++) {
+    const open = queries.filter((query) => !found.has(query));
     if (lastError !== null) {
-      const isPatient = survey.onRound?.(found) ?? false;
-      if (!isPatient && clock.monotonicMs() >= deadlineMs) {
-        for (const question of open) refuse(question, lastError);
+      const ignoresDeadline = leaderCall.onRound?.(found) ?? false;
+      if (!ignoresDeadline && clock.monotonicMs() >= deadlineMs) {
+        for (const query of open) fail(query, lastError);
         break;
       }
       wait?.failed(lastError);
-      const delayMs = Math.max(retryDelayMs(rng, attempt - 1), wideRetryDelayMs(open.length));
+      const delayMs = Math.max(retryDelayMs(rng, attempt - 1), bulkRetryDelayMs(open.length));
       await pause(runtime, delayMs, signal);
       lastError = await metadata.tryRefresh();
     }
-    if (wait !== undefined) wait.places = placesOf(open);
-    const { byLeader, unled } = await groupByLeader(context, { questions: open, refuse });
-    const asked = [...byLeader.values()].map(({ address, asks }) =>
-      inChunks(asks, partitionsPerRequestMax, (chunk) =>
-        askLeader(metadata, { address, asks: chunk, survey }),
+    if (wait !== undefined) wait.targets = uniquePartitions(open);
+    const { byLeader, leaderless } = await groupByLeader(context, { queries: open, fail });
+    const calls = [...byLeader.values()].map(({ address, routed }) =>
+      inChunks(routed, partitionsPerRequestMax, (chunk) =>
+        callLeader(metadata, { address, routed: chunk, leaderCall }),
       ),
     );
-    for (const outcomes of await Promise.all(asked)) {
-      for (const { question, answer } of outcomes) {
-        if (!(answer instanceof SordiniError)) found.set(question, answer);
-        else if (answer.retriable) lastError = answer;
-        else refuse(question, answer);
+    for (const outcomes of await Promise.all(calls)) {
+      for (const { query, value } of outcomes) {
+        if (!(value instanceof SordiniError)) found.set(query, value);
+        else if (value.retriable) lastError = value;
+        else fail(query, value);
       }
     }
-    if (unled.length > 0) lastError ??= new SordiniError("LEADER_NOT_AVAILABLE", noLeader(unled));
+    if (leaderless.length > 0) lastError ??= new SordiniError("LEADER_NOT_AVAILABLE", noLeader(leaderless));
   }
-  return questions.map((question) => found.get(question) as A);
+  return queries.map((query) => found.get(query) as A);
 }
 
-async function groupByLeader<Question extends TopicPartition>(
+async function groupByLeader<Query extends TopicPartition>(
   { brokers, metadata, topicTimeoutMs, signal, wait }: LeadersContext,
   {
-    questions,
-    refuse,
+    queries,
+    fail,
   }: {
-    readonly questions: readonly Question[];
-    readonly refuse: (question: Question, error: SordiniError) => void;
+    readonly queries: readonly Query[];
+    readonly fail: (query: Query, error: SordiniError) => void;
   },
 ) {
   const search = { topicTimeoutMs, timeoutMs: brokers.requestTimeoutMs, signal, wait };
-  const byLeader = new Map<string, { address: Address; asks: Ask<Question>[] }>();
+  const byLeader = new Map<string, { address: Address; routed: RoutedQuery<Query>[] }>();
   /** Queries for partitions without a leader, which are retried in the next round. */
-  const unled: Question[] = [];
+  const leaderless: Query[] = [];
   /** Each topic is looked up only once, because the lookup of a missing topic is slow. */
   const topics = new Map<string, TopicInfo | SordiniError>();
-  for (const question of questions) {
-    const name = question.topic;
+  for (const query of queries) {
+    const name = query.topic;
     const topic = topics.get(name) ?? (await metadata.lookUp(name, search).catch(sordiniErrorOr));
     topics.set(name, topic);
     if (topic instanceof SordiniError) {
-      refuse(question, topic);
+      fail(query, topic);
       continue;
     }
-    if (topic.partitions[question.partition] === undefined) {
-      refuse(question, noPartition(question));
+    if (topic.partitions[query.partition] === undefined) {
+      fail(query, noPartition(query));
       continue;
     }
-    const leader = metadata.leaderOf(topic, question.partition);
+    const leader = metadata.leaderOf(topic, query.partition);
     if (leader === undefined) {
-      unled.push(question);
+      leaderless.push(query);
       continue;
     }
     const key = formatEndpoint(leader.address);
-    const group = byLeader.get(key) ?? { address: leader.address, asks: [] };
+    const group = byLeader.get(key) ?? { address: leader.address, routed: [] };
     byLeader.set(key, group);
-    group.asks.push({ question, topicId: topic.topicId, leaderEpoch: leader.epoch });
+    group.routed.push({ query, topicId: topic.topicId, leaderEpoch: leader.epoch });
   }
-  return { byLeader, unled };
+  return { byLeader, leaderless };
 }
 
 function sordiniErrorOr(error: unknown): SordiniError {
@@ -140,68 +140,68 @@ function sordiniErrorOr(error: unknown): SordiniError {
   throw error;
 }
 
-interface Outcome<Question, A> {
-  readonly question: Question;
-  readonly answer: A | SordiniError;
+interface Outcome<Query, A> {
+  readonly query: Query;
+  readonly value: A | SordiniError;
 }
 
-async function askLeader<Question extends TopicPartition, Result extends LeaderResult, A>(
+async function callLeader<Query extends TopicPartition, Result extends LeaderResult, A>(
   metadata: Metadata,
   {
     address,
-    asks,
-    survey,
+    routed,
+    leaderCall,
   }: {
     readonly address: Address;
-    readonly asks: readonly Ask<Question>[];
-    readonly survey: Survey<Question, Result, A>;
+    readonly routed: readonly RoutedQuery<Query>[];
+    readonly leaderCall: LeaderCall<Query, Result, A>;
   },
-): Promise<Outcome<Question, A>[]> {
+): Promise<Outcome<Query, A>[]> {
   let results: readonly Result[];
   try {
-    results = await survey.send(address, asks);
+    results = await leaderCall.send(address, routed);
   } catch (error) {
-    return asks.map(({ question }) => ({ question, answer: error as SordiniError }));
+    return routed.map(({ query }) => ({ query, value: error as SordiniError }));
   }
   // Reuse retriable errors: `callLeaders` keeps only one, and stack traces are expensive.
-  const passing = new Map<number, SordiniError>();
-  return asks.map((ask, index) => {
-    const { question, topicId } = ask;
-    const { topic, partition } = question;
+  const retriable = new Map<number, SordiniError>();
+  return routed.map((routedQuery, index) => {
+    const { query, topicId } = routedQuery;
+    const { topic, partition } = query;
     const result = results[index];
-    if (result === undefined) return { question, answer: noAnswer(question) };
+    if (result === undefined) return { query, value: missingResult(query) };
     const { errorCode, errorMessage, currentLeader } = result;
     if (currentLeader !== null) {
       metadata.learnLeader({ name: topic, topicId }, partition, currentLeader);
     }
-    if (errorCode === 0) return { question, answer: survey.answerOf(ask, result) };
-    const answer = passing.get(errorCode) ?? errorOf(errorCode, errorMessage, { topic, partition });
-    if (answer.retriable) passing.set(errorCode, answer);
-    return { question, answer };
+    if (errorCode === 0) return { query, value: leaderCall.toResult(routedQuery, result) };
+    const value = retriable.get(errorCode) ?? errorOf(errorCode, errorMessage, { topic, partition });
+    if (value.retriable) retriable.set(errorCode, value);
+    return { query, value };
   });
 }
 
 /** The error for a partition number that the topic does not have. */
-export function noPartition(place: { topic: string; partition: number }): SordiniError {
-  const { topic, partition } = place;
-  const what = `Partition ${partition} of topic "${topic}" does not exist`;
-  return new SordiniError("UNKNOWN_TOPIC_OR_PARTITION", what, { topic, partition });
+export function noPartition(topicPartition: { topic: string; partition: number }): SordiniError {
+  const { topic, partition } = topicPartition;
+  const message = `Partition ${partition} of topic "${topic}" does not exist`;
+  return new SordiniError("UNKNOWN_TOPIC_OR_PARTITION", message, { topic, partition });
 }
 
-function noAnswer({ topic, partition }: TopicPartition): SordiniError {
-  const what = `The broker's response is missing ${topic}-${partition}`;
-  return new SordiniError("UNKNOWN_SERVER_ERROR", what, { topic, partition });
+function missingResult({ topic, partition }: TopicPartition): SordiniError {
+  const message = `The broker's response is missing ${topic}-${partition}`;
+  return new SordiniError("UNKNOWN_SERVER_ERROR", message, { topic, partition });
 }
 
-function noLeader(questions: readonly TopicPartition[]): string {
-  const places = placesOf(questions);
-  const names = places.slice(0, 5).map(({ topic, partition }) => `${topic}-${partition}`);
-  const more = places.length > names.length ? ` and ${places.length - names.length} more` : "";
+function noLeader(queries: readonly TopicPartition[]): string {
+  const topicPartitions = uniquePartitions(queries);
+  const names = topicPartitions.slice(0, 5).map(({ topic, partition }) => `${topic}-${partition}`);
+  const more = topicPartitions.length > names.length ? ` and ${topicPartitions.length - names.length} more` : "";
   return `No leader is known for ${names.join(", ")}${more}`;
 }
 
 /** Returns each partition once, even if several queries refer to it. */
-function placesOf(questions: readonly TopicPartition[]): TopicPartition[] {
-  const places = new Map(questions.map((each) => [`${each.topic}-${each.partition}`, each]));
-  return [...places.values()];
+function uniquePartitions(queries: readonly TopicPartition[]): TopicPartition[] {
+  const topicPartitions = new Map(queries.map((each) => [`${each.topic}-${each.partition}`, each]));
+  return [...topicPartitions.values()];
 }

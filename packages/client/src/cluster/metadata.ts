@@ -1,11 +1,11 @@
 import type { Millis } from "@sordini/base";
 import { clientService, type CurrentLeaderMessage, type ReceivedResponseOf } from "@sordini/rpc";
 import { errorOf, SordiniError } from "../errors.ts";
-import { attemptTimeoutMsMax, lagMsMax, metadataRoundMs, namesPerRequestMax } from "../limits.ts";
+import { attemptTimeoutMsMax, lagMsMax, namesPerRequestMax } from "../limits.ts";
 import { checkWellFormed } from "../options.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { PartitionDescription } from "../types/admin.ts";
-import { abortable, pause, retryDelayMs, wideRetryDelayMs, within } from "../waiting.ts";
+import { abortable, pause, retryDelayMs, bulkRetryDelayMs, within } from "../waiting.ts";
 import type { Address } from "../runtime/address.ts";
 import type { OnFailed } from "./attempts.ts";
 import type { Brokers } from "./brokers.ts";
@@ -55,7 +55,7 @@ export class Metadata {
   /** Topics that every refresh includes. */
   readonly #interests = new Set<string>();
   /** Topics that only the current refresh includes, such as ones that an admin just created. */
-  readonly #passing = new Set<string>();
+  readonly #transient = new Set<string>();
   readonly #missing = new Map<string, SordiniError>();
   readonly #listeners = new Set<() => void>();
   readonly #topics = new Map<string, TopicInfo>();
@@ -63,14 +63,14 @@ export class Metadata {
    * The last known state of topics that a broker has since reported as missing. A lagging broker
    * may return them again with stale leaders.
    */
-  readonly #denied = new Map<string, TopicInfo>();
+  readonly #reportedMissing = new Map<string, TopicInfo>();
   /** For each topic, the response that its id came from. */
   readonly #asOf = new Map<string, AsOf>();
   #addresses = new Map<number, Address>();
   #refreshing: Promise<void> | null = null;
   #refreshedMs = Number.NEGATIVE_INFINITY;
   /** The minimum delay between background refreshes, which grows with the response size. */
-  #restMs = 0;
+  #refreshDelayMs = 0;
   readonly #searches = new Set<TopicSearch>();
   /** The error of the last refresh attempt, or null if it succeeded. */
   lastError: SordiniError | null = null;
@@ -127,9 +127,9 @@ export class Metadata {
         signal?.throwIfAborted();
         // Add it on every attempt, because a concurrent lookup that failed may have removed it.
         this.#interests.add(name);
-        const topic = this.#topics.get(name) ?? (await this.#askFor(name, search, signal));
+        const topic = this.#topics.get(name) ?? (await this.#tryLookUp(name, search, signal));
         if (topic !== null) return topic;
-        this.#brokers.moveOn();
+        this.#brokers.rotate();
         await pause(this.#runtime, retryDelayMs(this.#runtime.rng, attempt), signal);
       }
     } finally {
@@ -138,17 +138,17 @@ export class Metadata {
   }
 
   /** Makes one lookup attempt. Returns null if the caller should try again. */
-  async #askFor(
+  async #tryLookUp(
     name: string,
     search: TopicSearch,
     signal: AbortSignal | undefined,
   ): Promise<TopicInfo | null> {
-    if (search.wait !== undefined) search.wait.places = [{ topic: name, partition: null }];
-    const ask = async (): Promise<void> => {
-      await this.#questionUnderWay();
-      if ((await this.tryRefresh()) === null) search.answered(this.#missing.get(name));
+    if (search.wait !== undefined) search.wait.targets = [{ topic: name, partition: null }];
+    const attemptLookup = async (): Promise<void> => {
+      await this.#awaitRefreshInFlight();
+      if ((await this.tryRefresh()) === null) search.onResponse(this.#missing.get(name));
     };
-    await abortable(within(this.#runtime, ask(), search.leftMs), signal);
+    await abortable(within(this.#runtime, attemptLookup(), search.leftMs), signal);
     const found = this.#topics.get(name);
     if (found !== undefined) return found;
     const failure = search.failure();
@@ -180,7 +180,7 @@ export class Metadata {
   }
 
   /** Waits for the refresh in flight, which does not include a topic that was just added. */
-  async #questionUnderWay(): Promise<void> {
+  async #awaitRefreshInFlight(): Promise<void> {
     await this.#refreshing?.catch(() => {});
   }
 
@@ -189,7 +189,7 @@ export class Metadata {
    * because callers request another refresh when they retry.
    */
   refreshSoon(): void {
-    if (this.ageMs < this.#restMs) return;
+    if (this.ageMs < this.#refreshDelayMs) return;
     this.refresh().catch(() => {});
   }
 
@@ -215,13 +215,13 @@ export class Metadata {
   }
 
   /** Refreshes and returns whether all partitions have a leader. False if no broker responds. */
-  async areLed(names: readonly string[]): Promise<boolean> {
-    for (const name of names) this.#passing.add(name);
+  async haveLeaders(names: readonly string[]): Promise<boolean> {
+    for (const name of names) this.#transient.add(name);
     try {
-      await this.#questionUnderWay();
+      await this.#awaitRefreshInFlight();
       if ((await this.tryRefresh()) !== null) return false;
     } finally {
-      for (const name of names) this.#passing.delete(name);
+      for (const name of names) this.#transient.delete(name);
     }
     return names.every((name) => {
       const partitions = this.#topics.get(name)?.partitions;
@@ -239,46 +239,46 @@ export class Metadata {
   }
 
   #forgetHistory(name: string): void {
-    this.#denied.delete(name);
+    this.#reportedMissing.delete(name);
     this.#asOf.delete(name);
   }
 
   #lastKnown(name: string): TopicInfo | undefined {
-    return this.#topics.get(name) ?? this.#denied.get(name);
+    return this.#topics.get(name) ?? this.#reportedMissing.get(name);
   }
 
   async #refreshOnce(): Promise<void> {
     try {
-      await this.#ask();
+      await this.#fetch();
       this.lastError = null;
     } finally {
       this.#refreshing = null;
     }
   }
 
-  async #ask(): Promise<void> {
-    const names = [...new Set([...this.#interests, ...this.#passing])];
+  async #fetch(): Promise<void> {
+    const names = [...new Set([...this.#interests, ...this.#transient])];
     const onFailed: OnFailed = (error, target) => {
       this.lastError = error;
       for (const search of this.#searches) search.failed(error, target);
     };
-    const options = { timeoutMs: metadataRoundMs, attemptMs: attemptTimeoutMsMax, onFailed };
+    const options = { timeoutMs: attemptTimeoutMsMax, attemptMs: attemptTimeoutMsMax, onFailed };
     await inChunks(names, namesPerRequestMax, async (topics) => {
       const request = { topics: [...topics] };
-      this.#take(await this.#brokers.call(clientService.getMetadata, request, options));
+      this.#apply(await this.#brokers.call(clientService.getMetadata, request, options));
       return [];
     });
     const sizes = names.map((name) => this.#topics.get(name)?.partitions.length ?? 0);
-    this.#restMs = wideRetryDelayMs(sizes.reduce((sum, size) => sum + size, 0));
+    this.#refreshDelayMs = bulkRetryDelayMs(sizes.reduce((sum, size) => sum + size, 0));
     this.#refreshedMs = this.#runtime.clock.monotonicMs();
     this.#changed();
   }
 
-  #take(response: ReceivedResponseOf<typeof clientService.getMetadata>): void {
+  #apply(response: ReceivedResponseOf<typeof clientService.getMetadata>): void {
     this.#addresses = new Map(
       response.brokers.map(({ nodeId, host, port }) => [nodeId, { host, port }]),
     );
-    this.#brokers.learn(
+    this.#brokers.setAddresses(
       response.brokers.filter(({ fenced }) => !fenced).map(({ host, port }) => ({ host, port })),
     );
     const { metadataOffset } = response;
@@ -287,11 +287,11 @@ export class Metadata {
       if (errorCode === 0) {
         this.#missing.delete(name);
         this.#topics.set(name, this.#newest({ name, topicId, partitions }));
-        this.#denied.delete(name);
+        this.#reportedMissing.delete(name);
         this.#asOf.set(name, { metadataOffset, atMs: this.#runtime.clock.monotonicMs() });
       } else {
         const known = this.#topics.get(name);
-        if (known !== undefined) this.#denied.set(name, known);
+        if (known !== undefined) this.#reportedMissing.set(name, known);
         this.#topics.delete(name);
         this.#missing.set(name, errorOf(errorCode, errorMessage, { topic: name }));
       }
@@ -311,15 +311,15 @@ export class Metadata {
     return isRecent && offset > 0 && offset < asOf.metadataOffset;
   }
 
-  #newest(answer: TopicInfo): TopicInfo {
-    const { name, topicId } = answer;
+  #newest(received: TopicInfo): TopicInfo {
+    const { name, topicId } = received;
     const known = this.#lastKnown(name);
     const before = known?.topicId === topicId ? known.partitions : [];
-    const partitions = answer.partitions
+    const partitions = received.partitions
       .toSorted((a, b) => a.partition - b.partition)
       .map((partition, index) => {
         const old = before[index];
-        return old !== undefined && old.leaderEpoch > partition.leaderEpoch ? old : own(partition);
+        return old !== undefined && old.leaderEpoch > partition.leaderEpoch ? old : copyPartition(partition);
       });
     return { name, topicId, partitions };
   }
@@ -330,6 +330,6 @@ export class Metadata {
 }
 
 /** Copies field by field, because spreading a decoded message loses its inherited defaults. */
-function own({ partition, leaderId, leaderEpoch, replicas, isr }: PartitionInfo): PartitionInfo {
+function copyPartition({ partition, leaderId, leaderEpoch, replicas, isr }: PartitionInfo): PartitionInfo {
   return { partition, leaderId, leaderEpoch, replicas, isr };
 }

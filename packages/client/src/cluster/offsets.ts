@@ -1,11 +1,11 @@
 import { clientService, type ReceivedResponseOf } from "@sordini/rpc";
 import { SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax } from "../limits.ts";
-import { shown } from "../options.ts";
+import { formatValue } from "../options.ts";
 import type { StartPosition } from "../types/consumer.ts";
-import { askLeaders, type LeadersContext, type Survey } from "./leader-questions.ts";
+import { callLeaders, type LeadersContext, type LeaderCall } from "./leader-questions.ts";
 
-export interface OffsetQuestion {
+export interface OffsetQuery {
   readonly topic: string;
   readonly partition: number;
   /** Milliseconds since 1970, or one of `offsetKinds`. */
@@ -42,23 +42,23 @@ export function timestampOf(position: StartPosition | "maxTimestamp"): number | 
 
 /** The error for a position of the wrong type, such as a bigint. */
 function noPosition(position: unknown): SordiniError {
-  const what = `Invalid position ${shown(position)}: expected "earliest", "latest", a number`;
-  return new SordiniError("INVALID_REQUEST", `${what}, a Date or { timestampMs }`);
+  const message = `Invalid position ${formatValue(position)}: expected "earliest", "latest", a number`;
+  return new SordiniError("INVALID_REQUEST", `${message}, a Date or { timestampMs }`);
 }
 
 /**
  * Looks up offsets at the partitions' leaders and returns them in the order of the queries. An
  * error that retries cannot fix within requestTimeoutMs goes to `onError`, which throws by default.
  */
-export function listOffsets<Refused = never>(
+export function listOffsets<Fallback = never>(
   context: LeadersContext,
-  questions: readonly OffsetQuestion[],
-  refused: (question: OffsetQuestion, error: SordiniError) => Refused = throwIt,
-): Promise<(FoundOffset | Refused)[]> {
-  return askLeaders(context, questions, surveyOf(context, refused));
+  queries: readonly OffsetQuery[],
+  onError: (query: OffsetQuery, error: SordiniError) => Fallback = throwIt,
+): Promise<(FoundOffset | Fallback)[]> {
+  return callLeaders(context, queries, listOffsetsCall(context, onError));
 }
 
-export type FoundOffsets = ReadonlyMap<OffsetQuestion, FoundOffset>;
+export type FoundOffsets = ReadonlyMap<OffsetQuery, FoundOffset>;
 
 /**
  * Like `listOffsets`, but calls `onRound` with the results so far before each retry. If that
@@ -66,23 +66,23 @@ export type FoundOffsets = ReadonlyMap<OffsetQuestion, FoundOffset>;
  */
 export async function findOffsets(
   context: LeadersContext,
-  questions: readonly OffsetQuestion[],
+  queries: readonly OffsetQuery[],
   onRound: (found: FoundOffsets) => boolean = () => false,
 ): Promise<FoundOffsets> {
-  const survey = { ...surveyOf(context, throwIt), onRound };
-  const answers = await askLeaders(context, questions, survey);
-  return new Map(questions.map((question, index) => [question, answers[index] as FoundOffset]));
+  const leaderCall = { ...listOffsetsCall(context, throwIt), onRound };
+  const results = await callLeaders(context, queries, leaderCall);
+  return new Map(queries.map((query, index) => [query, results[index] as FoundOffset]));
 }
 
 type ListedOffset = ReceivedResponseOf<typeof clientService.listOffsets>["offsets"][number];
 
-function surveyOf<Refused>(
+function listOffsetsCall<Fallback>(
   { brokers }: LeadersContext,
-  refused: (question: OffsetQuestion, error: SordiniError) => Refused,
-): Survey<OffsetQuestion, ListedOffset, FoundOffset | Refused> {
+  onError: (query: OffsetQuery, error: SordiniError) => Fallback,
+): LeaderCall<OffsetQuery, ListedOffset, FoundOffset | Fallback> {
   return {
-    send: async (address, asks) => {
-      const partitions = asks.map(({ question: { partition, timestampMs }, ...at }) => ({
+    send: async (address, routed) => {
+      const partitions = routed.map(({ query: { partition, timestampMs }, ...at }) => ({
         topicId: at.topicId,
         partition,
         leaderEpoch: at.leaderEpoch,
@@ -92,14 +92,14 @@ function surveyOf<Refused>(
       const call = { method, request: { partitions }, ms: 5 * attemptTimeoutMsMax };
       return (await brokers.callAtLeader(address, call)).offsets;
     },
-    answerOf: ({ question: { topic, partition }, topicId }, listed) => {
+    toResult: ({ query: { topic, partition }, topicId }, listed) => {
       const { offset, timestampMs, leaderEpoch } = listed;
       return { topic, partition, topicId, offset, timestampMs, leaderEpoch };
     },
-    refused,
+    onError,
   };
 }
 
-function throwIt(_: OffsetQuestion, error: SordiniError): never {
+function throwIt(_: OffsetQuery, error: SordiniError): never {
   throw error;
 }

@@ -4,7 +4,7 @@ import type { SordiniError } from "../errors.ts";
 import type { Guard } from "../runtime/guard.ts";
 import type { OpenStream } from "../runtime/transport.ts";
 import type { Address } from "../runtime/address.ts";
-import type { ConnectionKind, Connections, Lane } from "./connections.ts";
+import type { ConnectionKind, Connections, PooledConnection } from "./connections.ts";
 
 export interface StreamEvents<M extends Method> {
   /** Called once connected. Not every transport reports this. */
@@ -22,7 +22,7 @@ export interface StreamContext {
   readonly guard: Guard;
 }
 
-interface StreamPlace extends StreamContext {
+interface StreamTarget extends StreamContext {
   readonly address: Address;
   /** Default "data". */
   readonly kind?: ConnectionKind;
@@ -33,14 +33,14 @@ interface StreamPlace extends StreamContext {
  * transport closes the stream and is reported through `onClosed`.
  */
 export function openStream<M extends Method>(
-  { connections, timers, guard, address, kind = "data" }: StreamPlace,
+  { connections, timers, guard, address, kind = "data" }: StreamTarget,
   method: M,
   events: StreamEvents<M>,
 ): OpenStream<M> {
   let isOpen = true;
-  let lane: Lane | undefined;
+  let pooled: PooledConnection | undefined;
   const end = (): void => {
-    if (isOpen && lane !== undefined) lane.streamCount -= 1;
+    if (isOpen && pooled !== undefined) pooled.streamCount -= 1;
     isOpen = false;
   };
   const onClosed = guard.wrap((error: unknown) => {
@@ -49,9 +49,9 @@ export function openStream<M extends Method>(
     events.onClosed(connections.explain(error, address));
   });
   const open = (): OpenStream<M> => {
-    lane = connections.to(address, kind);
-    lane.streamCount += 1;
-    return lane.connection.openStream(method, {
+    pooled = connections.to(address, kind);
+    pooled.streamCount += 1;
+    return pooled.connection.openStream(method, {
       onConnected: guard.wrap(() => {
         connections.reached(address);
         if (isOpen) events.onConnected?.();

@@ -1,7 +1,7 @@
 import type { Clock, Millis } from "@sordini/base";
 import { isUnknownTopic, type SordiniError } from "../errors.ts";
 import type { Wait } from "../waits.ts";
-import { gaveUp } from "./attempts.ts";
+import { retriesExhausted } from "./attempts.ts";
 
 export interface LookUpOptions {
   /** How long to keep trying while brokers report that the topic does not exist. */
@@ -20,7 +20,7 @@ export class TopicSearch {
   /** The error of each address since a broker last responded. */
   readonly #tried = new Map<string, SordiniError>();
   /** The error for this topic in the last response. */
-  #denial: SordiniError | null = null;
+  #topicError: SordiniError | null = null;
   #unknownSinceMs: Millis | null = null;
 
   constructor(clock: Clock, options: LookUpOptions) {
@@ -42,25 +42,25 @@ export class TopicSearch {
     this.wait?.failed(error);
   }
 
-  answered(denial: SordiniError | undefined): void {
-    if (denial === undefined) return; // The refresh did not include this topic.
+  onResponse(topicError: SordiniError | undefined): void {
+    if (topicError === undefined) return; // The refresh did not include this topic.
     this.#tried.clear();
-    this.#denial = denial;
-    this.wait?.failed(denial);
-    if (isUnknownTopic(denial)) this.#unknownSinceMs ??= this.#clock.monotonicMs();
+    this.#topicError = topicError;
+    this.wait?.failed(topicError);
+    if (isUnknownTopic(topicError)) this.#unknownSinceMs ??= this.#clock.monotonicMs();
     else this.#unknownSinceMs = null;
   }
 
   /** Returns the error to fail with, or null if the lookup should continue. */
   failure(): SordiniError | null {
     const now = this.#clock.monotonicMs();
-    const denial = this.#denial;
+    const topicError = this.#topicError;
     const unknownMs = now - (this.#unknownSinceMs ?? now);
-    const isFinal = denial !== null && !denial.retriable;
+    const isFinal = topicError !== null && !topicError.retriable;
     const isGone = this.#unknownSinceMs !== null && unknownMs >= this.#options.topicTimeoutMs;
-    if (isFinal || isGone) return denial;
+    if (isFinal || isGone) return topicError;
     if (this.leftMs > 0) return null;
-    if (this.#tried.size === 0 && denial !== null) return denial;
-    return gaveUp(this.#tried, now - this.#startMs);
+    if (this.#tried.size === 0 && topicError !== null) return topicError;
+    return retriesExhausted(this.#tried, now - this.#startMs);
   }
 }

@@ -40,8 +40,8 @@ export class AssignedPartition implements TopicPartition {
   /** The stream that delivers its batches, or null while it is not attached to one. */
   stream: BatchSource | null = null;
   /** The topic id and leader epoch with which it was last attached to a stream. */
-  placedAt: { readonly topicId: string; readonly leaderEpoch: number } | null = null;
-  placedAtMs: Millis = 0;
+  attachedTo: { readonly topicId: string; readonly leaderEpoch: number } | null = null;
+  attachedAtMs: Millis = 0;
   retryAtMs = 0;
   failures = 0;
   unknownSinceMs: Millis | null = null;
@@ -75,7 +75,7 @@ export class AssignedPartition implements TopicPartition {
     const sinceMs = this.#stuckSinceMs;
     if (sinceMs === null) return null;
     const { failures: attempts, lastError: error } = this;
-    return { place: this, sinceMs, attempts, error };
+    return { target: this, sinceMs, attempts, error };
   }
 
   failed(error: SordiniError, nowMs: Millis): void {
@@ -92,7 +92,7 @@ export class AssignedPartition implements TopicPartition {
   }
 
   /** Switches to a recreated topic with the same name. */
-  startAnew(topicId: string): void {
+  switchToRecreated(topicId: string): void {
     this.topicId = topicId;
     this.leaderEpoch = -1;
     this.unknownSinceMs = null;

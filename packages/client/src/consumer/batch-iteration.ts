@@ -1,15 +1,15 @@
-import { Changes } from "../changes.ts";
+import { Notifier } from "../changes.ts";
 import type { Connections } from "../cluster/connections.ts";
 import type { Metadata } from "../cluster/metadata.ts";
 import type { LeadersContext } from "../cluster/leader-questions.ts";
-import { placeName } from "../cluster/places.ts";
+import { partitionName } from "../cluster/places.ts";
 import { SordiniError } from "../errors.ts";
 import { checkTypes, type ConsumerSettings } from "../options.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { StartPosition } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { Wait, Waits } from "../waits.ts";
+import { Wait, WaitReporter } from "../waits.ts";
 import type { AssignedPartition, PauseReason } from "./assigned-partition.ts";
 import type { Chunk } from "./chunk.ts";
 import { Fetcher } from "./fetcher.ts";
@@ -17,9 +17,9 @@ import type { FetchedBatch } from "./record.ts";
 import { resolveOffset } from "./start.ts";
 
 /** Decides which partitions an iteration reads: either an explicit list or a consumer group. */
-export interface PartitionSupply {
+export interface PartitionProvider {
   /** Returns true if no more partitions will be added, so that the iteration may end. */
-  isWhole(): boolean;
+  isComplete(): boolean;
   /** The error to end with if some partitions could not be added. */
   readonly shortfall?: SordiniError | null;
   /** Called when the first batch is requested. Never rejects. */
@@ -38,7 +38,7 @@ export interface IterationContext {
   readonly metadata: Metadata;
   readonly settings: ConsumerSettings;
   readonly offsets: LeadersContext;
-  readonly supply: PartitionSupply;
+  readonly provider: PartitionProvider;
   readonly signal: AbortSignal | undefined;
   readonly onEnd: () => void;
 }
@@ -56,15 +56,15 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   #isStarted = false;
   #chunk: Chunk | null = null;
   /** Whether the thread pool is decompressing the next batch. Later `next` calls wait for it. */
-  #isUnpacking = false;
+  #isDecompressing = false;
   #failure: { readonly reason: unknown } | null = null;
   #isEnded = false;
-  readonly #changes = new Changes();
+  readonly #changes = new Notifier();
   /** Aborts in-flight requests when the iteration ends. */
   readonly #ending = new AbortController();
   readonly #guard = new Guard((error) => this.fail(error));
   readonly #runtime: Runtime;
-  readonly #waits: Waits;
+  readonly #waits: WaitReporter;
   readonly #onAbort = (): void => {
     this.fail(this.#context.signal?.reason);
     this.#ending.abort(this.#context.signal?.reason);
@@ -74,7 +74,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     const { runtime, settings } = context;
     this.#context = context;
     this.#runtime = { ...runtime, timers: this.#guard.timers(runtime.timers) };
-    this.#waits = new Waits(this.#runtime, settings.onWaiting);
+    this.#waits = new WaitReporter(this.#runtime, settings.onWaiting);
     checkTypes(context, { signal: "signal" });
     context.signal?.addEventListener("abort", this.#onAbort, { once: true });
     if (context.signal?.aborted === true) this.#onAbort();
@@ -99,9 +99,9 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
 
   next(): Promise<IteratorResult<FetchedBatch, undefined>> {
     try {
-      const batch = this.isOver ? null : this.#nextArrived();
+      const batch = this.isOver ? null : this.#nextBuffered();
       if (batch === null) return this.#nextLater();
-      if (batch instanceof Promise) return this.#unpacked(batch);
+      if (batch instanceof Promise) return this.#awaitDecompressed(batch);
       return Promise.resolve({ done: false, value: batch });
     } catch (error) {
       this.fail(error);
@@ -125,7 +125,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     this.#chunks.length = 0;
     this.#chunk = null;
     this.wake();
-    this.#context.supply.onOver?.();
+    this.#context.provider.onOver?.();
     this.#context.onEnd();
   }
 
@@ -133,20 +133,20 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     return this;
   }
 
-  find(place: TopicPartition): AssignedPartition | undefined {
-    return this.#partitions.get(placeName(place));
+  find(topicPartition: TopicPartition): AssignedPartition | undefined {
+    return this.#partitions.get(partitionName(topicPartition));
   }
 
   /** Resolves a start position to an offset. */
-  offsetOf(place: TopicPartition & { readonly from: StartPosition }): Promise<number> {
-    return this.asking((context) => resolveOffset(context, place));
+  offsetOf(topicPartition: TopicPartition & { readonly from: StartPosition }): Promise<number> {
+    return this.withRequestContext((context) => resolveOffset(context, topicPartition));
   }
 
   /** Starts reading these partitions, each from its position. */
   add(partitions: readonly AssignedPartition[]): void {
     if (!this.#isEnded) this.#fetcher ??= this.#newFetcher();
     for (const partition of partitions) {
-      this.#partitions.set(placeName(partition), partition);
+      this.#partitions.set(partitionName(partition), partition);
       this.#fetch(partition);
     }
   }
@@ -155,13 +155,13 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   remove(partition: AssignedPartition): void {
     partition.moveTo(partition.position);
     this.#fetcher?.unassign(partition);
-    this.#partitions.delete(placeName(partition));
+    this.#partitions.delete(partitionName(partition));
   }
 
   /** Seeks to `offset` and discards the partition's buffered batches. */
   moveTo(partition: AssignedPartition, offset: number): void {
     this.#fetchFrom(partition, offset);
-    this.#context.supply.onMoved?.(partition);
+    this.#context.provider.onMoved?.(partition);
   }
 
   /** Rewinds to a record that did not reach the application, so that it is delivered again. */
@@ -184,12 +184,12 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     if (this.isOver) return;
     this.#failure = { reason };
     this.wake();
-    this.#context.supply.onOver?.();
+    this.#context.provider.onOver?.();
   }
 
   /** Makes a pending `next` recheck its state. */
   wake(): void {
-    this.#changes.tell();
+    this.#changes.notify();
   }
 
   #fetchFrom(partition: AssignedPartition, offset: number): void {
@@ -204,8 +204,8 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   }
 
   /** Returns the next buffered batch, or null if there is none. */
-  #nextArrived(): FetchedBatch | Promise<FetchedBatch | null> | null {
-    if (this.#isUnpacking) return null;
+  #nextBuffered(): FetchedBatch | Promise<FetchedBatch | null> | null {
+    if (this.#isDecompressing) return null;
     for (;;) {
       this.#chunk ??= this.#chunks.shift() ?? null;
       if (this.#chunk === null) return null;
@@ -229,48 +229,48 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   }
 
   async #takenLater(
-    unpacking: Promise<FetchedBatch | null>,
+    decompressing: Promise<FetchedBatch | null>,
     partition: AssignedPartition,
   ): Promise<FetchedBatch | null> {
     const { version } = partition;
-    const batch = await unpacking;
+    const batch = await decompressing;
     if (batch === null || partition.version !== version) return null;
     return this.#taken(batch, partition);
   }
 
   /** Awaits a batch from the thread pool. It is null if a seek discarded it in the meantime. */
-  async #unpacked(
-    packed: Promise<FetchedBatch | null>,
+  async #awaitDecompressed(
+    pending: Promise<FetchedBatch | null>,
   ): Promise<IteratorResult<FetchedBatch, undefined>> {
-    this.#isUnpacking = true;
+    this.#isDecompressing = true;
     try {
-      const batch = await packed;
+      const batch = await pending;
       if (batch !== null && !this.isOver) return { done: false, value: batch };
     } catch (error) {
       this.fail(error);
     } finally {
-      this.#isUnpacking = false;
+      this.#isDecompressing = false;
       this.wake();
     }
     return this.#nextLater();
   }
 
   async #nextLater(): Promise<IteratorResult<FetchedBatch, undefined>> {
-    const { supply } = this.#context;
+    const { provider } = this.#context;
     for (;;) {
       if (this.#failure !== null) {
         this.stop();
         throw this.#failure.reason;
       }
       if (this.#isEnded) return { done: true, value: undefined };
-      if (!this.#isStarted) void supply.start?.(this);
+      if (!this.#isStarted) void provider.start?.(this);
       this.#isStarted = true;
-      const arrived = this.#tryNextArrived();
-      if (arrived instanceof Promise) return this.#unpacked(arrived);
-      if (arrived !== null) return { done: false, value: arrived };
+      const buffered = this.#tryNextBuffered();
+      if (buffered instanceof Promise) return this.#awaitDecompressed(buffered);
+      if (buffered !== null) return { done: false, value: buffered };
       if (this.#failure !== null) continue;
-      if (supply.isWhole() && this.#isAllRead) {
-        if (supply.shortfall) this.fail(supply.shortfall);
+      if (provider.isComplete() && this.#isAllRead) {
+        if (provider.shortfall) this.fail(provider.shortfall);
         else this.stop();
         continue;
       }
@@ -279,14 +279,14 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   }
 
   get #isAllRead(): boolean {
-    if (this.#isUnpacking) return false;
+    if (this.#isDecompressing) return false;
     for (const { isFinished } of this.#partitions.values()) if (!isFinished) return false;
     return true;
   }
 
-  #tryNextArrived(): FetchedBatch | Promise<FetchedBatch | null> | null {
+  #tryNextBuffered(): FetchedBatch | Promise<FetchedBatch | null> | null {
     try {
-      return this.#nextArrived();
+      return this.#nextBuffered();
     } catch (error) {
       this.fail(error);
       return null;
@@ -294,10 +294,10 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   }
 
   /** Runs a request that is aborted when the iteration ends and is reported to `onWaiting`. */
-  asking<T>(ask: (context: LeadersContext) => Promise<T>): Promise<T> {
+  withRequestContext<T>(send: (context: LeadersContext) => Promise<T>): Promise<T> {
     const wait = new Wait(this.#runtime.clock);
     const { signal } = this.#ending;
-    return this.#waits.during(wait, ask({ ...this.#context.offsets, wait, signal }));
+    return this.#waits.during(wait, send({ ...this.#context.offsets, wait, signal }));
   }
 
   #newFetcher(): Fetcher {
@@ -316,7 +316,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
         },
         onOutOfRange: (partition, error) => void this.#reset(partition, error),
         onFailed: (error) => this.fail(error),
-        onMetadata: () => this.#context.supply.onMetadata?.(this),
+        onMetadata: () => this.#context.provider.onMetadata?.(this),
       },
     });
   }
@@ -329,8 +329,8 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     }
     const { version, topic, partition: index } = partition;
     try {
-      const place = { topic, partition: index, from: outOfRange };
-      const offset = await this.offsetOf(place);
+      const topicPartition = { topic, partition: index, from: outOfRange };
+      const offset = await this.offsetOf(topicPartition);
       // A seek during the lookup takes precedence.
       if (partition.version === version && !this.#isEnded) this.moveTo(partition, offset);
     } catch (failure) {

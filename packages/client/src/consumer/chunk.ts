@@ -13,7 +13,7 @@ import { SordiniError } from "../errors.ts";
 import { decompressOffLoop, isForOffLoop } from "../off-loop.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import type { ConsumeStream } from "./consume-stream.ts";
-import { damaged, FetchedBatch } from "./record.ts";
+import { toCorruptError, FetchedBatch } from "./record.ts";
 
 export interface ChunkOptions {
   readonly partition: AssignedPartition;
@@ -43,7 +43,7 @@ export class Chunk {
 
   /** Returns the chunk's bytes to the stream's flow-control credit. Call it exactly once. */
   release(): void {
-    this.#options.stream.giveBack(this.#options.bytes.length);
+    this.#options.stream.release(this.#options.bytes.length);
   }
 
   /**
@@ -62,8 +62,8 @@ export class Chunk {
       if (header.nextOffset <= partition.nextOffset) continue;
       partition.nextOffset = header.nextOffset;
       partition.leaderEpoch = header.leaderEpoch;
-      const isForProgram = !header.isControl && header.recordCount > 0;
-      const batch = isForProgram ? this.#batch({ position, header, firstOffset }) : null;
+      const hasUserRecords = !header.isControl && header.recordCount > 0;
+      const batch = hasUserRecords ? this.#batch({ position, header, firstOffset }) : null;
       if (batch !== null) return batch;
       partition.position = header.nextOffset;
     }
@@ -74,10 +74,10 @@ export class Chunk {
     const { bytes, partition } = this.#options;
     const { topic } = partition;
     try {
-      const isWhole =
+      const isComplete =
         bytes.length - position >= batchOverheadBytes &&
         batchSizeAt(bytes, position) <= bytes.length - position;
-      if (!isWhole) throw new MalformedError("the batch is truncated");
+      if (!isComplete) throw new MalformedError("the batch is truncated");
       if (!isBatchIntact(bytes, position, systemCrc32c)) {
         throw new MalformedError("the CRC-32C does not match");
       }
@@ -100,8 +100,8 @@ export class Chunk {
   }): FetchedBatch | Promise<FetchedBatch | null> {
     const { bytes, partition, highWatermark, decompressedBytesMax } = this.#options;
     const { position, header, firstOffset } = located;
-    const place = { topic: partition.topic, partition: partition.partition };
-    const source = { place, definition: partition.definition, header, firstOffset, highWatermark };
+    const topicPartition = { topic: partition.topic, partition: partition.partition };
+    const source = { topicPartition, definition: partition.definition, header, firstOffset, highWatermark };
     const { compression: codec, sizeBytes } = header;
     const block = bytes.subarray(position + batchOverheadBytes, position + sizeBytes);
     if (isForOffLoop(codec, block)) {
@@ -110,15 +110,15 @@ export class Chunk {
         (recordBytes) =>
           partition.version === version ? new FetchedBatch({ ...source, recordBytes }) : null,
         (error: unknown) => {
-          throw damaged(source, error);
+          throw toCorruptError(source, error);
         },
       );
     }
     try {
-      const unpack = { compression: nodeCompression, bytesMax: decompressedBytesMax };
-      return new FetchedBatch({ ...source, recordBytes: recordBytesOf(bytes, located, unpack) });
+      const decompression = { compression: nodeCompression, bytesMax: decompressedBytesMax };
+      return new FetchedBatch({ ...source, recordBytes: recordBytesOf(bytes, located, decompression) });
     } catch (error) {
-      throw damaged(source, error);
+      throw toCorruptError(source, error);
     }
   }
 }

@@ -3,7 +3,7 @@ import { clientService, type ConsumedPartitionMessage } from "@sordini/rpc";
 import type { Leader } from "../cluster/metadata.ts";
 import { openStream, type StreamContext } from "../cluster/stream.ts";
 import type { SordiniError } from "../errors.ts";
-import { answerWaitMsMax, assignmentsPerMessageMax, creditReturnShare } from "../limits.ts";
+import { requestTimeoutMsMax, partitionsPerRequestMax, creditReturnShare } from "../limits.ts";
 import type { OpenStream } from "../runtime/transport.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 
@@ -29,8 +29,8 @@ export class ConsumeStream {
   readonly #stream: OpenStream<typeof clientService.consume>;
   readonly #assigned = new Map<string, AssignedPartition>();
   /** Partitions whose assignment changed in this tick. The changes are sent together. */
-  readonly #changes = new Map<string, Place>();
-  #isTelling = false;
+  readonly #changes = new Map<string, TopicIdPartition>();
+  #isFlushScheduled = false;
   #usedBytes = 0;
   #isOpen = true;
   /** Stays false if the transport does not report connections. */
@@ -40,8 +40,8 @@ export class ConsumeStream {
     const { leader, events, creditBytes, minBytes, maxWaitMs } = options;
     this.leader = leader;
     this.#options = options;
-    const place = { ...options, address: leader.address };
-    this.#stream = openStream(place, clientService.consume, {
+    const target = { ...options, address: leader.address };
+    this.#stream = openStream(target, clientService.consume, {
       onConnected: () => {
         this.isConnected = true;
       },
@@ -57,7 +57,7 @@ export class ConsumeStream {
     this.#stream.write({
       creditBytes,
       minBytes,
-      maxWaitMs: Math.min(maxWaitMs, answerWaitMsMax),
+      maxWaitMs: Math.min(maxWaitMs, requestTimeoutMsMax),
     });
   }
 
@@ -66,23 +66,23 @@ export class ConsumeStream {
   }
 
   /** Subscribes to the partition's batches from its `nextOffset`, tagged with `assignmentId`. */
-  assign(partition: AssignedPartition, at: NonNullable<AssignedPartition["placedAt"]>): void {
+  assign(partition: AssignedPartition, at: NonNullable<AssignedPartition["attachedTo"]>): void {
     partition.stream = this;
-    partition.placedAt = at;
-    const place = { topicId: at.topicId, partition: partition.partition };
-    this.#assigned.set(partitionKey(place.topicId, place.partition), partition);
-    this.#change(place);
+    partition.attachedTo = at;
+    const target = { topicId: at.topicId, partition: partition.partition };
+    this.#assigned.set(partitionKey(target.topicId, target.partition), partition);
+    this.#change(target);
   }
 
   unassign(partition: AssignedPartition): void {
     partition.stream = null;
-    const { topicId } = partition.placedAt ?? { topicId: "" };
-    const place = { topicId, partition: partition.partition };
-    if (this.#assigned.delete(partitionKey(place.topicId, place.partition))) this.#change(place);
+    const { topicId } = partition.attachedTo ?? { topicId: "" };
+    const target = { topicId, partition: partition.partition };
+    if (this.#assigned.delete(partitionKey(target.topicId, target.partition))) this.#change(target);
   }
 
   /** Returns credit for bytes that were read or dropped, so that the broker can send more. */
-  giveBack(bytes: number): void {
+  release(bytes: number): void {
     this.#usedBytes += bytes;
     if (!this.#isOpen || this.#usedBytes < this.#options.creditBytes * creditReturnShare) return;
     this.#stream.write({ creditBytes: this.#usedBytes });
@@ -98,7 +98,7 @@ export class ConsumeStream {
     const key = partitionKey(message.topicId, message.partition);
     const partition = this.#assigned.get(key);
     if (partition === undefined || partition.assignmentId !== message.assignmentId) {
-      this.giveBack(bytesOf(message));
+      this.release(bytesOf(message));
       return;
     }
     if (message.errorCode !== 0) {
@@ -108,28 +108,28 @@ export class ConsumeStream {
     this.#options.events.onConsumed(partition, message);
   }
 
-  #change(place: Place): void {
-    this.#changes.set(partitionKey(place.topicId, place.partition), place);
-    if (this.#isTelling) return;
-    this.#isTelling = true;
-    this.#options.timers.soon(() => this.#tell());
+  #change(target: TopicIdPartition): void {
+    this.#changes.set(partitionKey(target.topicId, target.partition), target);
+    if (this.#isFlushScheduled) return;
+    this.#isFlushScheduled = true;
+    this.#options.timers.soon(() => this.#flushChanges());
   }
 
-  #tell(): void {
-    this.#isTelling = false;
+  #flushChanges(): void {
+    this.#isFlushScheduled = false;
     if (!this.#isOpen) return;
     const changes = [...this.#changes];
     this.#changes.clear();
     const assign = changes.flatMap(([key, { topicId, partition }]) => {
       const assigned = this.#assigned.get(key);
       if (assigned === undefined) return [];
-      const { nextOffset: offset, assignmentId, placedAt } = assigned;
-      const leaderEpoch = placedAt?.leaderEpoch ?? -1;
+      const { nextOffset: offset, assignmentId, attachedTo } = assigned;
+      const leaderEpoch = attachedTo?.leaderEpoch ?? -1;
       return [{ topicId, partition, leaderEpoch, offset, assignmentId }];
     });
-    const unassign = changes.flatMap(([key, place]) => (this.#assigned.has(key) ? [] : [place]));
+    const unassign = changes.flatMap(([key, target]) => (this.#assigned.has(key) ? [] : [target]));
     // Brokers limit the number of partitions in one message.
-    const step = assignmentsPerMessageMax;
+    const step = partitionsPerRequestMax;
     for (let from = 0; from < Math.max(assign.length, unassign.length); from += step) {
       const to = from + step;
       this.#stream.write({ assign: assign.slice(from, to), unassign: unassign.slice(from, to) });
@@ -138,10 +138,10 @@ export class ConsumeStream {
 }
 
 function bytesOf({ runs }: ConsumedPartitionMessage): number {
-  return runs.reduce((sum, run) => sum + run.length, 0);
+  return runs.reduce((sum, batches) => sum + batches.length, 0);
 }
 
-interface Place {
+interface TopicIdPartition {
   readonly topicId: string;
   readonly partition: number;
 }

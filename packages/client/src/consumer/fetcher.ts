@@ -8,7 +8,7 @@ import type { ConsumerSettings } from "../options.ts";
 import type { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { retryDelayMs } from "../waiting.ts";
-import type { Stuck, Waits } from "../waits.ts";
+import type { Stuck, WaitReporter } from "../waits.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import { Chunk } from "./chunk.ts";
 import { ConsumeStream } from "./consume-stream.ts";
@@ -30,7 +30,7 @@ export interface FetcherOptions {
   readonly metadata: Metadata;
   readonly settings: ConsumerSettings;
   readonly guard: Guard;
-  readonly waits: Waits;
+  readonly waits: WaitReporter;
   readonly events: FetcherEvents;
 }
 
@@ -39,7 +39,7 @@ export class Fetcher {
   readonly #options: FetcherOptions;
   readonly #streams = new Map<number, ConsumeStream>();
   /** Partitions that are waiting to be attached to a stream. */
-  readonly #unplaced = new Set<AssignedPartition>();
+  readonly #detached = new Set<AssignedPartition>();
   /** The latest metadata of each topic. A deleted topic keeps its last entry. */
   readonly #topics = new Map<string, TopicInfo>();
   readonly #stopListening: () => void;
@@ -58,14 +58,14 @@ export class Fetcher {
   assign(partition: AssignedPartition): void {
     this.unassign(partition);
     partition.retryAtMs = 0;
-    this.#unplaced.add(partition);
-    this.#placeAll();
+    this.#detached.add(partition);
+    this.#attachAll();
   }
 
   unassign(partition: AssignedPartition): void {
     partition.assignmentId = ++this.#lastAssignmentId;
     partition.stream?.unassign(partition);
-    this.#unplaced.delete(partition);
+    this.#detached.delete(partition);
   }
 
   close(): void {
@@ -82,45 +82,45 @@ export class Fetcher {
     return runtime.timers.after(consumerTickMs, () => {
       this.#ticking = this.#tickLater();
       if (metadata.ageMs >= consumerTickMs / 2) metadata.refreshSoon();
-      this.#options.waits.tell(this.#stuck());
+      this.#options.waits.report(this.#stuck());
     });
   }
 
   *#stuck(): Generator<Stuck> {
-    for (const { stuck } of this.#unplaced) if (stuck !== null) yield stuck;
+    for (const { stuck } of this.#detached) if (stuck !== null) yield stuck;
     for (const { isConnected, partitions } of this.#streams.values()) {
       for (const partition of partitions) {
         // An idle partition gets no responses, so a connection without errors counts as healthy.
-        const isWell = isConnected && this.#nowMs - partition.placedAtMs > waitingAfterMs;
-        if (isWell) partition.recovered();
+        const isHealthy = isConnected && this.#nowMs - partition.attachedAtMs > waitingAfterMs;
+        if (isHealthy) partition.recovered();
         if (partition.stuck !== null) yield partition.stuck;
       }
     }
   }
 
-  #placeAll(): void {
+  #attachAll(): void {
     const now = this.#nowMs;
     let retryAtMs = Number.POSITIVE_INFINITY;
-    for (const partition of this.#unplaced) {
-      if (partition.retryAtMs <= now) this.#place(partition);
+    for (const partition of this.#detached) {
+      if (partition.retryAtMs <= now) this.#attach(partition);
       if (partition.stream === null) retryAtMs = Math.min(retryAtMs, partition.retryAtMs);
     }
     this.#wake?.cancel();
     this.#wake = null;
     if (retryAtMs === Number.POSITIVE_INFINITY) return;
     const delayMs = Math.max(1, Math.ceil(retryAtMs - now));
-    this.#wake = this.#options.runtime.timers.after(delayMs, () => this.#placeAll());
+    this.#wake = this.#options.runtime.timers.after(delayMs, () => this.#attachAll());
   }
 
-  #place(partition: AssignedPartition): void {
+  #attach(partition: AssignedPartition): void {
     const topic = this.#topicOf(partition);
     const leader = topic && this.#options.metadata.leaderOf(topic, partition.partition);
     if (topic === undefined || leader === undefined) {
       this.#backOff(partition, this.#options.metadata.lastError ?? noLeader(partition));
       return;
     }
-    this.#unplaced.delete(partition);
-    partition.placedAtMs = this.#nowMs;
+    this.#detached.delete(partition);
+    partition.attachedAtMs = this.#nowMs;
     const at = { topicId: topic.topicId, leaderEpoch: leader.epoch };
     this.#streamTo(leader).assign(partition, at);
   }
@@ -177,10 +177,10 @@ export class Fetcher {
   #onError(partition: AssignedPartition, message: ConsumedPartitionMessage): void {
     const { events, metadata } = this.#options;
     const { topic, partition: index } = partition;
-    const facts = { topic, partition: index };
-    const error = errorOf(message.errorCode, message.errorMessage, facts);
+    const details = { topic, partition: index };
+    const error = errorOf(message.errorCode, message.errorMessage, details);
     const isOutOfRange = error.code === "OFFSET_OUT_OF_RANGE";
-    const isDeposed = (partition.placedAt?.leaderEpoch ?? -1) < partition.leaderEpoch;
+    const isDeposed = (partition.attachedTo?.leaderEpoch ?? -1) < partition.leaderEpoch;
     if (isOutOfRange && !isDeposed) {
       events.onOutOfRange(partition, error);
       return;
@@ -191,16 +191,16 @@ export class Fetcher {
     }
     this.unassign(partition); // Buffered batches are fetched again from the new leader.
     const { currentLeader, topicId } = message;
-    const isNews =
+    const isNew =
       currentLeader !== null &&
       metadata.learnLeader({ name: topic, topicId }, index, currentLeader);
-    if (isNews) {
+    if (isNew) {
       this.assign(partition);
       return;
     }
-    this.#unplaced.add(partition);
+    this.#detached.add(partition);
     this.#backOff(partition, error);
-    this.#placeAll();
+    this.#attachAll();
   }
 
   #isTopicGone(partition: AssignedPartition, error: SordiniError): boolean {
@@ -223,10 +223,10 @@ export class Fetcher {
     for (const partition of stream.partitions) {
       partition.stream = null;
       this.unassign(partition);
-      this.#unplaced.add(partition);
+      this.#detached.add(partition);
       this.#backOff(partition, error);
     }
-    this.#placeAll();
+    this.#attachAll();
   }
 
   #onMetadata(): void {
@@ -236,13 +236,13 @@ export class Fetcher {
         if (!this.#hasNewLeader(partition)) continue;
         // The old leader may be partitioned from the cluster and never report the change.
         this.unassign(partition);
-        this.#unplaced.add(partition);
+        this.#detached.add(partition);
       }
     }
-    for (const partition of this.#unplaced) {
+    for (const partition of this.#detached) {
       if (this.#hasNewLeader(partition)) partition.retryAtMs = 0;
     }
-    this.#placeAll();
+    this.#attachAll();
   }
 
   get #nowMs(): Millis {
@@ -253,13 +253,13 @@ export class Fetcher {
     const topic = this.#topicOf(partition);
     const leader = topic && this.#options.metadata.leaderOf(topic, partition.partition);
     if (leader === undefined) return false;
-    const { placedAt } = partition;
+    const { attachedTo } = partition;
     // Leader epochs restart when a topic is recreated.
-    return placedAt?.topicId !== topic?.topicId || leader.epoch > (placedAt?.leaderEpoch ?? -1);
+    return attachedTo?.topicId !== topic?.topicId || leader.epoch > (attachedTo?.leaderEpoch ?? -1);
   }
 }
 
 function noLeader({ topic, partition }: AssignedPartition): SordiniError {
-  const what = `${topic}-${partition} currently has no leader`;
-  return new SordiniError("LEADER_NOT_AVAILABLE", what, { topic, partition });
+  const message = `${topic}-${partition} currently has no leader`;
+  return new SordiniError("LEADER_NOT_AVAILABLE", message, { topic, partition });
 }

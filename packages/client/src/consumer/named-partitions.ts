@@ -5,7 +5,7 @@ import type { ConsumerSettings } from "../options.ts";
 import type { PartitionSource, Source } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { AssignedPartition } from "./assigned-partition.ts";
-import type { BatchIteration, PartitionSupply } from "./batch-iteration.ts";
+import type { BatchIteration, PartitionProvider } from "./batch-iteration.ts";
 import { definitionOf, findStarts, isPartitionSource, partitionsOf, topicNameOf } from "./start.ts";
 
 export interface NamedPartitionsContext {
@@ -15,10 +15,10 @@ export interface NamedPartitionsContext {
 }
 
 /** Supplies the partitions of a consumer without a group, and follows changes to their topics. */
-export class NamedPartitions implements PartitionSupply {
+export class NamedPartitions implements PartitionProvider {
   readonly #context: NamedPartitionsContext;
   /** Partitions whose start offset is still being looked up. */
-  #sought: readonly TopicPartition[] = [];
+  #pending: readonly TopicPartition[] = [];
   /** With `stopAtEnd`, the error that prevented a start offset from being found. */
   shortfall: SordiniError | null = null;
   #hasBegun = false;
@@ -27,22 +27,22 @@ export class NamedPartitions implements PartitionSupply {
     this.#context = context;
   }
 
-  isWhole(): boolean {
-    return this.#hasBegun && (this.#sought.length === 0 || this.shortfall !== null);
+  isComplete(): boolean {
+    return this.#hasBegun && (this.#pending.length === 0 || this.shortfall !== null);
   }
 
   async start(iteration: BatchIteration): Promise<void> {
     const { sources, settings } = this.#context;
     const { stopAtEnd, outOfRange } = settings;
     try {
-      await iteration.asking(async (context) => {
+      await iteration.withRequestContext(async (context) => {
         const wanted = await partitionsOf(context, sources, settings.from);
         await findStarts(context, wanted, {
           stopAtEnd,
           outOfRange,
           onFound: (partitions, left) => {
             this.#hasBegun = true;
-            this.#sought = left;
+            this.#pending = left;
             iteration.add(partitions);
             this.onMetadata(iteration);
           },
@@ -50,7 +50,7 @@ export class NamedPartitions implements PartitionSupply {
       });
     } catch (error) {
       // Deliver the readable partitions before failing.
-      const isLate = this.#sought.length > 0 && error instanceof SordiniError && error.retriable;
+      const isLate = this.#pending.length > 0 && error instanceof SordiniError && error.retriable;
       if (isLate && stopAtEnd) this.shortfall = error;
       else iteration.fail(error);
     }
@@ -63,7 +63,7 @@ export class NamedPartitions implements PartitionSupply {
       const topic = metadata.topic(partition.topic);
       if (topic === undefined || topic.topicId === partition.topicId) continue;
       if (partition.isFinished) continue;
-      this.#startAnew(iteration, partition, topic);
+      this.#switchToRecreated(iteration, partition, topic);
     }
     this.#addPartitions(iteration);
   }
@@ -73,26 +73,26 @@ export class NamedPartitions implements PartitionSupply {
    * consumer started, so it is read from the beginning regardless of `from`. With `stopAtEnd` the
    * iteration fails, because the original end offset can no longer be reached.
    */
-  #startAnew(
+  #switchToRecreated(
     iteration: BatchIteration,
     partition: AssignedPartition,
     { name, topicId, partitions }: TopicInfo,
   ): void {
     const { settings, sources } = this.#context;
-    const place = { topic: name, partition: partition.partition };
+    const topicPartition = { topic: name, partition: partition.partition };
     if (settings.stopAtEnd) {
-      const what = `Topic "${name}" was deleted and recreated before it was read to the end`;
-      iteration.fail(new SordiniError("UNKNOWN_TOPIC_ID", what, place));
+      const message = `Topic "${name}" was deleted and recreated before it was read to the end`;
+      iteration.fail(new SordiniError("UNKNOWN_TOPIC_ID", message, topicPartition));
       return;
     }
     if (partitions[partition.partition] !== undefined) {
-      partition.startAnew(topicId);
+      partition.switchToRecreated(topicId);
       iteration.moveTo(partition, 0);
       partition.isAtStart = true;
       return;
     }
-    const isNamed = sources.some((source) => isPartitionSource(source) && isOf(source, place));
-    if (isNamed) iteration.fail(noPartition(place));
+    const isNamed = sources.some((source) => isPartitionSource(source) && isOf(source, topicPartition));
+    if (isNamed) iteration.fail(noPartition(topicPartition));
     else iteration.remove(partition);
   }
 
@@ -105,11 +105,11 @@ export class NamedPartitions implements PartitionSupply {
       const topic = topicNameOf(source);
       const { topicId = "", partitions = [] } = metadata.topic(topic) ?? {};
       for (const { partition } of partitions) {
-        const place = { topic, partition };
-        if (iteration.find(place) !== undefined || isAmong(this.#sought, place)) continue;
+        const topicPartition = { topic, partition };
+        if (iteration.find(topicPartition) !== undefined || isAmong(this.#pending, topicPartition)) continue;
         const definition = definitionOf(source);
         const start = { definition, topicId, offset: 0, endOffset: Number.POSITIVE_INFINITY };
-        const added = new AssignedPartition(place, start);
+        const added = new AssignedPartition(topicPartition, start);
         added.isAtStart = true;
         iteration.add([added]);
       }
@@ -121,6 +121,6 @@ function isOf(source: PartitionSource, { topic, partition }: TopicPartition): bo
   return topicNameOf(source.topic) === topic && source.partition === partition;
 }
 
-function isAmong(places: readonly TopicPartition[], { topic, partition }: TopicPartition): boolean {
-  return places.some((place) => place.topic === topic && place.partition === partition);
+function isAmong(topicPartitions: readonly TopicPartition[], { topic, partition }: TopicPartition): boolean {
+  return topicPartitions.some((topicPartition) => topicPartition.topic === topic && topicPartition.partition === partition);
 }

@@ -12,7 +12,7 @@ import type { ConsumedBatch, ConsumedRecord, RecordHeaders } from "../types/cons
 import type { TopicDefinition, TopicPartition } from "../types/topic.ts";
 
 export interface BatchSource {
-  readonly place: TopicPartition;
+  readonly topicPartition: TopicPartition;
   readonly definition: TopicDefinition | undefined;
   readonly header: BatchHeader;
   readonly recordBytes: Uint8Array;
@@ -29,8 +29,8 @@ export class FetchedBatch implements ConsumedBatch<ConsumedRecord<unknown, unkno
 
   constructor(source: BatchSource) {
     this.#source = source;
-    this.topic = source.place.topic;
-    this.partition = source.place.partition;
+    this.topic = source.topicPartition.topic;
+    this.partition = source.topicPartition.partition;
   }
 
   get firstOffset(): number {
@@ -50,7 +50,7 @@ export class FetchedBatch implements ConsumedBatch<ConsumedRecord<unknown, unkno
   }
 
   /** The size of the records after decompression. */
-  get unpackedBytes(): number {
+  get uncompressedBytes(): number {
     return this.#source.recordBytes.length;
   }
 
@@ -91,7 +91,7 @@ class RecordIterator implements Iterator<FetchedRecord, undefined> {
         return { done: false, value: new FetchedRecord(view, this.#source) };
       }
     } catch (error) {
-      throw damaged(this.#source, error);
+      throw toCorruptError(this.#source, error);
     }
     return { done: true, value: undefined };
   }
@@ -137,11 +137,11 @@ export class FetchedRecord implements ConsumedRecord<unknown, unknown> {
   };
 
   constructor(view: RecordView, source: BatchSource) {
-    const { place, definition } = source;
+    const { topicPartition, definition } = source;
     this.#view = view;
     this.#definition = definition;
-    this.topic = place.topic;
-    this.partition = place.partition;
+    this.topic = topicPartition.topic;
+    this.partition = topicPartition.partition;
     this.offset = view.offset;
     this.timestampMs = view.timestamp;
     if (definition?.key === undefined) this.key = view.key;
@@ -239,7 +239,7 @@ class Headers implements RecordHeaders {
       this.#parsed ??= this.#view.readHeaders();
       return this.#parsed;
     } catch (error) {
-      throw damaged(this.#source, error);
+      throw toCorruptError(this.#source, error);
     }
   }
 }
@@ -262,18 +262,18 @@ function readable(value: unknown): unknown {
  * Converts a MalformedError (a corrupt or oversized batch) to CORRUPT_MESSAGE. Returns other errors
  * unchanged.
  */
-export function damaged(
-  { place, header }: Pick<BatchSource, "place" | "header">,
+export function toCorruptError(
+  { topicPartition, header }: Pick<BatchSource, "topicPartition" | "header">,
   error: unknown,
 ): unknown {
   if (!(error instanceof MalformedError)) return error;
-  const where = `The batch at offset ${header.baseOffset} of ${place.topic}-${place.partition}`;
-  const { topic, partition } = place;
-  const what =
+  const where = `The batch at offset ${header.baseOffset} of ${topicPartition.topic}-${topicPartition.partition}`;
+  const { topic, partition } = topicPartition;
+  const message =
     error instanceof DecompressedTooLargeError
       ? `exceeds decompressedBytesMax when decompressed: ${error.message}`
       : `is corrupt: ${error.message}`;
-  return new SordiniError("CORRUPT_MESSAGE", `${where} ${what}`, {
+  return new SordiniError("CORRUPT_MESSAGE", `${where} ${message}`, {
     topic,
     partition,
     cause: error,

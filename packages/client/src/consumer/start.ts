@@ -4,18 +4,18 @@ import {
   type FoundOffsets,
   findOffsets,
   offsetKinds,
-  type OffsetQuestion,
+  type OffsetQuery,
   timestampOf,
 } from "../cluster/offsets.ts";
 import { SordiniError } from "../errors.ts";
-import { freshMetadataMs, startTogetherMs } from "../limits.ts";
-import { type ConsumerSettings, refuseUnknown } from "../options.ts";
+import { consumerTickMs, startTogetherMs } from "../limits.ts";
+import { type ConsumerSettings, checkOptionNames } from "../options.ts";
 import type { PartitionSource, Source, StartPosition } from "../types/consumer.ts";
 import type { Topic, TopicDefinition, TopicPartition } from "../types/topic.ts";
 import { AssignedPartition } from "./assigned-partition.ts";
 
 /** A partition to read, with its start position. */
-export interface Wanted extends TopicPartition {
+export interface PartitionStart extends TopicPartition {
   readonly definition: TopicDefinition | undefined;
   readonly from: StartPosition;
   /** The leader epoch that the group committed with `from`. */
@@ -27,16 +27,16 @@ export async function partitionsOf(
   context: LeadersContext,
   sources: readonly Source[],
   from: StartPosition,
-): Promise<Wanted[]> {
-  await freshen(context, sources, from);
-  const wanted = await Promise.all(sources.map((source) => wantedOf(context, source, from)));
-  refuseRepeated(wanted.flat());
+): Promise<PartitionStart[]> {
+  await refreshForOffsets(context, sources, from);
+  const wanted = await Promise.all(sources.map((source) => startsOf(context, source, from)));
+  checkNoDuplicates(wanted.flat());
   return wanted.flat();
 }
 
 export interface StartOptions extends Pick<ConsumerSettings, "stopAtEnd" | "outOfRange"> {
   /** Called with the partitions whose start offsets were found, and with those still pending. */
-  readonly onFound: (partitions: AssignedPartition[], left: readonly Wanted[]) => void;
+  readonly onFound: (partitions: AssignedPartition[], left: readonly PartitionStart[]) => void;
 }
 
 /**
@@ -48,37 +48,37 @@ export interface StartOptions extends Pick<ConsumerSettings, "stopAtEnd" | "outO
  */
 export async function findStarts(
   context: LeadersContext,
-  wanted: readonly Wanted[],
+  wanted: readonly PartitionStart[],
   { stopAtEnd, outOfRange, onFound }: StartOptions,
 ): Promise<void> {
   const { clock } = context.runtime;
   const togetherUntilMs = clock.monotonicMs() + startTogetherMs;
-  let open = wanted.map((place) => ({ place, search: searchOf(place, { stopAtEnd }) }));
+  let open = wanted.map((topicPartition) => ({ topicPartition, search: searchOf(topicPartition, { stopAtEnd }) }));
   const begin = (found: FoundOffsets): void => {
     const isKnown = ({ search }: (typeof open)[number]): boolean =>
-      questionsOf(search).every((question) => found.has(question));
+      queriesOf(search).every((query) => found.has(query));
     const known = open.filter(isKnown);
     open = open.filter((each) => !isKnown(each));
-    const partitions = known.map(({ place, search }) => {
-      const start = startIn(context, { place, search, found });
-      const end = stopAtEnd ? found.get(search.end as OffsetQuestion) : undefined;
+    const partitions = known.map(({ topicPartition, search }) => {
+      const start = startIn(context, { topicPartition, search, found });
+      const end = stopAtEnd ? found.get(search.end as OffsetQuery) : undefined;
       const endOffset = end?.offset ?? Number.POSITIVE_INFINITY;
-      const assigned = new AssignedPartition(place, {
+      const assigned = new AssignedPartition(topicPartition, {
         ...start,
-        definition: place.definition,
+        definition: topicPartition.definition,
         endOffset,
       });
-      assigned.leaderEpoch = place.leaderEpoch ?? -1;
+      assigned.leaderEpoch = topicPartition.leaderEpoch ?? -1;
       const isBeyond = search.start === null && start.offset > endOffset;
       if (isBeyond && (end?.leaderEpoch ?? -1) >= assigned.leaderEpoch)
-        bringBack(assigned, outOfRange);
+        resetBeyondEnd(assigned, outOfRange);
       return assigned;
     });
-    const left = open.map(({ place }) => place);
+    const left = open.map(({ topicPartition }) => topicPartition);
     if (partitions.length > 0 || left.length === 0) onFound(partitions, left);
   };
-  const questions = open.flatMap(({ search }) => questionsOf(search));
-  const all = await findOffsets(context, questions, (found) => {
+  const queries = open.flatMap(({ search }) => queriesOf(search));
+  const all = await findOffsets(context, queries, (found) => {
     if (clock.monotonicMs() >= togetherUntilMs) begin(found);
     return !stopAtEnd && open.length < wanted.length;
   });
@@ -89,11 +89,11 @@ export async function findStarts(
  * Applies `outOfRange` to a start offset beyond the `stopAtEnd` offset. Such an offset is never
  * fetched, so no broker would report it.
  */
-function bringBack(assigned: AssignedPartition, outOfRange: StartOptions["outOfRange"]): void {
+function resetBeyondEnd(assigned: AssignedPartition, outOfRange: StartOptions["outOfRange"]): void {
   const { topic, partition, position, endOffset } = assigned;
   if (outOfRange === "error") {
-    const what = `${topic}-${partition} ends at offset ${endOffset}, before ${position}`;
-    throw new SordiniError("OFFSET_OUT_OF_RANGE", what, assigned);
+    const message = `${topic}-${partition} ends at offset ${endOffset}, before ${position}`;
+    throw new SordiniError("OFFSET_OUT_OF_RANGE", message, assigned);
   }
   assigned.moveTo(outOfRange === "earliest" ? 0 : endOffset);
 }
@@ -102,23 +102,23 @@ function bringBack(assigned: AssignedPartition, outOfRange: StartOptions["outOfR
  * Refreshes metadata before an explicit offset is bound to a topic id, because the topic may have
  * been recreated. Falls back to the cache if no broker responds.
  */
-async function freshen(
+async function refreshForOffsets(
   { metadata }: LeadersContext,
   sources: readonly Source[],
   from: StartPosition,
 ): Promise<void> {
   const isOffset = (source: Source): boolean =>
     typeof ((isPartitionSource(source) ? source.from : undefined) ?? from) === "number";
-  if (metadata.ageMs > freshMetadataMs && sources.some(isOffset)) {
+  if (metadata.ageMs > consumerTickMs / 2 && sources.some(isOffset)) {
     await metadata.refresh().catch(() => undefined);
   }
 }
 
 /** Resolves a position to an offset. A time after the last record resolves to the end. */
-export async function resolveOffset(context: LeadersContext, place: Place): Promise<number> {
-  const search = searchOf(place, { stopAtEnd: false });
-  const found = await findOffsets(context, questionsOf(search));
-  return startIn(context, { place, search, found }).offset;
+export async function resolveOffset(context: LeadersContext, topicPartition: PartitionPosition): Promise<number> {
+  const search = searchOf(topicPartition, { stopAtEnd: false });
+  const found = await findOffsets(context, queriesOf(search));
+  return startIn(context, { topicPartition, search, found }).offset;
 }
 
 export function isPartitionSource(source: Source): source is PartitionSource {
@@ -133,11 +133,11 @@ export function definitionOf(topic: Topic): TopicDefinition | undefined {
   return typeof topic === "string" ? undefined : topic;
 }
 
-async function wantedOf(
+async function startsOf(
   { brokers, metadata, topicTimeoutMs, signal, wait }: LeadersContext,
   source: Source,
   from: StartPosition,
-): Promise<Wanted[]> {
+): Promise<PartitionStart[]> {
   const topic = isPartitionSource(source) ? source.topic : source;
   const name = topicNameOf(topic);
   const definition = definitionOf(topic);
@@ -148,18 +148,18 @@ async function wantedOf(
   }
   const { partition } = source;
   const known = ["topic", "partition", "from"];
-  refuseUnknown(source, { what: "a partition source", known });
+  checkOptionNames(source, { subject: "a partition source", known });
   if (partitions[partition] === undefined) throw noPartition({ topic: name, partition });
   return [{ topic: name, partition, definition, from: source.from ?? from }];
 }
 
-function refuseRepeated(wanted: readonly TopicPartition[]): void {
+function checkNoDuplicates(wanted: readonly TopicPartition[]): void {
   const seen = new Set<string>();
   for (const { topic, partition } of wanted) {
     const key = `${topic}-${partition}`;
     if (seen.has(key)) {
-      const what = `${key} is listed more than once`;
-      throw new SordiniError("INVALID_REQUEST", what, { topic, partition });
+      const message = `${key} is listed more than once`;
+      throw new SordiniError("INVALID_REQUEST", message, { topic, partition });
     }
     seen.add(key);
   }
@@ -167,14 +167,14 @@ function refuseRepeated(wanted: readonly TopicPartition[]): void {
 
 /** The offset lookups that one partition needs. Null means that no lookup is needed. */
 interface Search {
-  readonly start: OffsetQuestion | null;
-  readonly end: OffsetQuestion | null;
+  readonly start: OffsetQuery | null;
+  readonly end: OffsetQuery | null;
 }
 
-type Place = TopicPartition & { readonly from: StartPosition };
+type PartitionPosition = TopicPartition & { readonly from: StartPosition };
 
 function searchOf(
-  { topic, partition, from }: Place,
+  { topic, partition, from }: PartitionPosition,
   { stopAtEnd }: { readonly stopAtEnd: boolean },
 ): Search {
   const timestampMs = timestampOf(from);
@@ -190,12 +190,12 @@ function searchOf(
 }
 
 /** Puts the end first, so that records produced between the two lookups are not skipped. */
-function questionsOf({ start, end }: Search): OffsetQuestion[] {
-  return [...new Set([end, start])].filter((question) => question !== null);
+function queriesOf({ start, end }: Search): OffsetQuery[] {
+  return [...new Set([end, start])].filter((query) => query !== null);
 }
 
-interface Answered {
-  readonly place: Place;
+interface CompletedSearch {
+  readonly topicPartition: PartitionPosition;
   readonly search: Search;
   readonly found: FoundOffsets;
 }
@@ -203,14 +203,14 @@ interface Answered {
 /** Returns the start offset, and the id of the topic that it refers to. */
 function startIn(
   { metadata }: LeadersContext,
-  { place: { topic, from }, search: { start, end }, found }: Answered,
+  { topicPartition: { topic, from }, search: { start, end }, found }: CompletedSearch,
 ): { readonly offset: number; readonly topicId: string } {
   if (start === null) {
     return { offset: from as number, topicId: metadata.topic(topic)?.topicId ?? "" };
   }
   const { offset, topicId } = found.get(start) as FoundOffset;
   if (offset >= 0) return { offset, topicId };
-  return found.get(end as OffsetQuestion) as FoundOffset;
+  return found.get(end as OffsetQuery) as FoundOffset;
 }
 
 /** Returns `offset` if it is valid, and throws INVALID_REQUEST otherwise. */

@@ -82,8 +82,8 @@ export class Claim implements GroupPartition {
   /** The progress to commit, or null if there is nothing new. */
   get uncommitted(): Progress | null {
     if (this.isReleased) return null; // The partition belongs to its next owner.
-    const isNews = this.#offset > this.#committed.offset || this.#round > this.#committed.round;
-    return isNews ? { offset: this.#offset, round: this.#round } : null;
+    const isNew = this.#offset > this.#committed.offset || this.#round > this.#committed.round;
+    return isNew ? { offset: this.#offset, round: this.#round } : null;
   }
 
   committed(progress: Progress): void {

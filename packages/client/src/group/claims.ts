@@ -1,13 +1,13 @@
 import { partitionKey } from "@sordini/base";
-import { Changes } from "../changes.ts";
-import { byPlace, placeName } from "../cluster/places.ts";
+import { Notifier } from "../changes.ts";
+import { indexByPartition, partitionName } from "../cluster/places.ts";
 import type { BatchIteration } from "../consumer/batch-iteration.ts";
 import { SordiniError } from "../errors.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { type Claim, type GroupPartition } from "./claim.ts";
 import type { CommitQueue } from "./commit-queue.ts";
 import type { HookName, Hooks } from "./hooks.ts";
-import type { InHand } from "./in-hand.ts";
+import type { ActiveWork } from "./in-hand.ts";
 import type { Assignment } from "./session.ts";
 import type { GroupSettings } from "./settings.ts";
 import type { Starts } from "./starts.ts";
@@ -17,7 +17,7 @@ export interface ClaimsOptions {
   readonly iteration: BatchIteration;
   readonly starts: Starts;
   readonly commits: CommitQueue;
-  readonly inHand: InHand;
+  readonly activeWork: ActiveWork;
   readonly hooks: Hooks;
   /** Whether the application iterates. Then `commit` counts the current record as finished. */
   readonly isLoop: boolean;
@@ -40,7 +40,7 @@ interface Target extends GroupPartition {
  */
 export class Claims {
   readonly #options: ClaimsOptions;
-  readonly #changes = new Changes();
+  readonly #changes = new Notifier();
   /** Keyed by topic id and partition. */
   #targets = new Map<string, Target>();
   /** The partitions that were announced to the application, keyed by `partitionName`. */
@@ -67,12 +67,12 @@ export class Claims {
   }
 
   /** Whether the assignment is stable and the member is reading all of it. */
-  get isWhole(): boolean {
+  get isComplete(): boolean {
     return this.#isSettled && this.#isIdle && this.#held.size === this.#targets.size;
   }
 
-  find(place: TopicPartition): Claim | undefined {
-    return this.#held.get(placeName(place));
+  find(topicPartition: TopicPartition): Claim | undefined {
+    return this.#held.get(partitionName(topicPartition));
   }
 
   assign({ partitions, isSettled }: Assignment): void {
@@ -92,16 +92,16 @@ export class Claims {
   }
 
   /** Drops all partitions without waiting or committing, since others may already own them. */
-  lose(why: unknown): void {
-    const { commits, inHand } = this.#options;
+  lose(reason: unknown): void {
+    const { commits, activeWork } = this.#options;
     this.#targets = new Map();
     this.#isSettled = false;
     for (const claim of this.held) {
       this.#lost.push(claim);
-      this.#drop(claim, why);
+      this.#drop(claim, reason);
     }
-    commits.failAll(why);
-    inHand.onLost();
+    commits.failAll(reason);
+    activeWork.onLost();
     this.#wake();
   }
 
@@ -112,7 +112,7 @@ export class Claims {
   }
 
   /** Runs the reconciliation loop. Resolves after `leave`, once all hooks have returned. */
-  async follow(): Promise<void> {
+  async reconcile(): Promise<void> {
     for (;;) {
       this.isExclusive = false;
       const step = this.#nextStep();
@@ -137,7 +137,7 @@ export class Claims {
   }
 
   #nextStep(): Promise<void> | null {
-    const { hooks, inHand } = this.#options;
+    const { hooks, activeWork } = this.#options;
     if (this.#lost.length > 0) return hooks.call("onLost", this.#lost.splice(0));
     const revoked = this.held.filter((claim) => claim.isRevoked);
     if (revoked.length > 0) return this.#release(revoked);
@@ -147,12 +147,12 @@ export class Claims {
     if (found.length === 0) return null;
     this.isExclusive = this.#stopsLoop("onAssigned");
     // A handler from a lost claim must finish first, or it could commit for the new claim.
-    const busy = byPlace(inHand.all.map(({ claim }) => claim));
+    const busy = indexByPartition(activeWork.all.map(({ claim }) => claim));
     const free = found.filter((claim) =>
-      this.isExclusive ? busy.size === 0 : !busy.has(placeName(claim)),
+      this.isExclusive ? busy.size === 0 : !busy.has(partitionName(claim)),
     );
     if (free.length > 0) return this.#take(free);
-    return Promise.race([inHand.changed(), this.#changes.next()]);
+    return Promise.race([activeWork.changed(), this.#changes.next()]);
   }
 
   /** Returns true if the loop must pause, as a commit in the hook would include its record. */
@@ -161,7 +161,7 @@ export class Claims {
   }
 
   /** Calls the hook, then lets the loop resume without waiting for the commit that follows. */
-  async #tell(hook: HookName, claims: readonly Claim[]): Promise<void> {
+  async #callHook(hook: HookName, claims: readonly Claim[]): Promise<void> {
     await this.#options.hooks.call(hook, claims);
     this.isExclusive = false;
     this.#options.onChanged();
@@ -178,7 +178,7 @@ export class Claims {
       this.#wake();
     };
     iteration
-      .asking((context) => starts.find(context, { left, onFound }))
+      .withRequestContext((context) => starts.find(context, { left, onFound }))
       .catch((error: unknown) => {
         if (!iteration.isOver) onFailed(error);
       });
@@ -187,11 +187,11 @@ export class Claims {
   async #take(claims: readonly Claim[]): Promise<void> {
     const { iteration } = this.#options;
     for (const claim of claims) {
-      this.#held.set(placeName(claim), claim);
+      this.#held.set(partitionName(claim), claim);
       claim.assigned.pauses.add("rebalance");
     }
     iteration.add(claims.map(({ assigned }) => assigned));
-    await this.#tell("onAssigned", claims);
+    await this.#callHook("onAssigned", claims);
     for (const claim of claims) claim.isAccepted = true;
     // Commit the start offset, because after a crash "latest" would resolve to a later one.
     await this.autoCommit(claims);
@@ -206,12 +206,12 @@ export class Claims {
   }
 
   async #release(claims: readonly Claim[]): Promise<void> {
-    const { inHand, onReleased } = this.#options;
+    const { activeWork, onReleased } = this.#options;
     const kept = () => claims.filter((claim) => !claim.isReleased);
     this.isExclusive = this.#stopsLoop("onRevoked");
     try {
-      await inHand.without(({ claim }) => this.isExclusive || claim.isRevoked);
-      await this.#tell("onRevoked", kept());
+      await activeWork.without(({ claim }) => this.isExclusive || claim.isRevoked);
+      await this.#callHook("onRevoked", kept());
       await this.autoCommit(claims);
     } finally {
       for (const claim of kept()) this.#drop(claim, notOwned(claim));
@@ -219,22 +219,22 @@ export class Claims {
     }
   }
 
-  #drop(claim: Claim, why: unknown): void {
-    this.#held.delete(placeName(claim));
+  #drop(claim: Claim, reason: unknown): void {
+    this.#held.delete(partitionName(claim));
     this.#options.iteration.remove(claim.assigned);
     claim.revoked.abort();
-    claim.released.abort(why);
+    claim.released.abort(reason);
   }
 
   #wake(): void {
     this.#isIdle = false;
-    this.#changes.tell();
+    this.#changes.notify();
   }
 }
 
 export function notOwned({ topic, partition }: TopicPartition): SordiniError {
-  const what = `Cannot commit ${topic}-${partition}: it is not assigned to this consumer`;
-  return new SordiniError("INVALID_REQUEST", what, { topic, partition });
+  const message = `Cannot commit ${topic}-${partition}: it is not assigned to this consumer`;
+  return new SordiniError("INVALID_REQUEST", message, { topic, partition });
 }
 
 function keyOf({ topicId, partition }: GroupPartition): string {

@@ -12,7 +12,7 @@ export interface CommitEntry {
 /** The next commit request. It stays at the head of the queue until `settle` is called. */
 export interface Commit {
   readonly offsets: ReturnType<typeof offsetOf>[];
-  readonly settle: (refusal: SordiniError | null) => void;
+  readonly settle: (rejection: SordiniError | null) => void;
 }
 
 interface Queued extends PromiseWithResolvers<void> {
@@ -44,9 +44,9 @@ export class CommitQueue {
   next(): Commit | null {
     for (const queued of this.#queued) {
       const due = dueOf(queued.entries);
-      const settle: Commit["settle"] = (refusal) => {
+      const settle: Commit["settle"] = (rejection) => {
         this.#queued.delete(queued);
-        if (refusal !== null) return queued.reject(refusal);
+        if (rejection !== null) return queued.reject(rejection);
         for (const { claim, progress } of due) claim.committed(progress);
         queued.resolve();
       };
@@ -59,8 +59,8 @@ export class CommitQueue {
   }
 
   /** Rejects all queued commits. */
-  failAll(why: unknown): void {
-    for (const { reject } of this.#queued) reject(why);
+  failAll(reason: unknown): void {
+    for (const { reject } of this.#queued) reject(reason);
     this.#queued.clear();
   }
 }

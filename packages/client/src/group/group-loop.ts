@@ -13,7 +13,7 @@ export function groupLoop<Item extends TopicPartition>(
   items: AsyncIterator<Item>,
   spanOf: SpanOf<Item>,
 ): AsyncIterableIterator<Item> {
-  const generator = handOut(membership, items, spanOf);
+  const generator = deliver(membership, items, spanOf);
   return {
     next: () => generator.next(),
     // The generator's own `return` would queue behind a `next` that is waiting for records.
@@ -29,18 +29,18 @@ export function groupLoop<Item extends TopicPartition>(
   };
 }
 
-async function* handOut<Item extends TopicPartition>(
+async function* deliver<Item extends TopicPartition>(
   membership: Membership,
   items: AsyncIterator<Item>,
   spanOf: SpanOf<Item>,
 ): AsyncGenerator<Item, undefined> {
-  const { iteration, claims, inHand, changes } = membership;
+  const { iteration, claims, activeWork, changes } = membership;
   try {
     await membership.join();
     for (;;) {
-      const turn = membership.takeBreak();
-      if (turn !== null) await turn;
-      while (!membership.mayHandOut && !iteration.isOver) await changes.next();
+      const tick = membership.yieldIfDue();
+      if (tick !== null) await tick;
+      while (!membership.mayDeliver && !iteration.isOver) await changes.next();
       const next = await items.next();
       if (next.done === true) break;
       const claim = claims.find(next.value);
@@ -48,15 +48,15 @@ async function* handOut<Item extends TopicPartition>(
       if (claim === undefined || claim.isRevoked) continue;
       // Skip the item if a seek happened after it left the buffer.
       if (claim.assigned.position !== span.nextOffset) continue;
-      if (!membership.mayHandOut) {
+      if (!membership.mayDeliver) {
         iteration.putBack(claim.assigned, span.offset);
         continue;
       }
       const work = claim.open(span);
-      inHand.begin(work);
+      activeWork.begin(work);
       yield next.value;
       claim.finish(work);
-      inHand.end(work);
+      activeWork.end(work);
     }
   } finally {
     await membership.leave();

@@ -9,7 +9,7 @@ export class Hooks {
   readonly #options: GroupOptions;
   readonly #clock: Clock;
   /** The running hook, with the first of its partitions. */
-  running: { name: HookName; place: TopicPartition; sinceMs: Millis } | null = null;
+  running: { name: HookName; topicPartition: TopicPartition; sinceMs: Millis } | null = null;
 
   constructor(options: GroupOptions, clock: Clock) {
     this.#options = options;
@@ -19,9 +19,9 @@ export class Hooks {
   /** Calls the hook unless `partitions` is empty. Calls must not overlap. */
   async call(name: HookName, partitions: readonly TopicPartition[]): Promise<void> {
     const hook = this.#options[name];
-    const [place] = partitions;
-    if (hook === undefined || place === undefined) return;
-    this.running = { name, place, sinceMs: this.#clock.monotonicMs() };
+    const [topicPartition] = partitions;
+    if (hook === undefined || topicPartition === undefined) return;
+    this.running = { name, topicPartition, sinceMs: this.#clock.monotonicMs() };
     try {
       await hook(partitions.map(({ topic, partition }) => ({ topic, partition })));
     } finally {

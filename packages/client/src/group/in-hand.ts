@@ -1,13 +1,13 @@
 import type { Clock, Millis } from "@sordini/base";
-import { Changes } from "../changes.ts";
+import { Notifier } from "../changes.ts";
 import type { Work } from "./claim.ts";
 
 /** Tracks the records and batches that the application is currently processing. */
-export class InHand {
+export class ActiveWork {
   readonly #clock: Clock;
   /** Start times, oldest first. Infinity marks work that is waiting for the SDK. */
   readonly #since = new Map<Work, Millis>();
-  readonly #changes = new Changes();
+  readonly #changes = new Notifier();
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -30,13 +30,13 @@ export class InHand {
   }
 
   /** Keeps the work active but stops its timer until the next `begin`. */
-  rest(work: Work): void {
+  stopTimer(work: Work): void {
     this.#since.set(work, Infinity);
   }
 
   end(work: Work): void {
     this.#since.delete(work);
-    this.#changes.tell();
+    this.#changes.notify();
   }
 
   /** Resolves once no active work satisfies `matters`. Work on lost partitions is ignored. */
@@ -52,6 +52,6 @@ export class InHand {
   }
 
   onLost(): void {
-    this.#changes.tell();
+    this.#changes.notify();
   }
 }

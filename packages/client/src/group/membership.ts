@@ -1,25 +1,25 @@
 import type { Millis } from "@sordini/base";
-import { Changes } from "../changes.ts";
-import { placeName } from "../cluster/places.ts";
+import { Notifier } from "../changes.ts";
+import { partitionName } from "../cluster/places.ts";
 import { BatchIteration, type IterationContext } from "../consumer/batch-iteration.ts";
 import { SordiniError, TimeoutError } from "../errors.ts";
-import { busyMsMax, groupTextLengthMax, leaveWaitMsMax, waitingAfterMs } from "../limits.ts";
-import { checkArray, checkNumbers, checkTypes, refuseUnknown } from "../options.ts";
+import { timeSliceMs, groupTextLengthMax, leaveWaitMsMax, waitingAfterMs } from "../limits.ts";
+import { checkArray, checkNumbers, checkTypes, checkOptionNames } from "../options.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { MemberIdentity, OffsetToCommit } from "../types/group.ts";
 import { inSeconds, pause, within } from "../waiting.ts";
-import { type Stuck, Waits } from "../waits.ts";
+import { type Stuck, WaitReporter } from "../waits.ts";
 import { Claims, notOwned } from "./claims.ts";
 import { type CommitEntry, CommitQueue } from "./commit-queue.ts";
 import { Hooks } from "./hooks.ts";
-import { InHand } from "./in-hand.ts";
+import { ActiveWork } from "./in-hand.ts";
 import { Session } from "./session.ts";
 import type { GroupSettings } from "./settings.ts";
 import { Starts } from "./starts.ts";
 import type { Subscription } from "./subscription.ts";
 
-export interface MembershipOptions extends Omit<IterationContext, "supply"> {
+export interface MembershipOptions extends Omit<IterationContext, "provider"> {
   readonly group: GroupSettings;
   readonly subscription: Subscription;
   /** True for `subscribe` and `batches`, and false for `run`. */
@@ -30,9 +30,9 @@ export interface MembershipOptions extends Omit<IterationContext, "supply"> {
 export class Membership {
   readonly iteration: BatchIteration;
   readonly claims: Claims;
-  readonly inHand: InHand;
+  readonly activeWork: ActiveWork;
   /** Notified whenever the ability to deliver records may have changed. */
-  readonly changes = new Changes();
+  readonly changes = new Notifier();
   /** Returns true while handlers have unprocessed batches, which keeps the iteration open. */
   hasBacklog: () => boolean = () => false;
   readonly #options: MembershipOptions;
@@ -41,10 +41,10 @@ export class Membership {
   readonly #starts: Starts;
   readonly #hooks: Hooks;
   readonly #commits = new CommitQueue(() => this.#session.wake());
-  readonly #waits: Waits;
+  readonly #waits: WaitReporter;
   readonly #ending = new AbortController();
-  readonly #following: Promise<void>;
-  #speaking: Promise<void> = Promise.resolve();
+  readonly #reconcileLoop: Promise<void>;
+  #sessionLoop: Promise<void> = Promise.resolve();
   /** Resolves when the time for a graceful leave has run out. */
   readonly #overdue = Promise.withResolvers<void>();
   /** Null until the member starts to leave. */
@@ -64,21 +64,21 @@ export class Membership {
     const commits = this.#commits;
     this.#options = options;
     this.#runtime = { ...options.runtime, timers: guard.timers(options.runtime.timers) };
-    this.#waits = new Waits(this.#runtime, settings.onWaiting);
+    this.#waits = new WaitReporter(this.#runtime, settings.onWaiting);
     this.#starts = new Starts({ ...options, groupId: group.group });
     this.#hooks = new Hooks(group, this.#runtime.clock);
-    this.inHand = new InHand(this.#runtime.clock);
+    this.activeWork = new ActiveWork(this.#runtime.clock);
     this.iteration = new BatchIteration({
       ...options,
       // The coordinator revokes a deleted topic, so the fetcher need not time out.
       settings: { ...settings, topicTimeoutMs: Infinity },
-      supply: {
-        isWhole: () => settings.stopAtEnd && this.claims.isWhole && !this.hasBacklog(),
+      provider: {
+        isComplete: () => settings.stopAtEnd && this.claims.isComplete && !this.hasBacklog(),
         onMoved: (assigned) => {
           this.claims.find(assigned)?.moveTo(assigned.position);
-          this.changes.tell();
+          this.changes.notify();
         },
-        onOver: () => this.changes.tell(),
+        onOver: () => this.changes.notify(),
       },
       // The consumer can start another iteration only after the member has left.
       onEnd: () => {},
@@ -88,7 +88,7 @@ export class Membership {
       iteration: this.iteration,
       starts: this.#starts,
       commits,
-      inHand: this.inHand,
+      activeWork: this.activeWork,
       hooks: this.#hooks,
       onChanged: () => this.wake(),
       onReleased: () => this.#session.heartbeatSoon(),
@@ -104,11 +104,11 @@ export class Membership {
       owned: () => this.claims.owned,
       onAssignment: (assignment) => {
         this.claims.assign(assignment);
-        this.changes.tell();
+        this.changes.notify();
       },
-      onFenced: (why) => this.claims.lose(why),
+      onFenced: (reason) => this.claims.lose(reason),
     });
-    this.#following = this.claims.follow();
+    this.#reconcileLoop = this.claims.reconcile();
   }
 
   get member(): MemberIdentity | undefined {
@@ -120,24 +120,24 @@ export class Membership {
   }
 
   /** Whether it was aborted before it started to join, so that there is nothing to leave. */
-  get isVoid(): boolean {
+  get isAbortedEarly(): boolean {
     return !this.#hasBegun && this.iteration.isOver;
   }
 
   /** Whether a record may be delivered now. Recheck after `changes` is notified. */
-  get mayHandOut(): boolean {
-    return !this.claims.isExclusive && this.#nowMs < this.#session.sureUntilMs;
+  get mayDeliver(): boolean {
+    return !this.claims.isExclusive && this.#nowMs < this.#session.leaseUntilMs;
   }
 
   /**
    * Returns a promise for the next event-loop tick if the time slice is used up, and otherwise
    * null. Delivering buffered records involves no I/O, so it could starve heartbeats and commits.
    */
-  takeBreak(): Promise<void> | null {
+  yieldIfDue(): Promise<void> | null {
     if (this.#nowMs < this.#breakAtMs) return null;
     return new Promise((resolve) => {
       this.#runtime.timers.soon(() => {
-        this.#breakAtMs = this.#nowMs + busyMsMax;
+        this.#breakAtMs = this.#nowMs + timeSliceMs;
         resolve();
       });
     });
@@ -148,7 +148,7 @@ export class Membership {
     const { autoCommitMs, maxProcessingMs } = this.#options.group;
     this.#hasBegun = true;
     try {
-      await this.iteration.asking(async (context) => {
+      await this.iteration.withRequestContext(async (context) => {
         await this.#starts.prepare(context);
         await ready?.(context.signal);
       });
@@ -156,7 +156,7 @@ export class Membership {
       if (!this.iteration.isOver) this.fail(error);
     }
     if (this.iteration.isOver) return;
-    this.#speaking = this.#session.run().catch((error: unknown) => this.#abandon(error));
+    this.#sessionLoop = this.#session.run().catch((error: unknown) => this.#abandon(error));
     void this.#every(Math.min(waitingAfterMs, maxProcessingMs), () => this.#watch());
     if (autoCommitMs === false) return;
     void this.#every(autoCommitMs, () => this.#autoCommit());
@@ -166,8 +166,8 @@ export class Membership {
   async commit(offsets: readonly OffsetToCommit[] | undefined): Promise<void> {
     const { isLoop, offsets: context } = this.#options;
     if (offsets !== undefined) checkArray(offsets, "offsets to commit");
-    else if (this.#hooks.running === null) this.#throwIfWorkIsVoid();
-    for (const work of isLoop ? this.inHand.all : []) {
+    else if (this.#hooks.running === null) this.#throwIfWorkWasLost();
+    for (const work of isLoop ? this.activeWork.all : []) {
       work.claim.released.signal.throwIfAborted();
       if (offsets === undefined) work.claim.finish(work);
     }
@@ -181,7 +181,7 @@ export class Membership {
 
   wake(): void {
     this.iteration.wake();
-    this.changes.tell();
+    this.changes.notify();
   }
 
   /** Fails the iteration. Finished work is still committed. */
@@ -215,13 +215,13 @@ export class Membership {
   async #leave(): Promise<void> {
     this.iteration.stop();
     // Do not wait for the loop's current record, because the loop body may be awaiting this call.
-    this.#hasDroppedWork = this.isLoop && this.inHand.all.length > 0;
-    if (this.isLoop) for (const work of this.inHand.all) this.inHand.end(work);
+    this.#hasDroppedWork = this.isLoop && this.activeWork.all.length > 0;
+    if (this.isLoop) for (const work of this.activeWork.all) this.activeWork.end(work);
     this.claims.leave();
-    await Promise.race([this.#following, this.#overdue.promise]);
+    await Promise.race([this.#reconcileLoop, this.#overdue.promise]);
     this.#isDone = true;
-    this.#session.leave({ keepsPlace: !this.#isHanging });
-    await within(this.#runtime, this.#speaking, leaveWaitMsMax);
+    this.#session.leave({ keepsAssignment: !this.#isHanging });
+    await within(this.#runtime, this.#sessionLoop, leaveWaitMsMax);
     const left = new SordiniError("CLIENT_CLOSED", "The consumer has left its group");
     this.#ending.abort(left);
     this.#commits.failAll(left);
@@ -255,50 +255,50 @@ export class Membership {
   /** Reports slow work to `onWaiting`. Throws if the application exceeds `maxProcessingMs`. */
   #watch(): void {
     const { maxProcessingMs } = this.#options.group;
-    const stuck: Stuck[] = [...(this.#session.trouble?.stuck ?? [])];
-    const busy = this.#busiest();
+    const stuck: Stuck[] = [...(this.#session.failures?.stuck ?? [])];
+    const busy = this.#longestRunning();
     const tookMs = this.#nowMs - (busy?.sinceMs ?? 0);
     if (busy !== null && (busy.isWaitedFor || tookMs > maxProcessingMs / 2)) {
-      const { name, place, sinceMs } = busy;
-      const what =
-        `Processing ${name} of ${placeName(place)} has taken ${inSeconds(tookMs)}. ` +
+      const { name, topicPartition, sinceMs } = busy;
+      const message =
+        `Processing ${name} of ${partitionName(topicPartition)} has taken ${inSeconds(tookMs)}. ` +
         `The consumer leaves its group after ${inSeconds(maxProcessingMs)} (maxProcessingMs).`;
-      const error = new SordiniError("PROCESSING_TIMED_OUT", what, place);
+      const error = new SordiniError("PROCESSING_TIMED_OUT", message, topicPartition);
       this.#isHanging = tookMs > maxProcessingMs;
       // Do not wait for `onLost`, which would queue behind the hanging hook.
       if (this.#isHanging && this.#hooks.running !== null) this.#overdue.resolve();
       if (this.#isHanging) throw error;
-      stuck.push({ place, sinceMs, attempts: 0, error });
+      stuck.push({ target: topicPartition, sinceMs, attempts: 0, error });
     }
-    this.#waits.tell(stuck);
+    this.#waits.report(stuck);
   }
 
   /** Returns the hook or record that the application has been processing for the longest time. */
-  #busiest() {
+  #longestRunning() {
     const hook = this.#hooks.running;
-    const { work, sinceMs = Infinity } = this.inHand.oldest ?? {};
+    const { work, sinceMs = Infinity } = this.activeWork.oldest ?? {};
     if (hook !== null && hook.sinceMs < sinceMs) return { ...hook, isWaitedFor: true };
     if (work === undefined) return null;
     const { claim, offset } = work;
-    return { name: `offset ${offset}`, place: claim, sinceMs, isWaitedFor: claim.isRevoked };
+    return { name: `offset ${offset}`, topicPartition: claim, sinceMs, isWaitedFor: claim.isRevoked };
   }
 
   /**
    * Throws if the caller's record cannot be committed, so that an empty commit does not succeed.
    */
-  #throwIfWorkIsVoid(): void {
+  #throwIfWorkWasLost(): void {
     if (this.#hasDroppedWork) {
-      const what = "The consumer is leaving its group. The next owner will read this record again.";
-      throw new SordiniError("CLIENT_CLOSED", what);
+      const message = "The consumer is leaving its group. The next owner will read this record again.";
+      throw new SordiniError("CLIENT_CLOSED", message);
     }
-    const { all } = this.inHand;
+    const { all } = this.activeWork;
     if (all.every(({ claim }) => claim.isReleased)) all[0]?.claim.released.signal.throwIfAborted();
   }
 
   #entryOf(given: OffsetToCommit): CommitEntry {
     const required = ["topic", "partition", "offset"];
-    refuseUnknown(given, {
-      what: "an offset to commit",
+    checkOptionNames(given, {
+      subject: "an offset to commit",
       known: [...required, "metadata"],
       required,
     });
@@ -310,14 +310,14 @@ export class Membership {
     if (metadata.length <= groupTextLengthMax) {
       return { claim, given: { offset, round: claim.round }, metadata };
     }
-    const what = `Offset metadata of ${metadata.length} characters exceeds offset.metadata.max.bytes`;
-    throw new SordiniError("OFFSET_METADATA_TOO_LARGE", what, claim);
+    const message = `Offset metadata of ${metadata.length} characters exceeds offset.metadata.max.bytes`;
+    throw new SordiniError("OFFSET_METADATA_TOO_LARGE", message, claim);
   }
 
-  #timedOut(what: string, afterMs: number): TimeoutError {
-    const cause = this.#session.trouble?.stuck[0]?.error ?? undefined;
-    const why = cause === undefined ? "" : `: ${cause.message}`;
-    return new TimeoutError(`${what} within ${inSeconds(afterMs)}${why}`, { cause });
+  #timedOut(subject: string, afterMs: number): TimeoutError {
+    const cause = this.#session.failures?.stuck[0]?.error ?? undefined;
+    const reason = cause === undefined ? "" : `: ${cause.message}`;
+    return new TimeoutError(`${subject} within ${inSeconds(afterMs)}${reason}`, { cause });
   }
 
   get #nowMs(): Millis {

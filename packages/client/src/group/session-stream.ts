@@ -3,17 +3,17 @@ import { groupService, type ReceivedResponseOf, type RequestOf } from "@sordini/
 import { type CoordinatorContext, findCoordinator } from "../cluster/coordinators.ts";
 import { openStream, type StreamContext } from "../cluster/stream.ts";
 import { type SordiniError, TimeoutError } from "../errors.ts";
-import { coordinatorCallMs, silentCoordinatorMs } from "../limits.ts";
+import { coordinatorCallMs, silentBrokerMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import type { OpenStream } from "../runtime/transport.ts";
 
 type Request = RequestOf<typeof groupService.session>;
-export type Answer = ReceivedResponseOf<typeof groupService.session>;
+export type SessionResponse = ReceivedResponseOf<typeof groupService.session>;
 
 export interface SessionStreamOptions extends CoordinatorContext, Omit<StreamContext, "timers"> {
   readonly groupId: string;
   readonly address: Address;
-  readonly onNews: () => void;
+  readonly onChange: () => void;
   /** Called once when the stream ends for any reason. */
   readonly onClosed: () => void;
 }
@@ -22,14 +22,14 @@ export interface SessionStreamOptions extends CoordinatorContext, Omit<StreamCon
 export class SessionStream {
   readonly #options: SessionStreamOptions;
   readonly #stream: OpenStream<typeof groupService.session>;
-  #answer: PromiseWithResolvers<Answer> | null = null;
+  #response: PromiseWithResolvers<SessionResponse> | null = null;
   #closedBy: SordiniError | null = null;
 
   constructor(options: SessionStreamOptions) {
     this.#options = options;
-    const place = { ...options, timers: options.runtime.timers, kind: "session" } as const;
-    this.#stream = openStream(place, groupService.session, {
-      onMessage: (message) => (message.hasNews ? options.onNews() : this.#answer?.resolve(message)),
+    const target = { ...options, timers: options.runtime.timers, kind: "session" } as const;
+    this.#stream = openStream(target, groupService.session, {
+      onMessage: (message) => (message.hasNews ? options.onChange() : this.#response?.resolve(message)),
       onDrain: () => {},
       onClosed: (error) => this.close(error),
     });
@@ -40,31 +40,31 @@ export class SessionStream {
   }
 
   /** Sends a request. Only one may be in flight. Rejects if the stream ends or times out. */
-  async ask(request: Request): Promise<Answer> {
+  async send(request: Request): Promise<SessionResponse> {
     if (this.#closedBy !== null) throw this.#closedBy;
     const { timers } = this.#options.runtime;
     let silentMs = 0;
     const onSilence = (): void => {
-      silentMs += silentCoordinatorMs;
-      timer = timers.after(silentCoordinatorMs, onSilence);
+      silentMs += silentBrokerMs;
+      timer = timers.after(silentBrokerMs, onSilence);
       if (silentMs >= coordinatorCallMs) this.#giveUp();
       else void this.#giveUpIfReplaced();
     };
-    let timer = timers.after(silentCoordinatorMs, onSilence);
-    this.#answer = Promise.withResolvers();
+    let timer = timers.after(silentBrokerMs, onSilence);
+    this.#response = Promise.withResolvers();
     this.#stream.write(request);
     try {
-      return await this.#answer.promise;
+      return await this.#response.promise;
     } finally {
       timer.cancel();
     }
   }
 
-  close(why: SordiniError): void {
+  close(reason: SordiniError): void {
     if (this.#closedBy !== null) return;
-    this.#closedBy = why;
+    this.#closedBy = reason;
     this.#stream.cancel();
-    this.#answer?.reject(why);
+    this.#response?.reject(reason);
     this.#options.onClosed();
   }
 

@@ -1,14 +1,14 @@
 import type { Millis } from "@sordini/base";
-import { Changes } from "../changes.ts";
+import { Notifier } from "../changes.ts";
 import {
   type CoordinatorContext,
   findCoordinator,
-  mayPass,
-  unlessRefused,
+  isRetriableError,
+  throwIfError,
 } from "../cluster/coordinators.ts";
 import type { StreamContext } from "../cluster/stream.ts";
 import { SordiniError } from "../errors.ts";
-import { answerWaitMsMax, heartbeatMsMax, instanceReleaseMs, sureMsMax } from "../limits.ts";
+import { requestTimeoutMsMax, heartbeatMsMax, instanceReleaseMs, leaseMsMax } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import type { MemberIdentity } from "../types/group.ts";
 import { pause, retryDelayMs } from "../waiting.ts";
@@ -35,13 +35,13 @@ export interface SessionOptions extends CoordinatorContext, Omit<StreamContext, 
   /** Called after each heartbeat, even if the assignment is unchanged. */
   readonly onAssignment: (assignment: Assignment) => void;
   /** Called when the member was fenced. It must drop all partitions before the session rejoins. */
-  readonly onFenced: (why: SordiniError) => void;
+  readonly onFenced: (error: SordiniError) => void;
 }
 
 /** The special member epochs of a heartbeat (KIP-848). */
 const epochs = { joining: 0, leaving: -1, away: -2 } as const;
 
-const fencings: ReadonlySet<string> = new Set([
+const fencingErrors: ReadonlySet<string> = new Set([
   "UNKNOWN_MEMBER_ID",
   "FENCED_MEMBER_EPOCH",
   "STALE_MEMBER_EPOCH",
@@ -54,7 +54,7 @@ const fencings: ReadonlySet<string> = new Set([
  */
 export class Session {
   readonly #options: SessionOptions;
-  readonly #changes = new Changes();
+  readonly #changes = new Notifier();
   #stream: SessionStream | null = null;
   /**
    * The last stream's address. It is tried first, as the grace period is too short for a lookup.
@@ -66,11 +66,11 @@ export class Session {
   #heartbeatAtMs: Millis = 0;
   #isHeartbeatDue = true;
   /** When the last accepted heartbeat was sent. Null if the member has never joined. */
-  #heardMs: Millis | null = null;
+  #lastHeartbeatMs: Millis | null = null;
   /** Until this time, the coordinator will not reassign the member's partitions. */
-  sureUntilMs: Millis = Number.NEGATIVE_INFINITY;
+  leaseUntilMs: Millis = Number.NEGATIVE_INFINITY;
   /** The current series of failures, or null while the session is healthy. */
-  trouble: Wait | null = null;
+  failures: Wait | null = null;
 
   constructor(options: SessionOptions) {
     this.#options = options;
@@ -86,23 +86,23 @@ export class Session {
   /** Joins the group and runs until the member leaves. Rejects with a fatal error. */
   async run(): Promise<void> {
     const { runtime, signal } = this.#options;
-    let failures = 0;
+    let failureCount = 0;
     while (this.#lastEpoch === null) {
       try {
         await this.#step();
-        if (this.trouble === null) failures = 0;
+        if (this.failures === null) failureCount = 0;
       } catch (error) {
         this.#recover(error);
-        await pause(runtime, retryDelayMs(runtime.rng, ++failures), signal);
+        await pause(runtime, retryDelayMs(runtime.rng, ++failureCount), signal);
       }
     }
     // Ignore a failure: closing the stream also removes the member, only slightly later.
-    await this.#stream?.ask({ heartbeat: { memberEpoch: this.#lastEpoch } }).catch(() => null);
+    await this.#stream?.send({ heartbeat: { memberEpoch: this.#lastEpoch } }).catch(() => null);
   }
 
   /** Wakes the session, for example to send a queued commit. */
   wake(): void {
-    this.#changes.tell();
+    this.#changes.notify();
   }
 
   heartbeatSoon(): void {
@@ -111,9 +111,9 @@ export class Session {
   }
 
   /** Leaves the group. With `keepsAssignment`, a static member's partitions await its restart. */
-  leave({ keepsPlace }: { readonly keepsPlace: boolean }): void {
+  leave({ keepsAssignment }: { readonly keepsAssignment: boolean }): void {
     const isStatic = this.#options.group.instanceId !== undefined;
-    this.#lastEpoch = isStatic && keepsPlace ? epochs.away : epochs.leaving;
+    this.#lastEpoch = isStatic && keepsAssignment ? epochs.away : epochs.leaving;
     this.wake();
   }
 
@@ -125,7 +125,7 @@ export class Session {
     if (this.#isHeartbeatDue || idleMs <= 0) return this.#heartbeat(stream);
     const commit = commits.next();
     if (commit !== null) return this.#commit(stream, commit);
-    this.trouble = null;
+    this.failures = null;
     // Promise.race with a timer would leak a listener on the notifier's promise each time.
     const timer = runtime.timers.after(Math.ceil(idleMs), () => this.wake());
     return this.#changes.next().finally(() => timer.cancel());
@@ -140,14 +140,14 @@ export class Session {
       ...this.#options,
       groupId,
       address,
-      onNews: () => this.heartbeatSoon(),
+      onChange: () => this.heartbeatSoon(),
       onClosed: () => {
-        this.sureUntilMs = Math.min(this.sureUntilMs, this.#nowMs + this.#welcome.graceMs);
+        this.leaseUntilMs = Math.min(this.leaseUntilMs, this.#nowMs + this.#welcome.graceMs);
         this.heartbeatSoon();
       },
     });
     const hello = { groupId, memberId: this.#welcome.memberId, instanceId };
-    this.#welcome = present((await this.#stream.ask({ hello })).welcome);
+    this.#welcome = present((await this.#stream.send({ hello })).welcome);
     this.#address = address;
   }
 
@@ -161,16 +161,16 @@ export class Session {
       topicPattern: subscription.pattern,
       assignor: group.assignor ?? "",
       // Allow for the current record, plus the hook and the commit.
-      rebalanceTimeoutMs: Math.min(group.maxProcessingMs + sureMsMax, answerWaitMsMax),
+      rebalanceTimeoutMs: Math.min(group.maxProcessingMs + leaseMsMax, requestTimeoutMsMax),
       owned: byTopic(owned()),
     };
-    const assignment = present(unlessRefused(await stream.ask({ heartbeat })).assignment);
+    const assignment = present(throwIfError(await stream.send({ heartbeat })).assignment);
     const { memberEpoch, heartbeatIntervalMs, topics, isSettled } = assignment;
-    const sureMs = Math.min(this.#welcome.sessionTimeoutMs, sureMsMax);
+    const leaseMs = Math.min(this.#welcome.sessionTimeoutMs, leaseMsMax);
     this.#epoch = memberEpoch;
-    this.#heardMs = sentMs;
-    this.#heartbeatAtMs = this.#nowMs + Math.min(heartbeatIntervalMs, heartbeatMsMax, sureMs / 2);
-    if (stream.isOpen) this.sureUntilMs = sentMs + sureMs;
+    this.#lastHeartbeatMs = sentMs;
+    this.#heartbeatAtMs = this.#nowMs + Math.min(heartbeatIntervalMs, heartbeatMsMax, leaseMs / 2);
+    if (stream.isOpen) this.leaseUntilMs = sentMs + leaseMs;
     const partitions = topics.flatMap(({ topic, topicId, partitions: numbers }) =>
       numbers.map((partition) => ({ topic, topicId, partition })),
     );
@@ -178,15 +178,15 @@ export class Session {
   }
 
   async #commit(stream: SessionStream, { offsets, settle }: Commit): Promise<void> {
-    const answer = await stream.ask({ commit: { memberEpoch: this.#epoch, offsets } });
+    const response = await stream.send({ commit: { memberEpoch: this.#epoch, offsets } });
     try {
-      unlessRefused(answer);
+      throwIfError(response);
       settle(null);
     } catch (error) {
-      if (mayPass(error) || isFencing(error)) throw error;
+      if (isRetriableError(error) || isFencing(error)) throw error;
       settle(error as SordiniError);
     }
-    this.trouble = null;
+    this.failures = null;
   }
 
   /** Prepares to retry after an error, or throws it if it is fatal. */
@@ -197,32 +197,32 @@ export class Session {
     this.#isHeartbeatDue = true;
     const isMember = this.#epoch !== epochs.joining;
     // A slow join can be fenced and retried, but a group of another type rejects every join.
-    const isUnwelcome = !isMember && error.code === "GROUP_ID_NOT_FOUND";
-    if (isFencing(error) && !isUnwelcome) return this.#fenced(error);
+    const isJoinRejected = !isMember && error.code === "GROUP_ID_NOT_FOUND";
+    if (isFencing(error) && !isJoinRejected) return this.#fenced(error);
     // Restart the timeout: a new coordinator has only just begun waiting for the old instance.
     const isUnreleased = error.code === "UNRELEASED_INSTANCE_ID";
-    if (isUnreleased && this.trouble?.stuck[0]?.error?.code !== error.code) this.trouble = null;
-    this.trouble ??= new Wait(runtime.clock);
-    this.trouble.failed(error);
-    if (this.#nowMs - this.trouble.sinceMs >= this.#patienceMs(error)) throw error;
-    if (this.#stream?.isOpen !== true) brokers.moveOn();
-    const silentMs = this.#nowMs - (this.#heardMs ?? 0);
+    if (isUnreleased && this.failures?.stuck[0]?.error?.code !== error.code) this.failures = null;
+    this.failures ??= new Wait(runtime.clock);
+    this.failures.failed(error);
+    if (this.#nowMs - this.failures.sinceMs >= this.#retryTimeoutMs(error)) throw error;
+    if (this.#stream?.isOpen !== true) brokers.rotate();
+    const silentMs = this.#nowMs - (this.#lastHeartbeatMs ?? 0);
     if (isMember && silentMs >= this.#welcome.sessionTimeoutMs) this.#fenced(error);
   }
 
-  #patienceMs({ code, retriable }: SordiniError): number {
+  #retryTimeoutMs({ code, retriable }: SordiniError): number {
     // The previous process of this static member may have died only moments ago.
     if (code === "UNRELEASED_INSTANCE_ID") return instanceReleaseMs;
     if (!retriable) return 0;
-    return this.#heardMs === null ? this.#options.brokers.requestTimeoutMs : Infinity;
+    return this.#lastHeartbeatMs === null ? this.#options.brokers.requestTimeoutMs : Infinity;
   }
 
   #fenced(cause: SordiniError): void {
     this.#epoch = epochs.joining;
-    this.sureUntilMs = Number.NEGATIVE_INFINITY;
-    const what = `The consumer has lost its partitions in group "${this.#options.group.group}"`;
-    const why = new SordiniError("FENCED_MEMBER_EPOCH", `${what}: ${cause.message}`, { cause });
-    this.#options.onFenced(why);
+    this.leaseUntilMs = Number.NEGATIVE_INFINITY;
+    const message = `The consumer has lost its partitions in group "${this.#options.group.group}"`;
+    const error = new SordiniError("FENCED_MEMBER_EPOCH", `${message}: ${cause.message}`, { cause });
+    this.#options.onFenced(error);
   }
 
   get #nowMs(): Millis {
@@ -231,7 +231,7 @@ export class Session {
 }
 
 function isFencing(error: unknown): boolean {
-  return error instanceof SordiniError && fencings.has(error.code);
+  return error instanceof SordiniError && fencingErrors.has(error.code);
 }
 
 function present<T>(field: T | null): T {

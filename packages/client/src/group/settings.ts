@@ -14,8 +14,8 @@ export function groupSettings(options: GroupOptions): GroupSettings | null {
   const { group, autoCommitMs = autoCommitMsDefault } = options;
   const { maxProcessingMs = maxProcessingMsDefault } = options;
   if (group === undefined) {
-    const idle = groupOptionNames.find((name) => options[name] !== undefined);
-    if (idle !== undefined) throw needsGroup(idle);
+    const orphaned = groupOptionNames.find((name) => options[name] !== undefined);
+    if (orphaned !== undefined) throw needsGroup(orphaned);
     return null;
   }
   checkTypes(options, { group: "string", instanceId: "string", assignor: ["uniform", "range"] });
@@ -25,12 +25,12 @@ export function groupSettings(options: GroupOptions): GroupSettings | null {
   for (const name of ["group", "instanceId"] as const) {
     const length = options[name]?.length ?? 1;
     if (length >= 1 && length <= groupTextLengthMax) continue;
-    const what = `${name} must have 1 to ${groupTextLengthMax} characters, got ${length}`;
-    throw new SordiniError(name === "group" ? "INVALID_GROUP_ID" : "INVALID_CONFIG", what);
+    const message = `${name} must have 1 to ${groupTextLengthMax} characters, got ${length}`;
+    throw new SordiniError(name === "group" ? "INVALID_GROUP_ID" : "INVALID_CONFIG", message);
   }
   return { ...options, group, autoCommitMs, maxProcessingMs };
 }
 
-export function needsGroup(what: string): SordiniError {
-  return invalid(`${what} requires a consumer group: client.consumer({ group: "..." })`);
+export function needsGroup(message: string): SordiniError {
+  return invalid(`${message} requires a consumer group: client.consumer({ group: "..." })`);
 }

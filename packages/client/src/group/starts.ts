@@ -1,9 +1,9 @@
 import { clientService, groupService } from "@sordini/rpc";
 import { inChunks } from "../cluster/chunks.ts";
-import { askCoordinator, type CoordinatorContext, mayPass } from "../cluster/coordinators.ts";
+import { callCoordinator, type CoordinatorContext, isRetriableError } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-questions.ts";
 import { offsetKinds } from "../cluster/offsets.ts";
-import { byPlace, placeName } from "../cluster/places.ts";
+import { indexByPartition, partitionName } from "../cluster/places.ts";
 import { findStarts, partitionsOf } from "../consumer/start.ts";
 import { attemptTimeoutMsMax, namesPerRequestMax, startTogetherMs } from "../limits.ts";
 import type { ConsumerSettings } from "../options.ts";
@@ -33,7 +33,7 @@ export function fetchCommitted(
 ) {
   return inChunks(all, namesPerRequestMax, async (chunk) => {
     const request = { groupId, partitions: [...chunk] };
-    return (await askCoordinator(context, groupService.fetchOffsets, request)).offsets;
+    return (await callCoordinator(context, groupService.fetchOffsets, request)).offsets;
   });
 }
 
@@ -53,8 +53,8 @@ export class Starts {
     const topics = [...subscription.topics.keys()];
     await partitionsOf(context, topics, settings.from);
     if (settings.from !== "latest") return;
-    const asked = subscription.pattern === "" ? namedTopics(context, topics) : allTopics(context);
-    for (const { topicId, partitions } of await abortable<Sizes>(asked, context.signal)) {
+    const pending = subscription.pattern === "" ? namedTopics(context, topics) : allTopics(context);
+    for (const { topicId, partitions } of await abortable<Sizes>(pending, context.signal)) {
       this.#sizes.set(topicId, partitions.length);
     }
   }
@@ -66,9 +66,9 @@ export class Starts {
     const topicTimeoutMs = Math.min(context.topicTimeoutMs, startTogetherMs);
     for (let attempt = 1; left().length > 0; attempt++) {
       try {
-        await this.#ask({ ...context, topicTimeoutMs }, left(), onFound);
+        await this.#lookUp({ ...context, topicTimeoutMs }, left(), onFound);
       } catch (error) {
-        if (!mayPass(error)) throw error;
+        if (!isRetriableError(error)) throw error;
         wait?.failed(error);
       }
       if (left().length === 0) return;
@@ -78,7 +78,7 @@ export class Starts {
     }
   }
 
-  async #ask(
+  async #lookUp(
     context: LeadersContext,
     partitions: readonly GroupPartition[],
     onFound: StartSearch["onFound"],
@@ -86,7 +86,7 @@ export class Starts {
     const { groupId, settings, subscription } = this.#options;
     await partitionsOf(context, [...new Set(partitions.map(({ topic }) => topic))], "earliest");
     const offsets = await fetchCommitted(context, groupId, partitions);
-    const committed = byPlace(offsets);
+    const committed = indexByPartition(offsets);
     const wanted = offsets.map((each) => ({
       topic: each.topic,
       partition: each.partition,
@@ -99,7 +99,7 @@ export class Starts {
       outOfRange: settings.outOfRange,
       onFound: (found) => {
         const claims = found.flatMap((assigned) => {
-          const known = committed.get(placeName(assigned));
+          const known = committed.get(partitionName(assigned));
           return known?.topicId === assigned.topicId ? [new Claim(assigned, known.offset)] : [];
         });
         onFound(claims);

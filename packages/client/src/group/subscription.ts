@@ -18,8 +18,8 @@ export class Subscription {
       else if (!isPartitionSource(source))
         this.topics.set(topicNameOf(source), definitionOf(source));
       else {
-        const what = "A group member cannot select partitions. Subscribe to the topic or omit group.";
-        throw new SordiniError("INVALID_REQUEST", what);
+        const message = "A group member cannot select partitions. Subscribe to the topic or omit group.";
+        throw new SordiniError("INVALID_REQUEST", message);
       }
     }
     // A RegExp matches anywhere in a name, unless it is anchored.
@@ -27,8 +27,8 @@ export class Subscription {
       .map(({ source, ignoreCase }) => `.*(?${ignoreCase ? "i" : ""}:${source}).*`)
       .join("|");
     if (this.pattern.length > groupTextLengthMax) {
-      const what = `The pattern is too long (${this.pattern.length} characters). List the topics.`;
-      throw new SordiniError("INVALID_REGULAR_EXPRESSION", what);
+      const message = `The pattern is too long (${this.pattern.length} characters). List the topics.`;
+      throw new SordiniError("INVALID_REGULAR_EXPRESSION", message);
     }
   }
 

@@ -14,7 +14,7 @@ export type Outcome =
  * the batch's shared promise.
  */
 export class Batch {
-  readonly place: TopicPartition;
+  readonly topicPartition: TopicPartition;
   readonly createdMs: number;
   /** The number of records. */
   count = 0;
@@ -41,8 +41,8 @@ export class Batch {
   /** The indexes of records with an explicit partition, or null if there are none. */
   #pinned: Set<number> | null = null;
 
-  constructor(place: TopicPartition, createdMs: number) {
-    this.place = place;
+  constructor(topicPartition: TopicPartition, createdMs: number) {
+    this.topicPartition = topicPartition;
     this.createdMs = createdMs;
   }
 
@@ -65,7 +65,7 @@ export class Batch {
     return this.#shared.promise.then(() => {
       const error = this.errorOf(index);
       if (error !== null) throw error;
-      return this.placeOf(index);
+      return this.metadataOf(index);
     });
   }
 
@@ -88,7 +88,7 @@ export class Batch {
     this.#shared?.resolve();
     for (const [index, callback] of this.#callbacks.entries()) {
       if (callback === null) continue;
-      callBack(() => callback(this.errorOf(index), this.placeOf(index)));
+      callBack(() => callback(this.errorOf(index), this.metadataOf(index)));
     }
     for (const wake of this.#waiting) wake();
   }
@@ -108,8 +108,8 @@ export class Batch {
   }
 
   /** Returns the record's partition and offset. The batch must be settled. */
-  placeOf(index: number): RecordMetadata {
-    const { topic, partition } = this.place;
+  metadataOf(index: number): RecordMetadata {
+    const { topic, partition } = this.topicPartition;
     const own = this.#outcomes?.[index];
     // The record may have moved to another partition if the topic was recreated.
     if (own?.error === null) return { topic, partition: own.partition, offset: own.offset };

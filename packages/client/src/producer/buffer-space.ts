@@ -1,13 +1,13 @@
 /** Accounts for the bytes of unacknowledged records, and signals when space is available. */
 export class BufferSpace {
   readonly #bytesMax: number;
-  readonly #onRoom: () => void;
+  readonly #onSpace: () => void;
   #usedBytes = 0;
 
   /** `onSpace` is called whenever bytes are freed and usage is below the limit. */
-  constructor(bytesMax: number, onRoom: () => void) {
+  constructor(bytesMax: number, onSpace: () => void) {
     this.#bytesMax = bytesMax;
-    this.#onRoom = onRoom;
+    this.#onSpace = onSpace;
   }
 
   get usedBytes(): number {
@@ -15,7 +15,7 @@ export class BufferSpace {
   }
 
   /** Whether another record may be added. That record may exceed the limit by its own size. */
-  get hasRoom(): boolean {
+  get hasSpace(): boolean {
     return this.#usedBytes < this.#bytesMax;
   }
 
@@ -25,6 +25,6 @@ export class BufferSpace {
 
   free(bytes: number): void {
     this.#usedBytes -= bytes;
-    if (this.hasRoom) this.#onRoom();
+    if (this.hasSpace) this.#onSpace();
   }
 }

@@ -2,7 +2,7 @@ import { BatchBuilder } from "@sordini/records";
 import { spareBuildersMax } from "../limits.ts";
 
 /** A small pool of batch buffers that all partitions share. */
-export class Builders {
+export class BuilderPool {
   readonly #bytesMax: number;
   readonly #spare: BatchBuilder[] = [];
 
@@ -14,7 +14,7 @@ export class Builders {
     return this.#spare.pop() ?? new BatchBuilder({ bytesMax: this.#bytesMax });
   }
 
-  giveBack(builder: BatchBuilder): void {
+  release(builder: BatchBuilder): void {
     if (this.#spare.length >= spareBuildersMax) return;
     builder.reset();
     this.#spare.push(builder);

@@ -1,6 +1,6 @@
 import type { RecordContent, RecordHeader } from "@sordini/records";
 import { SerializationError, SordiniError } from "../errors.ts";
-import { notASerde, shown } from "../options.ts";
+import { notASerde, formatValue } from "../options.ts";
 import type { OutgoingRecord } from "../types/producer.ts";
 import type { Bytes, Serde, Topic } from "../types/topic.ts";
 
@@ -13,8 +13,8 @@ export function contentOf(topic: Topic, record: AnyRecord): RecordContent {
   const name = nameOf(topic);
   if (typeof record !== "object" || record === null || Array.isArray(record)) {
     const hint = Array.isArray(record) ? ". Use sendMany for several records." : "";
-    const what = `A record must be an object { key, value, headers }, got ${shown(record)}${hint}`;
-    throw new SerializationError(what, { topic: name });
+    const message = `A record must be an object { key, value, headers }, got ${formatValue(record)}${hint}`;
+    throw new SerializationError(message, { topic: name });
   }
   const { key = null, value, headers } = record;
   return {
@@ -55,9 +55,9 @@ function serialize(serde: AnySerde, value: unknown, { topic, side }: Part): unkn
     return serde.serialize(value as never);
   } catch (error) {
     const isSerde = typeof serde?.serialize === "function";
-    const why = isSerde ? (error as Error).message : notASerde(side, serde);
-    const what = `Cannot serialize the ${side}: ${why}`;
-    throw new SerializationError(what, { topic, cause: error });
+    const reason = isSerde ? (error as Error).message : notASerde(side, serde);
+    const message = `Cannot serialize the ${side}: ${reason}`;
+    throw new SerializationError(message, { topic, cause: error });
   }
 }
 
@@ -74,16 +74,16 @@ function toHeaders(headers: unknown, topic: string): readonly RecordHeader[] {
   const malformed = (found: string): SerializationError =>
     new SerializationError(`${found}. Pass { name: value } or [[name, value], ...]`, { topic });
   if (typeof headers !== "object" || headers === null) {
-    throw malformed(`headers is ${shown(headers)}`);
+    throw malformed(`headers is ${formatValue(headers)}`);
   }
   const pairs = Symbol.iterator in headers ? headers : Object.entries(headers);
   return Array.from(pairs as Iterable<unknown>, (pair, index) => {
     if (!Array.isArray(pair) || pair.length !== 2) throw malformed(`Header ${index} is not a pair`);
     const [key, value] = pair as unknown[];
-    if (typeof key !== "string") throw malformed(`The name of header ${index} is ${shown(key)}`);
+    if (typeof key !== "string") throw malformed(`The name of header ${index} is ${formatValue(key)}`);
     if (value === null || isBytes(value)) return { key, value };
-    const what = `Header "${key}" must be bytes, a string or null, got ${shown(value)}`;
-    throw new SerializationError(what, { topic });
+    const message = `Header "${key}" must be bytes, a string or null, got ${formatValue(value)}`;
+    throw new SerializationError(message, { topic });
   });
 }
 
@@ -95,6 +95,6 @@ function isBytes(value: unknown): value is Bytes {
 export function nameOf(topic: Topic | undefined): string {
   const name = typeof topic === "string" ? topic : topic?.name;
   if (typeof name === "string") return name;
-  const what = `Expected a topic name or { name }, as in send("orders", record), got ${shown(topic)}`;
-  throw new SordiniError("INVALID_TOPIC_EXCEPTION", what);
+  const message = `Expected a topic name or { name }, as in send("orders", record), got ${formatValue(topic)}`;
+  throw new SordiniError("INVALID_TOPIC_EXCEPTION", message);
 }

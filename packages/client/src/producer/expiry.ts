@@ -12,8 +12,8 @@ export interface ExpiryTimes {
  */
 export function expireBatches(queue: PartitionQueue, times: ExpiryTimes): void {
   const { now, deliveryTimeoutMs, topicTimeoutMs } = times;
-  const { unknownSinceMs, place } = queue;
-  if (queue.isUnderWay) return;
+  const { unknownSinceMs, topicPartition } = queue;
+  if (queue.isInFlight) return;
   if (unknownSinceMs !== null && now - unknownSinceMs >= topicTimeoutMs) {
     queue.failWaiting(
       () => topicGone(queue),
@@ -25,15 +25,15 @@ export function expireBatches(queue: PartitionQueue, times: ExpiryTimes): void {
   queue.failWaiting(
     () => {
       const tries = queue.failures === 1 ? "1 attempt" : `${queue.failures} attempts`;
-      const why = queue.lastError === null ? "" : `; last error: ${queue.lastError.message}`;
-      const what = `Not acknowledged within ${deliveryTimeoutMs} ms after ${tries}${why}`;
-      return new TimeoutError(what, { ...place, cause: queue.lastError });
+      const reason = queue.lastError === null ? "" : `; last error: ${queue.lastError.message}`;
+      const message = `Not acknowledged within ${deliveryTimeoutMs} ms after ${tries}${reason}`;
+      return new TimeoutError(message, { ...topicPartition, cause: queue.lastError });
     },
     ({ createdMs }) => now - createdMs >= deliveryTimeoutMs,
   );
 }
 
-function topicGone({ place, lastError }: PartitionQueue): SordiniError {
-  const what = `Topic "${place.topic}" no longer exists`;
-  return new SordiniError("UNKNOWN_TOPIC_OR_PARTITION", what, { ...place, cause: lastError });
+function topicGone({ topicPartition, lastError }: PartitionQueue): SordiniError {
+  const message = `Topic "${topicPartition.topic}" no longer exists`;
+  return new SordiniError("UNKNOWN_TOPIC_OR_PARTITION", message, { ...topicPartition, cause: lastError });
 }

@@ -17,13 +17,13 @@ export interface ManySends<R> {
  */
 export function waitingMany<R>({ records, put, sinceMs, signal }: ManySends<R>): WaitingMany {
   const outcome = Promise.withResolvers<RecordMetadata[]>();
-  const places: RecordMetadata[] = [];
+  const results: RecordMetadata[] = [];
   let firstError: SordiniError | null = null;
   /** The number of unsettled records, plus one until the iterable is exhausted. */
   let open = 1;
   const settleOne = (): void => {
     if (--open > 0) return;
-    if (firstError === null) outcome.resolve(places);
+    if (firstError === null) outcome.resolve(results);
     else outcome.reject(firstError);
   };
 
@@ -33,9 +33,9 @@ export function waitingMany<R>({ records, put, sinceMs, signal }: ManySends<R>):
       for (const record of source) {
         signal?.throwIfAborted();
         const index = count++;
-        put(record, (error, place) => {
+        put(record, (error, metadata) => {
           firstError ??= error;
-          places[index] = place;
+          results[index] = metadata;
           settleOne();
         });
         open += 1;

@@ -13,7 +13,7 @@ import { offLoopBytesMin } from "../limits.ts";
 import { compressOffLoop, hasOffLoopForm } from "../off-loop.ts";
 
 /** An encoded batch without its sequence number and CRC. It may still be compressing. */
-export type Packed =
+export type EncodedBatch =
   | { readonly bytes: Uint8Array; readonly plain: null }
   | { readonly bytes: Promise<Uint8Array>; readonly plain: Uint8Array };
 
@@ -21,19 +21,19 @@ export type Packed =
  * Encodes a batch, after which the builder can be reused. Large gzip and zstd batches are
  * compressed on the thread pool, and all others synchronously.
  */
-export function pack(builder: BatchBuilder, codec: CompressionCodec): Packed {
+export function encodeBatch(builder: BatchBuilder, codec: CompressionCodec): EncodedBatch {
   if (builder.sizeBytes < offLoopBytesMin || !hasOffLoopForm(codec)) {
     const packing = { codec, compression: nodeCompression };
-    return { bytes: builder.build({ crc32c: later, compressWith: packing }), plain: null };
+    return { bytes: builder.build({ crc32c: deferredCrc, compressWith: packing }), plain: null };
   }
-  const plain = builder.build({ crc32c: later });
+  const plain = builder.build({ crc32c: deferredCrc });
   const records = plain.subarray(batchOverheadBytes);
   const bytes = compressOffLoop(codec, records).then((block) => assemble(plain, block, codec));
   return { bytes, plain };
 }
 
 /** The CRC covers the sequence number, so it is computed when the batch is first sent. */
-const later: Crc32c = () => 0;
+const deferredCrc: Crc32c = () => 0;
 
 function assemble(plain: Uint8Array, block: Uint8Array, codec: CompressionCodec): Uint8Array {
   const bytes = new Uint8Array(batchOverheadBytes + block.length);

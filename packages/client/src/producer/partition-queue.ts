@@ -7,38 +7,38 @@ import {
 } from "@sordini/records";
 import { systemCrc32c } from "../crc.ts";
 import { SordiniError } from "../errors.ts";
-import { batchesPerRequestMax, singleRecordBatchBytesMax } from "../limits.ts";
+import { batchesPerRequestMax, uncompressedBatchBytesMax } from "../limits.ts";
 import type { Guard } from "../runtime/guard.ts";
 import type { Stuck } from "../waits.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { rejected } from "../waiting.ts";
 import { Batch, type Outcome } from "./batch.ts";
 import type { BufferSpace } from "./buffer-space.ts";
-import type { Builders } from "./builders.ts";
-import { pack } from "./pack.ts";
-import type { ProducerName } from "./producer-name.ts";
+import type { BuilderPool } from "./builders.ts";
+import { encodeBatch } from "./pack.ts";
+import type { ProducerIdManager } from "./producer-name.ts";
 import { type Part, splitBatch } from "./regroup.ts";
 import { Sequence } from "./sequence.ts";
 
 export interface QueueContext {
   readonly clock: Clock;
-  readonly builders: Builders;
+  readonly builders: BuilderPool;
   readonly compression: CompressionCodec;
   readonly space: BufferSpace;
   readonly guard: Guard;
   /** Null if the producer is not idempotent. */
-  readonly name: ProducerName | null;
+  readonly producerIds: ProducerIdManager | null;
   /** Called when a batch is full or has finished compressing, and should be sent. */
   readonly onReady: () => void;
 }
 
 /** Consecutive batches of one partition that are sent in one request and share its result. */
-export interface Run {
+export interface RecordSet {
   readonly queue: PartitionQueue;
   readonly batches: readonly Batch[];
   readonly sizeBytes: number;
   /** The non-retriable error that the leader returned, if any. */
-  refusal: SordiniError | null;
+  rejection: SordiniError | null;
 }
 
 /**
@@ -51,15 +51,15 @@ export interface Run {
  * number, because it could then be stored twice.
  */
 export class PartitionQueue {
-  readonly place: TopicPartition;
+  readonly topicPartition: TopicPartition;
   readonly #context: QueueContext;
   #open: { readonly batch: Batch; readonly builder: BatchBuilder } | null = null;
   readonly #closed: Batch[] = [];
   /** In the order in which they were sent. */
-  #underWay: Run[] = [];
+  #inFlight: RecordSet[] = [];
   readonly #sequence: Sequence;
   /** Whether the leader has acknowledged a batch, and so knows the current sequence. */
-  #isSteady = false;
+  #isSequenceConfirmed = false;
   /** Bytes of records that are queued or in flight. */
   bufferedBytes = 0;
   /** Total bytes ever appended. */
@@ -76,31 +76,31 @@ export class PartitionQueue {
   /** When brokers started to report that the topic does not exist. */
   unknownSinceMs: number | null = null;
   /** Drops to 1 after a multi-batch record set is rejected, to find the offending batch. */
-  #runBatchesMax = batchesPerRequestMax;
+  #batchesPerSetMax = batchesPerRequestMax;
   /** Whether the queue is on the sender's ready list. */
   isListed = false;
 
-  constructor(place: TopicPartition, context: QueueContext) {
-    this.place = place;
+  constructor(topicPartition: TopicPartition, context: QueueContext) {
+    this.topicPartition = topicPartition;
     this.#context = context;
-    this.#sequence = new Sequence(context.name);
+    this.#sequence = new Sequence(context.producerIds);
   }
 
-  get isUnderWay(): boolean {
-    return this.#underWay.length > 0;
+  get isInFlight(): boolean {
+    return this.#inFlight.length > 0;
   }
 
   /** Returns false if the record set has been settled or requeued. */
-  isAwaited(run: Run): boolean {
-    return this.#underWay.includes(run);
+  isAwaited(recordSet: RecordSet): boolean {
+    return this.#inFlight.includes(recordSet);
   }
 
-  get firstUnderWay(): Run | undefined {
-    return this.#underWay[0];
+  get firstInFlight(): RecordSet | undefined {
+    return this.#inFlight[0];
   }
 
   /** False while an idempotent producer is waiting for its producer id. */
-  get isNamed(): boolean {
+  get hasProducerId(): boolean {
     return this.#sequence.isReady;
   }
 
@@ -108,9 +108,9 @@ export class PartitionQueue {
    * Whether another record set may be sent. Only full batches are pipelined behind one in flight,
    * because many small batches cost more than they gain.
    */
-  get isFree(): boolean {
-    if (this.#underWay.length === 0) return true;
-    return this.#isSteady && this.#closed.length > 0 && this.#leavingMax > 0;
+  get canSend(): boolean {
+    if (this.#inFlight.length === 0) return true;
+    return this.#isSequenceConfirmed && this.#closed.length > 0 && this.#sendableBatchCount > 0;
   }
 
   get isEmpty(): boolean {
@@ -129,9 +129,9 @@ export class PartitionQueue {
 
   /** The state to report to `onWaiting`, or null if the queue is making progress. */
   get stuck(): Stuck | null {
-    const { place, failures: attempts, lastError: error } = this;
+    const { topicPartition, failures: attempts, lastError: error } = this;
     const sinceMs = this.#stuckSinceMs;
-    return sinceMs === null ? null : { place, sinceMs, attempts, error };
+    return sinceMs === null ? null : { target: topicPartition, sinceMs, attempts, error };
   }
 
   /** Records that the queue is waiting for a response or for credit from its leader. */
@@ -169,45 +169,45 @@ export class PartitionQueue {
     const { batch, builder } = this.#open;
     this.#open = null;
     this.#closed.push(batch);
-    this.#pack(batch, builder);
-    this.#context.builders.giveBack(builder);
+    this.#encode(batch, builder);
+    this.#context.builders.release(builder);
   }
 
   /** Takes the next batches to send, up to `bytesMax` but at least one if any is ready. */
-  takeRun(bytesMax: number): Run | null {
+  takeRecordSet(bytesMax: number): RecordSet | null {
     if (this.#closed.length === 0) this.close();
     const batches = this.#closed.splice(0, this.#countNext(bytesMax));
     if (batches.length === 0) return null;
     let sizeBytes = 0;
     for (const batch of batches) sizeBytes += this.#seal(batch);
-    const run = { queue: this, batches, sizeBytes, refusal: null };
-    this.#underWay.push(run);
+    const recordSet = { queue: this, batches, sizeBytes, rejection: null };
+    this.#inFlight.push(recordSet);
     this.waits();
-    return run;
+    return recordSet;
   }
 
   /** Completes a stored record set. `baseOffset` is -1 if it is unknown. */
-  succeed(run: Run, baseOffset: number): void {
+  succeed(recordSet: RecordSet, baseOffset: number): void {
     let offset = baseOffset;
-    this.#underWay = this.#underWay.filter((other) => other !== run);
+    this.#inFlight = this.#inFlight.filter((other) => other !== recordSet);
     this.#recovered();
-    this.#isSteady = this.#sequence.isCounted;
-    if (this.isUnderWay) this.#stuckSinceMs = this.#context.clock.monotonicMs();
-    for (const batch of run.batches) {
-      this.#settle(batch, { error: null, offset, partition: this.place.partition });
+    this.#isSequenceConfirmed = this.#sequence.isIdempotent;
+    if (this.isInFlight) this.#stuckSinceMs = this.#context.clock.monotonicMs();
+    for (const batch of recordSet.batches) {
+      this.#settle(batch, { error: null, offset, partition: this.topicPartition.partition });
       if (offset >= 0) offset += batch.count;
     }
   }
 
   /** Moves everything in flight back to the front of the queue, in the same order. */
-  retryRuns(): void {
-    if (this.#sequence.isCounted) {
-      for (const { batches } of this.#underWay) {
+  requeueInFlight(): void {
+    if (this.#sequence.isIdempotent) {
+      for (const { batches } of this.#inFlight) {
         for (const batch of batches) batch.sentWith = batches;
       }
     }
-    this.#isSteady = false;
-    this.#takeBack();
+    this.#isSequenceConfirmed = false;
+    this.#requeue();
   }
 
   /**
@@ -215,7 +215,7 @@ export class PartitionQueue {
    * error is not final if an earlier attempt may have been stored: this leader may be stale, and
    * its successor may have those batches.
    */
-  isRefused({ batches }: Run, { code }: SordiniError): boolean {
+  isFinalRejection({ batches }: RecordSet, { code }: SordiniError): boolean {
     return !sequenceErrors.has(code) || batches[0]?.sentWith === null;
   }
 
@@ -224,17 +224,17 @@ export class PartitionQueue {
    * producer epoch. Otherwise, several batches are retried one by one, a single batch is split if
    * only some of its records may be at fault, and anything else fails.
    */
-  refuseRun({ batches }: Run, error: SordiniError): void {
-    this.#takeBack();
+  handleRejection({ batches }: RecordSet, error: SordiniError): void {
+    this.#requeue();
     this.#recovered();
     if (sequenceErrors.has(error.code)) {
       // The leader lacks acknowledged batches, or another producer is using this id.
-      if (error.code === "INVALID_PRODUCER_EPOCH") this.#sequence.rename();
-      this.#isSteady = false;
+      if (error.code === "INVALID_PRODUCER_EPOCH") this.#sequence.discardProducerId();
+      this.#isSequenceConfirmed = false;
       return this.#beginEpoch();
     }
     if (batches.length > 1) {
-      this.#runBatchesMax = 1;
+      this.#batchesPerSetMax = 1;
       const isPartlyStored = error.code === "DUPLICATE_SEQUENCE_NUMBER";
       for (const batch of batches) batch.sentWith = isPartlyStored ? [batch] : null;
       return;
@@ -242,10 +242,10 @@ export class PartitionQueue {
     const batch = this.#closed.shift() as Batch;
     const parts = recordErrors.has(error.code) ? partsOf(batch) : [];
     this.#closed.unshift(...parts.map((part) => part.batch));
-    for (const part of parts) this.#pack(part.batch, part.builder);
+    for (const part of parts) this.#encode(part.batch, part.builder);
     this.#beginEpoch();
     if (parts.length > 0) return;
-    this.#settle(batch, { error: batch.count === 1 ? ofOneRecord(error) : error, offset: -1 });
+    this.#settle(batch, { error: batch.count === 1 ? withSizeAdvice(error) : error, offset: -1 });
   }
 
   /**
@@ -271,7 +271,7 @@ export class PartitionQueue {
   /** Returns all unsettled batches in order. */
   unsettled(): readonly Batch[] {
     const open = this.#open === null ? [] : [this.#open.batch];
-    return [...this.#underWay.flatMap(({ batches }) => batches), ...this.#closed, ...open];
+    return [...this.#inFlight.flatMap(({ batches }) => batches), ...this.#closed, ...open];
   }
 
   /** Resets the leader and sequence state after the topic was recreated. */
@@ -279,7 +279,7 @@ export class PartitionQueue {
     this.leaderEpoch = -1;
     this.retryAtMs = 0;
     this.unknownSinceMs = null;
-    this.#isSteady = false;
+    this.#isSequenceConfirmed = false;
     this.#beginEpoch();
   }
 
@@ -296,31 +296,31 @@ export class PartitionQueue {
     this.close(); // Closing the open batch keeps the records in order.
     this.bufferedBytes += batch.bufferedBytes;
     this.#closed.push(batch);
-    this.#pack(batch, builder);
+    this.#encode(batch, builder);
   }
 
   #begin(): { readonly batch: Batch; readonly builder: BatchBuilder } {
-    const batch = new Batch(this.place, this.#context.clock.monotonicMs());
+    const batch = new Batch(this.topicPartition, this.#context.clock.monotonicMs());
     this.#open = { batch, builder: this.#context.builders.take() };
     return this.#open;
   }
 
   #discardOpen(): void {
-    if (this.#open !== null) this.#context.builders.giveBack(this.#open.builder);
+    if (this.#open !== null) this.#context.builders.release(this.#open.builder);
     this.#open = null;
   }
 
   /** Puts a record that exceeds the batch size into a batch of its own. */
   #appendAlone(content: RecordContent, timestampMs: Millis): Batch {
-    const builder = new BatchBuilder({ bytesMax: singleRecordBatchBytesMax });
+    const builder = new BatchBuilder({ bytesMax: uncompressedBatchBytesMax });
     if (!builder.append(content, timestampMs)) {
-      const what = `The record exceeds the limit of ${singleRecordBatchBytesMax} bytes. Split it.`;
-      throw new SordiniError("MESSAGE_TOO_LARGE", what, this.place);
+      const message = `The record exceeds the limit of ${uncompressedBatchBytesMax} bytes. Split it.`;
+      throw new SordiniError("MESSAGE_TOO_LARGE", message, this.topicPartition);
     }
-    const batch = new Batch(this.place, this.#context.clock.monotonicMs());
+    const batch = new Batch(this.topicPartition, this.#context.clock.monotonicMs());
     this.#count(batch, builder.sizeBytes);
     this.#closed.push(batch);
-    this.#pack(batch, builder);
+    this.#encode(batch, builder);
     this.#context.onReady();
     return batch;
   }
@@ -329,35 +329,35 @@ export class PartitionQueue {
    * Encodes a closed batch, possibly asynchronously. A compression error is always reported
    * asynchronously, because the `send` that closed the batch belongs to a different record.
    */
-  #pack(batch: Batch, builder: BatchBuilder): void {
+  #encode(batch: Batch, builder: BatchBuilder): void {
     const { compression, guard, onReady } = this.#context;
-    const failed = guard.wrap((cause: unknown) => this.#failUnpacked(batch, cause));
+    const failed = guard.wrap((cause: unknown) => this.#failCompression(batch, cause));
     try {
-      const { bytes, plain } = pack(builder, compression);
+      const { bytes, plain } = encodeBatch(builder, compression);
       if (plain === null) {
         batch.bytes = bytes;
         return;
       }
       batch.plain = plain;
-      const packed = guard.wrap((compressed: Uint8Array) => {
+      const onCompressed = guard.wrap((compressed: Uint8Array) => {
         if (batch.isSettled) return;
         batch.bytes = compressed;
         batch.plain = null;
         onReady();
       });
-      void bytes.then(packed, failed);
+      void bytes.then(onCompressed, failed);
     } catch (cause) {
       void rejected(cause).catch(failed);
     }
   }
 
-  #failUnpacked(batch: Batch, cause: unknown): void {
+  #failCompression(batch: Batch, cause: unknown): void {
     const at = this.#closed.indexOf(batch);
     if (at < 0) return;
     this.#closed.splice(at, 1);
-    const what = `Cannot compress the batch: ${String(cause)}`;
+    const message = `Cannot compress the batch: ${String(cause)}`;
     this.#settle(batch, {
-      error: new SordiniError("UNKNOWN_SERVER_ERROR", what, { ...this.place, cause }),
+      error: new SordiniError("UNKNOWN_SERVER_ERROR", message, { ...this.topicPartition, cause }),
       offset: -1,
     });
     this.#context.onReady();
@@ -377,20 +377,20 @@ export class PartitionQueue {
   }
 
   /** How many more batches may be sent now. None may follow a rejected record set. */
-  get #leavingMax(): number {
-    if (!this.#sequence.isCounted) return this.#runBatchesMax;
+  get #sendableBatchCount(): number {
+    if (!this.#sequence.isIdempotent) return this.#batchesPerSetMax;
     let count = 0;
-    for (const { batches, refusal } of this.#underWay) {
-      if (refusal !== null) return 0;
+    for (const { batches, rejection } of this.#inFlight) {
+      if (rejection !== null) return 0;
       count += batches.length;
     }
-    return Math.min(this.#runBatchesMax, producerBatchesMax - count);
+    return Math.min(this.#batchesPerSetMax, producerBatchesMax - count);
   }
 
   #countNext(bytesMax: number): number {
     const again = this.#closed[0]?.sentWith ?? null;
     if (again !== null) return again.length;
-    const countMax = this.#leavingMax;
+    const countMax = this.#sendableBatchCount;
     let count = 0;
     let sizeBytes = 0;
     for (const { bytes } of this.#closed) {
@@ -412,15 +412,15 @@ export class PartitionQueue {
     return bytes.length;
   }
 
-  #takeBack(): void {
-    this.#closed.unshift(...this.#underWay.flatMap(({ batches }) => batches));
-    this.#underWay = [];
+  #requeue(): void {
+    this.#closed.unshift(...this.#inFlight.flatMap(({ batches }) => batches));
+    this.#inFlight = [];
   }
 
   /** Restarts the sequence in a new epoch. No queued batch may have been stored. */
   #beginEpoch(): void {
     const isKnown = this.#sequence.beginEpoch();
-    this.#isSteady &&= isKnown;
+    this.#isSequenceConfirmed &&= isKnown;
     for (const batch of this.#closed) {
       batch.isSealed = false;
       batch.sentWith = null;
@@ -433,18 +433,18 @@ export class PartitionQueue {
     this.lastError = null;
     this.retryAtMs = 0;
     this.unknownSinceMs = null;
-    if (this.#closed.length === 0) this.#runBatchesMax = batchesPerRequestMax;
+    if (this.#closed.length === 0) this.#batchesPerSetMax = batchesPerRequestMax;
   }
 }
 
 /** Adds advice to a MESSAGE_TOO_LARGE error for a single record. */
-function ofOneRecord(error: SordiniError): SordiniError {
+function withSizeAdvice(error: SordiniError): SordiniError {
   const { code, topic, partition } = error;
   if (code !== "MESSAGE_TOO_LARGE") return error;
-  const what =
+  const message =
     `The record is too large for topic "${topic}": ${error.message}; send a smaller record, or ` +
     "raise that limit with alterConfigs or `sordini topic alter`";
-  return new SordiniError(code, what, { topic, partition, cause: error });
+  return new SordiniError(code, message, { topic, partition, cause: error });
 }
 
 /** Errors that mean the leader expected a different sequence number or epoch. */

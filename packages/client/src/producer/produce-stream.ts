@@ -4,26 +4,26 @@ import type { Leader, TopicInfo } from "../cluster/metadata.ts";
 import { openStream, type StreamContext } from "../cluster/stream.ts";
 import type { SordiniError } from "../errors.ts";
 import type { OpenStream } from "../runtime/transport.ts";
-import type { Run } from "./partition-queue.ts";
+import type { RecordSet } from "./partition-queue.ts";
 
 type ProduceMethod = typeof clientService.produce;
 export type ProduceResult = ReceivedResponseOf<ProduceMethod>["results"][number];
 
 /** A record set with the topic and leader that it is sent to. */
-export interface AddressedRun {
-  readonly run: Run;
+export interface AddressedRecordSet {
+  readonly recordSet: RecordSet;
   readonly topic: TopicInfo;
   readonly leader: Leader;
 }
 
 export interface ProduceStreamEvents {
-  onResult(sent: AddressedRun, result: ProduceResult): void;
+  onResult(sent: AddressedRecordSet, result: ProduceResult): void;
   /** Called for an error about a record set that is no longer awaited. */
-  onStray(): void;
+  onUnexpectedError(): void;
   /** Called when the stream may be able to send again. */
   onReady(): void;
   /** Called when the stream breaks. The outcome of `unanswered` is unknown. */
-  onClosed(error: SordiniError, unanswered: readonly AddressedRun[]): void;
+  onClosed(error: SordiniError, unanswered: readonly AddressedRecordSet[]): void;
 }
 
 export interface ProduceStreamOptions extends StreamContext {
@@ -35,7 +35,7 @@ export interface ProduceStreamOptions extends StreamContext {
 
 interface Unanswered {
   readonly sentMs: number;
-  readonly runs: Map<string, AddressedRun>;
+  readonly recordSets: Map<string, AddressedRecordSet>;
 }
 
 /** The stream of produce requests to one broker. A closed stream is replaced, never reopened. */
@@ -77,40 +77,40 @@ export class ProduceStream {
   }
 
   /** Sends one request. With `acks: 0`, the broker responds only with errors. */
-  send(runs: readonly AddressedRun[], timeoutMs: number): void {
+  send(recordSets: readonly AddressedRecordSet[], timeoutMs: number): void {
     const requestId = this.#nextRequestId++;
-    for (const { run } of runs) this.#creditBytes -= run.sizeBytes;
+    for (const { recordSet } of recordSets) this.#creditBytes -= recordSet.sizeBytes;
     if (this.#acks !== 0) {
-      const byPlace = new Map(runs.map((sent) => [placeOf(sent), sent]));
-      this.#unanswered.set(requestId, { sentMs: this.#clock.monotonicMs(), runs: byPlace });
+      const byKey = new Map(recordSets.map((sent) => [keyOf(sent), sent]));
+      this.#unanswered.set(requestId, { sentMs: this.#clock.monotonicMs(), recordSets: byKey });
     }
     this.#isDrained = this.#stream.write({
       requestId,
       acks: this.#acks,
       timeoutMs: Math.ceil(timeoutMs),
-      partitions: runs.map(({ run, topic, leader }) => ({
+      partitions: recordSets.map(({ recordSet, topic, leader }) => ({
         topicId: topic.topicId,
-        partition: run.queue.place.partition,
+        partition: recordSet.queue.topicPartition.partition,
         leaderEpoch: leader.epoch,
-        WIRERUNS: run.batches.map(({ bytes }) => bytes as Uint8Array),
+        runs: recordSet.batches.map(({ bytes }) => bytes as Uint8Array),
       })),
     });
   }
 
   /** Yields the record sets that are waiting for a response. */
-  *unanswered(): Generator<AddressedRun> {
-    for (const { runs } of this.#unanswered.values()) yield* runs.values();
+  *unanswered(): Generator<AddressedRecordSet> {
+    for (const { recordSets } of this.#unanswered.values()) yield* recordSets.values();
   }
 
   /** Stops tracking a record set, so that a late response for it is ignored. */
-  forget(sent: AddressedRun): void {
-    for (const [requestId, { runs }] of this.#unanswered) {
-      if (runs.get(placeOf(sent)) === sent) this.#answered(requestId, placeOf(sent));
+  forget(sent: AddressedRecordSet): void {
+    for (const [requestId, { recordSets }] of this.#unanswered) {
+      if (recordSets.get(keyOf(sent)) === sent) this.#markAnswered(requestId, keyOf(sent));
     }
   }
 
   /** Closes the stream without calling `onClosed`, and returns the unanswered record sets. */
-  cancel(): readonly AddressedRun[] {
+  cancel(): readonly AddressedRecordSet[] {
     this.#stream.cancel();
     return this.#forgetAll();
   }
@@ -118,32 +118,32 @@ export class ProduceStream {
   #onResponse({ creditBytes, results }: ReceivedResponseOf<ProduceMethod>): void {
     this.#creditBytes += creditBytes;
     for (const result of results) {
-      const place = `${result.topicId}:${result.partition}`;
-      const sent = this.#unanswered.get(result.requestId)?.runs.get(place);
+      const key = `${result.topicId}:${result.partition}`;
+      const sent = this.#unanswered.get(result.requestId)?.recordSets.get(key);
       if (sent === undefined) {
         // The record set was forgotten or sent with acks 0. An error suggests stale metadata.
-        if (result.errorCode !== 0) this.#events.onStray();
+        if (result.errorCode !== 0) this.#events.onUnexpectedError();
         continue;
       }
-      this.#answered(result.requestId, place);
+      this.#markAnswered(result.requestId, key);
       this.#events.onResult(sent, result);
     }
     this.#events.onReady();
   }
 
-  #answered(requestId: number, place: string): void {
+  #markAnswered(requestId: number, key: string): void {
     const request = this.#unanswered.get(requestId);
-    request?.runs.delete(place);
-    if (request?.runs.size === 0) this.#unanswered.delete(requestId);
+    request?.recordSets.delete(key);
+    if (request?.recordSets.size === 0) this.#unanswered.delete(requestId);
   }
 
-  #forgetAll(): readonly AddressedRun[] {
-    const runs = [...this.unanswered()];
+  #forgetAll(): readonly AddressedRecordSet[] {
+    const recordSets = [...this.unanswered()];
     this.#unanswered.clear();
-    return runs;
+    return recordSets;
   }
 }
 
-function placeOf({ run, topic }: AddressedRun): string {
-  return `${topic.topicId}:${run.queue.place.partition}`;
+function keyOf({ recordSet, topic }: AddressedRecordSet): string {
+  return `${topic.topicId}:${recordSet.queue.topicPartition.partition}`;
 }

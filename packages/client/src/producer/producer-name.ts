@@ -2,30 +2,30 @@ import { assert } from "@sordini/base";
 import { clientService } from "@sordini/rpc";
 import type { Brokers } from "../cluster/brokers.ts";
 import { errorOf, type SordiniError } from "../errors.ts";
-import { attemptTimeoutMsMax, metadataRoundMs } from "../limits.ts";
+import { attemptTimeoutMsMax } from "../limits.ts";
 import { faultOf, type Guard } from "../runtime/guard.ts";
 
-export interface ProducerNameOptions {
+export interface ProducerIdManagerOptions {
   readonly brokers: Brokers;
   readonly guard: Guard;
   /** Called after a request returns an id or fails with a retriable error. */
-  readonly onAnswer: () => void;
+  readonly onResponse: () => void;
   /** Called after a request fails with a non-retriable error. */
-  readonly onRefused: (error: SordiniError) => void;
+  readonly onRejected: (error: SordiniError) => void;
 }
 
 /**
  * Obtains an idempotent producer's id from any broker. The request is sent with the first record,
  * in parallel with the topic lookup.
  */
-export class ProducerName {
-  readonly #options: ProducerNameOptions;
+export class ProducerIdManager {
+  readonly #options: ProducerIdManagerOptions;
   #id: number | null = null;
-  #isAsking = false;
+  #isRequesting = false;
   /** The retriable error of the last request, if any. */
   error: SordiniError | null = null;
 
-  constructor(options: ProducerNameOptions) {
+  constructor(options: ProducerIdManagerOptions) {
     this.#options = options;
   }
 
@@ -34,37 +34,37 @@ export class ProducerName {
     return this.#id;
   }
 
-  ask(): void {
-    if (this.#id !== null || this.#isAsking) return;
-    this.#isAsking = true;
-    const { guard, onAnswer, onRefused } = this.#options;
+  request(): void {
+    if (this.#id !== null || this.#isRequesting) return;
+    this.#isRequesting = true;
+    const { guard, onResponse, onRejected } = this.#options;
     const settle = guard.wrap((id: number | null, error: SordiniError | null) => {
-      this.#isAsking = false;
+      this.#isRequesting = false;
       this.#id = id;
       this.error = error?.retriable ? error : null;
-      if (error?.retriable === false) onRefused(error);
-      else onAnswer();
+      if (error?.retriable === false) onRejected(error);
+      else onResponse();
     });
-    this.#question().then(
+    this.#fetchId().then(
       (id) => settle(id, null),
       (error: unknown) => settle(null, faultOf(error)),
     );
   }
 
   /** Discards an id that another producer is using, or whose epochs are exhausted. */
-  giveUp(id: number): void {
+  discard(id: number): void {
     if (this.#id === id) this.#id = null;
   }
 
-  async #question(): Promise<number> {
+  async #fetchId(): Promise<number> {
     const { producer } = await this.#options.brokers.call(
       clientService.initProducer,
       {},
       {
-        timeoutMs: metadataRoundMs,
+        timeoutMs: attemptTimeoutMsMax,
         attemptMs: attemptTimeoutMsMax,
-        refusalIn: (answer) =>
-          answer.producer === null ? errorOf(answer.errorCode, answer.errorMessage) : null,
+        errorIn: (response) =>
+          response.producer === null ? errorOf(response.errorCode, response.errorMessage) : null,
       },
     );
     assert(producer !== null, "A successful InitProducer response has a producer id");

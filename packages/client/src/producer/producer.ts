@@ -3,12 +3,12 @@ import type { Brokers } from "../cluster/brokers.ts";
 import type { Connections } from "../cluster/connections.ts";
 import type { Metadata, TopicInfo } from "../cluster/metadata.ts";
 import { SordiniError } from "../errors.ts";
-import { servedPerTurnMax } from "../limits.ts";
+import { sendsPerTickMax } from "../limits.ts";
 import {
   checkIterable,
   closeTimeoutMs,
   invalid,
-  shown,
+  formatValue,
   type ProducerSettings,
 } from "../options.ts";
 import { Guard } from "../runtime/guard.ts";
@@ -23,14 +23,14 @@ import type {
 } from "../types/producer.ts";
 import type { Topic } from "../types/topic.ts";
 import { abortable, rejected, within } from "../waiting.ts";
-import { Wait, Waits } from "../waits.ts";
+import { Wait, WaitReporter } from "../waits.ts";
 import type { Batch } from "./batch.ts";
 import { BufferSpace } from "./buffer-space.ts";
-import { Builders } from "./builders.ts";
+import { BuilderPool } from "./builders.ts";
 import { contentOf, copyOf, nameOf } from "./content.ts";
 import { waitingMany } from "./many-sends.ts";
 import type { QueueContext } from "./partition-queue.ts";
-import { ProducerName } from "./producer-name.ts";
+import { ProducerIdManager } from "./producer-name.ts";
 import { moveToRecreated } from "./recreated.ts";
 import { Sender } from "./sender.ts";
 import type { TopicEntry, Waiter, WaitingSend } from "./topic-entry.ts";
@@ -52,15 +52,15 @@ export class RecordProducer implements Producer {
   readonly #clock: Clock;
   readonly #sender: Sender;
   /** Null if the producer is not idempotent. */
-  readonly #name: ProducerName | null;
-  readonly #waits: Waits;
+  readonly #producerIds: ProducerIdManager | null;
+  readonly #waits: WaitReporter;
   /** Aborts in-flight lookups when the producer ends. */
   readonly #ending = new AbortController();
   readonly #space: BufferSpace;
   readonly #queueContext: QueueContext;
   readonly #topics = new Map<string, TopicEntry>();
   /** Topics with waiting sends, in round-robin order. */
-  readonly #starved = new Set<TopicEntry>();
+  readonly #waitingTopics = new Set<TopicEntry>();
   readonly #stopListening: () => void;
   #isServingSoon = false;
   #flushing: Promise<void> | null = null;
@@ -74,28 +74,28 @@ export class RecordProducer implements Producer {
     this.#context = { ...context, runtime };
     this.#clock = runtime.clock;
     this.#space = new BufferSpace(settings.bufferBytes, () => this.#serveSoon());
-    this.#waits = new Waits(runtime, settings.onWaiting);
+    this.#waits = new WaitReporter(runtime, settings.onWaiting);
     const { brokers } = context;
-    const onAnswer = (): void => this.#sender.hasReady();
-    const onRefused = (error: SordiniError): void => this.#sender.failNameless(error);
-    const naming = { brokers, guard, onAnswer, onRefused };
-    this.#name = settings.idempotent ? new ProducerName(naming) : null;
+    const onResponse = (): void => this.#sender.wake();
+    const onRejected = (error: SordiniError): void => this.#sender.failWithoutProducerId(error);
+    const idOptions = { brokers, guard, onResponse, onRejected };
+    this.#producerIds = settings.idempotent ? new ProducerIdManager(idOptions) : null;
     this.#sender = new Sender({
       ...settings,
       ...this.#context,
       guard,
       waits: this.#waits,
-      producerIds: this.#name,
+      producerIds: this.#producerIds,
       topicOf: (name) => this.#infoOf(name),
     });
     this.#queueContext = {
       clock: runtime.clock,
-      builders: new Builders(settings.batchBytes),
+      builders: new BuilderPool(settings.batchBytes),
       compression: settings.compression,
       space: this.#space,
       guard,
-      producerIds: this.#name,
-      onReady: () => this.#sender.hasReady(),
+      producerIds: this.#producerIds,
+      onReady: () => this.#sender.wake(),
     };
     this.#stopListening = metadata.onChange(guard.wrap(() => this.#onMetadata()));
   }
@@ -143,7 +143,7 @@ export class RecordProducer implements Producer {
 
   enqueue<const T extends Topic>(topic: T, record: RecordFor<T>, onDelivery: OnDelivery): boolean {
     if (typeof onDelivery !== "function") {
-      throw invalid(`onDelivery must be a function, got ${shown(onDelivery)}. Use send instead.`);
+      throw invalid(`onDelivery must be a function, got ${formatValue(onDelivery)}. Use send instead.`);
     }
     const entry = this.#entryOf(topic);
     if (!this.#canTake(entry)) return false;
@@ -160,7 +160,7 @@ export class RecordProducer implements Producer {
   }
 
   async flush({ signal }: SendOptions = {}): Promise<void> {
-    const waiting = [...this.#starved].flatMap((entry) =>
+    const waiting = [...this.#waitingTopics].flatMap((entry) =>
       Array.from(entry.waiting, ({ outcome }): Promise<unknown> => outcome.promise),
     );
     await abortable(this.#sender.flush(waiting), signal);
@@ -174,8 +174,8 @@ export class RecordProducer implements Producer {
     try {
       await within(this.#context.runtime, this.#flushing, timeoutMs);
     } finally {
-      const what = `The producer was closed, and no acknowledgement arrived within ${timeoutMs} ms`;
-      this.#end(new SordiniError("CLIENT_CLOSED", what));
+      const message = `The producer was closed, and no acknowledgement arrived within ${timeoutMs} ms`;
+      this.#end(new SordiniError("CLIENT_CLOSED", message));
     }
   }
 
@@ -190,7 +190,7 @@ export class RecordProducer implements Producer {
     this.#stopListening();
     this.#ending.abort(error);
     try {
-      for (const entry of this.#starved) failWaiting(entry, error);
+      for (const entry of this.#waitingTopics) failWaiting(entry, error);
       this.#sender.close(() => error);
     } finally {
       this.#context.onClosed(this);
@@ -211,7 +211,7 @@ export class RecordProducer implements Producer {
   }
 
   #canTake(entry: TopicEntry): entry is TopicEntry & { readonly writer: TopicWriter } {
-    return entry.writer !== null && entry.waiting.length === 0 && this.#space.hasRoom;
+    return entry.writer !== null && entry.waiting.length === 0 && this.#space.hasSpace;
   }
 
   /** Returns the metadata of a topic that already has partition queues. */
@@ -251,17 +251,17 @@ export class RecordProducer implements Producer {
 
   #wait(entry: TopicEntry, waiting: Waiter): void {
     entry.waiting.push(waiting);
-    this.#starved.add(entry);
-    if (entry.writer === null && !entry.isLookedUp) void this.#lookUp(entry);
+    this.#waitingTopics.add(entry);
+    if (entry.writer === null && !entry.isLookupRunning) void this.#lookUp(entry);
   }
 
   /** Looks up the topic and creates its writer, or fails the sends that are waiting for it. */
   async #lookUp(entry: TopicEntry): Promise<void> {
-    this.#name?.ask();
+    this.#producerIds?.request();
     const { deliveryTimeoutMs } = this.#context.settings;
     const wait = new Wait(this.#clock);
     let isKnown = false;
-    entry.isLookedUp = true;
+    entry.isLookupRunning = true;
     for (let first = entry.waiting.first; !isKnown && first; first = entry.waiting.first) {
       const deadlineMs = first.sinceMs + deliveryTimeoutMs;
       try {
@@ -279,10 +279,10 @@ export class RecordProducer implements Producer {
         );
       }
     }
-    entry.isLookedUp = false;
+    entry.isLookupRunning = false;
     if (isKnown) return;
     this.#topics.delete(entry.name);
-    this.#starved.delete(entry);
+    this.#waitingTopics.delete(entry);
   }
 
   #find(
@@ -310,28 +310,28 @@ export class RecordProducer implements Producer {
 
   /** Deferred because the caller is in the middle of a queue operation that may fail batches. */
   #serveSoon(): void {
-    if (this.#isServingSoon || this.#starved.size === 0) return;
+    if (this.#isServingSoon || this.#waitingTopics.size === 0) return;
     this.#isServingSoon = true;
     this.#context.runtime.timers.soon(() => {
       this.#isServingSoon = false;
-      this.#serveStarved();
+      this.#serveWaitingTopics();
     });
   }
 
   /** Serves topics round-robin: a topic that was served moves to the back. */
-  #serveStarved(): void {
-    for (const entry of Array.from(this.#starved)) {
-      if (!this.#space.hasRoom) return;
+  #serveWaitingTopics(): void {
+    for (const entry of Array.from(this.#waitingTopics)) {
+      if (!this.#space.hasSpace) return;
       this.#serve(entry);
-      if (this.#starved.delete(entry)) this.#starved.add(entry);
+      if (this.#waitingTopics.delete(entry)) this.#waitingTopics.add(entry);
     }
   }
 
   #serve(entry: TopicEntry): void {
     const { writer, waiting } = entry;
-    if (writer === null || entry.isResting) return;
-    for (let count = 0; this.#space.hasRoom; count++) {
-      if (count === servedPerTurnMax) return this.#rest(entry);
+    if (writer === null || entry.isYielding) return;
+    for (let count = 0; this.#space.hasSpace; count++) {
+      if (count === sendsPerTickMax) return this.#yieldTick(entry);
       const next = waiting.first;
       if (next === undefined) break;
       if (next.kind === "many") {
@@ -343,14 +343,14 @@ export class RecordProducer implements Producer {
       else if (next.signal?.aborted === true) next.outcome.reject(next.signal.reason);
       else this.#take(writer, next);
     }
-    if (waiting.length === 0) this.#starved.delete(entry);
+    if (waiting.length === 0) this.#waitingTopics.delete(entry);
   }
 
   /** Yields to the event loop, and continues serving the topic in the next tick. */
-  #rest(entry: TopicEntry): void {
-    entry.isResting = true;
+  #yieldTick(entry: TopicEntry): void {
+    entry.isYielding = true;
     this.#context.runtime.timers.soon(() => {
-      entry.isResting = false;
+      entry.isYielding = false;
       this.#serve(entry);
     });
   }
@@ -358,8 +358,8 @@ export class RecordProducer implements Producer {
   #take(writer: TopicWriter, send: WaitingSend): void {
     const { resolve, reject } = send.outcome;
     try {
-      this.#put(writer, send).add((error, place) => {
-        if (error === null) resolve(place);
+      this.#put(writer, send).add((error, stored) => {
+        if (error === null) resolve(stored);
         else reject(error);
       });
     } catch (error) {
@@ -379,7 +379,7 @@ export class RecordProducer implements Producer {
   }
 }
 
-const newEntry = { isLookedUp: false, isResting: false };
+const newEntry = { isLookupRunning: false, isYielding: false };
 
 type Addressed = Pick<WaitingSend, "content" | "timestampMs" | "partition">;
 

@@ -30,7 +30,7 @@ export function moveToRecreated(
     writer.replace(info);
     for (const batch of batches) {
       for (const part of partsOf(batch, writer)) {
-        writer.queues[part.batch.place.partition]?.adopt(part);
+        writer.queues[part.batch.topicPartition.partition]?.adopt(part);
       }
     }
   }
@@ -39,7 +39,7 @@ export function moveToRecreated(
 
 function partsOf(batch: Batch, writer: TopicWriter): readonly Part[] {
   const targetOf = (record: RecordView, isPinned: boolean): Target => {
-    const { topic, partition } = batch.place;
+    const { topic, partition } = batch.topicPartition;
     try {
       return { topic, partition: writer.partitionOf(record.key, { partition, isPinned }) };
     } catch (error) {

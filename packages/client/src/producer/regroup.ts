@@ -8,7 +8,7 @@ import {
   type RecordView,
 } from "@sordini/records";
 import type { SordiniError } from "../errors.ts";
-import { singleRecordBatchBytesMax } from "../limits.ts";
+import { uncompressedBatchBytesMax } from "../limits.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { Batch, type Outcome } from "./batch.ts";
 
@@ -28,7 +28,7 @@ export type Target = TopicPartition | SordiniError;
 export function splitBatch(batch: Batch): readonly Part[] {
   if (batch.count === 1) return [];
   const middle = batch.count >> 1;
-  return regroup(batch, (_, index) => ({ group: index < middle ? 0 : 1, target: batch.place }));
+  return regroup(batch, (_, index) => ({ group: index < middle ? 0 : 1, target: batch.topicPartition }));
 }
 
 /**
@@ -91,13 +91,13 @@ function recordsOf(batch: Batch): readonly RecordView[] {
   const bytes = batch.plain ?? batch.bytes;
   assert(bytes !== null, "Only a closed batch can be regrouped");
   const header = readBatchHeader(bytes, 0);
-  const unpack = { compression: nodeCompression, bytesMax: singleRecordBatchBytesMax };
-  return [...iterateRecords(recordBytesOf(bytes, { position: 0, header }, unpack), header)];
+  const decompression = { compression: nodeCompression, bytesMax: uncompressedBatchBytesMax };
+  return [...iterateRecords(recordBytesOf(bytes, { position: 0, header }, decompression), header)];
 }
 
-function beginPart({ createdMs }: Batch, place: TopicPartition): Part {
-  const builder = new BatchBuilder({ bytesMax: singleRecordBatchBytesMax });
-  return { batch: new Batch(place, createdMs), builder };
+function beginPart({ createdMs }: Batch, topicPartition: TopicPartition): Part {
+  const builder = new BatchBuilder({ bytesMax: uncompressedBatchBytesMax });
+  return { batch: new Batch(topicPartition, createdMs), builder };
 }
 
 function shareSpace({ bufferedBytes, count }: Batch, parts: readonly Part[]): void {

@@ -2,25 +2,25 @@ import type { Clock, Millis, Timer } from "@sordini/base";
 import type { Connections } from "../cluster/connections.ts";
 import type { Leader, Metadata, TopicInfo } from "../cluster/metadata.ts";
 import { ConnectionError, errorOf, isUnknownTopic, SordiniError } from "../errors.ts";
-import { senderTickMs, silentLeaderMs } from "../limits.ts";
+import { senderTickMs, silentBrokerMs } from "../limits.ts";
 import type { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { retryDelayMs } from "../waiting.ts";
-import type { Waits } from "../waits.ts";
+import type { WaitReporter } from "../waits.ts";
 import { expireBatches } from "./expiry.ts";
-import type { PartitionQueue, Run } from "./partition-queue.ts";
-import { type AddressedRun, type ProduceResult, ProduceStream } from "./produce-stream.ts";
-import type { ProducerName } from "./producer-name.ts";
+import type { PartitionQueue, RecordSet } from "./partition-queue.ts";
+import { type AddressedRecordSet, type ProduceResult, ProduceStream } from "./produce-stream.ts";
+import type { ProducerIdManager } from "./producer-name.ts";
 
 export interface SenderOptions {
   /** A runtime whose timers are wrapped by `guard`. */
   readonly runtime: Runtime;
   readonly guard: Guard;
-  readonly waits: Waits;
+  readonly waits: WaitReporter;
   readonly connections: Connections;
   readonly metadata: Metadata;
   /** Null if the producer is not idempotent. */
-  readonly producerIds: ProducerName | null;
+  readonly producerIds: ProducerIdManager | null;
   readonly acks: number;
   readonly lingerMs: number;
   readonly requestBytes: number;
@@ -33,7 +33,7 @@ export interface SenderOptions {
 
 /** A produce request under construction. */
 interface Request {
-  runs: AddressedRun[];
+  recordSets: AddressedRecordSet[];
   bytes: number;
 }
 
@@ -61,7 +61,7 @@ export class Sender {
   #wake: { readonly timer: Timer; readonly atMs: Millis } | null = null;
   #ticking: Timer | null = null;
   /** The number of running flushes. Batches do not linger while it is above 0. */
-  #hurry = 0;
+  #flushCount = 0;
   #isClosed = false;
 
   constructor(options: SenderOptions) {
@@ -71,40 +71,40 @@ export class Sender {
 
   /** Puts the queue on the ready list. Called for every record, so it must be cheap. */
   list(queue: PartitionQueue): void {
-    if (queue.isListed || !queue.isFree) return;
+    if (queue.isListed || !queue.canSend) return;
     queue.isListed = true;
     this.#listed.add(queue);
     this.#busy.add(queue);
     if (this.#ticking === null) this.#tickLater();
-    if (this.#options.lingerMs === 0 || this.#hurry > 0 || queue.hasClosed) this.#dispatchSoon();
+    if (this.#options.lingerMs === 0 || this.#flushCount > 0 || queue.hasClosed) this.#dispatchSoon();
     else this.#wakeAt(this.#clock.monotonicMs() + this.#options.lingerMs);
   }
 
   /** Schedules a dispatch, for example because a batch is full or has finished compressing. */
-  hasReady(): void {
+  wake(): void {
     this.#dispatchSoon();
   }
 
   /** Fails the batches that need a producer id, after the request for one has failed. */
-  failNameless(error: SordiniError): void {
+  failWithoutProducerId(error: SordiniError): void {
     for (const queue of this.#busy) {
-      if (queue.isNamed) continue;
+      if (queue.hasProducerId) continue;
       queue.failWaiting(
         () => error,
         () => true,
       );
-      this.#settledOf(queue);
+      this.#reschedule(queue);
     }
   }
 
   /** Disables lingering until all current batches and `alsoWaiting` are settled. */
   async flush(alsoWaiting: readonly Promise<unknown>[]): Promise<void> {
     const batches = [...this.#busy].flatMap((queue) => queue.unsettled());
-    this.#hurry++;
+    this.#flushCount++;
     this.#dispatchSoon();
     await Promise.all(batches.map((batch) => batch.whenSettled()));
     await Promise.allSettled(alsoWaiting);
-    this.#hurry--;
+    this.#flushCount--;
   }
 
   /** Fails all unsettled batches and closes the streams. */
@@ -115,7 +115,7 @@ export class Sender {
     for (const stream of this.#streams.values()) stream.cancel();
     this.#streams.clear();
     for (const queue of this.#busy) {
-      queue.retryRuns();
+      queue.requeueInFlight();
       queue.failWaiting(error, () => true);
     }
     this.#busy.clear();
@@ -124,13 +124,13 @@ export class Sender {
 
   /** Requeues the queue's in-flight batches and ignores any late responses for them. */
   recall(queue: PartitionQueue): void {
-    if (!queue.isUnderWay) return;
+    if (!queue.isInFlight) return;
     for (const stream of this.#streams.values()) {
       for (const sent of [...stream.unanswered()]) {
-        if (sent.run.queue === queue) stream.forget(sent);
+        if (sent.recordSet.queue === queue) stream.forget(sent);
       }
     }
-    queue.retryRuns();
+    queue.requeueInFlight();
   }
 
   /** Forgets an empty queue that will never be used again. */
@@ -143,11 +143,11 @@ export class Sender {
   onMetadata(): void {
     for (const stream of this.#streams.values()) {
       for (const sent of [...stream.unanswered()]) {
-        if (!this.#hasNewLeader(sent.run.queue)) continue;
+        if (!this.#hasNewLeader(sent.recordSet.queue)) continue;
         // The old leader may be partitioned from the cluster and never respond.
         stream.forget(sent);
         const { nodeId } = stream.leader;
-        this.#retry(sent.run, new ConnectionError(`Broker ${nodeId} is no longer the leader`), 0);
+        this.#retry(sent.recordSet, new ConnectionError(`Broker ${nodeId} is no longer the leader`), 0);
       }
     }
     for (const queue of this.#listed) {
@@ -170,10 +170,10 @@ export class Sender {
     const now = this.#clock.monotonicMs();
     const requests = new Map<ProduceStream, Request>();
     for (const queue of this.#listed) {
-      if (queue.isEmpty || !queue.isFree) this.#unlist(queue);
+      if (queue.isEmpty || !queue.canSend) this.#unlist(queue);
       else this.#consider(queue, now, requests);
     }
-    for (const [stream, { runs }] of requests) this.#send(stream, runs, now);
+    for (const [stream, { recordSets }] of requests) this.#send(stream, recordSets, now);
   };
 
   #consider(queue: PartitionQueue, now: number, requests: Map<ProduceStream, Request>): void {
@@ -182,44 +182,44 @@ export class Sender {
     if (now < lingersUntil) return this.#wakeAt(lingersUntil);
     const leader = this.#leaderOf(queue);
     if (leader === undefined) return this.#backOff(queue, noLeader(queue), now);
-    if (!queue.isNamed) return this.#awaitName(queue, now);
+    if (!queue.hasProducerId) return this.#awaitProducerId(queue, now);
     const stream = this.#streamTo(leader, now);
     if (stream === null || !stream.isReady) return queue.waits();
     const { requestBytes } = this.#options;
-    const run = queue.takeRun(requestBytes);
-    if (run === null) return; // The next batch is still being compressed.
+    const recordSet = queue.takeRecordSet(requestBytes);
+    if (recordSet === null) return; // The next batch is still being compressed.
     this.#unlist(queue);
     queue.leaderEpoch = leader.epoch;
-    let request = requests.get(stream) ?? { runs: [], bytes: 0 };
-    if (request.bytes + run.sizeBytes > requestBytes && request.bytes > 0) {
-      this.#send(stream, request.runs, now);
-      request = { runs: [], bytes: 0 };
+    let request = requests.get(stream) ?? { recordSets: [], bytes: 0 };
+    if (request.bytes + recordSet.sizeBytes > requestBytes && request.bytes > 0) {
+      this.#send(stream, request.recordSets, now);
+      request = { recordSets: [], bytes: 0 };
     }
-    request.runs.push({ run, topic: this.#options.topicOf(queue.place.topic), leader });
-    request.bytes += run.sizeBytes;
+    request.recordSets.push({ recordSet, topic: this.#options.topicOf(queue.topicPartition.topic), leader });
+    request.bytes += recordSet.sizeBytes;
     requests.set(stream, request);
   }
 
   #lingersUntil(queue: PartitionQueue): number {
     const { lingerMs } = this.#options;
-    if (lingerMs === 0 || this.#hurry > 0 || queue.hasClosed) return 0;
+    if (lingerMs === 0 || this.#flushCount > 0 || queue.hasClosed) return 0;
     return (queue.oldestMs ?? 0) + lingerMs;
   }
 
-  #send(stream: ProduceStream, runs: readonly AddressedRun[], now: number): void {
+  #send(stream: ProduceStream, recordSets: readonly AddressedRecordSet[], now: number): void {
     const { requestTimeoutMs, deliveryTimeoutMs, acks } = this.#options;
-    const oldestMs = Math.min(...runs.map(({ run }) => run.batches[0]?.createdMs ?? now));
+    const oldestMs = Math.min(...recordSets.map(({ recordSet }) => recordSet.batches[0]?.createdMs ?? now));
     const leftMs = oldestMs + deliveryTimeoutMs - now;
-    stream.send(runs, Math.max(1, Math.min(requestTimeoutMs, leftMs)));
-    for (const { run } of runs) {
-      if (acks === 0) run.queue.succeed(run, -1);
-      this.#settledOf(run.queue);
+    stream.send(recordSets, Math.max(1, Math.min(requestTimeoutMs, leftMs)));
+    for (const { recordSet } of recordSets) {
+      if (acks === 0) recordSet.queue.succeed(recordSet, -1);
+      this.#reschedule(recordSet.queue);
     }
   }
 
   #streamTo(leader: Leader, now: number): ProduceStream | null {
     const known = this.#streams.get(leader.nodeId);
-    if (known !== undefined && isSamePlace(known.leader, leader)) return known;
+    if (known !== undefined && hasSameAddress(known.leader, leader)) return known;
     if (known !== undefined) this.#cancel(known, `Broker ${leader.nodeId} changed its address`);
     const retryAtMs = this.#broken.get(leader.nodeId)?.retryAtMs ?? 0;
     if (now < retryAtMs) {
@@ -230,10 +230,10 @@ export class Sender {
     const clock = this.#clock;
     const { timers } = runtime;
     const events = {
-      onResult: (sent: AddressedRun, result: ProduceResult) => this.#onResult(sent, result),
-      onStray: () => this.#options.metadata.refreshSoon(),
+      onResult: (sent: AddressedRecordSet, result: ProduceResult) => this.#onResult(sent, result),
+      onUnexpectedError: () => this.#options.metadata.refreshSoon(),
       onReady: () => this.#onReady(leader.nodeId),
-      onClosed: (error: SordiniError, unanswered: readonly AddressedRun[]) =>
+      onClosed: (error: SordiniError, unanswered: readonly AddressedRecordSet[]) =>
         this.#onClosed(stream, error, unanswered),
     };
     const context = { clock, timers, guard, connections };
@@ -248,13 +248,13 @@ export class Sender {
   }
 
   /** Retries the unanswered record sets in order, because their outcome is unknown. */
-  #onClosed(stream: ProduceStream, error: SordiniError, unanswered: readonly AddressedRun[]): void {
+  #onClosed(stream: ProduceStream, error: SordiniError, unanswered: readonly AddressedRecordSet[]): void {
     const { nodeId } = stream.leader;
     if (this.#streams.get(nodeId) === stream) this.#streams.delete(nodeId);
     const failures = (this.#broken.get(nodeId)?.failures ?? 0) + 1;
     const retryAtMs = this.#clock.monotonicMs() + this.#retryDelayMs(failures);
     this.#broken.set(nodeId, { failures, retryAtMs });
-    for (const { run } of unanswered) this.#retry(run, error);
+    for (const { recordSet } of unanswered) this.#retry(recordSet, error);
     for (const queue of this.#listed) {
       if (this.#leaderOf(queue)?.nodeId !== nodeId) continue;
       queue.unknownSinceMs = null;
@@ -264,57 +264,57 @@ export class Sender {
     this.#dispatchSoon();
   }
 
-  #cancel(stream: ProduceStream, why: string): void {
-    this.#onClosed(stream, new ConnectionError(why), stream.cancel());
+  #cancel(stream: ProduceStream, reason: string): void {
+    this.#onClosed(stream, new ConnectionError(reason), stream.cancel());
   }
 
-  #onResult(sent: AddressedRun, result: ProduceResult): void {
-    const { run } = sent;
-    const { queue } = run;
-    const { place } = queue;
-    if (!queue.isAwaited(run)) return; // It was requeued behind an earlier record set.
+  #onResult(sent: AddressedRecordSet, result: ProduceResult): void {
+    const { recordSet } = sent;
+    const { queue } = recordSet;
+    const { topicPartition } = queue;
+    if (!queue.isAwaited(recordSet)) return; // It was requeued behind an earlier record set.
     if (result.errorCode === 0) {
-      queue.succeed(run, result.baseOffset);
-      return this.#judgeFirst(queue);
+      queue.succeed(recordSet, result.baseOffset);
+      return this.#handleFirstRejection(queue);
     }
-    const error = errorOf(result.errorCode, result.errorMessage, place);
+    const error = errorOf(result.errorCode, result.errorMessage, topicPartition);
     if (!error.retriable) {
-      run.refusal = error;
-      return this.#judgeFirst(queue);
+      recordSet.rejection = error;
+      return this.#handleFirstRejection(queue);
     }
     const { metadata } = this.#options;
     const { currentLeader } = result;
-    const isNews =
-      currentLeader !== null && metadata.learnLeader(sent.topic, place.partition, currentLeader);
-    this.#retry(run, error, isNews ? 0 : undefined);
-    if (!isNews) metadata.refreshSoon();
+    const isNew =
+      currentLeader !== null && metadata.learnLeader(sent.topic, topicPartition.partition, currentLeader);
+    this.#retry(recordSet, error, isNew ? 0 : undefined);
+    if (!isNew) metadata.refreshSoon();
   }
 
   /**
    * Handles a rejection only once all earlier record sets have their responses. The rejection may
    * be a consequence of an earlier failure, and handling it now would resend those needlessly.
    */
-  #judgeFirst(queue: PartitionQueue): void {
-    const first = queue.firstUnderWay;
-    const error = first?.refusal ?? null;
-    if (first === undefined || error === null) return this.#settledOf(queue);
-    if (queue.isRefused(first, error)) {
-      queue.refuseRun(first, error);
-      return this.#settledOf(queue);
+  #handleFirstRejection(queue: PartitionQueue): void {
+    const first = queue.firstInFlight;
+    const error = first?.rejection ?? null;
+    if (first === undefined || error === null) return this.#reschedule(queue);
+    if (queue.isFinalRejection(first, error)) {
+      queue.handleRejection(first, error);
+      return this.#reschedule(queue);
     }
     this.#retry(first, error);
     this.#options.metadata.refreshSoon();
   }
 
-  #retry(run: Run, error: SordiniError, delayMs?: number): void {
-    const { queue } = run;
-    if (!queue.isAwaited(run)) return;
+  #retry(recordSet: RecordSet, error: SordiniError, delayMs?: number): void {
+    const { queue } = recordSet;
+    if (!queue.isAwaited(recordSet)) return;
     queue.failed(error);
     // The topic counts as deleted only if brokers report that without interruption.
     if (!isUnknownTopic(error)) queue.unknownSinceMs = null;
     else queue.unknownSinceMs ??= this.#clock.monotonicMs();
     queue.retryAtMs = this.#clock.monotonicMs() + (delayMs ?? this.#retryDelayMs(queue.failures));
-    queue.retryRuns();
+    queue.requeueInFlight();
     // Check the deadline now, because the batch may be in flight again at every tick.
     this.#expire(queue);
     this.list(queue);
@@ -322,14 +322,14 @@ export class Sender {
   }
 
   /** Requests a producer id. The response triggers another dispatch. */
-  #awaitName(queue: PartitionQueue, now: number): void {
+  #awaitProducerId(queue: PartitionQueue, now: number): void {
     const { producerIds } = this.#options;
     if (producerIds?.error) this.#backOff(queue, producerIds.error, now);
-    producerIds?.ask();
+    producerIds?.request();
   }
 
-  #backOff(queue: PartitionQueue, why: SordiniError, now: number): void {
-    queue.failed(this.#options.metadata.lastError ?? why);
+  #backOff(queue: PartitionQueue, reason: SordiniError, now: number): void {
+    queue.failed(this.#options.metadata.lastError ?? reason);
     queue.retryAtMs = now + this.#retryDelayMs(queue.failures);
     this.#options.metadata.refreshSoon();
     this.#wakeAt(queue.retryAtMs);
@@ -340,9 +340,9 @@ export class Sender {
   }
 
   /** Reschedules a queue that has more to send, and stops tracking an idle one. */
-  #settledOf(queue: PartitionQueue): void {
+  #reschedule(queue: PartitionQueue): void {
     if (!queue.isEmpty) this.list(queue);
-    else if (!queue.isUnderWay) {
+    else if (!queue.isInFlight) {
       this.#busy.delete(queue);
       this.#unlist(queue); // The next record adds it back.
     }
@@ -381,14 +381,14 @@ export class Sender {
     const { metadata } = this.#options;
     for (const queue of this.#busy) {
       this.#expire(queue);
-      this.#settledOf(queue);
+      this.#reschedule(queue);
     }
     for (const stream of this.#streams.values()) this.#watch(stream, now);
     const stuck = [...this.#busy].flatMap((queue) => queue.stuck ?? []);
-    this.#options.waits.tell(stuck);
+    this.#options.waits.report(stuck);
     // A silent leader may have been partitioned from the cluster and replaced.
-    const isSilent = stuck.some(({ sinceMs }) => now - sinceMs > silentLeaderMs);
-    if (metadata.isOld || (isSilent && metadata.ageMs > silentLeaderMs)) metadata.refreshSoon();
+    const isSilent = stuck.some(({ sinceMs }) => now - sinceMs > silentBrokerMs);
+    if (metadata.isOld || (isSilent && metadata.ageMs > silentBrokerMs)) metadata.refreshSoon();
   }
 
   #expire(queue: PartitionQueue): void {
@@ -400,7 +400,7 @@ export class Sender {
     const silentMs = now - (stream.oldestSentMs ?? now);
     const { requestTimeoutMs, deliveryTimeoutMs } = this.#options;
     // A live broker always responds within the request's timeout.
-    if (silentMs > Math.min(requestTimeoutMs, deliveryTimeoutMs) + silentLeaderMs) {
+    if (silentMs > Math.min(requestTimeoutMs, deliveryTimeoutMs) + silentBrokerMs) {
       this.#cancel(stream, `Broker ${stream.leader.nodeId} has not responded for ${silentMs} ms`);
     }
   }
@@ -411,18 +411,18 @@ export class Sender {
   }
 
   /** Never returns a leader older than the last one used, as it may lack acknowledged batches. */
-  #leaderOf({ place, leaderEpoch }: PartitionQueue): Leader | undefined {
-    const topic = this.#options.topicOf(place.topic);
-    const leader = this.#options.metadata.leaderOf(topic, place.partition);
+  #leaderOf({ topicPartition, leaderEpoch }: PartitionQueue): Leader | undefined {
+    const topic = this.#options.topicOf(topicPartition.topic);
+    const leader = this.#options.metadata.leaderOf(topic, topicPartition.partition);
     return leader !== undefined && leader.epoch >= leaderEpoch ? leader : undefined;
   }
 }
 
-function isSamePlace(a: Leader, b: Leader): boolean {
+function hasSameAddress(a: Leader, b: Leader): boolean {
   return a.address.host === b.address.host && a.address.port === b.address.port;
 }
 
-function noLeader({ place }: PartitionQueue): SordiniError {
-  const what = `${place.topic}-${place.partition} currently has no leader`;
-  return new SordiniError("LEADER_NOT_AVAILABLE", what, place);
+function noLeader({ topicPartition }: PartitionQueue): SordiniError {
+  const message = `${topicPartition.topic}-${topicPartition.partition} currently has no leader`;
+  return new SordiniError("LEADER_NOT_AVAILABLE", message, topicPartition);
 }

@@ -1,8 +1,8 @@
 import { assert, producerEpochMax, sequenceAfter } from "@sordini/base";
 import { noProducer, type ProducerStamp } from "@sordini/records";
-import type { ProducerName } from "./producer-name.ts";
+import type { ProducerIdManager } from "./producer-name.ts";
 
-type GivenName = Pick<ProducerName, "id" | "giveUp">;
+type ProducerIds = Pick<ProducerIdManager, "id" | "discard">;
 
 /**
  * Assigns sequence numbers for one partition, so that the leader stores each record once and in
@@ -11,29 +11,29 @@ type GivenName = Pick<ProducerName, "id" | "giveUp">;
  * tracked per partition, so this needs no request to a broker.
  */
 export class Sequence {
-  readonly #name: GivenName | null;
+  readonly #producerIds: ProducerIds | null;
   #id: number | null = null;
   #epoch = 0;
   #next = 0;
 
   /** `producerIds` is null if the producer is not idempotent. */
-  constructor(name: GivenName | null) {
-    this.#name = name;
+  constructor(producerIds: ProducerIds | null) {
+    this.#producerIds = producerIds;
   }
 
-  get isCounted(): boolean {
-    return this.#name !== null;
+  get isIdempotent(): boolean {
+    return this.#producerIds !== null;
   }
 
   /** False while an idempotent producer is waiting for its producer id. */
   get isReady(): boolean {
-    return this.#name === null || this.#id !== null || this.#name.id !== null;
+    return this.#producerIds === null || this.#id !== null || this.#producerIds.id !== null;
   }
 
   /** Reserves sequence numbers for `count` records. */
   take(count: number): ProducerStamp {
-    if (this.#name === null) return noProducer;
-    this.#id ??= this.#name.id;
+    if (this.#producerIds === null) return noProducer;
+    this.#id ??= this.#producerIds.id;
     assert(this.#id !== null, "A batch is sent only after the producer has an id");
     const stamp = { id: this.#id, epoch: this.#epoch, baseSequence: this.#next };
     this.#next = sequenceAfter(this.#next, count);
@@ -45,13 +45,13 @@ export class Sequence {
     this.#next = 0;
     this.#epoch++;
     if (this.#epoch <= producerEpochMax) return true;
-    this.rename();
+    this.discardProducerId();
     return false;
   }
 
   /** Discards the producer id, so that the next batch uses a new one. */
-  rename(): void {
-    if (this.#id !== null) this.#name?.giveUp(this.#id);
+  discardProducerId(): void {
+    if (this.#id !== null) this.#producerIds?.discard(this.#id);
     this.#id = null;
     this.#epoch = 0;
     this.#next = 0;

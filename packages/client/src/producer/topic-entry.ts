@@ -38,7 +38,7 @@ export interface TopicEntry {
   /** Null until the topic's metadata is known. */
   writer: TopicWriter | null;
   readonly waiting: Fifo<Waiter>;
-  isLookedUp: boolean;
+  isLookupRunning: boolean;
   /** Whether serving has yielded to the event loop and continues in the next tick. */
-  isResting: boolean;
+  isYielding: boolean;
 }

@@ -36,8 +36,8 @@ export class TopicWriter {
   update(info: TopicInfo): void {
     this.info = info;
     for (let partition = this.queues.length; partition < info.partitions.length; partition++) {
-      const place = { topic: info.name, partition };
-      this.queues.push(new PartitionQueue(place, this.#options.queueContext));
+      const topicPartition = { topic: info.name, partition };
+      this.queues.push(new PartitionQueue(topicPartition, this.#options.queueContext));
     }
   }
 
@@ -69,8 +69,8 @@ export class TopicWriter {
   }
 
   /** Returns the record's queue. Throws UNKNOWN_TOPIC_OR_PARTITION for a missing partition. */
-  queueFor(content: RecordContent, asked: number | undefined): PartitionQueue {
-    const partition = asked ?? this.#choose(content.key ?? null);
+  queueFor(content: RecordContent, requested: number | undefined): PartitionQueue {
+    const partition = requested ?? this.#choose(content.key ?? null);
     const queue = this.queues[partition];
     if (queue === undefined) throw noPartition({ topic: this.info.name, partition });
     return queue;

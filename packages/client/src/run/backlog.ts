@@ -8,7 +8,7 @@ export interface Task {
   readonly record: FetchedRecord;
   readonly work: Work;
   /** Tasks with the same order key run sequentially. Null means that there is no ordering. */
-  readonly line: string | null;
+  readonly orderKey: string | null;
   readonly round: number;
 }
 
@@ -20,7 +20,7 @@ export class Backlog {
   readonly #orderBy: RunSettings["orderBy"];
   readonly #batches = new Fifo<{ bytes: number; records: Iterator<FetchedRecord, undefined> }>();
   /** For each order key with a running or ready task, the tasks that are queued behind it. */
-  readonly #lines = new Map<string, Fifo<Task>>();
+  readonly #queuesByKey = new Map<string, Fifo<Task>>();
   readonly #ready = new Fifo<Task>();
   #round: number;
 
@@ -32,13 +32,13 @@ export class Backlog {
 
   /** False while tasks from before a seek remain, because they still block their order keys. */
   get isEmpty(): boolean {
-    return this.#batches.length === 0 && this.claim.openCount === 0 && this.#lines.size === 0;
+    return this.#batches.length === 0 && this.claim.openCount === 0 && this.#queuesByKey.size === 0;
   }
 
   add(batch: FetchedBatch): void {
     this.#forgetIfMoved();
-    this.#batches.push({ bytes: batch.unpackedBytes, records: batch[Symbol.iterator]() });
-    this.bytes += batch.unpackedBytes;
+    this.#batches.push({ bytes: batch.uncompressedBytes, records: batch[Symbol.iterator]() });
+    this.bytes += batch.uncompressedBytes;
   }
 
   /** Returns a task that may start now, or null. Throws CORRUPT_MESSAGE for a corrupt batch. */
@@ -51,10 +51,10 @@ export class Backlog {
     const openMax = this.#orderBy === "partition" ? 1 : openRecordsMax;
     while (this.claim.openCount < openMax) {
       const task = this.#nextTask();
-      if (task === null || task.line === null) return task;
-      const waiting = this.#lines.get(task.line);
+      if (task === null || task.orderKey === null) return task;
+      const waiting = this.#queuesByKey.get(task.orderKey);
       if (waiting === undefined) {
-        this.#lines.set(task.line, new Fifo());
+        this.#queuesByKey.set(task.orderKey, new Fifo());
         return task;
       }
       waiting.push(task);
@@ -63,10 +63,10 @@ export class Backlog {
   }
 
   /** Unblocks the next task with the same order key. */
-  end({ line }: Task): void {
-    if (line === null) return;
-    const next = this.#lines.get(line)?.shift();
-    if (next === undefined) this.#lines.delete(line);
+  end({ orderKey }: Task): void {
+    if (orderKey === null) return;
+    const next = this.#queuesByKey.get(orderKey)?.shift();
+    if (next === undefined) this.#queuesByKey.delete(orderKey);
     else this.#ready.push(next);
   }
 
@@ -75,7 +75,7 @@ export class Backlog {
       const { value: record } = batch.records.next();
       if (record !== undefined) {
         const work = this.claim.open({ offset: record.offset, nextOffset: record.offset + 1 });
-        return { record, work, line: this.#lineOf(record), round: this.#round };
+        return { record, work, orderKey: this.#orderKeyOf(record), round: this.#round };
       }
       this.#batches.shift();
       this.bytes -= batch.bytes;
@@ -83,7 +83,7 @@ export class Backlog {
     return null;
   }
 
-  #lineOf(record: FetchedRecord): string | null {
+  #orderKeyOf(record: FetchedRecord): string | null {
     if (this.#orderBy === "partition") return "";
     const { key } = FetchedRecord.bytesOf(record);
     return key && Buffer.from(key.buffer, key.byteOffset, key.length).toString("latin1");

@@ -1,7 +1,7 @@
 import { inspect } from "node:util";
 import { FetchedRecord } from "../consumer/record.ts";
 import { SordiniError } from "../errors.ts";
-import { deadLetterTextLengthMax } from "../limits.ts";
+import { headerTextLengthMax } from "../limits.ts";
 import type { Producer, ProducerOptions } from "../types/producer.ts";
 
 export interface DeadLettersOptions {
@@ -37,10 +37,10 @@ export class DeadLetters {
     const { producer, groupId: group } = this.#options;
     const { topic, partition, offset, timestampMs: timestamp } = record;
     const { name, message } = error instanceof Error ? error : new Error(inspect(error));
-    const facts = { topic, partition, offset, timestamp, group, attempts, error: name, message };
-    const added = Object.entries(facts).map(([fact, said]) => {
-      const text = typeof said === "string" ? said : inspect(said);
-      return [prefix + fact, text.slice(0, deadLetterTextLengthMax)] as const;
+    const fields = { topic, partition, offset, timestamp, group, attempts, error: name, message };
+    const added = Object.entries(fields).map(([field, detail]) => {
+      const text = typeof detail === "string" ? detail : inspect(detail);
+      return [prefix + field, text.slice(0, headerTextLengthMax)] as const;
     });
     const { key, value } = FetchedRecord.bytesOf(record);
     // If the record was already a dead letter, replace the headers of its earlier failure.
@@ -55,13 +55,13 @@ export class DeadLetters {
     return this.#options.producer.close({ timeoutMs: 0 });
   }
 
-  async #explained(what: string, action: Promise<unknown>): Promise<void> {
+  async #explained(problem: string, action: Promise<unknown>): Promise<void> {
     const { topic } = this.#options;
     try {
       await action;
     } catch (cause) {
       if (!(cause instanceof SordiniError)) throw cause;
-      const message = `The dead-letter topic "${topic}" ${what}: ${cause.message}`;
+      const message = `The dead-letter topic "${topic}" ${problem}: ${cause.message}`;
       throw new SordiniError(cause.code, message, { topic, cause });
     }
   }

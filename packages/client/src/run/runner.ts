@@ -1,4 +1,4 @@
-import { Changes } from "../changes.ts";
+import { Notifier } from "../changes.ts";
 import type { FetchedBatch, FetchedRecord } from "../consumer/record.ts";
 import { SerializationError } from "../errors.ts";
 import type { Claim } from "../group/claim.ts";
@@ -29,8 +29,8 @@ export class Runner {
   readonly #options: RunnerOptions;
   /** In round-robin order. */
   readonly #backlogs = new Map<Claim, Backlog>();
-  readonly #appetite = new Changes();
-  #isHungry = false;
+  readonly #demand = new Notifier();
+  #wantsBatches = false;
   #running = 0;
 
   constructor(options: RunnerOptions) {
@@ -55,7 +55,7 @@ export class Runner {
 
   async #fetch(): Promise<void> {
     const { iteration } = this.#options.membership;
-    do await this.#appetite.until(() => this.#isHungry || iteration.isOver);
+    do await this.#demand.until(() => this.#wantsBatches || iteration.isOver);
     while ((await iteration.next()).done !== true);
   }
 
@@ -66,25 +66,25 @@ export class Runner {
     const backlog = this.#backlogs.get(claim) ?? new Backlog(claim, orderBy);
     this.#backlogs.set(claim, backlog);
     backlog.add(batch);
-    this.#isHungry = false;
-    membership.changes.tell();
+    this.#wantsBatches = false;
+    membership.changes.notify();
   }
 
   async #dispatch(): Promise<void> {
     const { membership, concurrency } = this.#options;
     while (!membership.iteration.isOver) {
-      const turn = membership.takeBreak();
-      if (turn !== null) {
-        await turn;
+      const tick = membership.yieldIfDue();
+      if (tick !== null) {
+        await tick;
         continue;
       }
-      if (this.#running < concurrency && membership.mayHandOut) {
+      if (this.#running < concurrency && membership.mayDeliver) {
         if (this.#beginTask()) continue;
-        this.#askForMore();
+        this.#updateDemand();
       }
       await membership.changes.next();
     }
-    this.#appetite.tell();
+    this.#demand.notify();
   }
 
   /** Starts one task. Returns false if none is ready. */
@@ -102,7 +102,7 @@ export class Runner {
     return false;
   }
 
-  #askForMore(): void {
+  #updateDemand(): void {
     const { membership, backlogBytesMax } = this.#options;
     const { iteration } = membership;
     const shareBytes = backlogBytesMax * backlogShareMax;
@@ -115,8 +115,8 @@ export class Runner {
       if (bytes > shareBytes) iteration.pause(claim.assigned, "backlog");
       else if (bytes <= shareBytes / 2) iteration.resume(claim.assigned, "backlog");
     }
-    this.#isHungry = heldBytes < backlogBytesMax;
-    this.#appetite.tell();
+    this.#wantsBatches = heldBytes < backlogBytesMax;
+    this.#demand.notify();
     if (this.#running === 0) iteration.wake();
   }
 
@@ -131,8 +131,8 @@ export class Runner {
     }
     this.#running -= 1;
     backlog.end(task);
-    membership.inHand.end(task.work);
-    membership.changes.tell();
+    membership.activeWork.end(task.work);
+    membership.changes.notify();
   }
 
   /** Returns false if the record stays unfinished because of a rebalance, seek or shutdown. */
@@ -140,7 +140,7 @@ export class Runner {
     const { membership, handler, attempts, deadLetters, onError } = this.#options;
     const { claim } = work;
     for (let attempt = 1; !claim.isRevoked && claim.round === round; attempt++) {
-      membership.inHand.begin(work);
+      membership.activeWork.begin(work);
       try {
         await handler(record, { attempt, signal: claim.released.signal });
         return true;
@@ -149,7 +149,7 @@ export class Runner {
         const { topic, partition, offset } = record;
         // The work is still active here, so a hanging `onError` is detected like a handler.
         if (onError) await onError(error, { topic, partition, offset, attempt, isLast });
-        membership.inHand.rest(work);
+        membership.activeWork.stopTimer(work);
         if (claim.isReleased || claim.round !== round) return false;
         if (isLast) {
           if (deadLetters === null) throw error;
@@ -171,6 +171,6 @@ export class Runner {
     await pause(runtime, delayMs, claim.revoked.signal).catch((error: unknown) => {
       if (!claim.isRevoked) throw error;
     });
-    await membership.changes.until(() => claim.isRevoked || membership.mayHandOut);
+    await membership.changes.until(() => claim.isRevoked || membership.mayDeliver);
   }
 }

@@ -1,5 +1,5 @@
 import { backoffMsDefault } from "../limits.ts";
-import { checkNumbers, checkTypes, refuseUnknown } from "../options.ts";
+import { checkNumbers, checkTypes, checkOptionNames } from "../options.ts";
 import type { RunOptions } from "../types/group.ts";
 
 export interface RunSettings extends Required<Pick<RunOptions, "concurrency" | "orderBy">> {
@@ -13,13 +13,13 @@ export interface RunSettings extends Required<Pick<RunOptions, "concurrency" | "
 /** Validates the options of `run` and applies defaults. Throws INVALID_CONFIG. */
 export function runSettings(options: RunOptions): RunSettings {
   const known = ["concurrency", "orderBy", "retry", "deadLetter", "onError", "signal"];
-  refuseUnknown(options, { what: "run", known });
+  checkOptionNames(options, { subject: "run", known });
   checkTypes(options, { orderBy: ["partition", "key"], onError: "function", signal: "signal" });
   const { deadLetter: topic, onError } = options;
   const deadLetter = typeof topic === "string" ? topic : topic?.name;
   checkTypes({ deadLetter: deadLetter ?? topic }, { deadLetter: "string" });
   const { concurrency = 1, orderBy = "partition", retry = { attempts: 1 } } = options;
-  refuseUnknown(retry, { what: "retry", known: ["attempts", "backoffMs"], required: ["attempts"] });
+  checkOptionNames(retry, { subject: "retry", known: ["attempts", "backoffMs"], required: ["attempts"] });
   const { attempts, backoffMs = backoffMsDefault } = retry;
   const [backoffMsFirst = Number.NaN, backoffMsMax = backoffMsFirst] = [backoffMs].flat();
   checkNumbers({ concurrency }, { concurrency: 1 });

@@ -11,7 +11,7 @@ import {
   toCallError,
 } from "@sordini/rpc";
 import type { Address } from "./address.ts";
-import { answerWaitMsMax } from "../limits.ts";
+import { requestTimeoutMsMax } from "../limits.ts";
 import type { Connection, OpenStream, StreamHandlers, Transport } from "./transport.ts";
 
 export interface GrpcTransportOptions {
@@ -106,5 +106,5 @@ class GrpcConnection implements Connection {
 
 /** Converts a timeout to the wall-clock deadline that grpc-js expects. */
 function deadlineIn(ms: number): number {
-  return Date.now() + Math.min(ms, answerWaitMsMax);
+  return Date.now() + Math.min(ms, requestTimeoutMsMax);
 }

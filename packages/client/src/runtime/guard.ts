@@ -44,7 +44,7 @@ export class Guard {
 /** Wraps an unexpected exception in CLIENT_FAULT. A SordiniError is returned unchanged. */
 export function faultOf(cause: unknown): SordiniError {
   if (cause instanceof SordiniError) return cause;
-  const said = cause instanceof Error ? cause.message : String(cause);
-  const what = `Unexpected error in the SDK: ${said}`;
-  return new SordiniError("CLIENT_FAULT", what, { cause });
+  const detail = cause instanceof Error ? cause.message : String(cause);
+  const message = `Unexpected error in the SDK: ${detail}`;
+  return new SordiniError("CLIENT_FAULT", message, { cause });
 }

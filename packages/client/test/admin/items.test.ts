@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { askEach, throwIfFailed } from "../../src/admin/items.ts";
+import { sendInChunks, throwIfFailed } from "../../src/admin/items.ts";
 import { TimeoutError } from "../../src/index.ts";
 
 test("what earlier requests did is told when a later one fails, and no more is sent", async () => {
   const sent: string[] = [];
   const names = "abcdefghijklmnop".split("");
-  const outcomes = await askEach(names, { countMax: 7, nameOf: String }, async (chunk) => {
+  const outcomes = await sendInChunks(names, { countMax: 7, nameOf: String }, async (chunk) => {
     if (sent.push(chunk.join("")) > 1) throw new TimeoutError("no answer");
     return chunk.map((name) => ({ name, error: null, value: undefined }));
   });

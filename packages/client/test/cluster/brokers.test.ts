@@ -32,14 +32,14 @@ test("a refused call asks another broker, also when others have moved on meanwhi
     requestTimeoutMs: 1_000,
   });
   onAsked = () => {
-    if (asked.length === 1) brokers.moveOn();
+    if (asked.length === 1) brokers.rotate();
   };
   const { producer } = await brokers.call(
     clientService.initProducer,
     {},
     {
       attemptMs: 1_000,
-      refusalIn: (answer) =>
+      errorIn: (answer) =>
         answer.producer === null ? new SordiniError("COORDINATOR_LOAD_IN_PROGRESS", "none") : null,
     },
   );

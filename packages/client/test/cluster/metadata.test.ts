@@ -35,9 +35,9 @@ test("who asks about a topic beside another question hears of it from the next o
     runtime: systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 }),
     maxAgeMs: 1_000,
   });
-  const first = metadata.areLed(["first"]);
+  const first = metadata.haveLeaders(["first"]);
   await expect.poll(() => brokers.asked.length).toBe(1);
-  const others = ["second", "third"].map((name) => metadata.areLed([name]));
+  const others = ["second", "third"].map((name) => metadata.haveLeaders([name]));
   brokers.answerNext();
   expect(await first).toBe(true);
   await expect.poll(() => brokers.asked.length).toBe(2);
@@ -55,7 +55,7 @@ test("a topic that was known in passing is asked for again once somebody uses it
     runtime: systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 }),
     maxAgeMs: 1_000,
   });
-  const created = metadata.areLed(["t"]);
+  const created = metadata.haveLeaders(["t"]);
   await expect.poll(() => brokers.asked.length).toBe(1);
   brokers.answerNext();
   await created;

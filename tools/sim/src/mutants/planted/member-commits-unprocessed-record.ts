@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/client/src/group/group-loop.ts",
-      fragment: "inHand.begin(work);",
-      replacement: "inHand.begin(work); claim.finish(work);",
+      fragment: "activeWork.begin(work);",
+      replacement: "activeWork.begin(work); claim.finish(work);",
     },
   ],
 } satisfies Mutant;

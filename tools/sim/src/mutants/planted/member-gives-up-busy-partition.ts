@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/client/src/group/claims.ts",
-      fragment: "await inHand.without(",
-      replacement: "void inHand.without(",
+      fragment: "await activeWork.without(",
+      replacement: "void activeWork.without(",
     },
   ],
 } satisfies Mutant;

@@ -7,9 +7,9 @@ export default {
   edits: [
     {
       file: "packages/client/src/producer/partition-queue.ts",
-      fragment: "this.#runBatchesMax = 1;",
+      fragment: "this.#batchesPerSetMax = 1;",
       replacement:
-        "this.#runBatchesMax = 1; this.#closed.push(...this.#closed.splice(0, batches.length));",
+        "this.#batchesPerSetMax = 1; this.#closed.push(...this.#closed.splice(0, batches.length));",
     },
   ],
 } satisfies Mutant;
