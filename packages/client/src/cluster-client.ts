@@ -3,7 +3,7 @@ import { parseBootstrap } from "./runtime/address.ts";
 import { Brokers } from "./cluster/brokers.ts";
 import { Connections } from "./cluster/connections.ts";
 import { Metadata } from "./cluster/metadata.ts";
-import type { LeadersContext } from "./cluster/leader-questions.ts";
+import type { LeadersContext } from "./cluster/leader-calls.ts";
 import { SordiniError } from "./errors.ts";
 import { groupSettings } from "./group/settings.ts";
 import {

@@ -1,5 +1,5 @@
 import { listOffsets, offsetKinds, timestampOf } from "./cluster/offsets.ts";
-import { toTopicPartition } from "./cluster/places.ts";
+import { toTopicPartition } from "./cluster/topic-partitions.ts";
 import type { AssignedPartition } from "./consumer/assigned-partition.ts";
 import { BatchIteration, type IterationContext } from "./consumer/batch-iteration.ts";
 import { NamedPartitions } from "./consumer/named-partitions.ts";

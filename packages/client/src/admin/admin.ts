@@ -9,7 +9,7 @@ import {
 import type { Brokers, CallOptions } from "../cluster/brokers.ts";
 import { inChunks } from "../cluster/chunks.ts";
 import type { Metadata } from "../cluster/metadata.ts";
-import type { LeadersContext } from "../cluster/leader-questions.ts";
+import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { listOffsets, timestampOf } from "../cluster/offsets.ts";
 import { errorOf, SordiniError } from "../errors.ts";
 import {
@@ -55,14 +55,14 @@ import type { StartPosition } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { checkArray, checkNames, checkTypes, checkOptionNames } from "../options.ts";
 import { pause, retryDelayMs } from "../waiting.ts";
-import { Wait, WaitReporter } from "../waits.ts";
+import { Wait, WaitReporter } from "../wait-reporter.ts";
 import { deleteRecords } from "./delete-records.ts";
 import { describeConfigs } from "./describe-configs.ts";
 import { describeLogDirs } from "./describe-log-dirs.ts";
 import { deleteGroupOffsets, describeLag, isCommitted, storedOffsets } from "./group-offsets.ts";
 import { deleteGroup, describeGroup, eachGroup, listGroups } from "./groups.ts";
 import { sendInChunks, type Outcome, throwIfFailed, valuesOf } from "./items.ts";
-import { expandPartitions, toTopicPartition } from "../cluster/places.ts";
+import { expandPartitions, toTopicPartition } from "../cluster/topic-partitions.ts";
 import { resetOffsets } from "./reset-offsets.ts";
 import {
   brokerIn,

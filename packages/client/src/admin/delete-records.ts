@@ -1,5 +1,5 @@
 import { clientService } from "@sordini/rpc";
-import { type RoutedQuery, callLeaders, type LeadersContext } from "../cluster/leader-questions.ts";
+import { type RoutedQuery, callLeaders, type LeadersContext } from "../cluster/leader-calls.ts";
 import { type FoundOffset, listOffsets, offsetKinds } from "../cluster/offsets.ts";
 import { SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax } from "../limits.ts";

@@ -3,7 +3,7 @@ import type { Brokers } from "../cluster/brokers.ts";
 import { attemptTimeoutMsMax } from "../limits.ts";
 import type { BrokerDescription, BrokerLogDirs } from "../types/admin.ts";
 import { settled } from "./items.ts";
-import { sortPartitions } from "../cluster/places.ts";
+import { sortPartitions } from "../cluster/topic-partitions.ts";
 
 /** Describes one broker's log directories. Does not retry: a failure is part of the result. */
 export async function describeLogDirs(

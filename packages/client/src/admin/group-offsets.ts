@@ -1,6 +1,6 @@
 import { adminService, groupService } from "@sordini/rpc";
 import { callCoordinator } from "../cluster/coordinators.ts";
-import type { LeadersContext } from "../cluster/leader-questions.ts";
+import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { type FoundOffset, listOffsets, offsetKinds } from "../cluster/offsets.ts";
 import { SordiniError } from "../errors.ts";
 import { groupOffsetsPerRequestMax } from "../limits.ts";
@@ -9,7 +9,7 @@ import type { GroupLag, GroupOffset } from "../types/group-admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { checkGroup, describeGroup } from "./groups.ts";
 import { type ItemResponse, sendInChunks, outcomeOf, valuesOf } from "./items.ts";
-import { indexByPartition, sortPartitions, partitionName, toTopicPartition } from "../cluster/places.ts";
+import { indexByPartition, sortPartitions, partitionName, toTopicPartition } from "../cluster/topic-partitions.ts";
 
 /** Returns all stored offsets, including the -2 and -1 that kafkajs commits for a reset. */
 export async function storedOffsets(

@@ -1,7 +1,7 @@
 import { adminService, clientService } from "@sordini/rpc";
 import { inChunks } from "../cluster/chunks.ts";
 import { callCoordinator } from "../cluster/coordinators.ts";
-import { callLeaders, type LeadersContext } from "../cluster/leader-questions.ts";
+import { callLeaders, type LeadersContext } from "../cluster/leader-calls.ts";
 import { SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax, coordinatorCallMs, concurrentGroupsMax } from "../limits.ts";
 import { checkArray, checkTypes, checkOptionNames, formatValue } from "../options.ts";
@@ -14,7 +14,7 @@ import type {
 } from "../types/group-admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { settled, valuesOf } from "./items.ts";
-import { sortPartitions } from "../cluster/places.ts";
+import { sortPartitions } from "../cluster/topic-partitions.ts";
 
 const offsetsTopic = "__consumer_offsets";
 const groupTypes: readonly GroupType[] = ["classic", "consumer"];

@@ -1,7 +1,7 @@
 import { quoted } from "@sordini/base";
 import { adminService } from "@sordini/rpc";
 import { callCoordinator } from "../cluster/coordinators.ts";
-import type { LeadersContext } from "../cluster/leader-questions.ts";
+import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { listOffsets, timestampOf } from "../cluster/offsets.ts";
 import { SordiniError } from "../errors.ts";
 import { checkArray, checkNumbers, checkOptionNames } from "../options.ts";
@@ -17,7 +17,7 @@ import {
 } from "./group-offsets.ts";
 import { checkGroup, describeGroup } from "./groups.ts";
 import { settled } from "./items.ts";
-import { indexByPartition, sortPartitions, partitionName, expandPartitions, toTopicPartition } from "../cluster/places.ts";
+import { indexByPartition, sortPartitions, partitionName, expandPartitions, toTopicPartition } from "../cluster/topic-partitions.ts";
 
 // The client resolves a reset to absolute offsets and validates all of them before it commits any.
 // A dry run therefore uses the same code, and a retried request does not shift twice.

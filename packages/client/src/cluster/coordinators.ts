@@ -4,7 +4,7 @@ import { attemptTimeoutMsMax, coordinatorCallMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import { abortable, pause, retryDelayMs } from "../waiting.ts";
 import type { Brokers } from "./brokers.ts";
-import type { LeadersContext } from "./leader-questions.ts";
+import type { LeadersContext } from "./leader-calls.ts";
 
 export type CoordinatorContext = Pick<LeadersContext, "runtime" | "brokers" | "signal" | "wait">;
 

@@ -3,7 +3,7 @@ import { SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax } from "../limits.ts";
 import { formatValue } from "../options.ts";
 import type { StartPosition } from "../types/consumer.ts";
-import { callLeaders, type LeadersContext, type LeaderCall } from "./leader-questions.ts";
+import { callLeaders, type LeadersContext, type LeaderCall } from "./leader-calls.ts";
 
 export interface OffsetQuery {
   readonly topic: string;

@@ -1,6 +1,6 @@
 import type { Clock, Millis } from "@sordini/base";
 import { isUnknownTopic, type SordiniError } from "../errors.ts";
-import type { Wait } from "../waits.ts";
+import type { Wait } from "../wait-reporter.ts";
 import { retriesExhausted } from "./attempts.ts";
 
 export interface LookUpOptions {

@@ -1,7 +1,7 @@
 import type { Millis } from "@sordini/base";
 import type { SordiniError } from "../errors.ts";
 import type { TopicDefinition, TopicPartition } from "../types/topic.ts";
-import type { Stuck } from "../waits.ts";
+import type { Stuck } from "../wait-reporter.ts";
 
 /** The stream that delivers a partition's batches. */
 interface BatchSource {

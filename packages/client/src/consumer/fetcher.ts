@@ -8,7 +8,7 @@ import type { ConsumerSettings } from "../options.ts";
 import type { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { retryDelayMs } from "../waiting.ts";
-import type { Stuck, WaitReporter } from "../waits.ts";
+import type { Stuck, WaitReporter } from "../wait-reporter.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import { Chunk } from "./chunk.ts";
 import { ConsumeStream } from "./consume-stream.ts";

@@ -1,4 +1,4 @@
-import { noPartition } from "../cluster/leader-questions.ts";
+import { noPartition } from "../cluster/leader-calls.ts";
 import type { Metadata, TopicInfo } from "../cluster/metadata.ts";
 import { SordiniError } from "../errors.ts";
 import type { ConsumerSettings } from "../options.ts";

@@ -1,4 +1,4 @@
-import { type LeadersContext, noPartition } from "../cluster/leader-questions.ts";
+import { type LeadersContext, noPartition } from "../cluster/leader-calls.ts";
 import {
   type FoundOffset,
   type FoundOffsets,

@@ -1,13 +1,13 @@
 import { partitionKey } from "@sordini/base";
-import { Notifier } from "../changes.ts";
-import { indexByPartition, partitionName } from "../cluster/places.ts";
+import { Notifier } from "../notifier.ts";
+import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts";
 import type { BatchIteration } from "../consumer/batch-iteration.ts";
 import { SordiniError } from "../errors.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { type Claim, type GroupPartition } from "./claim.ts";
 import type { CommitQueue } from "./commit-queue.ts";
 import type { HookName, Hooks } from "./hooks.ts";
-import type { ActiveWork } from "./in-hand.ts";
+import type { ActiveWork } from "./active-work.ts";
 import type { Assignment } from "./session.ts";
 import type { GroupSettings } from "./settings.ts";
 import type { Starts } from "./starts.ts";

@@ -1,5 +1,5 @@
 import type { Millis } from "@sordini/base";
-import { Notifier } from "../changes.ts";
+import { Notifier } from "../notifier.ts";
 import {
   type CoordinatorContext,
   findCoordinator,
@@ -12,7 +12,7 @@ import { requestTimeoutMsMax, heartbeatMsMax, instanceReleaseMs, leaseMsMax } fr
 import type { Address } from "../runtime/address.ts";
 import type { MemberIdentity } from "../types/group.ts";
 import { pause, retryDelayMs } from "../waiting.ts";
-import { Wait } from "../waits.ts";
+import { Wait } from "../wait-reporter.ts";
 import type { GroupPartition } from "./claim.ts";
 import type { Commit, CommitQueue } from "./commit-queue.ts";
 import { SessionStream } from "./session-stream.ts";

@@ -1,9 +1,9 @@
 import { clientService, groupService } from "@sordini/rpc";
 import { inChunks } from "../cluster/chunks.ts";
 import { callCoordinator, type CoordinatorContext, isRetriableError } from "../cluster/coordinators.ts";
-import type { LeadersContext } from "../cluster/leader-questions.ts";
+import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { offsetKinds } from "../cluster/offsets.ts";
-import { indexByPartition, partitionName } from "../cluster/places.ts";
+import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts";
 import { findStarts, partitionsOf } from "../consumer/start.ts";
 import { attemptTimeoutMsMax, namesPerRequestMax, startTogetherMs } from "../limits.ts";
 import type { ConsumerSettings } from "../options.ts";

@@ -9,14 +9,14 @@ import { systemCrc32c } from "../crc.ts";
 import { SordiniError } from "../errors.ts";
 import { batchesPerRequestMax, uncompressedBatchBytesMax } from "../limits.ts";
 import type { Guard } from "../runtime/guard.ts";
-import type { Stuck } from "../waits.ts";
+import type { Stuck } from "../wait-reporter.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { rejected } from "../waiting.ts";
 import { Batch, type Outcome } from "./batch.ts";
 import type { BufferSpace } from "./buffer-space.ts";
-import type { BuilderPool } from "./builders.ts";
-import { encodeBatch } from "./pack.ts";
-import type { ProducerIdManager } from "./producer-name.ts";
+import type { BuilderPool } from "./builder-pool.ts";
+import { encodeBatch } from "./encode-batch.ts";
+import type { ProducerIdManager } from "./producer-id-manager.ts";
 import { type Part, splitBatch } from "./regroup.ts";
 import { Sequence } from "./sequence.ts";
 

@@ -23,14 +23,14 @@ import type {
 } from "../types/producer.ts";
 import type { Topic } from "../types/topic.ts";
 import { abortable, rejected, within } from "../waiting.ts";
-import { Wait, WaitReporter } from "../waits.ts";
+import { Wait, WaitReporter } from "../wait-reporter.ts";
 import type { Batch } from "./batch.ts";
 import { BufferSpace } from "./buffer-space.ts";
-import { BuilderPool } from "./builders.ts";
+import { BuilderPool } from "./builder-pool.ts";
 import { contentOf, copyOf, nameOf } from "./content.ts";
 import { waitingMany } from "./many-sends.ts";
 import type { QueueContext } from "./partition-queue.ts";
-import { ProducerIdManager } from "./producer-name.ts";
+import { ProducerIdManager } from "./producer-id-manager.ts";
 import { moveToRecreated } from "./recreated.ts";
 import { Sender } from "./sender.ts";
 import type { TopicEntry, Waiter, WaitingSend } from "./topic-entry.ts";

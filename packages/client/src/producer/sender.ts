@@ -6,11 +6,11 @@ import { senderTickMs, silentBrokerMs } from "../limits.ts";
 import type { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { retryDelayMs } from "../waiting.ts";
-import type { WaitReporter } from "../waits.ts";
+import type { WaitReporter } from "../wait-reporter.ts";
 import { expireBatches } from "./expiry.ts";
 import type { PartitionQueue, RecordSet } from "./partition-queue.ts";
 import { type AddressedRecordSet, type ProduceResult, ProduceStream } from "./produce-stream.ts";
-import type { ProducerIdManager } from "./producer-name.ts";
+import type { ProducerIdManager } from "./producer-id-manager.ts";
 
 export interface SenderOptions {
   /** A runtime whose timers are wrapped by `guard`. */

@@ -1,6 +1,6 @@
 import { assert, producerEpochMax, sequenceAfter } from "@sordini/base";
 import { noProducer, type ProducerStamp } from "@sordini/records";
-import type { ProducerIdManager } from "./producer-name.ts";
+import type { ProducerIdManager } from "./producer-id-manager.ts";
 
 type ProducerIds = Pick<ProducerIdManager, "id" | "discard">;
 

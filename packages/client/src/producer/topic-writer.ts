@@ -1,7 +1,7 @@
 import { randomBelow, type Rng } from "@sordini/base";
 import type { RecordContent } from "@sordini/records";
 import type { TopicInfo } from "../cluster/metadata.ts";
-import { noPartition } from "../cluster/leader-questions.ts";
+import { noPartition } from "../cluster/leader-calls.ts";
 import { SordiniError } from "../errors.ts";
 import type { Bytes } from "../types/topic.ts";
 import type { Batch } from "./batch.ts";

@@ -1,4 +1,4 @@
-import { Notifier } from "../changes.ts";
+import { Notifier } from "../notifier.ts";
 import type { FetchedBatch, FetchedRecord } from "../consumer/record.ts";
 import { SerializationError } from "../errors.ts";
 import type { Claim } from "../group/claim.ts";

@@ -1,5 +1,5 @@
 import type { Clock, Millis } from "@sordini/base";
-import { Notifier } from "../changes.ts";
+import { Notifier } from "../notifier.ts";
 import type { Work } from "./claim.ts";
 
 /** Tracks the records and batches that the application is currently processing. */

@@ -1,4 +1,4 @@
-import type { LeadersContext } from "./leader-questions.ts";
+import type { LeadersContext } from "./leader-calls.ts";
 import { checkArray, checkTypes, checkOptionNames } from "../options.ts";
 import type { TopicPartition } from "../types/topic.ts";
 

@@ -5,7 +5,7 @@ import { partitionsPerRequestMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { pause, retryDelayMs, bulkRetryDelayMs } from "../waiting.ts";
-import type { Wait } from "../waits.ts";
+import type { Wait } from "../wait-reporter.ts";
 import type { Address } from "../runtime/address.ts";
 import type { Brokers } from "./brokers.ts";
 import { inChunks } from "./chunks.ts";
