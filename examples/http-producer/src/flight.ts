@@ -8,10 +8,10 @@ export interface Flight {
   readonly delay: number;
 }
 
-/** Flights by their origin: those of one airport keep their order. */
+/** The key is the origin, so the flights of one airport stay in order. */
 export const flights = { name: "flights", key: string, value: json<Flight>() } as const;
 
-/** Throws an Error that says what is wrong with `body`. */
+/** Parses a request body. Throws an Error that explains why it is invalid. */
 export function parseFlight(body: string): Flight {
   const { origin, destination, delay } = parseObject(body);
   if (!isAirport(origin)) throw new Error('"origin" must be an airport code of three letters');

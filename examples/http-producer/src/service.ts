@@ -4,8 +4,8 @@ import { type Flight, flights, parseFlight } from "./flight.ts";
 
 const bodyBytesMax = 16 * 1024;
 
-/** POST /flights: 202 once the flight is stored, on every in-sync replica. */
-export async function answer(
+/** Handles POST /flights. Responds with 202 once every in-sync replica has stored the flight. */
+export async function handleRequest(
   producer: Producer,
   request: IncomingMessage,
   response: ServerResponse,
@@ -14,8 +14,8 @@ export async function answer(
     response.writeHead(status, { "content-type": "application/json" });
     response.end(`${JSON.stringify(content)}\n`);
   };
-  if (request.url !== "/flights") return reply(404, { error: "there is only /flights" });
-  if (request.method !== "POST") return reply(405, { error: "send a flight with POST" });
+  if (request.url !== "/flights") return reply(404, { error: "the only path is /flights" });
+  if (request.method !== "POST") return reply(405, { error: "use POST to send a flight" });
   let flight: Flight;
   try {
     flight = parseFlight(await bodyOf(request));
@@ -26,7 +26,7 @@ export async function answer(
     reply(202, await producer.send(flights, { key: flight.origin, value: flight }));
   } catch (error) {
     if (!(error instanceof SordiniError)) throw error;
-    // The flight may have been stored all the same: a caller that tries again may store it twice.
+    // The flight may have been stored anyway, so an HTTP retry can create a duplicate.
     reply(503, { error: error.code, reason: error.message });
   }
 }

@@ -1,19 +1,19 @@
-/** What the worker knows of one airport. */
+/** The totals of one airport. */
 export interface Airport {
   flights: number;
-  /** Sum over all its flights, in minutes. */
+  /** The total delay of all its flights, in minutes. */
   delay: number;
 }
 
 /**
- * The totals of one partition, with the offset that they stand for: saved together, so that after a
- * crash or a rebalance no flight is counted twice and none is left out.
+ * The totals of one partition and the offset that they reflect. Both are saved together, so no
+ * flight is counted twice or skipped after a crash or rebalance.
  */
 export interface State {
-  /** Offset of the next record to count. */
+  /** The offset of the next record to count. */
   nextOffset: number;
   readonly airports: Record<string, Airport>;
-  /** Records that are no flights. */
+  /** The number of records that were not valid flights. */
   skipped: number;
 }
 
@@ -22,7 +22,7 @@ export interface Flight {
   readonly delay: number;
 }
 
-/** Other programs may write to the topic, too. */
+/** Validates a record, because other applications may also write to the topic. */
 export function isFlight(value: Partial<Flight> | null): value is Flight {
   if (typeof value?.origin !== "string") return false;
   return /^[A-Z]{3}$/.test(value.origin) && Number.isFinite(value.delay);
@@ -38,7 +38,7 @@ export function count({ airports }: State, { origin, delay }: Flight): void {
   airports[origin].delay += delay;
 }
 
-/** Average delay in minutes by airport, in alphabetical order, over all these partitions. */
+/** Merges the partitions' totals into each airport's average delay, sorted by airport code. */
 export function averagesOf(states: readonly State[]) {
   const totals = new Map<string, Airport>();
   for (const [code, airport] of states.flatMap(({ airports }) => Object.entries(airports))) {

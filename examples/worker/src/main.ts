@@ -1,5 +1,4 @@
-// A member of a consumer group: keeps the average delay of each airport in its partitions, and
-// serves them on GET /.
+// A consumer group member that computes each airport's average delay and serves it on GET /.
 
 import { mkdirSync } from "node:fs";
 import { createServer } from "node:http";
@@ -53,7 +52,7 @@ const server = createServer((_request, response) => {
   response.end(`${JSON.stringify(body, null, 2)}\n`);
 });
 server.once("error", (error) => {
-  console.error(`worker: ${error.message}; PORT names another port`);
+  console.error(`worker: ${error.message}; set PORT to use another port`);
   process.exit(1);
 });
 server.listen(port, () => {
@@ -75,7 +74,7 @@ function save(): void {
   for (const [partition, state] of states) saveState(pathOf(partition), state);
 }
 
-/** Synchronous, so that no save can come between a change of the totals and that of the offset. */
+/** Synchronous, so that a save cannot happen between updating the totals and the offset. */
 function countRecord(record: ConsumedRecord<Uint8Array, Flight>): void {
   const state = states.get(record.partition);
   if (state === undefined) throw new Error(`partition ${record.partition} is not assigned`);
@@ -83,7 +82,7 @@ function countRecord(record: ConsumedRecord<Uint8Array, Flight>): void {
     if (isFlight(record.value)) count(state, record.value);
     else state.skipped++;
   } catch (error) {
-    // One record that is no JSON must not stop all the others for ever.
+    // Skip invalid JSON, or a single bad record would block the partition forever.
     if (!(error instanceof SerializationError)) throw error;
     state.skipped++;
   }

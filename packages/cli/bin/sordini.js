@@ -1,12 +1,12 @@
 #!/usr/bin/env node
 import "@sordini/server/needs-type-stripping";
-// Before anything else is loaded: with the cache warm, a command starts in a third of the time.
+// This import comes early because a warm compile cache cuts startup time by two thirds.
 import "@sordini/server/enable-compile-cache";
 
-void start(); // not awaited: the bundle is CommonJS
+void start(); // The bundle is CommonJS, so there is no top-level await.
 
 async function start() {
-  // A server may be process 1 of a container and must hear of its end from the first moment on.
+  // As process 1 of a container, a server must handle stop signals from the very start.
   if (process.argv[2] === "server") (await import("@sordini/server/stop-signals")).listenForStop();
   (await import("@sordini/server/own-sources")).resolveOwnSources();
   await import("../src/main.ts");

@@ -2,10 +2,10 @@ import { InvalidArgumentError } from "commander";
 import type { Acks, StartPosition, TopicPartition } from "@sordini/client";
 import { unescaped } from "./escapes.ts";
 
-// Parsers of single arguments. Each throws InvalidArgumentError with what would be right; commander
-// adds which argument it was, and the command ends with 2.
+// Parsers for single arguments. Each throws an InvalidArgumentError that states what it expects.
+// Commander adds the argument's name, and the command exits with code 2.
 
-/** A parser of whole numbers from `min` to `max`, both included. */
+/** Returns a parser for integers from `min` to `max`, inclusive. */
 export function wholeNumber(
   min: number,
   max: number = Number.MAX_SAFE_INTEGER,
@@ -22,15 +22,15 @@ export function wholeNumber(
 
 const unitsMs = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 } as const;
 
-/** A time to wait, in milliseconds: `30` and `30s` are seconds; also `500ms`, `5m`, `1h`. */
+/** Parses a duration such as `500ms`, `30s`, `5m` or `1h`. A bare number means seconds. */
 export function duration(text: string): number {
   const [, digits, unit = "s"] = /^(\d{1,9})(ms|s|m|h)?$/.exec(text) ?? [];
   const ms = Number(digits) * unitsMs[unit as keyof typeof unitsMs];
   if (ms >= 1) return ms;
-  throw new InvalidArgumentError("Expected a time such as 30s, 500ms or 5m; a number is seconds.");
+  throw new InvalidArgumentError("Expected a duration such as 500ms, 30s or 5m.");
 }
 
-/** For options that may be given several times. */
+/** Wraps a parser for a repeatable option, collecting the values in an array. */
 export function collected<T>(parse: (text: string) => T) {
   return (text: string, previous: readonly T[] | undefined): readonly T[] => [
     ...(previous ?? []),
@@ -38,11 +38,11 @@ export function collected<T>(parse: (text: string) => T) {
   ];
 }
 
-/** `HOST:PORT[,HOST:PORT]...`; empty items, as a shell's loop leaves them, are ignored. */
+/** Validates `HOST:PORT[,HOST:PORT]...`. Ignores empty items, such as after a trailing comma. */
 export function bootstrapAddresses(text: string): string {
   const addresses = text.split(",").filter((item) => item.trim() !== "");
   if (addresses.length > 0 && addresses.every(isAddress)) return text;
-  throw new InvalidArgumentError("Expected HOST:PORT, several separated by commas.");
+  throw new InvalidArgumentError("Expected HOST:PORT, or several separated by commas.");
 }
 
 function isAddress(text: string): boolean {
@@ -50,14 +50,14 @@ function isAddress(text: string): boolean {
   return port >= 1 && port <= 65_535;
 }
 
-/** What stands between a key and its value. */
+/** Parses the separator between a key and its value. */
 export function keySeparator(text: string): string {
   const separator = unescaped(text);
   if (separator !== "") return separator;
   throw new InvalidArgumentError("Expected at least one character, for instance -k :");
 }
 
-/** A parser of one of `choices`, in any case. */
+/** Returns a case-insensitive parser for one of `choices`. */
 export function oneOf<const T extends string>(choices: readonly T[]) {
   return (text: string): T => {
     const choice = choices.find((each) => each.toLowerCase() === text.toLowerCase());
@@ -68,7 +68,7 @@ export function oneOf<const T extends string>(choices: readonly T[]) {
 
 export type TopicsOrPartitions = readonly (string | TopicPartition)[];
 
-/** `orders` or `orders:0,2`, as Kafka's tools take it; may be given several times. */
+/** Parses a repeatable `orders` or `orders:0,2`, the syntax of Kafka's tools. */
 export function topicsOrPartitions(
   text: string,
   previous: TopicsOrPartitions = [],
@@ -79,7 +79,7 @@ export function topicsOrPartitions(
   return [...previous, ...(partitions ?? [topic])];
 }
 
-/** `key=value`, for instance a topic's setting. The value may be empty and may hold more `=`. */
+/** Parses `key=value`. The value may be empty or contain further `=` signs. */
 export function setting(text: string): readonly [key: string, value: string] {
   const equals = text.indexOf("=");
   if (equals < 1) throw new InvalidArgumentError("Expected KEY=VALUE.");
@@ -95,7 +95,7 @@ export function acknowledgements(text: string): Acks {
   );
 }
 
-/** `start`, `end`, an offset, or `@` and a time: ISO 8601, seconds or ms since 1970, or `-1h`. */
+/** Returns a parser for `start`, `end`, an offset, or `@` followed by a time. */
 export function startPosition(now: () => number): (text: string) => StartPosition {
   return (text) => {
     if (text === "start" || text === "earliest") return "earliest";
@@ -128,8 +128,8 @@ function timeOf(text: string, now: () => number): number {
 
 function timeOfDate(text: string): number {
   const ms = Date.parse(text);
-  // Date.parse makes 2 March of 30 February.
+  // Date.parse silently turns 30 February into 2 March.
   const day = text.slice(0, 10);
   if (ms >= 0 && new Date(day).toISOString().startsWith(day)) return ms;
-  throw new InvalidArgumentError("Expected a time after @ that exists, from 1970 on.");
+  throw new InvalidArgumentError("Expected a valid date after @, in 1970 or later.");
 }

@@ -12,7 +12,7 @@ interface GlobalOptions {
   readonly debug?: boolean;
 }
 
-/** A command with its examples, one a line, shown at the end of `--help`. */
+/** Creates a command whose `--help` ends with examples. */
 export function describedCommand(
   name: string,
   { summary, examples }: { readonly summary: string; readonly examples: readonly string[] },
@@ -24,7 +24,7 @@ export function describedCommand(
   );
 }
 
-/** A command that talks to a cluster. */
+/** Creates a command that connects to a cluster. */
 export function clusterCommand(
   name: string,
   about: { readonly summary: string; readonly examples: readonly string[] },
@@ -32,16 +32,16 @@ export function clusterCommand(
   return withBootstrap(describedCommand(name, about));
 }
 
-/** A command that asks a cluster something, or changes it, and has an answer to wait for. */
+/** Creates a command that sends admin requests and accepts `--timeout`. */
 export function adminCommand(
   name: string,
   about: { readonly summary: string; readonly examples: readonly string[] },
 ): Command {
-  const help = "give up when there is no answer by then (default: 30s)";
+  const help = "How long to wait for the cluster to respond (default: 30s)";
   return clusterCommand(name, about).option("--timeout <time>", help, duration);
 }
 
-/** An admin command that shows something that changes: it takes `--watch`. */
+/** Creates an admin command that accepts `--watch`. */
 export function watchableCommand(
   name: string,
   about: { readonly summary: string; readonly examples: readonly string[] },
@@ -49,26 +49,24 @@ export function watchableCommand(
   return withWatch(adminCommand(name, about));
 }
 
-/**
- * Global options are taken before the command and after it, wherever a hand happens to type them.
- */
+/** Adds `--bootstrap`. Every level has it, so that it works before and after the command name. */
 export function withBootstrap(command: Command): Command {
   return command.option(
     "-b, --bootstrap <addresses>",
-    `HOST:PORT[,..] of the cluster, or SORDINI_BOOTSTRAP (default: ${defaultBootstrap})`,
+    `Brokers as HOST:PORT[,...] (default: SORDINI_BOOTSTRAP, or ${defaultBootstrap})`,
     bootstrapAddresses,
   );
 }
 
 export function withDebug(command: Command): Command {
-  return command.option("--debug", "show the stack trace of an error");
+  return command.option("--debug", "Print the stack trace of an error");
 }
 
 export function isDebugged(command: Command): boolean {
   return command.optsWithGlobals<GlobalOptions>().debug === true;
 }
 
-/** A client for the cluster that the command line or the environment names. */
+/** Creates a client for the cluster given by `--bootstrap` or the environment. */
 export function connect(
   context: Context,
   command: Command,
@@ -92,12 +90,12 @@ function checkedEnvironment(addresses: string, command: Command): string {
   try {
     return bootstrapAddresses(addresses);
   } catch (error) {
-    const why = (error as Error).message;
-    return command.error(`error: SORDINI_BOOTSTRAP '${addresses}' is invalid. ${why}`);
+    const reason = (error as Error).message;
+    return command.error(`error: SORDINI_BOOTSTRAP '${addresses}' is invalid. ${reason}`);
   }
 }
 
-/** Runs `action` with an admin client, with `--watch` repeatedly, and closes it afterwards. */
+/** Runs `action` with an admin client, repeatedly if `--watch` is set, then closes the client. */
 export async function withAdmin(
   context: Context,
   command: Command,

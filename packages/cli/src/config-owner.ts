@@ -5,24 +5,24 @@ import { withAdmin } from "./command.ts";
 import type { Context } from "./context.ts";
 import { write } from "./output/byte-sink.ts";
 
-// Whose settings a `sordini config` command is about.
+// Selects the resource whose settings a `sordini config` command reads or changes.
 
-export interface OwnerOptions {
+export interface ResourceOptions {
   readonly topic?: string;
   readonly group?: string;
   readonly broker?: number;
 }
 
-export function withOwner(command: Command): Command {
-  const broker = new Option("--broker <id>", "of one broker").argParser(wholeNumber(0));
+export function withResourceOptions(command: Command): Command {
+  const broker = new Option("--broker <id>", "Use one broker's settings").argParser(wholeNumber(0));
   return command
-    .option("--topic <name>", "of one topic (default: of all brokers)")
-    .addOption(new Option("--group <id>", "of one consumer group").conflicts("topic"))
+    .option("--topic <name>", "Use a topic's settings (default: the cluster-wide settings)")
+    .addOption(new Option("--group <id>", "Use a consumer group's settings").conflicts("topic"))
     .addOption(broker.conflicts(["topic", "group"]));
 }
 
 /** Returns the resource that `--topic`, `--group` or `--broker` selects, or else the cluster. */
-export function ownerOf({ topic, group, broker }: OwnerOptions): ConfigResource {
+export function selectedResource({ topic, group, broker }: ResourceOptions): ConfigResource {
   if (topic !== undefined) return { type: "topic", name: topic };
   if (group !== undefined) return { type: "group", name: group };
   return broker === undefined
@@ -30,23 +30,23 @@ export function ownerOf({ topic, group, broker }: OwnerOptions): ConfigResource 
     : { type: "broker", name: `${broker}` };
 }
 
-export function ownerText({ type, name }: ConfigResource): string {
+export function resourceLabel({ type, name }: ConfigResource): string {
   return type === "cluster" ? "all brokers" : `${type} ${name}`;
 }
 
-/** Changes settings of one owner, all or none of them, and says so. */
+/** Changes one resource's settings atomically, and prints a confirmation. */
 export async function alterConfigs(
   { context, command }: { readonly context: Context; readonly command: Command },
   changes: readonly Omit<ConfigChange, "resource">[],
 ): Promise<void> {
-  const options = command.opts<OwnerOptions & { readonly dryRun?: boolean }>();
+  const options = command.opts<ResourceOptions & { readonly dryRun?: boolean }>();
   const { dryRun: validateOnly = false } = options;
-  const resource = ownerOf(options);
+  const resource = selectedResource(options);
   await withAdmin(context, command, async (admin) => {
-    const asked = changes.map((change) => ({ resource, ...change }));
-    await admin.alterConfigs(asked, { validateOnly });
+    const requested = changes.map((change) => ({ resource, ...change }));
+    await admin.alterConfigs(requested, { validateOnly });
     const keys = changes.map(({ key }) => key).join(", ");
-    const what = `${keys} of ${ownerText(resource)}`;
+    const what = `${keys} of ${resourceLabel(resource)}`;
     await write(context.stdout, `${validateOnly ? "would change" : "changed"} ${what}\n`);
   });
 }

@@ -2,9 +2,9 @@ import type { Admin, ListedOffset, Source, StartPosition, TopicPartition } from 
 import { startPosition, wholeNumber } from "./arguments.ts";
 import { UserError } from "./errors.ts";
 
-// Which records `sordini consume` prints, as offsets of partitions.
+// Resolves the `--from` and `--until` options of `sordini consume` to offsets.
 
-/** A position, or so many offsets before the end of each partition. */
+/** A start position, or a number of offsets before the end of each partition. */
 export type RangeStart = StartPosition | { readonly last: number };
 
 export interface RangeOptions {
@@ -15,30 +15,30 @@ export interface RangeOptions {
 
 export interface Range {
   readonly sources: readonly Source[];
-  /** For the sources that have no position of their own. */
+  /** The start position of sources that do not specify their own. */
   readonly from: StartPosition;
-  /** The first offset that is not wanted; Infinity where `--until` sets none. */
-  readonly limitOf: (place: TopicPartition) => number;
+  /** Returns the offset at which to stop, exclusive, or Infinity without `--until`. */
+  readonly limitOf: (topicPartition: TopicPartition) => number;
 }
 
-/** As `startPosition`, and `-5` for the last five. */
+/** Like `startPosition`, but also accepts `-5` for the last five records. */
 export function rangeStart(now: () => number): (text: string) => RangeStart {
   return (text) =>
     /^-\d+$/.test(text) ? { last: wholeNumber(1)(text.slice(1)) } : startPosition(now)(text);
 }
 
-/** Asks only what the options need. Throws UserError for an offset that a partition lacks. */
+/** Looks up the offsets that the options need. Throws UserError for an offset beyond the end. */
 export async function findRange(
   admin: Admin,
   names: readonly string[],
   { from, until, partition: numbers }: RangeOptions,
 ): Promise<Range> {
-  const sources = names.flatMap<Place>(
+  const sources = names.flatMap<TopicOrPartition>(
     (topic) => numbers?.map((partition) => ({ topic, partition })) ?? topic,
   );
   for (const offset of [from, until]) {
     if (typeof offset === "number")
-      refuseBeyond(await admin.listOffsets(sources, "latest"), offset);
+      checkNotBeyondEnd(await admin.listOffsets(sources, "latest"), offset);
   }
   const limitOf = await findLimits(admin, sources, until);
   if (typeof from !== "object" || !("last" in from)) return { sources, from, limitOf };
@@ -48,37 +48,37 @@ export async function findRange(
   ]);
   const startOf = byPartition(starts, 0);
   const tails = ends.map(({ topic, partition, offset: end }) => {
-    const place = { topic, partition };
-    const first = Math.min(end ?? 0, limitOf(place)) - from.last;
-    return first > startOf(place) ? { ...place, from: first } : place;
+    const topicPartition = { topic, partition };
+    const first = Math.min(end ?? 0, limitOf(topicPartition)) - from.last;
+    return first > startOf(topicPartition) ? { ...topicPartition, from: first } : topicPartition;
   });
   return { sources: tails, from: "earliest", limitOf };
 }
 
-type Place = string | TopicPartition;
+type TopicOrPartition = string | TopicPartition;
 
-function refuseBeyond(ends: readonly ListedOffset[], offset: number): void {
+function checkNotBeyondEnd(ends: readonly ListedOffset[], offset: number): void {
   const short = ends.find((end) => (end.offset ?? 0) < offset);
   if (short === undefined) return;
   const { topic, partition, offset: end } = short;
-  const hint = `\`sordini offsets ${topic}\` shows what there is; -p chooses a partition`;
+  const hint = `see \`sordini offsets ${topic}\`, or select a partition with -p`;
   throw new UserError(`${topic}-${partition} ends at offset ${end}, before ${offset} (${hint})`);
 }
 
 async function findLimits(
   admin: Admin,
-  sources: readonly Place[],
+  sources: readonly TopicOrPartition[],
   until: StartPosition = Number.POSITIVE_INFINITY,
 ): Promise<Range["limitOf"]> {
   if (typeof until === "number") return () => until;
-  // The ends first: a record that arrives between the two questions is then not let through.
+  // Fetch end offsets first, so that a record produced between the two lookups is excluded.
   const endOf = byPartition(await admin.listOffsets(sources, "latest"), 0);
   const foundOf = byPartition(await admin.listOffsets(sources, until), Number.POSITIVE_INFINITY);
-  return (place) => Math.min(endOf(place), foundOf(place));
+  return (topicPartition) => Math.min(endOf(topicPartition), foundOf(topicPartition));
 }
 
 function byPartition(listed: readonly ListedOffset[], otherwise: number): Range["limitOf"] {
   const keyOf = ({ topic, partition }: TopicPartition): string => `${topic}-${partition}`;
   const offsets = new Map(listed.map((each) => [keyOf(each), each.offset]));
-  return (place) => offsets.get(keyOf(place)) ?? otherwise;
+  return (topicPartition) => offsets.get(keyOf(topicPartition)) ?? otherwise;
 }

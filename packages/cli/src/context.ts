@@ -2,7 +2,7 @@ import type { EventEmitter } from "node:events";
 import type { Readable, Writable } from "node:stream";
 import type { ClientApi, ClientOptions } from "@sordini/client";
 
-/** Everything of the world that commands touch, so that tests can run them without a process. */
+/** The process resources that commands use. Tests replace them to run commands in-process. */
 export interface Context {
   readonly stdin: Readable & { readonly isTTY?: boolean };
   readonly stdout: Terminal;
@@ -15,16 +15,13 @@ export interface Context {
   readonly connect: (bootstrap: string, settings: ConnectSettings) => Promise<ClientApi>;
 }
 
-/** What a command may ask of its client. */
+/** The client options that a command can set. */
 export type ConnectSettings = Pick<ClientOptions, "onWaiting" | "requestTimeoutMs">;
 
-/** A stream that may be a terminal: then a person is looking. */
+/** An output stream that may be a terminal. */
 export type Terminal = Writable & { readonly isTTY?: boolean };
 
-/**
- * This process, with the SDK loaded only when a command connects: `--help` must not wait for
- * gRPC.
- */
+/** Returns the context of the real process. The SDK loads lazily to keep `--help` fast. */
 export function processContext(): Context {
   return {
     get stdin() {

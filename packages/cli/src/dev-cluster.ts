@@ -2,18 +2,18 @@ import { existsSync, readdirSync } from "node:fs";
 import { createServer } from "node:net";
 import { UserError } from "./errors.ts";
 
-/** How many nodes the cluster in this folder has; 0 when there is none. */
-export function nodesIn(folder: string): number {
-  if (!existsSync(folder)) return 0;
-  return readdirSync(folder).filter((name) => /^node-\d+$/.test(name)).length;
+/** Returns the number of nodes of the cluster in this directory, or 0 if there is none. */
+export function nodesIn(directory: string): number {
+  if (!existsSync(directory)) return 0;
+  return readdirSync(directory).filter((name) => /^node-\d+$/.test(name)).length;
 }
 
-/** Throws UserError for the first port from `first` on that something else listens on. */
+/** Throws UserError if any of the `count` ports starting at `first` is unavailable. */
 export async function checkPortsFree(first: number, count: number): Promise<void> {
   for (let port = first; port < first + count; port++) {
     const problem = await listenError(port);
     if (problem === null) continue;
-    throw new UserError(`port ${port} cannot be used (${problem}): choose others with --port`);
+    throw new UserError(`port ${port} cannot be used (${problem}). Choose another with --port.`);
   }
 }
 

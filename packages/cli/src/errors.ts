@@ -1,17 +1,17 @@
 import { CommanderError } from "commander";
 import type { SordiniError } from "@sordini/client";
 
-// Exit codes: 0 done, 1 an error, 2 a command line that makes no sense. A user's mistake gets one
-// line that says what would be right; a stack trace is for our mistakes, and shown with --debug.
+// A user's mistake is reported as one line that says how to fix it. Stack traces are only useful
+// for bugs, so they require --debug.
 
 export const exitCodes = { ok: 0, error: 1, usage: 2 } as const;
 
-/** Something a person can put right. The message names what was wrong and what would be right. */
+/** An error that the user can fix. The message says what is wrong and what to do. */
 export class UserError extends Error {
   override readonly name = "UserError";
 }
 
-/** Ends the command at once with `code`, and with nothing more to say. */
+/** Ends the command immediately with `code`, without printing anything. */
 export class Exit extends Error {
   override readonly name = "Exit";
   readonly code: number;
@@ -24,41 +24,41 @@ export class Exit extends Error {
 
 export interface Explanation {
   readonly exitCode: number;
-  /** What to print on stderr, without a line's end; null when everything was said. */
+  /** The text for stderr, without a trailing newline. Null if there is nothing to print. */
   readonly text: string | null;
 }
 
-/** What an error means to the person who typed the command. */
+/** Converts an error to an exit code and a message for the user. */
 export function explain(error: unknown, { debug }: { readonly debug: boolean }): Explanation {
   if (error instanceof Exit) return { exitCode: error.code, text: null };
   if (error instanceof CommanderError) {
-    // Commander has printed its message, or the help that was asked for.
+    // Commander has already printed its error message or the requested help.
     return { exitCode: error.exitCode === 0 ? exitCodes.ok : exitCodes.usage, text: null };
   }
   const lines = partsOf(error).map(
-    (part) => `sordini: ${oneLine(placeOf(part) + messageOf(part))}`,
+    (part) => `sordini: ${oneLine(partitionPrefix(part) + messageOf(part))}`,
   );
   const text = [...new Set(lines)].join("\n");
   const stack = debug && error instanceof Error ? `\n${error.stack ?? ""}` : "";
   return { exitCode: exitCodes.error, text: text + stack };
 }
 
-/** Whether the same command may succeed later. */
-export function mayPass(error: unknown): boolean {
+/** Returns whether the same command may succeed later. */
+export function isRetriable(error: unknown): boolean {
   return partsOf(error).every(
     (part) => part instanceof Error && isSdkError(part) && part.retriable,
   );
 }
 
-/** Each item that failed gets a line of its own. */
+/** Splits an error into those of its failed items, each of which is printed on its own line. */
 function partsOf(error: unknown): readonly unknown[] {
   if (error instanceof AggregateError) return error.errors;
   const items = error instanceof Error && isSdkError(error) ? error.items : undefined;
   return items?.flatMap((item) => item.error ?? []) ?? [error];
 }
 
-/** Brokers do not always name the partition of which they speak. */
-function placeOf(error: unknown): string {
+/** Returns a `topic-partition: ` prefix if the message does not already name the partition. */
+function partitionPrefix(error: unknown): string {
   if (!(error instanceof Error && isSdkError(error))) return "";
   const { topic, partition, message } = error;
   if (topic === undefined || partition === undefined) return "";
@@ -66,16 +66,16 @@ function placeOf(error: unknown): string {
   return isNamed ? "" : `${topic}-${partition}: `;
 }
 
-/** The sentence for a person, without the command's name in front. */
+/** Returns the user-facing message of an error, without the `sordini:` prefix. */
 export function messageOf(error: unknown): string {
   if (error instanceof UserError) return error.message;
   if (!(error instanceof Error)) return `unexpected: ${String(error)}`;
   if (isSdkError(error)) return withHint(error);
   if (isSystemError(error)) return systemReason(error);
-  return `unexpected: ${error.message} (a bug; --debug shows where)`;
+  return `unexpected: ${error.message} (this is a bug; --debug prints the stack trace)`;
 }
 
-/** By shape, not by class: the SDK's classes would have to be loaded to compare with them. */
+/** Checks the shape instead of the class, to avoid loading the SDK. */
 function isSdkError(error: Error): error is SordiniError {
   return "code" in error && "retriable" in error;
 }
@@ -84,30 +84,30 @@ function isSystemError(error: Error): error is NodeJS.ErrnoException {
   return "syscall" in error;
 }
 
-/** "/tmp/x: not a directory" of Node's "ENOTDIR: not a directory, scandir '/tmp/x'" */
+/** Rewrites "ENOTDIR: not a directory, scandir '/tmp/x'" as "/tmp/x: not a directory". */
 function systemReason({ path, message }: NodeJS.ErrnoException): string {
   const reason = /^[A-Z]+: ([^,]+), /.exec(message)?.[1];
   return path === undefined || reason === undefined ? message : `${path}: ${reason}`;
 }
 
 function withHint({ code, message }: { readonly code: string; readonly message: string }): string {
-  // Where the cluster answers, its address was right.
-  const hint = message.includes("the cluster answers at") ? undefined : hints.get(code);
+  // If another broker is reachable, the bootstrap address is not the problem.
+  const hint = message.includes("the cluster is reachable at") ? undefined : hints.get(code);
   return hint === undefined ? message : `${message} (${hint})`;
 }
 
 const hints: ReadonlyMap<string, string> = new Map([
-  ["UNKNOWN_TOPIC_OR_PARTITION", "`sordini topic list` shows what there is"],
-  ["TOPIC_ALREADY_EXISTS", "`sordini topic describe` shows it"],
+  ["UNKNOWN_TOPIC_OR_PARTITION", "see `sordini topic list`"],
+  ["TOPIC_ALREADY_EXISTS", "see `sordini topic describe`"],
   ["INVALID_REPLICATION_FACTOR", "`sordini cluster info` shows the brokers"],
   ["NETWORK_EXCEPTION", "set -b HOST:PORT or SORDINI_BOOTSTRAP; `sordini dev` starts a cluster"],
-  ["OFFSET_OUT_OF_RANGE", "`sordini offsets TOPIC` shows what there is"],
-  ["GROUP_ID_NOT_FOUND", "`sordini group list` shows what there is"],
-  ["NON_EMPTY_GROUP", "`sordini group describe GROUP` shows them"],
-  ["NOT_ENOUGH_REPLICAS", "`sordini topic describe TOPIC` shows who is in sync"],
+  ["OFFSET_OUT_OF_RANGE", "see `sordini offsets TOPIC`"],
+  ["GROUP_ID_NOT_FOUND", "see `sordini group list`"],
+  ["NON_EMPTY_GROUP", "`sordini group describe GROUP` lists the members"],
+  ["NOT_ENOUGH_REPLICAS", "`sordini topic describe TOPIC` shows the ISR"],
 ]);
 
-/** Messages of libraries may hold line breaks; a terminal's escape codes have no business there. */
+/** Replaces line breaks and control characters, such as terminal escape codes, with spaces. */
 export function oneLine(text: string): string {
   return text.replaceAll(/[\p{Cc}\s]+/gu, " ").trim();
 }

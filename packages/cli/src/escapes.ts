@@ -1,8 +1,8 @@
 import { InvalidArgumentError } from "commander";
 
 /**
- * `\n`, `\t`, `\r`, `\0`, `\\` and `\xHH` up to `\x7f`, as they are typed between a shell's single
- * quotes. Throws InvalidArgumentError for any other letter after a backslash.
+ * Expands the escapes `\n`, `\t`, `\r`, `\0`, `\\` and `\xHH` (up to `\x7f`). Throws
+ * InvalidArgumentError for any other escape.
  */
 export function unescaped(text: string): string {
   return text.replaceAll(/\\(x[0-7][\da-fA-F]|.|$)/gsu, (whole, escape: string) => {
@@ -10,7 +10,7 @@ export function unescaped(text: string): string {
     const character = characters.get(escape);
     if (character !== undefined) return character;
     throw new InvalidArgumentError(
-      `Unknown escape ${whole}; known are \\n \\t \\r \\0 \\\\ \\xHH.`,
+      `Unknown escape ${whole}. Valid escapes: \\n \\t \\r \\0 \\\\ \\xHH.`,
     );
   });
 }

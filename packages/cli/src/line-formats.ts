@@ -1,16 +1,16 @@
 import type { Bytes, OutgoingRecord } from "@sordini/client";
 import { UserError } from "./errors.ts";
 
-// What a line of the input of `sordini produce` means.
+// Parses the input lines of `sordini produce` into records.
 
-/** Throws UserError with the rest of a sentence that begins with "line 7". */
+/** Throws a UserError whose message continues the prefix "line 7", as in "is not JSON". */
 export type LineParser = (line: Uint8Array) => OutgoingRecord;
 
 export type Header = readonly [name: string, value: Bytes | null];
 
 export interface LineFormat {
   readonly input: "text" | "jsonl";
-  /** What divides a line into key and value, at its first place; absent: the line is the value. */
+  /** The key separator. Its first occurrence splits a line. Without it, the line is the value. */
   readonly key?: string;
   readonly emptyAsNull?: boolean;
   readonly header?: readonly Header[];
@@ -36,7 +36,7 @@ function textParser({ key, emptyAsNull, header: headers, partition }: LineFormat
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** All that `consume -o jsonl` prints. Topic and offset say where a record was, and are ignored. */
+/** The fields that `consume -o jsonl` prints. `topic` and `offset` are accepted but ignored. */
 const fieldNames = [
   "key",
   "keyBase64",
@@ -83,15 +83,15 @@ function isObject(value: unknown): value is Fields {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-/** Only strings: JSON that is parsed and written again loses the last digits of a 64-bit id. */
+/** Accepts only strings, because reserializing parsed JSON would round 64-bit integers. */
 function bytesIn(fields: Fields, name: string): Bytes | null | undefined {
   const { [name]: text, [`${name}Base64`]: encoded } = fields;
   if (encoded === undefined) {
     if (text === undefined || text === null || typeof text === "string") return text;
-    throw new UserError(`has a ${name} that is neither a string nor null (jq's tojson makes one)`);
+    throw new UserError(`has a ${name} that is neither a string nor null (use jq's tojson)`);
   }
   if (text !== undefined) throw new UserError(`has both ${name} and ${name}Base64`);
-  // Buffer.from skips what is not base64.
+  // Buffer.from ignores invalid characters, so verify the round trip.
   const bytes = Buffer.from(typeof encoded === "string" ? encoded : "", "base64");
   if (bytes.toString("base64") === encoded) return bytes;
   throw new UserError(`has a ${name}Base64 that is not base64`);

@@ -1,21 +1,21 @@
 import { UserError } from "./errors.ts";
 import { inBytes } from "./output/amounts.ts";
 
-/** A line that is longer is no record that any topic takes. */
+/** Bounds the memory that a single input line can use. */
 const lineBytesMax = 64 * 1024 * 1024;
 
 const newline = 0x0a;
 
 /**
- * The lines of a stream as bytes, in groups as they arrive, without their ends. A last line
- * without an end counts. Lines are views that are valid until the next group. Throws UserError
- * above the limit.
+ * Splits a stream into lines without their newlines, and yields the lines of each chunk together.
+ * The lines are views that stay valid until the next group. A final line without a newline is
+ * included. Throws UserError for a line longer than `bytesMax`.
  */
 export async function* lineGroups(
   chunks: AsyncIterable<Uint8Array>,
   bytesMax: number = lineBytesMax,
 ): AsyncGenerator<readonly Uint8Array[], void> {
-  let pieces: Uint8Array[] = []; // of a line whose end has not arrived
+  let pieces: Uint8Array[] = []; // The parts of the current, incomplete line.
   let piecesBytes = 0;
   let count = 0;
   for await (const chunk of chunks) {

@@ -4,13 +4,13 @@ import { UserError } from "./errors.ts";
 type GivenOffset = TopicPartition & { readonly offset: number };
 
 /**
- * Reads `topic,partition,offset` lines, which `kafka-consumer-groups.sh --export` writes, or what
- * `sordini group lag -o json` prints. Throws UserError that names the file and the line.
+ * Parses the `topic,partition,offset` lines of `kafka-consumer-groups.sh --export`, or the output
+ * of `sordini group lag -o json`. Throws a UserError that names the file and the line.
  */
 export function parseOffsets(text: string, { file }: { readonly file: string }): GivenOffset[] {
   try {
     const offsets = text.trimStart().startsWith("[") ? parseJson(text) : parseCsv(text);
-    if (offsets.length === 0) throw new SyntaxError("it holds no offset");
+    if (offsets.length === 0) throw new SyntaxError("the file contains no offsets");
     return offsets;
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
@@ -23,7 +23,7 @@ function parseCsv(text: string): GivenOffset[] {
     if (line.trim() === "") return [];
     const [, topic, partition, offset] = /^"?([\w.-]+)"?, *(\d+), *(\d+)$/.exec(line.trim()) ?? [];
     if (topic === undefined) {
-      const right = "as in orders,0,1200; what `group lag -o json` prints is taken too";
+      const right = "as in orders,0,1200 (the output of `group lag -o json` also works)";
       throw new SyntaxError(`line ${index + 1} is not TOPIC,PARTITION,OFFSET, ${right}`);
     }
     return [{ topic, partition: Number(partition), offset: Number(offset) }];
@@ -33,7 +33,7 @@ function parseCsv(text: string): GivenOffset[] {
 function parseJson(text: string): GivenOffset[] {
   return (JSON.parse(text) as (Record<string, unknown> | null)[]).flatMap((item, index) => {
     const { topic, partition, offset } = item ?? {};
-    if (offset === null) return []; // assigned, and nothing committed yet
+    if (offset === null) return []; // The partition is assigned but has no committed offset.
     if (typeof topic === "string" && typeof partition === "number" && typeof offset === "number") {
       return [{ topic, partition, offset }];
     }

@@ -12,30 +12,29 @@ export interface LineProduction {
   readonly producer: Producer;
   readonly topic: string;
   readonly parse: LineParser;
-  /** Print partition and offset of each record. */
+  /** Whether to print the partition and offset of each record. */
   readonly verbose: boolean;
-  /** Abort ends the reading; what was read may still be delivered for `stopGraceMs`. */
+  /** Aborting stops reading. Records already read get `stopGraceMs` to be delivered. */
   readonly stop: AbortSignal;
 }
 
 export interface Outcome {
   readonly acknowledged: number;
-  /** Read, and not known to be stored. */
+  /** The number of lines that were read but are not known to be stored. */
   readonly unacknowledged: number;
-  /** Of the lines that were acknowledged. */
+  /** The total size of the acknowledged lines. */
   readonly sizeBytes: number;
   readonly elapsedMs: number;
-  /** The first thing that went wrong, in words; null when nothing did. */
+  /** The message of the first error, or null. */
   readonly failure: string | null;
-  /** Why the input was not read to its end; null when it was. */
+  /** Why reading stopped early, or null if all input was read. */
   readonly stoppedBy: string | null;
 }
 
 /**
- * Sends a record for each line of `stdin` and resolves once all are acknowledged or given up.
- * Memory is bounded by the producer's buffer: nothing is read while it is full. A record that is
- * too large fails alone; any other failure ends the reading, since the next record would fare no
- * better.
+ * Sends each line of stdin as a record, and resolves once all are acknowledged or have failed.
+ * Reading pauses while the producer's buffer is full, which bounds memory. An oversized record
+ * fails on its own. Any other error stops reading, because later records would fail too.
  */
 export async function produceLines(context: Context, production: LineProduction): Promise<Outcome> {
   const run = new LineProducer(context, production);
@@ -43,11 +42,11 @@ export async function produceLines(context: Context, production: LineProduction)
   return run.outcome;
 }
 
-/** Scripts, Docker and systemd ask once: they kill whom they wait for much longer than that. */
+/** Short, because Docker and systemd send SIGKILL soon after a single SIGTERM. */
 const stopGraceMs = 5_000;
 
 interface WaitingRecord {
-  /** Of its line. */
+  /** The line number. */
   readonly number: number;
   readonly record: RecordFor<string>;
   readonly onDelivery: OnDelivery;
@@ -55,7 +54,7 @@ interface WaitingRecord {
 
 class LineProducer {
   readonly #production: LineProduction;
-  readonly #places: ByteSink;
+  readonly #output: ByteSink;
   readonly #progress: ProgressLine;
   readonly #startMs = performance.now();
   #lines = 0;
@@ -63,16 +62,16 @@ class LineProducer {
   #sizeBytes = 0;
   #failure: string | null = null;
   #printing: Promise<void> | null = null;
-  /** The places cannot be printed any more. */
-  #isPlaceless = false;
-  /** A failure that the next record would share. */
-  #hopeless: string | null = null;
+  /** Set when stdout can no longer be written. */
+  #isOutputClosed = false;
+  /** An error that later records would hit as well. */
+  #fatalError: string | null = null;
   #stoppedBy: string | null = null;
 
   constructor({ stdin, stdout, stderr }: Context, production: LineProduction) {
     const { verbose } = production;
     this.#production = production;
-    this.#places = new ByteSink(stdout);
+    this.#output = new ByteSink(stdout);
     const isShared = stdin.isTTY === true || (verbose && stdout.isTTY === true);
     this.#progress = new ProgressLine(stderr, { quiet: isShared });
   }
@@ -90,10 +89,11 @@ class LineProducer {
 
   async sendAll(stdin: Context["stdin"]): Promise<void> {
     const { producer, topic, stop } = this.#production;
-    await producer.ready(topic, { signal: stop }); // an unknown topic shows before stdin is touched
+    // Fail on an unknown topic before consuming any input.
+    await producer.ready(topic, { signal: stop });
     const end = (): void => {
       stdin.destroy();
-      void producer.close({ timeoutMs: stopGraceMs }); // what is left then fails, and is counted
+      void producer.close({ timeoutMs: stopGraceMs }); // Records left after that count as failed.
     };
     stop.addEventListener("abort", end);
     try {
@@ -106,28 +106,28 @@ class LineProducer {
     await this.#printing;
   }
 
-  /** Resolves to why it ended before the input did, or to null. */
+  /** Resolves to the reason for stopping early, or to null at the end of the input. */
   async #sendLines(stdin: Context["stdin"]): Promise<string | null> {
     try {
       for await (const lines of lineGroups(stdin)) {
         for (const line of lines) {
           const waiting = this.#send(line);
           if (waiting !== undefined) await waiting;
-          if (this.#hopeless !== null) return this.#hopeless;
+          if (this.#fatalError !== null) return this.#fatalError;
         }
-        await this.#printing; // a slow reader of the places slows the reading of the lines
+        await this.#printing; // A slow reader of stdout applies backpressure to stdin.
         this.#progress.update(() => this.#describe());
       }
       return null;
     } catch (error) {
       // Destroying stdin ends its iteration with an error.
       if (this.#production.stop.aborted) return "interrupted";
-      this.#fail(messageOf(error), { isHopeless: true });
-      return this.#hopeless;
+      this.#fail(messageOf(error), { isFatal: true });
+      return this.#fatalError;
     }
   }
 
-  /** Waits only where the producer has no space: a promise a record costs more than the record. */
+  /** Returns a promise only if the buffer is full, because a promise per record is expensive. */
   #send(line: Uint8Array): void | Promise<void> {
     const number = ++this.#lines;
     const record = this.#recordOf(line, number);
@@ -152,23 +152,23 @@ class LineProducer {
     return this.#sendLater({ number, record, onDelivery });
   }
 
-  /** What is acknowledged in one turn of the event loop is printed in one piece. */
-  #print(place: string): void {
-    if (this.#isPlaceless) return;
-    this.#places.text(place);
+  /** Queues a line of output. The acknowledgements of one event-loop tick share a write. */
+  #print(line: string): void {
+    if (this.#isOutputClosed) return;
+    this.#output.text(line);
     this.#printing ??= this.#printSoon();
   }
 
   async #printSoon(): Promise<void> {
     try {
-      while (!this.#places.isEmpty) {
+      while (!this.#output.isEmpty) {
         await setImmediate();
-        await this.#places.flush();
+        await this.#output.flush();
       }
     } catch (error) {
-      this.#isPlaceless = true;
-      // A reader that has gone, as in `| head`, wants no more places; the records are still sent.
-      if (!(error instanceof Exit)) this.#fail(messageOf(error), { isHopeless: true });
+      this.#isOutputClosed = true;
+      // If the reader closed the pipe, as `head` does, stop printing but keep sending.
+      if (!(error instanceof Exit)) this.#fail(messageOf(error), { isFatal: true });
     }
     this.#printing = null;
   }
@@ -183,25 +183,27 @@ class LineProducer {
     }
   }
 
-  /** Null when the line is not of the format: the next ones are probably not either. */
+  /**
+   * Returns null for a malformed line. That is fatal, as later lines are probably malformed too.
+   */
   #recordOf(line: Uint8Array, number: number): RecordFor<string> | null {
     try {
       return this.#production.parse(line);
     } catch (error) {
-      this.#fail(`line ${number} ${messageOf(error)}`, { isHopeless: true });
+      this.#fail(`line ${number} ${messageOf(error)}`, { isFatal: true });
       return null;
     }
   }
 
   #failRecord(number: number, error: SordiniError): void {
     this.#fail(`line ${number}: ${messageOf(error)}`, {
-      isHopeless: !recordsOwnFault.has(error.code),
+      isFatal: !perRecordErrors.has(error.code),
     });
   }
 
-  #fail(failure: string, { isHopeless }: { readonly isHopeless: boolean }): void {
+  #fail(failure: string, { isFatal }: { readonly isFatal: boolean }): void {
     this.#failure ??= failure;
-    if (isHopeless) this.#hopeless ??= failure;
+    if (isFatal) this.#fatalError ??= failure;
   }
 
   #describe(): string {
@@ -210,8 +212,8 @@ class LineProducer {
   }
 }
 
-/** Errors that say something of one record only. */
-const recordsOwnFault: ReadonlySet<string> = new Set([
+/** Errors that affect only one record. */
+const perRecordErrors: ReadonlySet<string> = new Set([
   "MESSAGE_TOO_LARGE",
   "RECORD_LIST_TOO_LARGE",
 ]);

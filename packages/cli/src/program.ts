@@ -38,21 +38,21 @@ import { topicList } from "./commands/topic-list.ts";
 import type { Context } from "./context.ts";
 import { oneLine } from "./errors.ts";
 
-/** The whole command line: verbs under nouns, and the verbs that everybody types on their own. */
+/** Builds the command tree. Most commands are `NOUN VERB`, and the most common are top-level. */
 export function createProgram(context: Context): Command {
   const program = new Command("sordini")
-    .description("A Kafka-compatible, replicated event log: servers, topics and records.")
+    .description("Run and manage Sordini, a Kafka-compatible replicated event log.")
     .version(packageVersion(), "-V, --version");
   withDebug(withBootstrap(program));
 
-  program.commandsGroup("Run:");
+  program.commandsGroup("Servers:");
   program.addCommand(dev(context)).addCommand(server(context)).addCommand(health(context));
   program.commandsGroup("Records:");
   program.addCommand(produce(context)).addCommand(consume(context)).addCommand(offsets(context));
-  program.commandsGroup("Look and change:");
+  program.commandsGroup("Administration:");
   program
     .addCommand(
-      noun("topic", "Create, change and look at topics.", [
+      noun("topic", "Create, inspect, change and delete topics.", [
         topicCreate(context),
         topicList(context),
         topicDescribe(context),
@@ -62,7 +62,7 @@ export function createProgram(context: Context): Command {
       ]),
     )
     .addCommand(
-      noun("group", "Look at consumer groups and their lag, and move their offsets.", [
+      noun("group", "Inspect consumer groups and manage their offsets.", [
         groupList(context),
         groupDescribe(context),
         groupLag(context),
@@ -72,14 +72,14 @@ export function createProgram(context: Context): Command {
       ]),
     )
     .addCommand(
-      noun("config", "Look at settings, and change them while brokers run.", [
+      noun("config", "Show and change settings without a restart.", [
         configDescribe(context),
         configSet(context),
         configDelete(context),
       ]),
     )
     .addCommand(
-      noun("cluster", "Look at brokers and their disks, elect leaders, forget a broker.", [
+      noun("cluster", "Inspect and manage brokers, leaders and upgrades.", [
         clusterInfo(context),
         clusterLogDirs(context),
         clusterElectLeaders(context),
@@ -89,7 +89,7 @@ export function createProgram(context: Context): Command {
       ]),
     )
     .addCommand(
-      noun("quorum", "Look at the controllers, and change which of them vote.", [
+      noun("quorum", "Inspect and manage the controller quorum.", [
         quorumStatus(context),
         quorumAdd(context),
         quorumRemove(context),
@@ -97,11 +97,11 @@ export function createProgram(context: Context): Command {
       ]),
     )
     .addCommand(
-      noun("log", "Look into files, and repair them.", [logDump(context), logRepair(context)]),
+      noun("log", "Inspect and repair log files on disk.", [logDump(context), logRepair(context)]),
     );
 
   program.addCommand(help(program), { hidden: true });
-  program.addHelpText("after", "\n`sordini help COMMAND` shows options and examples.");
+  program.addHelpText("after", "\nRun `sordini help COMMAND` for a command's options and examples.");
   prepare(program, context);
   return program;
 }
@@ -112,11 +112,11 @@ function noun(name: string, summary: string, verbs: readonly Command[]): Command
   return withDebug(withBootstrap(command));
 }
 
-/** What commander hands down only to the commands that it makes itself. */
+/** Applies shared settings recursively, because commands from `addCommand` do not inherit them. */
 function prepare(command: Command, context: Context): void {
   command
     .exitOverride()
-    .enablePositionalOptions() // -b and -o of a verb are not taken by the noun
+    .enablePositionalOptions() // Keeps a parent command from consuming its child's -b.
     .helpCommand(command.parent !== null && command.commands.length > 0)
     .configureHelp({ helpWidth: 80 })
     .configureOutput({
@@ -124,7 +124,7 @@ function prepare(command: Command, context: Context): void {
       writeErr: (text) => context.stderr.write(text),
       outputError: (text, write) => {
         const message = oneLine(text.replace(/^error: /, ""));
-        write(`sordini: ${message} (--help shows how)\n`);
+        write(`sordini: ${message} (see --help)\n`);
       },
     });
   for (const child of command.commands) prepare(child, context);

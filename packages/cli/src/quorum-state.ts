@@ -1,22 +1,22 @@
 import type { ClusterDescription, QuorumDescription, QuorumReplica } from "@sordini/client";
 import type { Context } from "./context.ts";
 
-/** After this long the leader's own log says that it misses a voter. */
+/** The same threshold after which the leader logs a voter as unreachable. */
 const silentMsMax = 1_000;
 
-/** A new leader counts the time from its election, and knows no log end until it is answered. */
+/** A new leader counts contact time from its election, so a log end of 0 also means no contact. */
 export function isDown({ lastContactMs, logEndOffset }: QuorumReplica): boolean {
   return lastContactMs === null || lastContactMs > silentMsMax || logEndOffset === 0;
 }
 
-/** A sentence for each voter whose node is back with another disk, which has no vote. */
+/** Returns a warning for each voter whose node has returned with a new disk, as an observer. */
 export function replacedVoters({ voters, observers }: QuorumDescription): string[] {
   const isBack = (id: number) => observers.some((each) => each.nodeId === id && !isDown(each));
   return voters
     .filter(({ nodeId }) => isBack(nodeId))
     .map(({ nodeId }) => {
-      const cure = `\`sordini quorum remove ${nodeId}\`, then \`sordini quorum add ${nodeId}\``;
-      return `controller ${nodeId} has a new disk and no vote (${cure})`;
+      const fix = `\`sordini quorum remove ${nodeId}\`, then \`sordini quorum add ${nodeId}\``;
+      return `controller ${nodeId} has a new disk and no vote (${fix})`;
     });
 }
 
@@ -51,11 +51,11 @@ function expectedVoterCount(quorum: QuorumDescription, hasObserver: boolean): nu
   return Math.max(isUnfinished ? count + 1 : count, configuredOdd);
 }
 
-/** Without a controller nobody is fenced, so that the dead look active and in sync. */
+/** Warns that only a controller fences brokers, so dead ones may appear active and in sync. */
 export function warnWithoutController({ stderr }: Context, cluster: ClusterDescription): void {
   if (cluster.controllerId !== null) return;
   stderr.write(
-    "sordini: there is no active controller: most controllers may be down, and what brokers " +
-      "say of each other may be out of date\n",
+    "sordini: there is no active controller. A majority of controllers may be down, and the " +
+      "state of the brokers may be out of date.\n",
   );
 }

@@ -2,10 +2,10 @@ import type { Command } from "commander";
 import type { QuorumVoter } from "@sordini/client";
 import { wholeNumber } from "./arguments.ts";
 
-/** A command about one controller, whose directory the cluster knows unless it is given. */
+/** Adds the node argument and the `--directory` option, which together identify a voter. */
 export function withVoter(command: Command, directoryHelp: string): Command {
   return command
-    .argument("<node>", "id of the controller", wholeNumber(0))
+    .argument("<node>", "The controller's node id", wholeNumber(0))
     .option("--directory <id>", directoryHelp);
 }
 
@@ -13,7 +13,7 @@ export interface VoterOptions {
   readonly directory?: string;
 }
 
-/** What was done to whom, and who votes now: one line. */
+/** Formats the confirmation of a voter change, including the resulting voters. */
 export function changeLine(
   done: "added" | "removed",
   { nodeId, directoryId }: QuorumVoter,

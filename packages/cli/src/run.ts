@@ -4,12 +4,9 @@ import type { Context } from "./context.ts";
 import { explain } from "./errors.ts";
 import { createProgram } from "./program.ts";
 
-/**
- * Runs one command line, `sordini` itself not included. Resolves to the exit code; never rejects.
- */
+/** Runs the arguments that follow `sordini`. Resolves to the exit code and never rejects. */
 export async function run(commandLine: readonly string[], context: Context): Promise<number> {
-  // Whoever writes learns of a failure by its own callback; without a listener it would end the
-  // process.
+  // Write errors are handled in write callbacks, but an unhandled "error" event would crash.
   context.stdout.on("error", () => undefined);
   context.stderr.on("error", () => undefined);
   let chosen: Command | undefined;

@@ -1,15 +1,14 @@
 import type { Context } from "./context.ts";
 import { Exit } from "./errors.ts";
 
-/** 128 + the signal's number: what a shell reports for a command that a signal ended. */
+/** By shell convention, the exit code is 128 plus the signal's number. */
 const exitCodeOf = { SIGHUP: 129, SIGINT: 130, SIGTERM: 143 } as const;
 
 type StopSignal = keyof typeof exitCodeOf;
 
 /**
- * Runs `action` with a signal that aborts at the first SIGINT, SIGTERM or SIGHUP (the terminal was
- * closed), its reason the `Exit` to end with. At the second one the command gives up what it was
- * finishing and ends.
+ * Runs `action` with an abort signal. The first SIGINT, SIGTERM or SIGHUP aborts it, with an `Exit`
+ * as the reason. A second one rejects immediately, without waiting for `action`.
  */
 export async function interruptible(
   { signals }: Pick<Context, "signals">,

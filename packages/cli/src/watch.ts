@@ -2,31 +2,31 @@ import { setTimeout } from "node:timers/promises";
 import { type Command, Option } from "commander";
 import { duration } from "./arguments.ts";
 import type { Context } from "./context.ts";
-import { explain, mayPass } from "./errors.ts";
+import { explain, isRetriable } from "./errors.ts";
 import { write } from "./output/byte-sink.ts";
 import { interruptible } from "./signals.ts";
 
 export interface WatchOptions {
   readonly watch?: boolean;
-  /** Milliseconds. */
+  /** The refresh interval in milliseconds. */
   readonly interval?: number;
   readonly output?: string;
 }
 
-/** `--watch`, for commands that show something that changes; `withAdmin` carries it out. */
+/** Adds `--watch` and `--interval` to a command. `withAdmin` implements them. */
 export function withWatch(command: Command): Command {
-  const interval = new Option("--interval <time>", "between two looks of --watch (default: 2s)");
+  const interval = new Option("--interval <time>", "The refresh interval of --watch (default: 2s)");
   return command
-    .option("-w, --watch", "show it again and again, until Ctrl-C")
+    .option("-w, --watch", "Refresh the output until you press Ctrl-C")
     .addOption(interval.argParser(duration).implies({ watch: true }));
 }
 
 const clearScreen = "\x1b[H\x1b[J";
 
 /**
- * Calls `show` until a signal comes. Tables stand under their time, and replace each other on a
- * terminal. After the first look, an error that may pass is shown and the watch goes on: people
- * watch because a cluster is in trouble.
+ * Calls `show` repeatedly until a signal arrives. Each table gets a timestamp and, on a terminal,
+ * replaces the previous one. After the first success, retriable errors are printed and watching
+ * continues, because users often watch a cluster that is unhealthy.
  */
 export function watch(
   context: Context,
@@ -43,7 +43,7 @@ export function watch(
       try {
         await unlessStopped(stop, show);
       } catch (error) {
-        if (isFirst || !mayPass(error)) throw error;
+        if (isFirst || !isRetriable(error)) throw error;
         stderr.write(`${explain(error, { debug: false }).text}\n`);
       }
       await unlessStopped(stop, () => setTimeout(interval, undefined, { signal: stop }));

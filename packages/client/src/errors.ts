@@ -93,7 +93,11 @@ export function isUnknownTopic({ code }: SordiniError): boolean {
 }
 
 /** Converts an error code and message from a broker's response to a SordiniError. */
-export function errorOf(errorCode: number, message: string, details: ErrorDetails = {}): SordiniError {
+export function errorOf(
+  errorCode: number,
+  message: string,
+  details: ErrorDetails = {},
+): SordiniError {
   const code = errorName(errorCode);
   const detail = message === "" ? code : message;
   // The broker only knows the topic id here, so add the name for the user.

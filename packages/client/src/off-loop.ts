@@ -43,7 +43,8 @@ export async function decompressOffLoop(
   try {
     for (const part of codec === "zstd" ? zstdFrames(bytes) : [bytes]) {
       const plain = await decompress[codec](part, { maxOutputLength: Math.max(1, bytesLeft) });
-      if (plain.length > bytesLeft) throw new DecompressedTooLargeError(`more than ${bytesMax} bytes`);
+      if (plain.length > bytesLeft)
+        throw new DecompressedTooLargeError(`more than ${bytesMax} bytes`);
       bytesLeft -= plain.length;
       parts.push(plain);
     }

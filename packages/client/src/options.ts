@@ -149,7 +149,10 @@ export interface OptionNames {
  * Throws for an unknown option or a missing required one. In untyped code, a mistyped option or one
  * from another client would otherwise be ignored silently.
  */
-export function checkOptionNames(options: unknown, { subject, known, required = [] }: OptionNames): void {
+export function checkOptionNames(
+  options: unknown,
+  { subject, known, required = [] }: OptionNames,
+): void {
   if (typeof options !== "object" || options === null || Array.isArray(options)) {
     const shape = (required.length > 0 ? required : known).join(", ");
     throw invalid(`Expected an object { ${shape} } for ${subject}, got ${formatValue(options)}`);
@@ -196,7 +199,9 @@ export function checkTypes(
     if (typeof value === "string") checkWellFormed(value, name);
     const isList = typeof type !== "string";
     if (isList ? type.includes(value as string) : optionTypes[type].test(value)) continue;
-    const allowed = isList ? `one of ${type.map(formatValue).join(", ")}` : optionTypes[type].description;
+    const allowed = isList
+      ? `one of ${type.map(formatValue).join(", ")}`
+      : optionTypes[type].description;
     throw invalid(`${name} must be ${allowed}, got ${formatValue(value)}`);
   }
 }
@@ -205,7 +210,8 @@ export function checkTypes(
 export function checkNames(names: readonly unknown[], subject: string): void {
   checkArray(names, subject);
   for (const name of names) {
-    if (typeof name !== "string") throw invalid(`The ${subject} must be strings, got ${formatValue(name)}`);
+    if (typeof name !== "string")
+      throw invalid(`The ${subject} must be strings, got ${formatValue(name)}`);
     checkWellFormed(name, `one of the ${subject}`);
   }
 }

@@ -111,7 +111,9 @@ export class RecordConsumer implements Consumer {
     this.#throwIfBusy();
     if (typeof handler !== "function") {
       const example = 'run("orders", (record) => { ... })';
-      throw invalid(`The handler must be a function, got ${formatValue(handler)}. Example: ${example}`);
+      throw invalid(
+        `The handler must be a function, got ${formatValue(handler)}. Example: ${example}`,
+      );
     }
     const config = runSettings(options);
     const subscription = new Subscription(listOf(topics));
@@ -153,7 +155,8 @@ export class RecordConsumer implements Consumer {
     const membership = this.#running?.membership;
     if (membership) return membership.commit(offsets);
     this.#closing.signal.throwIfAborted();
-    const message = "The consumer is not a group member now. Commit inside its loop or in onRevoked.";
+    const message =
+      "The consumer is not a group member now. Commit inside its loop or in onRevoked.";
     throw new SordiniError("INVALID_REQUEST", message);
   }
 
@@ -161,14 +164,21 @@ export class RecordConsumer implements Consumer {
     const { group } = this.#groupFor("committed");
     checkArray(partitions, "partitions");
     if (partitions.length === 0) return [];
-    const offsets = await fetchCommitted(this.#context.offsets, group, partitions.map(toTopicPartition));
+    const offsets = await fetchCommitted(
+      this.#context.offsets,
+      group,
+      partitions.map(toTopicPartition),
+    );
     return offsets.map(({ topic, partition, offset, metadata }) => {
       return { topic, partition, offset: offset < 0 ? null : offset, metadata };
     });
   }
 
   async lag(): Promise<ConsumerLag[]> {
-    const requested = this.assignment.map((topicPartition) => ({ ...topicPartition, timestampMs: offsetKinds.latest }));
+    const requested = this.assignment.map((topicPartition) => ({
+      ...topicPartition,
+      timestampMs: offsetKinds.latest,
+    }));
     const ends = await listOffsets(this.#context.offsets, requested);
     return ends.flatMap(({ topic, partition, offset }) => {
       const position = this.position({ topic, partition });
@@ -179,7 +189,8 @@ export class RecordConsumer implements Consumer {
   }
 
   async seek(target: TopicPartition & { readonly to: StartPosition }): Promise<void> {
-    if (target?.to === undefined) throw invalid("seek takes one argument: { topic, partition, to }");
+    if (target?.to === undefined)
+      throw invalid("seek takes one argument: { topic, partition, to }");
     const { topic, partition, to } = target;
     const [iteration, assigned] = this.#assigned(target);
     // Validate first, so that an invalid seek does not cancel a pending one.
@@ -238,7 +249,12 @@ export class RecordConsumer implements Consumer {
     }
     if (!sources.every(isNamed)) throw needsGroup("a RegExp");
     const provider = new NamedPartitions({ ...this.#context, sources });
-    const iteration = new BatchIteration({ ...this.#context, provider, signal, onEnd: this.#onEnd });
+    const iteration = new BatchIteration({
+      ...this.#context,
+      provider,
+      signal,
+      onEnd: this.#onEnd,
+    });
     this.#running = { iteration, membership: null };
     return this.#running;
   }
@@ -257,7 +273,8 @@ export class RecordConsumer implements Consumer {
   #throwIfBusy(): void {
     this.#closing.signal.throwIfAborted();
     if (this.#running === null || this.#running.membership?.isAbortedEarly === true) return;
-    const message = "The consumer is already iterating. End that iteration or use another consumer.";
+    const message =
+      "The consumer is already iterating. End that iteration or use another consumer.";
     throw new SordiniError("INVALID_REQUEST", message);
   }
 
@@ -271,7 +288,9 @@ export class RecordConsumer implements Consumer {
    */
   *#stillAssigned(topicPartitions: Iterable<TopicPartition>) {
     for (const topicPartition of topicPartitions) {
-      const isGone = this.#context.group !== null && this.position(toTopicPartition(topicPartition)) === undefined;
+      const isGone =
+        this.#context.group !== null &&
+        this.position(toTopicPartition(topicPartition)) === undefined;
       if (!isGone) yield this.#assigned(topicPartition);
     }
   }

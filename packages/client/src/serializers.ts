@@ -29,7 +29,11 @@ export function json(schema?: StandardSchema): Serde<unknown> {
       check(schema, value);
       const text = toJson(value);
       // A Date or Map does not survive JSON, so every consumer would reject the record.
-      check(schema, JSON.parse(text), "the value would not match its schema after a JSON round trip");
+      check(
+        schema,
+        JSON.parse(text),
+        "the value would not match its schema after a JSON round trip",
+      );
       return text;
     },
     deserialize: (value) => check(schema, fromJson(value)),

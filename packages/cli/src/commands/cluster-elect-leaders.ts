@@ -14,7 +14,7 @@ interface Options {
 /** `sordini cluster elect-leaders` */
 export function clusterElectLeaders(context: Context): Command {
   return adminCommand("elect-leaders", {
-    summary: "Give partitions back to their preferred leaders, the first of their replicas.",
+    summary: "Move partition leadership back to the preferred (first) replicas.",
     examples: [
       "sordini cluster elect-leaders",
       "sordini cluster elect-leaders --topic flights:2 --unclean",
@@ -22,13 +22,13 @@ export function clusterElectLeaders(context: Context): Command {
   })
     .option(
       "--topic <topic>",
-      "TOPIC or TOPIC:0,1,2; repeatable (default: all)",
+      "Elect only in TOPIC or TOPIC:0,1,2; repeatable (default: all partitions)",
       topicsOrPartitions,
     )
-    .option("--unclean", "where nobody leads, elect a replica out of sync: records may be lost")
+    .option("--unclean", "Elect an out-of-sync replica if there is no leader; may lose records")
     .action(async ({ topic: named, unclean = false }: Options, command: Command) => {
       if (unclean && named === undefined) {
-        command.error("error: --unclean may lose acknowledged records: say where, with --topic");
+        command.error("error: --unclean requires --topic, because it may lose acknowledged records");
       }
       await withAdmin(context, command, async (admin) => {
         const chosen = named === undefined ? {} : { partitions: await partitionsOf(admin, named) };
@@ -36,7 +36,9 @@ export function clusterElectLeaders(context: Context): Command {
         const needed = results.filter(({ error }) => error?.code !== "ELECTION_NOT_NEEDED");
         const lines = needed
           .filter(({ error }) => error === null)
-          .map(({ topic, partition, leader }) => `${topic}-${partition}: broker ${leader} leads\n`);
+          .map(
+            ({ topic, partition, leader }) => `${topic}-${partition}: elected broker ${leader}\n`,
+          );
         await write(context.stdout, needed.length > 0 ? lines.join("") : "no election is needed\n");
         throwFailed(needed);
       });

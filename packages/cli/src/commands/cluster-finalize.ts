@@ -8,11 +8,11 @@ import { write } from "../output/byte-sink.ts";
 export function clusterFinalize(context: Context): Command {
   return adminCommand("finalize", {
     summary:
-      "End an upgrade: every node runs the new version, and the metadata may use what it has.\n" +
-      "Refused, by name, while one does not. After that no node can go back to the version before.",
+      "Finalize an upgrade by raising metadata.version.\n" +
+      "Fails if a node still runs the old version. Afterwards, nodes cannot be downgraded.",
     examples: ["sordini cluster finalize", "sordini cluster finalize 1"],
   })
-    .argument("[level]", "of metadata.version; default: the newest", wholeNumber(1))
+    .argument("[level]", "The metadata.version level (default: the latest)", wholeNumber(1))
     .action(async (level: number | undefined, _: object, command: Command) => {
       await withAdmin(context, command, async (admin) => {
         const finalized = await admin.finalizeMetadataVersion(level);

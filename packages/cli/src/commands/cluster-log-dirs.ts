@@ -5,7 +5,7 @@ import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { throwFailed } from "../output/items.ts";
 import { type OutputFormat, outputOption, printListing } from "../output/listing.ts";
-import { placeColumns } from "../output/partition-columns.ts";
+import { partitionColumns } from "../output/partition-columns.ts";
 import type { Column } from "../output/table.ts";
 
 interface Options {
@@ -30,7 +30,7 @@ function columnsWith<Extra>(extra: readonly Column<Extra>[]): Column<Row & Extra
   ];
 }
 
-const replicaColumns = columnsWith(placeColumns);
+const replicaColumns = columnsWith(partitionColumns);
 const directoryColumns = columnsWith<{ readonly replicas: number }>([
   { title: "REPLICAS", value: ({ replicas }) => replicas, align: "right" },
 ]).toSpliced(-1, 0, {
@@ -42,16 +42,16 @@ const directoryColumns = columnsWith<{ readonly replicas: number }>([
 /** `sordini cluster log-dirs` */
 export function clusterLogDirs(context: Context): Command {
   return watchableCommand("log-dirs", {
-    summary: "Show the brokers' log directories, and how large the replicas in them are.",
+    summary: "Show the brokers' log directories and the size of their replicas.",
     examples: ["sordini cluster log-dirs", "sordini cluster log-dirs --topic flights --replicas"],
   })
-    .option("--broker <id>", "only this broker; repeatable", collected(wholeNumber(0)))
-    .option("--topic <name>", "count only this topic; repeatable", collected(String))
-    .option("--replicas", "a line for each replica")
+    .option("--broker <id>", "Show only this broker; repeatable", collected(wholeNumber(0)))
+    .option("--topic <name>", "Count only this topic; repeatable", collected(String))
+    .option("--replicas", "Print one row per replica")
     .addOption(outputOption())
     .action(async (options: Options, command: Command) => {
       await withAdmin(context, command, async (admin) => {
-        // A mistyped name is an error, not a topic of 0 bytes.
+        // Report a mistyped topic as an error instead of showing 0 bytes.
         if (options.topic !== undefined) await admin.describeTopics(options.topic);
         const brokers = await admin.describeLogDirs(options.broker);
         const directories = brokers.flatMap(({ nodeId, logDirs }) =>

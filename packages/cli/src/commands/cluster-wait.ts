@@ -21,7 +21,7 @@ interface Options {
 }
 
 const timeoutMsDefault = 30_000;
-/** Between two looks: short at first, since most waits are. */
+/** The polling interval starts short, because most waits are short. */
 const pauseMsMin = 50;
 const pauseMsMax = 1_000;
 
@@ -29,28 +29,28 @@ const pauseMsMax = 1_000;
 export function clusterWait(context: Context): Command {
   return adminCommand("wait", {
     summary:
-      "Wait until every node is up, the quorum has all its voters and every replica is in sync.\n" +
-      "Then the next node may be stopped. Exit code 1 if that is not so by --timeout.",
+      "Wait until all nodes are up, the quorum is complete and all replicas are in sync.\n" +
+      "It is then safe to stop the next node. Exits with code 1 after --timeout.",
     examples: ["sordini cluster wait --timeout 10m", "sordini cluster wait --brokers 3"],
   })
-    .option("--brokers <count>", "also wait until this many have registered", wholeNumber(1))
+    .option("--brokers <count>", "Also wait for this many registered brokers", wholeNumber(1))
     .option(
       "--voters <count>",
-      "how many voters the quorum should have (default: inferred)",
+      "The expected number of voters in the quorum (default: inferred)",
       wholeNumber(1),
     )
     .action(async (options: Options, command: Command) => {
       const { timeout = timeoutMsDefault } = options;
       const deadline = AbortSignal.timeout(timeout);
       await withAdmin(context, command, async (admin) => {
-        let told = "";
+        let lastReported = "";
         for (let pauseMs = pauseMsMin; ; pauseMs = Math.min(2 * pauseMs, pauseMsMax)) {
           const { isReady, state } = await checkReadiness(admin, options);
           if (isReady) return write(context.stdout, `${state}\n`);
-          if (deadline.aborted) throw new UserError(`${state}: --timeout waits longer`);
-          if (pauseMs === pauseMsMax && state !== told) {
+          if (deadline.aborted) throw new UserError(`timed out: ${state} (raise --timeout to wait longer)`);
+          if (pauseMs === pauseMsMax && state !== lastReported) {
             context.stderr.write(`sordini: waiting: ${state}\n`);
-            told = state;
+            lastReported = state;
           }
           await setTimeout(pauseMs);
         }
@@ -65,15 +65,15 @@ async function checkReadiness(
   const { brokers: wanted = 1, voters } = options;
   const notYet = (state: string) => ({ isReady: false, state });
   const { brokers, controllerId } = await admin.describeCluster();
-  // Without a controller nobody is fenced, so the dead would look active and in sync.
+  // Only a controller fences brokers, so without one, dead brokers look active and in sync.
   if (controllerId === null) return notYet("there is no active controller");
   if (brokers.length < wanted) return notYet(`${brokers.length} of ${wanted} brokers registered`);
   const fenced = brokers.find((broker) => broker.fenced);
   if (fenced !== undefined) return notYet(`broker ${fenced.nodeId} is fenced (down, or starting)`);
 
   const quorum = await admin.describeQuorum();
-  const voteless = replacedVoters(quorum)[0] ?? missingVoter(quorum, voters);
-  if (voteless !== undefined) return notYet(voteless);
+  const voterProblem = replacedVoters(quorum)[0] ?? missingVoter(quorum, voters);
+  if (voterProblem !== undefined) return notYet(voterProblem);
   const down = quorum.voters.find(isDown);
   if (down !== undefined) return notYet(`controller ${down.nodeId} is down`);
 
@@ -86,13 +86,13 @@ async function checkReadiness(
   if (behind.length > 0) {
     return notYet(`${counted(behind.length, "partition")} not in sync, such as ${behind[0]}`);
   }
-  const [unserved] = await replicasOutOfService(admin, topics);
-  if (unserved !== undefined) return notYet(`${unserved} is out of service, see that broker's log`);
+  const [unserved] = await offlineReplicas(admin, topics);
+  if (unserved !== undefined) return notYet(`${unserved} is offline; see that broker's log`);
   const state = `${counted(brokers.length, "broker")} active, all replicas in sync`;
   return { isReady: true, state };
 }
 
-/** Null: one was deleted meanwhile. */
+/** Returns null if a topic was deleted between listing and describing. */
 async function allTopics(admin: Admin): Promise<readonly TopicDescription[] | null> {
   const names = (await admin.listTopics()).map(({ name }) => name);
   try {
@@ -104,15 +104,15 @@ async function allTopics(admin: Admin): Promise<readonly TopicDescription[] | nu
 }
 
 /**
- * A damaged replica that no other can stand in for stays in the ISR: only its broker knows. One
- * that cannot be reached from here, as behind a forwarded port, is not held to have any.
+ * Finds replicas that their brokers do not serve. A corrupt replica stays in the ISR if it is the
+ * last one, so only its broker can report it. Brokers that this machine cannot reach are skipped.
  */
-async function replicasOutOfService(
+async function offlineReplicas(
   admin: Admin,
   topics: readonly TopicDescription[],
 ): Promise<readonly string[]> {
-  const answers = (await admin.describeLogDirs()).filter(({ error }) => error === null);
-  return answers.flatMap(({ nodeId, logDirs }) => {
+  const responses = (await admin.describeLogDirs()).filter(({ error }) => error === null);
+  return responses.flatMap(({ nodeId, logDirs }) => {
     const online = logDirs.flatMap((each) => (each.online ? each.replicas : []));
     const served = new Set(online.map(({ topic, partition }) => `${topic}-${partition}`));
     const missing = partitionsWhere(topics, ({ replicas }) => replicas.includes(nodeId)).filter(
@@ -122,7 +122,7 @@ async function replicasOutOfService(
   });
 }
 
-/** Their names. */
+/** Returns the names of the partitions that satisfy `holds`. */
 function partitionsWhere(
   topics: readonly TopicDescription[],
   holds: (partition: PartitionDescription) => boolean,

@@ -1,7 +1,7 @@
 import type { Command } from "commander";
 import type { ConfigEntry } from "@sordini/client";
 import { adminCommand, withAdmin } from "../command.ts";
-import { type OwnerOptions, ownerOf, ownerText, withOwner } from "../config-owner.ts";
+import { type ResourceOptions, selectedResource, resourceLabel, withResourceOptions } from "../config-owner.ts";
 import type { Context } from "../context.ts";
 import { type OutputFormat, outputOption, printListing } from "../output/listing.ts";
 import type { Column } from "../output/table.ts";
@@ -12,16 +12,16 @@ const columns: readonly Column<ConfigEntry>[] = [
   { title: "SOURCE", value: ({ source }) => source },
 ];
 
-interface Options extends OwnerOptions {
+interface Options extends ResourceOptions {
   readonly all?: boolean;
   readonly output: OutputFormat;
 }
 
 /** `sordini config describe` */
 export function configDescribe(context: Context): Command {
-  return withOwner(
+  return withResourceOptions(
     adminCommand("describe", {
-      summary: "Show settings, and who gave them their values.",
+      summary: "Show settings and where their values come from.",
       examples: [
         "sordini config describe --topic flights",
         "sordini config describe --broker 1 --all",
@@ -29,20 +29,20 @@ export function configDescribe(context: Context): Command {
       ],
     }),
   )
-    .option("--all", "also those that have their default")
+    .option("--all", "Include settings that have their default value")
     .addOption(outputOption())
     .action(async (options: Options, command: Command) => {
-      const resource = ownerOf(options);
+      const resource = selectedResource(options);
       await withAdmin(context, command, async (admin) => {
         const [described] = await admin.describeConfigs([resource]);
         const entries = described?.entries ?? [];
         const items = entries.filter(({ source }) => options.all === true || source !== "default");
         const nothing =
           resource.type === "cluster"
-            ? "nothing was changed; --broker ID shows what a server's file sets"
-            : "everything has its default";
+            ? "no cluster-wide overrides; use --broker ID to see a broker's own settings"
+            : "all settings have their default values";
         const what = items.length === 0 ? nothing : "settings";
-        const heading = `${ownerText(resource)}: ${what}`;
+        const heading = `${resourceLabel(resource)}: ${what}`;
         await printListing(context, options.output, { items, columns, heading });
       });
     });

@@ -1,15 +1,15 @@
 import { type Command, Option } from "commander";
 import { collected, setting } from "../arguments.ts";
 import { adminCommand } from "../command.ts";
-import { alterConfigs, withOwner } from "../config-owner.ts";
+import { alterConfigs, withResourceOptions } from "../config-owner.ts";
 import type { Context } from "../context.ts";
 
 /** `sordini config set KEY=VALUE...` */
 export function configSet(context: Context): Command {
-  const subtract = new Option("--subtract", "take the values from a list instead");
-  return withOwner(
+  const subtract = new Option("--subtract", "Remove the values from a list setting");
+  return withResourceOptions(
     adminCommand("set", {
-      summary: "Change settings without a restart: of all brokers, one broker, a topic or a group.",
+      summary: "Change cluster, broker, topic or group settings without a restart.",
       examples: [
         "sordini config set log.retention.ms=86400000",
         "sordini config set --topic flights retention.ms=-1 max.message.bytes=2000000",
@@ -18,17 +18,17 @@ export function configSet(context: Context): Command {
       ],
     }),
   )
-    .argument("<key=value...>", "settings by name", collected(setting))
-    .option("--append", "add the values to a list instead")
+    .argument("<key=value...>", "The settings and their new values", collected(setting))
+    .option("--append", "Add the values to a list setting")
     .addOption(subtract.conflicts("append"))
-    .option("--dry-run", "check everything, change nothing")
+    .option("--dry-run", "Validate the change without applying it")
     .action(
       async (
         pairs: readonly (readonly [key: string, value: string])[],
-        { append = false, subtract: isLess = false }: { append?: boolean; subtract?: boolean },
+        { append = false, subtract: isSubtract = false }: { append?: boolean; subtract?: boolean },
         command: Command,
       ) => {
-        const items = append ? "append" : isLess ? "subtract" : null;
+        const items = append ? "append" : isSubtract ? "subtract" : null;
         const edit = items === null ? {} : ({ items } as const);
         await alterConfigs(
           { context, command },

@@ -40,31 +40,31 @@ const examples = [
 
 /** `sordini consume TOPIC...` */
 export function consume(context: Context): Command {
-  const summary = "Print the records of topics, and go on as new ones arrive.";
+  const summary = "Print the records of one or more topics, and wait for new ones.";
   const command = clusterCommand("consume", { summary, examples });
-  const places =
-    "start, end, an offset, -N for the last N of each partition, " +
-    "or @TIME: ISO 8601, seconds or ms since 1970, -1h";
+  const fromHelp =
+    "Where to start: start, end, an offset, -N for the last N records of each partition, " +
+    "or @TIME (ISO 8601, Unix seconds or milliseconds, or relative such as -1h)";
   return command
     .argument("<topics...>")
     .addOption(
-      new Option("--from <place>", places)
+      new Option("--from <position>", fromHelp)
         .argParser(rangeStart(context.now))
         .default("earliest" satisfies StartPosition, "start"),
     )
     .addOption(groupOption())
-    .option("--until <place>", "end before this offset or @TIME", pastPosition(context))
-    .option("-p, --partition <number>", "only this partition; repeatable", collected(partition))
-    .option("-n, --count <number>", "end after this many records", wholeNumber(1))
-    .option("--exit-at-end", "end where the partitions ended when reading began")
-    .option("--timeout <time>", "give up when a partition cannot be read for this long", duration)
+    .option("--until <position>", "Stop before this offset or @TIME", pastPosition(context))
+    .option("-p, --partition <number>", "Read only this partition; repeatable", partitions)
+    .option("-n, --count <number>", "Exit after this many records", wholeNumber(1))
+    .option("--exit-at-end", "Exit after the records that existed when the command started")
+    .option("--timeout <time>", "Fail if a partition is unreadable for this long", duration)
     .option(
       "-k, --key <separator>",
-      "print the key and this before the value (default on a terminal: a tab)",
+      "Print the key and this separator before the value (default on a terminal: a tab)",
       keySeparator,
     )
-    .option("-f, --format <format>", `text of a record: ${tokensHelp}`, compileFormat)
-    .addOption(outputOrPlace(context, command))
+    .option("-f, --format <format>", `Format each record with: ${tokensHelp}`, compileFormat)
+    .addOption(outputOrOffsetOption(context, command))
     .action(async (topics: readonly string[], options: Options) => {
       const write = writerOf(context, command);
       if (
@@ -72,7 +72,7 @@ export function consume(context: Context): Command {
         typeof options.from === "object" &&
         "last" in options.from
       ) {
-        command.error("error: the last N records cannot be read in a group: leave out -g");
+        command.error("error: --from -N cannot be used with --group");
       }
       await using client = await connect(context, command, { timeoutMs: options.timeout });
       const range = await findRange(client.admin(), topics, options);
@@ -91,12 +91,12 @@ export function consume(context: Context): Command {
     });
 }
 
-const partition = wholeNumber(0);
+const partitions = collected(wholeNumber(0));
 
 function groupOption(): Option {
   const help =
-    "share the partitions in this consumer group, and commit what is printed; " +
-    "--from counts only where the group has committed nothing";
+    "Join this consumer group and commit the printed records; " +
+    "--from then applies only to partitions without a committed offset";
   return new Option("-g, --group <id>", help).conflicts(["partition", "until"]);
 }
 
@@ -105,17 +105,17 @@ function pastPosition({ now }: Context) {
     const position = startPosition(now)(text);
     const isTime = typeof position === "object" && "timestampMs" in position;
     if (!isTime || position.timestampMs <= now()) return position;
-    throw new InvalidArgumentError("Expected a time that has passed.");
+    throw new InvalidArgumentError("Expected a time in the past.");
   };
 }
 
-/** `-o` is the output in all our commands, and the offset in kcat and rpk: `-o -5` works too. */
-function outputOrPlace({ now }: Context, command: Command): Option {
-  const help = "text, or jsonl: an object a line; a number is taken as --from, as kcat does";
+/** `-o` means the output format here but the offset in kcat and rpk, so `-o -5` also works. */
+function outputOrOffsetOption({ now }: Context, command: Command): Option {
+  const help = "Print text or jsonl (one object per line); a number means --from, as in kcat";
   return new Option("-o, --output <format>", help).default("text").argParser((text, previous) => {
     if (text === "text" || text === "jsonl") return text;
     if (!/^-?\d+$/.test(text)) {
-      throw new InvalidArgumentError("Expected text or jsonl; --from says where to begin.");
+      throw new InvalidArgumentError("Expected text or jsonl. Use --from for a start position.");
     }
     command.setOptionValueWithSource("from", rangeStart(now)(text), "cli");
     return previous;
@@ -150,7 +150,7 @@ async function printRecords(
 ): Promise<void> {
   const sink = new ByteSink(stdout);
   const countMax = options.count ?? Number.POSITIVE_INFINITY;
-  // Records on the same terminal show the progress well enough.
+  // If records go to the terminal, they already show the progress.
   const progress = new ProgressLine(stderr, { quiet: stdout.isTTY === true });
   let count = 0;
   let sizeBytes = 0;
@@ -158,19 +158,19 @@ async function printRecords(
     for await (const batch of consumer.batches(range.sources, { signal: stop })) {
       const limit = range.limitOf(batch);
       const written = await writeBatch(batch, { sink, write, limit, countMax: countMax - count });
-      const place = { topic: batch.topic, partition: batch.partition };
+      const topicPartition = { topic: batch.topic, partition: batch.partition };
       count += written.count;
       sizeBytes += batch.sizeBytes;
       progress.update(() => `${counted(count, "record")}, ${inBytes(sizeBytes)}`);
       if (count >= countMax) {
-        // A batch at which a loop ends is not committed by itself, nor is all of it printed.
+        // Commit explicitly: the last batch may be partly printed, and `break` does not commit it.
         const offset = written.nextOffset;
-        if (options.group !== undefined) await consumer.commit([{ ...place, offset }]);
+        if (options.group !== undefined) await consumer.commit([{ ...topicPartition, offset }]);
         break;
       }
       if (batch.nextOffset < limit) continue;
-      // The iteration ends when every partition is at its end.
-      await consumer.seek({ ...place, to: "latest" });
+      // Skip the rest of this partition. The iteration ends once all partitions are at their end.
+      await consumer.seek({ ...topicPartition, to: "latest" });
     }
   } finally {
     progress.clear();
@@ -180,12 +180,12 @@ async function printRecords(
 interface BatchWriting {
   readonly sink: ByteSink;
   readonly write: RecordWriter;
-  /** The first offset that is not written. */
+  /** The offset at which to stop, exclusive. */
   readonly limit: number;
   readonly countMax: number;
 }
 
-/** Resolves to how much was written, once the reader of the output has taken it. */
+/** Writes the batch's records, and resolves once stdout has accepted them. */
 async function writeBatch(
   batch: ConsumedBatch,
   { sink, write, limit, countMax }: BatchWriting,

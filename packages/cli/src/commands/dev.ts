@@ -21,35 +21,41 @@ interface Options {
 const brokersDefault = 3;
 const brokersMax = 9;
 
-/** How often it is looked whether all processes are there. */
+/** How often the command checks for brokers that have exited. */
 const watchIntervalMs = 500;
 
 /** `sordini dev` */
 export function dev(context: Context): Command {
   return describedCommand("dev", {
-    summary: "Run a local cluster of real processes until Ctrl-C.",
+    summary:
+      "Run a local development cluster until you press Ctrl-C.\n" +
+      "With three or more brokers, topics default to 3 replicas and min.insync.replicas=2.",
     examples: [
       "sordini dev",
       "sordini dev --data ./my-cluster",
       "sordini dev --brokers 1 --port 9192",
     ],
   })
-    .option("--brokers <count>", "default: 3, or as many as --data has", wholeNumber(1, brokersMax))
     .option(
-      "--data <folder>",
-      "keep everything here and continue with it (default: nothing is kept)",
+      "--brokers <count>",
+      "The number of brokers (default: 3, or the number in --data)",
+      wholeNumber(1, brokersMax),
     )
-    .option("--port <port>", "of the first broker; the others follow", wholeNumber(1, 65_535), 9092)
-    .option("--log", "show what the brokers log, for people to read")
+    .option(
+      "--data <directory>",
+      "Keep the data here and resume from it (default: a temporary directory)",
+    )
+    .option("--port <port>", "The first of the brokers' ports", wholeNumber(1, 65_535), 9092)
+    .option("--log", "Print the brokers' logs in a readable format")
     .action(async (options: Options) => {
       const startMs = performance.now();
       const brokers = brokersFor(options);
       if (options.port + brokers - 1 > 65_535) {
-        throw new UserError(`${counted(brokers, "broker")} from port ${options.port} on: too high`);
+        throw new UserError(`--port ${options.port} is too high for ${counted(brokers, "broker")}`);
       }
-      // Outside of `interruptible`: a second Ctrl-C leaves this scope, and no process behind.
+      // Created outside `interruptible`, so that a second Ctrl-C still kills the brokers.
       await using cluster = await createCluster(brokers, options, context);
-      // After the folder: one that is in use has the ports as well, and is the better reason.
+      // Checked second: if another `sordini dev` uses the directory, that is the clearer error.
       await checkPortsFree(options.port, brokers);
       await interruptible(context, async (stop) => {
         await Promise.race([startNodes(cluster, stop), whenAborted(stop)]);
@@ -63,14 +69,14 @@ export function dev(context: Context): Command {
     });
 }
 
-/** As many as asked for, and as many as the folder's cluster was made with. */
+/** Returns the broker count, which must match an existing cluster in `--data`. */
 function brokersFor({ brokers, data }: Options): number {
   const existing = data === undefined ? 0 : nodesIn(data);
   if (existing === 0) return brokers ?? brokersDefault;
   if (brokers === undefined || brokers === existing) return existing;
   throw new UserError(
-    `${data} holds a cluster of ${counted(existing, "broker")}, not ${brokers}: ` +
-      "leave --brokers out, or choose another --data",
+    `${data} holds a cluster of ${counted(existing, "broker")}, not ${brokers}. ` +
+      "Omit --brokers or choose another --data.",
   );
 }
 
@@ -84,6 +90,9 @@ async function createCluster(
     return await testing.createCluster({
       brokers,
       port,
+      // Together with the default replication factor, this keeps an acknowledged record safe even
+      // if the leader is lost while its followers are out of sync.
+      settings: { "min.insync.replicas": String(Math.min(2, brokers)) },
       ...(data === undefined ? {} : { dataDirectory: data }),
       ...(log === undefined
         ? {}
@@ -91,7 +100,7 @@ async function createCluster(
     });
   } catch (error) {
     if (!(error instanceof testing.DirectoryInUseError)) throw error;
-    throw new UserError(`${error.message}: stop that one, or choose another --data`);
+    throw new UserError(`${error.message}. Stop that process or choose another --data.`);
   }
 }
 
@@ -100,34 +109,33 @@ async function startNodes(cluster: Cluster, stop: AbortSignal): Promise<void> {
   try {
     await Promise.all(cluster.nodes.map((node) => node.start()));
   } catch (error) {
-    if (stop.aborted) return; // it ended as asked: Ctrl-C reaches the nodes of a terminal too
+    if (stop.aborted) return; // Ctrl-C also reaches the nodes, so their exit is expected.
     throw new UserError(startFailure((error as Error).message), { cause: error });
   }
 }
 
-/** A node's last words are log lines and, when it can say what is wrong, one line for people. */
+/** Shortens a node's last log lines to its "sordini: ..." error line, if there is one. */
 function startFailure(message: string): string {
-  const [what = "", ...words] = message.split("\n");
-  const reason = words.findLast((line) => line.startsWith("sordini: "));
-  return reason === undefined ? message : `${what} ${reason.slice("sordini: ".length)}`;
+  const [summary = "", ...logLines] = message.split("\n");
+  const reason = logLines.findLast((line) => line.startsWith("sordini: "));
+  return reason === undefined ? message : `${summary} ${reason.slice("sordini: ".length)}`;
 }
 
 function welcome(
-  { bootstrap, directory: folder, nodes }: Cluster,
+  { bootstrap, directory, nodes }: Cluster,
   { options, startMs }: { readonly options: Options; readonly startMs: number },
 ): string {
   const took = inTime(performance.now() - startMs);
-  const factor = Math.min(3, nodes.length);
   return [
     `bootstrap  ${bootstrap}`,
     `brokers    ${nodes.length}, serving after ${took}`,
     `processes  ${nodes.map(({ pid }) => pid).join(" ")}, in order of the brokers`,
-    `data       ${folder} (${options.data === undefined ? "removed at the end" : "kept"})`,
+    `data       ${directory} (${options.data === undefined ? "deleted on exit" : "kept"})`,
     "",
-    "Kafka's own clients connect there, too: kafkajs, kcat and all the others.",
+    "Any Kafka client, such as kafkajs or kcat, can connect to these addresses.",
     "In another terminal:",
     `  export SORDINI_BOOTSTRAP=${bootstrap}`,
-    `  npx sordini topic create flights --partitions 3 --replication-factor ${factor}`,
+    "  npx sordini topic create flights --partitions 3",
     "  echo 'SFO:{\"delay\":12}' | npx sordini produce flights -k : -v",
     "  npx sordini consume flights --from start --exit-at-end",
     "",
@@ -137,8 +145,9 @@ function welcome(
 }
 
 /**
- * Says how a node ended, until `stop`: whoever kills one wants to see what the others do, so it is
- * not started again before somebody asks. Throws UserError when no node is left and nobody can.
+ * Reports brokers that exit, until `stop` is aborted. A broker is restarted only when the user
+ * presses Enter, because users kill brokers to watch the failover. Throws UserError if all brokers
+ * are down and there is no terminal to restart them from.
  */
 async function watch(
   cluster: Cluster,
@@ -150,7 +159,7 @@ async function watch(
   const onEnter = (): void => {
     const nodes = [...down];
     down.clear();
-    for (const node of nodes) void startAgain(node, stderr);
+    for (const node of nodes) void restart(node, stderr);
   };
   if (isTerminal) stdin.on("data", onEnter);
   try {
@@ -158,11 +167,11 @@ async function watch(
       for (const node of cluster.nodes) {
         if (node.lastExit === null || down.has(node)) continue;
         down.add(node);
-        const help = isTerminal ? "; Enter starts it again" : "";
-        stderr.write(`${obituary(node)}; its last words are in ${node.logFile}${help}\n`);
+        const help = isTerminal ? ". Press Enter to restart it." : "";
+        stderr.write(`${describeExit(node)}; see its log in ${node.logFile}${help}\n`);
       }
       if (down.size === cluster.nodes.length && !isTerminal) {
-        throw new UserError("no broker is left");
+        throw new UserError("all brokers have exited");
       }
       await setTimeout(watchIntervalMs);
     }
@@ -172,17 +181,17 @@ async function watch(
   }
 }
 
-/** "broker 2 (process 4711) was ended by SIGKILL" */
-function obituary({ nodeId, lastExit: ending }: NodeProcess): string {
-  const { code, signal } = ending ?? { code: null, signal: null };
-  const how = signal === null ? `ended with code ${code}` : `was ended by ${signal}`;
-  return `broker ${nodeId} (process ${ending?.pid}) ${how}`;
+/** Returns a message such as "broker 2 (process 4711) was killed by SIGKILL". */
+function describeExit({ nodeId, lastExit }: NodeProcess): string {
+  const { code, signal } = lastExit ?? { code: null, signal: null };
+  const how = signal === null ? `exited with code ${code}` : `was killed by ${signal}`;
+  return `broker ${nodeId} (process ${lastExit?.pid}) ${how}`;
 }
 
-async function startAgain(node: NodeProcess, stderr: Context["stderr"]): Promise<void> {
+async function restart(node: NodeProcess, stderr: Context["stderr"]): Promise<void> {
   try {
     await node.start();
-    stderr.write(`broker ${node.nodeId} serves again (process ${node.pid})\n`);
+    stderr.write(`broker ${node.nodeId} restarted (process ${node.pid})\n`);
   } catch (error) {
     stderr.write(`${startFailure((error as Error).message)}\n`);
   }

@@ -9,23 +9,23 @@ import { printEach } from "../output/items.ts";
 /** `sordini group delete-offsets GROUP --topic TOPIC` */
 export function groupDeleteOffsets(context: Context): Command {
   return adminCommand("delete-offsets", {
-    summary: "Delete a group's committed offsets in topics that no member subscribes to.",
+    summary: "Delete a group's committed offsets for topics that it no longer subscribes to.",
     examples: [
       "sordini group delete-offsets billing --topic refunds",
       "sordini group delete-offsets billing --topic orders:0,2",
     ],
   })
     .argument("<group>")
-    .requiredOption("--topic <topic>", "TOPIC or TOPIC:0,1,2; repeatable", topicsOrPartitions)
+    .requiredOption("--topic <topic>", "The TOPIC or TOPIC:0,1,2 to delete offsets for; repeatable", topicsOrPartitions)
     .action(async (group: string, options: { topic: TopicsOrPartitions }, command: Command) => {
       await withAdmin(context, command, async (admin) => {
         const deletion = admin.deleteGroupOffsets(group, options.topic);
         await printEach(deletion, async (deleted) => {
-          for (const place of deleted) {
-            await write(context.stdout, `deleted the offset of ${nameOf(place)}\n`);
+          for (const topicPartition of deleted) {
+            await write(context.stdout, `deleted the offset of ${nameOf(topicPartition)}\n`);
           }
         });
-        const found = new Set((await deletion).flatMap((place) => [place.topic, nameOf(place)]));
+        const found = new Set((await deletion).flatMap((topicPartition) => [topicPartition.topic, nameOf(topicPartition)]));
         const missing = options.topic.map(nameOf).filter((name) => !found.has(name));
         if (missing.length === 0) return;
         throw new UserError(`group ${group} has no committed offset in ${missing.join(", ")}`);

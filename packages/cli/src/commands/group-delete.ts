@@ -6,7 +6,7 @@ import { printDone } from "../output/items.ts";
 /** `sordini group delete GROUP...` */
 export function groupDelete(context: Context): Command {
   return adminCommand("delete", {
-    summary: "Delete groups that have no members, with their committed offsets.",
+    summary: "Delete empty consumer groups and their committed offsets.",
     examples: ["sordini group delete billing", "sordini group delete old-1 old-2"],
   })
     .argument("<groups...>")

@@ -17,7 +17,7 @@ import { type Column, formatTable } from "../output/table.ts";
 /** `sordini group describe GROUP` */
 export function groupDescribe(context: Context): Command {
   return watchableCommand("describe", {
-    summary: "Show a group's members, their partitions, and the lag of each.",
+    summary: "Show a consumer group's members, assignments and lag.",
     examples: ["sordini group describe billing", "sordini group describe billing --watch"],
   })
     .argument("<group>")
@@ -35,7 +35,7 @@ export function groupDescribe(context: Context): Command {
 
 function describe(described: GroupLag, stdout: Terminal): string {
   const { group, state, type, assignor, members, partitions } = described;
-  const facts = [
+  const summary = [
     state,
     `type ${type}`,
     ...(assignor === null ? [] : [`assignor ${assignor}`]),
@@ -43,7 +43,7 @@ function describe(described: GroupLag, stdout: Terminal): string {
     `lag ${totalLag(partitions)}`,
   ];
   return [
-    `${oneLine(`group ${group}: ${facts.join(", ")}`)}\n`,
+    `${oneLine(`group ${group}: ${summary.join(", ")}`)}\n`,
     ...(members.length === 0 ? [] : [formatTable(memberColumns(described), members, stdout)]),
     ...(partitions.length === 0 ? [] : [formatTable(lagColumns, partitions, stdout)]),
   ].join("\n");
@@ -66,16 +66,16 @@ function memberColumns({ state, partitions }: GroupLag): Column<MemberDescriptio
   ];
 }
 
-/** `12+` where a partition that may have records has no known lag: that must not look like none. */
+/** Sums the lag. Appends "+" if a non-empty partition has an unknown lag, as in `12+`. */
 function totalLag(partitions: readonly GroupPartitionLag[]): string {
   const total = partitions.reduce((sum, { lag }) => sum + (lag ?? 0), 0);
   const isPartial = partitions.some(({ lag, endOffset }) => lag === null && endOffset !== 0);
   return isPartial ? `${total}+` : `${total}`;
 }
 
-/** `orders:0,2;refunds:1` */
+/** Formats an assignment as `orders:0,2;refunds:1`. */
 function assignmentText(assignment: readonly TopicPartition[]): string {
   return [...Map.groupBy(assignment, ({ topic }) => topic)]
-    .map(([topic, places]) => `${topic}:${places.map(({ partition }) => partition).join(",")}`)
+    .map(([topic, partitions]) => `${topic}:${partitions.map(({ partition }) => partition).join(",")}`)
     .join(";");
 }

@@ -15,13 +15,13 @@ const columns: readonly Column<GroupPartitionLag & { readonly group: string }>[]
 /** `sordini group lag [GROUP...]` */
 export function groupLag(context: Context): Command {
   return watchableCommand("lag", {
-    summary: "Show committed offset, end and lag of each partition that groups read.",
+    summary: "Show the committed offset, end offset and lag of each partition of a group.",
     examples: [
       "sordini group lag --watch",
       "sordini group lag billing -o json | jq 'map(.lag) | add'",
     ],
   })
-    .argument("[groups...]", "default: all")
+    .argument("[groups...]", "The groups to show (default: all)")
     .addOption(outputOption())
     .action(async (named: string[], { output }: { output: OutputFormat }, command: Command) => {
       await withAdmin(context, command, async (admin) => {

@@ -28,8 +28,12 @@ export function groupList(context: Context): Command {
     summary: "List the consumer groups.",
     examples: ["sordini group list", "sordini group list --state empty -o json | jq -r .[].group"],
   })
-    .option("--state <state>", `${states.join(", ")}; repeatable`, collected(oneOf(states)))
-    .option("--type <type>", "classic, or consumer (KIP-848)", collected(oneOf(types)))
+    .option(
+      "--state <state>",
+      `Filter by state: ${states.join(", ")}; repeatable`,
+      collected(oneOf(states)),
+    )
+    .option("--type <type>", "Filter by protocol: classic or consumer", collected(oneOf(types)))
     .addOption(outputOption())
     .action(async ({ state, type, output }: Options, command: Command) => {
       await withAdmin(context, command, async (admin) => {

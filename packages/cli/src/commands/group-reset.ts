@@ -8,7 +8,7 @@ import type { Context } from "../context.ts";
 import { parseOffsets } from "../offsets-file.ts";
 import { printEach } from "../output/items.ts";
 import { type OutputFormat, outputOption, printListing } from "../output/listing.ts";
-import { placeColumns } from "../output/partition-columns.ts";
+import { partitionColumns } from "../output/partition-columns.ts";
 import type { Column } from "../output/table.ts";
 
 interface Options {
@@ -21,7 +21,7 @@ interface Options {
 }
 
 const columns: readonly Column<ResetOffset>[] = [
-  ...placeColumns,
+  ...partitionColumns,
   { title: "OLD", value: ({ previousOffset }) => previousOffset, align: "right" },
   { title: "NEW", value: ({ offset }) => offset, align: "right" },
   { title: "NEW-LAG", value: ({ offset, endOffset }) => endOffset - offset, align: "right" },
@@ -29,13 +29,13 @@ const columns: readonly Column<ResetOffset>[] = [
 
 /** `sordini group reset GROUP` */
 export function groupReset(context: Context): Command {
-  const shiftBy = new Option("--shift-by <count>", "forward, or with -N back, within the log");
+  const shiftBy = new Option("--shift-by <count>", "Move the offsets forward, or back with -N");
   const fromFile = new Option(
     "--from-file <file>",
-    "TOPIC,PARTITION,OFFSET lines, or what `group lag -o json` prints; - is stdin",
+    "Read TOPIC,PARTITION,OFFSET lines or the output of `group lag -o json`; - means stdin",
   );
   return adminCommand("reset", {
-    summary: "Set where a group goes on reading. Its members must be stopped.",
+    summary: "Reset a consumer group's offsets. Stop its members first.",
     examples: [
       "sordini group reset billing --to earliest --dry-run",
       "sordini group reset billing --topic orders --to @-1h",
@@ -44,15 +44,19 @@ export function groupReset(context: Context): Command {
     ],
   })
     .argument("<group>")
-    .option("--to <place>", "earliest, latest, an offset, or @TIME", startPosition(context.now))
+    .option(
+      "--to <position>",
+      "Reset to earliest, latest, an offset or @TIME",
+      startPosition(context.now),
+    )
     .addOption(shiftBy.argParser(signedNumber).conflicts("to"))
     .addOption(fromFile.conflicts(["to", "shiftBy", "topic"]))
     .option(
       "--topic <topic>",
-      "TOPIC or TOPIC:0,1,2; repeatable (default: wherever the group has committed)",
+      "Reset TOPIC or TOPIC:0,1,2; repeatable (default: all partitions with a committed offset)",
       topicsOrPartitions,
     )
-    .option("--dry-run", "show old and new offsets, change nothing")
+    .option("--dry-run", "Show the old and new offsets without changing them")
     .addOption(outputOption())
     .action(async (group: string, { dryRun = false, output }: Options, command: Command) => {
       const reset = await resetOf(context, command);
@@ -65,10 +69,10 @@ export function groupReset(context: Context): Command {
     });
 }
 
-/** A mistyped name makes a new group, and the one that was meant stays where it was. */
+/** Points out a group without offsets, because a mistyped name silently creates a new group. */
 function remarkOn(offsets: readonly ResetOffset[]): string {
   const isNew = offsets.every(({ previousOffset }) => previousOffset === null);
-  return isNew ? ", which had never committed here" : "";
+  return isNew ? ", which had no committed offsets in these partitions" : "";
 }
 
 function signedNumber(text: string): number {
@@ -80,7 +84,7 @@ async function resetOf(context: Context, command: Command): Promise<GroupReset> 
   const { to, shiftBy, fromFile: file, topic: topics } = command.opts<Options>();
   if (to !== undefined) return { to, topics };
   if (shiftBy !== undefined) return { to: { shiftBy }, topics };
-  if (file === undefined) command.error("error: give --to, --shift-by or --from-file");
+  if (file === undefined) command.error("error: specify --to, --shift-by or --from-file");
   const text = await (file === "-" ? readText(context.stdin) : readFile(file, "utf8"));
   return { offsets: parseOffsets(text, { file: file === "-" ? "stdin" : file }) };
 }

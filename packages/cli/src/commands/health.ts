@@ -14,19 +14,19 @@ interface Options {
 /** `sordini health --config FILE` */
 export function health({ environment, stdout }: Context): Command {
   return describedCommand("health", {
-    summary: "Ask the server of this machine whether it serves: exit code 0, or 1 and why not.",
+    summary: "Check whether the local server is serving. Exits with code 0 if it is, or else 1.",
     examples: [
       "sordini health --config server.properties",
       "sordini health --config server.properties --timeout-ms 500",
     ],
   })
-    .requiredOption("--config <file>", "the server's own settings: they say where it listens")
+    .requiredOption("--config <file>", "The server's configuration file, to find its listeners")
     .option(
       "--override <key=value>",
-      "as for the server; repeatable",
+      "Override a setting, as for `sordini server`; repeatable",
       collected((text) => text),
     )
-    .option("--timeout-ms <ms>", "wait this long for an answer", wholeNumber(1, 600_000), 3000)
+    .option("--timeout-ms <ms>", "How long to wait for a response", wholeNumber(1, 600_000), 3000)
     .action(async ({ config, override = [], timeoutMs }: Options) => {
       const { askHealth } = await import("@sordini/server/health");
       const sources = { configFile: config, environment, overrides: override };

@@ -22,13 +22,13 @@ const columns: readonly Column<DumpedBatch>[] = [
 /** `sordini log dump FILE` */
 export function logDump(context: Context): Command {
   return describedCommand("dump", {
-    summary: "Show the record batches of a segment file. Exit 1 when the file is damaged.",
+    summary: "Show the record batches in a segment file. Exits with code 1 if it is corrupt.",
     examples: [
       "sordini log dump data/5b0f…-0/00000000000000000000.log",
       "sordini log dump 00000000000000000000.log -o jsonl | jq 'select(.crcValid | not)'",
     ],
   })
-    .argument("<file>", "a segment file, NAME.log")
+    .argument("<file>", "The segment file (NAME.log)")
     .addOption(outputOption())
     .action(async (file: string, { output }: { readonly output: OutputFormat }) => {
       const { batches, failure, sizeBytes } = await readBatches(file);
@@ -40,33 +40,33 @@ export function logDump(context: Context): Command {
 
 interface Contents {
   readonly batches: readonly DumpedBatch[];
-  /** Why reading ended before the end of the file; what was read until then is worth a look. */
+  /** The error that stopped reading early. The batches before it are still printed. */
   readonly failure: UserError | null;
   readonly sizeBytes: number;
 }
 
-// A list and not a stream: columns are as wide as the widest value, and of a batch only its header
-// is kept, so the largest segment costs a few megabytes.
+// Collects all batches, because column widths depend on every row. Only headers are kept, so even
+// the largest segment takes just a few megabytes.
 async function readBatches(file: string): Promise<Contents> {
   const [{ dumpLogFile }, { NodeFiles, systemCrc32c }, { stat }] = await Promise.all([
     import("@sordini/storage/log-dump"),
     import("@sordini/server"),
     import("node:fs/promises"),
   ]);
-  const facts = await stat(file); // a missing file is named by the system's own error
-  if (!facts.isFile()) throw new UserError(`${file} is no file: name one segment, NAME.log`);
+  const stats = await stat(file); // Node's own error names a missing file.
+  if (!stats.isFile()) throw new UserError(`${file} is not a file. Specify one segment (NAME.log).`);
   const batches: DumpedBatch[] = [];
   const ports = { files: new NodeFiles(), crc32c: systemCrc32c };
   try {
     for await (const batch of dumpLogFile(ports, file)) batches.push(batch);
-    return { batches, failure: null, sizeBytes: facts.size };
+    return { batches, failure: null, sizeBytes: stats.size };
   } catch (error) {
-    const why = (error as Error).message;
+    const reason = (error as Error).message;
     const at = endOf(batches);
-    const failure = new UserError(`${file}: no record batch at byte ${at}: ${why}`, {
+    const failure = new UserError(`${file}: no record batch at byte ${at}: ${reason}`, {
       cause: error,
     });
-    return { batches, failure, sizeBytes: facts.size };
+    return { batches, failure, sizeBytes: stats.size };
   }
 }
 
@@ -74,11 +74,11 @@ function checkIntact(
   file: string,
   { batches, sizeBytes }: { readonly batches: readonly DumpedBatch[]; readonly sizeBytes: number },
 ): void {
-  const damaged = batches.filter(({ crcValid }) => !crcValid);
-  const [first] = damaged;
+  const corrupt = batches.filter(({ crcValid }) => !crcValid);
+  const [first] = corrupt;
   if (first !== undefined) {
-    const others = counted(damaged.length, "batch", "batches");
-    throw new UserError(`${file}: ${others} with a wrong CRC, the first at byte ${first.position}`);
+    const count = counted(corrupt.length, "batch", "batches");
+    throw new UserError(`${file}: ${count} with a bad CRC, the first at byte ${first.position}`);
   }
   const end = endOf(batches);
   if (end === sizeBytes) return;

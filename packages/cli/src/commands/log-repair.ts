@@ -12,30 +12,30 @@ interface RepairOptions {
 }
 
 const logsHelp =
-  "folders in it, TOPICID-PARTITION, or ./TOPICID-PARTITION where it begins with - (default: " +
-  "those known as damaged)";
+  "The logs to repair, as TOPICID-PARTITION; prefix a name that starts with - with ./ " +
+  "(default: all logs that are marked corrupt)";
 
-/** Ranges of offsets that are listed one by one. */
+/** The maximum number of lost offset ranges that are listed. */
 const rangesShownMax = 20;
 
 /** `sordini log repair DIRECTORY [LOG...]` */
 export function logRepair(context: Context): Command {
   return describedCommand("repair", {
     summary:
-      "Make a log of what can be read of a damaged one, when no other replica has it. The node " +
-      "that the directory belongs to must not run. What is gone becomes a hole: no offset changes.",
+      "Rebuild a corrupt log from its readable batches, if no other replica has the data.\n" +
+      "Stop the node first. Lost records leave gaps, and all other offsets stay the same.",
     examples: [
       "sordini log repair /var/lib/sordini",
       "sordini log repair /var/lib/sordini 5b0fX1k2TzSzAbCdEfGhIj-0 --yes",
     ],
   })
-    .argument("<directory>", "a log directory, as in log.dirs")
+    .argument("<directory>", "A log directory from log.dirs")
     .argument("[logs...]", logsHelp)
-    .option("--yes", "do it; without, only say what would be kept and what is gone")
+    .option("--yes", "Apply the repair instead of only showing what would be kept and lost")
     .action(async (directory: string, logs: readonly string[], { yes }: RepairOptions) => {
       const opened = await openDirectory(resolve(directory));
       try {
-        await repairAll(context, opened, { logs, isDone: yes === true });
+        await repairAll(context, opened, { logs, shouldApply: yes === true });
       } finally {
         await opened.close();
       }
@@ -54,58 +54,58 @@ async function openDirectory(directory: string): Promise<LogDirectory> {
 async function repairAll(
   { stdout }: Context,
   directory: LogDirectory,
-  { logs, isDone }: { readonly logs: readonly string[]; readonly isDone: boolean },
+  { logs, shouldApply }: { readonly logs: readonly string[]; readonly shouldApply: boolean },
 ): Promise<void> {
   const { logDirectoryName, parseLogDirectoryName } = await import("@sordini/storage");
-  const damaged = directory.corruptLogs();
+  const corrupt = directory.corruptLogs();
   const named = logs.map((name) => {
     const id = parseLogDirectoryName(basename(name));
     if (id !== undefined) return id;
-    throw new UserError(`"${name}" is no log: name a folder, TOPICID-PARTITION`);
+    throw new UserError(`"${name}" is not a log. Specify a directory named TOPICID-PARTITION.`);
   });
-  const ids = named.length > 0 ? named : damaged.map(({ id }) => id);
+  const ids = named.length > 0 ? named : corrupt.map(({ id }) => id);
   if (ids.length === 0) {
-    await write(stdout, "No log is known as damaged; one that you name is looked through.\n");
+    await write(stdout, "No log is marked corrupt. Specify a log by name to scan it.\n");
     return;
   }
   for (const id of ids) {
     const name = logDirectoryName(id);
-    const reason = damaged.find((each) => logDirectoryName(each.id) === name)?.reason;
-    await write(stdout, `${name}: ${reason ?? "not known as damaged"}\n`);
-    await write(stdout, await (isDone ? repaired(directory, id) : surveyed(directory, id)));
+    const reason = corrupt.find((each) => logDirectoryName(each.id) === name)?.reason;
+    await write(stdout, `${name}: ${reason ?? "not marked corrupt"}\n`);
+    await write(stdout, await (shouldApply ? applyRepair(directory, id) : previewRepair(directory, id)));
   }
-  if (isDone) return;
+  if (shouldApply) return;
   await write(
     stdout,
-    "Nothing was changed. If another replica is in sync, start the node instead: it fetches " +
-      "everything from there. Otherwise repeat this with --yes.\n",
+    "Nothing was changed. If another replica is in sync, start the node instead, and it will " +
+      "fetch the data from there. Otherwise, run again with --yes.\n",
   );
 }
 
-async function surveyed(directory: LogDirectory, id: LogId): Promise<string> {
+async function previewRepair(directory: LogDirectory, id: LogId): Promise<string> {
   const report = await directory.previewRepair(id);
   if ("error" in report) throw new UserError(report.message);
-  return wordsOf(report);
+  return formatReport(report);
 }
 
-async function repaired(directory: LogDirectory, id: LogId): Promise<string> {
+async function applyRepair(directory: LogDirectory, id: LogId): Promise<string> {
   const done = await directory.repair(id);
   if ("error" in done) throw new UserError(done.message);
-  return `${wordsOf(done.report)}  repaired; the old files are in ${done.quarantinePath}\n`;
+  return `${formatReport(done.report)}  repaired; the old files are in ${done.quarantinePath}\n`;
 }
 
-/** What is kept, and what is gone. */
-export function wordsOf(report: RepairReport): string {
-  const { logStart, endOffset, lostRanges: gone, keptBatches, keptBytes } = report;
+/** Describes which offsets the repair keeps and which are lost. */
+export function formatReport(report: RepairReport): string {
+  const { logStart, endOffset, lostRanges, keptBatches, keptBytes } = report;
   const batches = counted(keptBatches, "batch", "batches");
   const size = inBytes(keptBytes);
   const kept = `  kept: ${batches} (${size}), offsets ${logStart} to ${endOffset - 1}`;
-  const count = gone.reduce((sum, { from, to }) => sum + to - from, 0);
-  if (count === 0) return `${kept}\n  gone: nothing\n`;
-  const ranges = gone.slice(0, rangesShownMax).map(rangeText).join(", ");
+  const count = lostRanges.reduce((sum, { from, to }) => sum + to - from, 0);
+  if (count === 0) return `${kept}\n  lost: nothing\n`;
+  const ranges = lostRanges.slice(0, rangesShownMax).map(rangeText).join(", ");
   const more =
-    gone.length > rangesShownMax ? ` and ${gone.length - rangesShownMax} ranges more` : "";
-  return `${kept}\n  gone: ${counted(count, "offset")}: ${ranges}${more}\n`;
+    lostRanges.length > rangesShownMax ? ` and ${lostRanges.length - rangesShownMax} more ranges` : "";
+  return `${kept}\n  lost: ${counted(count, "offset")}: ${ranges}${more}\n`;
 }
 
 function rangeText({ from, to }: OffsetRange): string {

@@ -10,7 +10,7 @@ interface PartitionOffsets {
   readonly partition: number;
   readonly start: number | null;
   readonly end: number | null;
-  /** As many as the offsets leave room for: compaction may have removed some. */
+  /** An upper bound, because compaction may have removed records. */
   readonly records: number | null;
 }
 
@@ -24,7 +24,7 @@ const columns: readonly Column<PartitionOffsets>[] = [
 /** `sordini offsets TOPIC` */
 export function offsets(context: Context): Command {
   return watchableCommand("offsets", {
-    summary: "Show where each partition of a topic starts and ends.",
+    summary: "Show the start and end offset of each partition of a topic.",
     examples: [
       "sordini offsets flights",
       "sordini offsets flights -o json | jq 'map(.records) | add'",

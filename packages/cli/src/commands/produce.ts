@@ -28,23 +28,25 @@ const examples = [
 
 /** `sordini produce TOPIC` */
 export function produce(context: Context): Command {
-  const summary = "Send a record for each line of stdin. Exit 0: every one was acknowledged.";
+  const summary =
+    "Send each line of stdin as a record.\n" +
+    "Exits with code 0 only if every record was acknowledged.";
   return withLineFormat(clusterCommand("produce", { summary, examples }))
     .argument("<topic>")
     .allowExcessArguments()
     .addOption(
-      new Option("--acks <acks>", "all: every in-sync replica; 1: the leader; 0: do not wait")
+      new Option("--acks <acks>", "Wait for all in-sync replicas (all), the leader (1) or none (0)")
         .argParser(acknowledgements)
         .default("all" satisfies Acks),
     )
     .addOption(
-      new Option("--compression <codec>", "how batches are compressed")
+      new Option("--compression <codec>", "Compress batches with this codec")
         .choices(codecs)
         .default("none"),
     )
-    .option("--linger <time>", "how long a batch waits for more records: 50ms", lingerTime)
-    .option("--timeout <time>", "give up what is not acknowledged by then (default: 2m)", duration)
-    .option("-v, --verbose", "print 'partition offset' of each record as it is acknowledged")
+    .option("--linger <time>", "How long a batch waits for more records, such as 50ms", lingerTime)
+    .option("--timeout <time>", "How long to wait for an acknowledgement (default: 2m)", duration)
+    .option("-v, --verbose", "Print the partition and offset of each acknowledged record")
     .action(async (topic: string, options: Options, command: Command) => {
       if (command.args.length > 1) {
         command.error(`error: records are read from stdin: echo hello | sordini produce ${topic}`);
@@ -74,25 +76,25 @@ export function produce(context: Context): Command {
 const codecs: readonly CompressionCodec[] = ["none", "gzip", "snappy", "lz4", "zstd"];
 
 function withLineFormat(command: Command): Command {
-  const input = new Option("-i, --input <format>", "jsonl: what `consume -o jsonl` prints");
-  const keep = new Option("--keep-partition", "with -i jsonl: the partition that a line names");
+  const input = new Option("-i, --input <format>", "Read text, or the output of `consume -o jsonl`");
+  const keep = new Option("--keep-partition", "With -i jsonl, use each line's partition field");
   return command
     .addOption(input.choices(["text", "jsonl"]).default("text"))
     .option(
       "-k, --key <separator>",
-      "what stands between key and value; \\t is a tab",
+      "Split each line into key and value at this separator; \\t is a tab",
       keySeparator,
     )
-    .option("-Z, --empty-as-null", "an empty key is no key, an empty value a tombstone")
-    .option("-H, --header <name=value>", "a header of every record; repeatable", collected(header))
-    .option("-p, --partition <number>", "default: chosen by the key", wholeNumber(0))
+    .option("-Z, --empty-as-null", "Send an empty key as null, and an empty value as a tombstone")
+    .option("-H, --header <name=value>", "Add a header to all records; repeatable", collected(header))
+    .option("-p, --partition <number>", "Send to this partition (default: by key)", wholeNumber(0))
     .addOption(keep.conflicts("partition"));
 }
 
 function checkLineFormat(command: Command): void {
   const { input, key, emptyAsNull, keepPartition } = command.opts<LineFormat>();
   if (input === "jsonl" && (key !== undefined || emptyAsNull === true)) {
-    command.error("error: -k and -Z are for text; with -i jsonl a line names its key and value");
+    command.error("error: -k and -Z are for text input and cannot be used with -i jsonl");
   }
   if (input === "text" && keepPartition === true) {
     command.error("error: --keep-partition needs -i jsonl");
@@ -105,14 +107,14 @@ function header(text: string): Header {
   return [text.slice(0, equals), text.slice(equals + 1)];
 }
 
-/** A bare number is seconds in our other options and milliseconds in Kafka's linger.ms. */
+/** Requires a unit: a bare number means seconds in our options but milliseconds in linger.ms. */
 function lingerTime(text: string): number {
   if (/^0(ms|s)?$/.test(text)) return 0;
   if (/^\d+$/.test(text)) throw new InvalidArgumentError(`Expected a unit, as in ${text}ms.`);
   return duration(text);
 }
 
-/** Says on stderr what became of the records. Throws unless all input was read and acknowledged. */
+/** Prints a summary to stderr. Throws unless all input was read and acknowledged. */
 function conclude(
   { stderr }: Context,
   outcome: Outcome,
@@ -124,8 +126,9 @@ function conclude(
   stderr.write(`${amounts}, ${inTime(elapsedMs)}\n`);
   if (stoppedBy !== null) {
     const where = `stopped reading after line ${acknowledged + unacknowledged}`;
-    const why = stoppedBy === failure ? "" : `: ${oneLine(stoppedBy)}`; // else it is said next
-    stderr.write(`${where}, later lines were not sent${why}\n`);
+    // Otherwise the error below says it.
+    const reason = stoppedBy === failure ? "" : `: ${oneLine(stoppedBy)}`;
+    stderr.write(`${where}, later lines were not sent${reason}\n`);
   }
   if (unacknowledged > 0) {
     const reason = failure === null ? "" : `: ${failure}`;

@@ -12,24 +12,24 @@ interface Options extends VoterOptions {
   readonly endpoint?: string;
 }
 
-/** A wait that lasts is told of. */
+/** How long the command waits before it prints a progress message. */
 const quietMsMax = 5_000;
-const lookPauseMs = 100;
+const pollIntervalMs = 100;
 
 /** `sordini quorum add NODE` */
 export function quorumAdd(context: Context): Command {
   return withVoter(
     adminCommand("add", {
-      summary: "Make a controller that runs, one of the observers, a voter of the quorum.",
+      summary: "Promote a running controller from observer to voter.",
       examples: [
         "sordini quorum add 4",
         "sordini quorum add 4 --endpoint 10.0.0.14:9093",
         "sordini quorum remove 3 && sordini quorum add 3    # node 3 has a new disk or machine",
       ],
     }),
-    "its directory, or how that begins (default: the one that the quorum observes)",
+    "The controller's directory id, or a prefix of it (default: the observer's)",
   )
-    .option("--endpoint <host:port>", "add it only if it advertises this controller endpoint")
+    .option("--endpoint <host:port>", "Add the controller only if it advertises this endpoint")
     .action(async (nodeId: number, { directory, endpoint }: Options, command: Command) => {
       await withAdmin(context, command, async (admin) => {
         const voter = {
@@ -37,8 +37,8 @@ export function quorumAdd(context: Context): Command {
           directoryId: directory ?? (await observedDirectory(admin, nodeId)),
         };
         const progressTimer = setTimeout(() => {
-          const what = `controller ${nodeId} is not ready to vote yet: waiting for it`;
-          context.stderr.write(`sordini: ${what}\n`);
+          const message = `waiting for controller ${nodeId} to catch up`;
+          context.stderr.write(`sordini: ${message}\n`);
         }, quietMsMax);
         const voters = await admin
           .addQuorumVoter(endpoint === undefined ? voter : { ...voter, endpoint })
@@ -54,36 +54,36 @@ export function quorumAdd(context: Context): Command {
  * controller then waits for it and uses the directory id that it reports, or returns an error.
  */
 async function observedDirectory(admin: Admin, nodeId: number): Promise<string> {
-  const { observers, voters } = await describeLiving(admin, nodeId);
+  const { observers, voters } = await describeSettledQuorum(admin, nodeId);
   const found = observers.filter((observer) => observer.nodeId === nodeId);
   if (found.length === 1 && found[0] !== undefined) return found[0].directoryId;
   if (found.length > 1) {
     const known = found.map(({ directoryId }) => directoryId).join(", ");
-    const what = `controller ${nodeId} was seen with several directories (${known})`;
-    throw new UserError(`${what}: choose one with --directory`);
+    const message = `controller ${nodeId} was seen with several directories (${known})`;
+    throw new UserError(`${message}: choose one with --directory`);
   }
   const voter = voters.find((each) => each.nodeId === nodeId);
   if (voter !== undefined && isDown(voter)) {
     const fix = `To replace it, run \`sordini quorum remove ${nodeId}\` first`;
-    throw new UserError(`controller ${nodeId} is a voter already, and is down. ${fix}`);
+    throw new UserError(`controller ${nodeId} is already a voter, but it is down. ${fix}`);
   }
   if (voter !== undefined) {
-    throw new UserError(`controller ${nodeId} is a voter already: see \`sordini quorum status\``);
+    throw new UserError(`controller ${nodeId} is already a voter: see \`sordini quorum status\``);
   }
   return "";
 }
 
 /**
- * A dead voter that was just removed counts as an observer for an election timeout. So this waits
- * until each directory of the node has been heard from again, or is forgotten.
+ * Describes the quorum once each of the node's directories has either made contact or expired. A
+ * dead voter that was just removed still counts as an observer for one election timeout.
  */
-async function describeLiving(admin: Admin, nodeId: number): Promise<QuorumDescription> {
-  for (let waitedMs = 0; ; waitedMs += lookPauseMs) {
+async function describeSettledQuorum(admin: Admin, nodeId: number): Promise<QuorumDescription> {
+  for (let waitedMs = 0; ; waitedMs += pollIntervalMs) {
     const quorum = await admin.describeQuorum();
     const isInDoubt = quorum.observers.some(
       (each) => each.nodeId === nodeId && (each.lastContactMs ?? Infinity) > waitedMs,
     );
     if (!isInDoubt || waitedMs >= quietMsMax) return quorum;
-    await sleep(lookPauseMs);
+    await sleep(pollIntervalMs);
   }
 }

@@ -16,35 +16,35 @@ interface Options {
 }
 
 const columns: readonly Column<ExaminedFolder>[] = [
-  { title: "FOLDER", value: ({ path }) => path },
+  { title: "PATH", value: ({ path }) => path },
   { title: "NODE", value: ({ nodeId }) => nodeId, align: "right" },
   { title: "CLUSTER", value: ({ remains }) => remains.clusterId },
   { title: "DIRECTORY", value: ({ remains }) => remains.directoryId },
   { title: "TERM", value: ({ remains }) => remains.last.term, align: "right" },
   { title: "LAST", value: ({ remains }) => remains.last.index, align: "right" },
   { title: "HELD", value: ({ remains }) => remains.heldUpTo, align: "right" },
-  { title: "DAMAGE", value: ({ remains }) => remains.damage.join("; ") || "none" },
+  { title: "CORRUPTION", value: ({ remains }) => remains.damage.join("; ") || "none" },
 ];
 
-/** `sordini quorum recover FOLDER...` */
+/** `sordini quorum recover DIRECTORY...` */
 export function quorumRecover(context: Context): Command {
   return describedCommand("recover", {
     summary:
-      "Bring back a quorum that lost its votes, from the folders of its stopped controllers.\n" +
-      "Shows what is left and what would be given up; changes nothing without --yes.\n" +
-      "docs/recover-a-quorum.md leads through it.",
+      "Rebuild a lost quorum from the data directories of its stopped controllers.\n" +
+      "Shows what survives and what would be lost, and changes nothing without --yes.\n" +
+      "Read docs/recover-a-quorum.md first.",
     examples: [
       "sordini quorum recover /var/lib/sordini",
       "sordini quorum recover node-1/data node-2/data node-3/data --yes",
       "sordini quorum recover data --rebuild-topics --name 4zCVxssY5hoELdZ4h0ZW3g=orders --yes",
     ],
   })
-    .argument("<folder...>", "log.dirs or metadata.log.dir of controllers; all that there are")
-    .option("--yes", "do it")
-    .option("--node <id>", "whose folder it is, where that is not in it", wholeNumber(0))
-    .option("--rebuild-topics", "make topics of partitions on disk that no metadata name")
+    .argument("<directory...>", "The log.dirs or metadata.log.dir of every surviving controller")
+    .option("--yes", "Apply the recovery")
+    .option("--node <id>", "The node id, if the directory does not record it", wholeNumber(0))
+    .option("--rebuild-topics", "Recreate topics that are on disk but missing from the metadata")
     .addOption(
-      new Option("--name <topicid=name>", "name of such a topic; repeatable").argParser(
+      new Option("--name <topicid=name>", "Name a recreated topic; repeatable").argParser(
         collected(topicName),
       ),
     )
@@ -67,7 +67,7 @@ export function quorumRecover(context: Context): Command {
           });
           await write(context.stdout, describePlan(plan, context));
           if (options.yes !== true) {
-            await write(context.stdout, "\nNothing was changed. --yes does it.\n");
+            await write(context.stdout, "\nNothing was changed. Run again with --yes to proceed.\n");
             return;
           }
           await write(context.stdout, describeDone(plan, await carryOut(plan)));
@@ -81,7 +81,7 @@ export function quorumRecover(context: Context): Command {
     });
 }
 
-/** An earlier recovery had begun to move folders. */
+/** Completes an earlier recovery that was interrupted while it was moving directories. */
 async function finish(
   moves: RecoveryMoves,
   { context, yes }: { readonly context: Context; readonly yes: boolean },
@@ -89,7 +89,7 @@ async function finish(
   const folders = moves.folders.join(", ");
   await write(context.stdout, `A recovery of ${folders} was interrupted.\n`);
   if (!yes) {
-    await write(context.stdout, "\nNothing was changed. --yes finishes it.\n");
+    await write(context.stdout, "\nNothing was changed. Run again with --yes to finish it.\n");
     return;
   }
   const { finishInterrupted } = await import("@sordini/server");
@@ -103,7 +103,7 @@ async function finish(
 
 function topicName(text: string): readonly [string, string] {
   const equals = text.indexOf("=");
-  if (equals !== 22) throw new UserError(`--name is TOPICID=NAME, not '${text}'`);
+  if (equals !== 22) throw new UserError(`--name must be TOPICID=NAME, got '${text}'`);
   return [text.slice(0, equals), text.slice(equals + 1)];
 }
 
@@ -114,32 +114,33 @@ function describePlan(plan: RecoveryPlan, { stdout }: Context): string {
   const topics = metadata.image.topics.size;
   const lines = [
     formatTable(columns, plan.folders, stdout),
-    `${chosen.path} goes furthest: ${entryText}, ${counted(topics, "topic")}.`,
-    `Controller ${nodeId} would lead cluster ${clusterId} alone from there, as a new directory.`,
+    `${chosen.path} has the most recent metadata: ${entryText}, ${counted(topics, "topic")}.`,
+    `Controller ${nodeId} would become the only voter of cluster ${clusterId}, with a new ` +
+      "directory id.",
     "",
-    "Given up:",
-    ...givenUp(plan).map((line) => `- ${line}`),
+    "What would be lost:",
+    ...describeLosses(plan).map((line) => `- ${line}`),
   ];
   return `${lines.join("\n")}\n`;
 }
 
-function givenUp(plan: RecoveryPlan): string[] {
+function describeLosses(plan: RecoveryPlan): string[] {
   const { chosen, entriesLost, metadata, lostTopics, rebuildsTopics, folders } = plan;
   const lost =
     entriesLost > 0
-      ? `${counted(entriesLost, "entry", "entries")} of the metadata log behind entry ` +
-        `${chosen.remains.last.index}, which some folder held and none can show: topics, ` +
-        "settings and leaders that were decided there. Who was in sync may be out of date too"
+      ? `${counted(entriesLost, "entry", "entries")} of the metadata log after entry ` +
+        `${chosen.remains.last.index}, which no directory can supply. Changes to topics, ` +
+        "settings and leaders are lost with them, and ISRs may be out of date"
       : null;
   return [
-    "what only controllers know whose folders are not named here",
-    ...(folders.length > 1 ? ["the votes of all these folders: theirs become new ones"] : []),
+    "any metadata that exists only in directories that are not listed here",
+    ...(folders.length > 1 ? ["the voter status of these directories, which get new ids"] : []),
     ...(lost === null ? [] : [lost]),
-    ...metadata.dropped.map((what) => `a record that no node can read, ${what}`),
+    ...metadata.dropped.map((what) => `an unreadable metadata record, ${what}`),
     ...lostTopics.map(({ topicId, name, partitions }) => {
       const what = `topic ${topicId} (${counted(partitions.length, "partition")} on disk)`;
-      if (rebuildsTopics) return `the name and settings of ${what}: it becomes ${name}`;
-      return `${what}, which the metadata do not name: --rebuild-topics makes it ${name}`;
+      if (rebuildsTopics) return `the name and settings of ${what}, which becomes ${name}`;
+      return `${what}, which is missing from the metadata; --rebuild-topics keeps it as ${name}`;
     }),
   ];
 }
@@ -151,11 +152,11 @@ function describeDone(
   const others = folders.length - 1;
   const lines = [
     "",
-    `Done. What was there is kept in ${kept.join(", ")}.`,
-    `Start node ${nodeId} first; it leads alone.`,
+    `Done. The old files are in ${kept.join(", ")}.`,
+    `Start node ${nodeId} first. It is now the only voter.`,
     others > 0
-      ? "Then start the others and give each its vote back: sordini quorum add NODE"
-      : "Then start the other controllers, with empty metadata folders: sordini quorum add NODE",
+      ? "Then start the other controllers, and run for each: sordini quorum add NODE"
+      : "Then start the others with empty metadata directories, and run: sordini quorum add NODE",
   ];
   return `${lines.join("\n")}\n`;
 }

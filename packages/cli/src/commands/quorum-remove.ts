@@ -10,10 +10,10 @@ import { changeLine, idsOf, type VoterOptions, withVoter } from "../quorum-voter
 export function quorumRemove(context: Context): Command {
   return withVoter(
     adminCommand("remove", {
-      summary: "Take a controller's vote away: it is going, or lost its disk.",
+      summary: "Remove a voter from the quorum, to retire it or after it lost its disk.",
       examples: ["sordini quorum remove 3"],
     }),
-    "its directory, or how that begins (default: the one that it votes with)",
+    "The controller's directory id, or a prefix of it (default: the voter's)",
   ).action(async (nodeId: number, { directory }: VoterOptions, command: Command) => {
     await withAdmin(context, command, async (admin) => {
       const voter = { nodeId, directoryId: directory ?? (await votingDirectory(admin, nodeId)) };

@@ -8,7 +8,7 @@ import { isDown, missingVoter, replacedVoters, warnWithoutController } from "../
 
 interface Row extends QuorumReplica {
   readonly role: "leader" | "follower" | "observer";
-  /** Entries of the metadata log that it does not hold yet. */
+  /** How many metadata log entries the replica is behind the leader. */
   readonly lag: number;
 }
 
@@ -24,10 +24,10 @@ const columns: readonly Column<Row>[] = [
   { title: "ENDPOINT", value: ({ endpoint }) => endpoint },
 ];
 
-/** `sordini quorum status`, or `describe` as Kafka's tool calls it */
+/** `sordini quorum status`. The alias `describe` matches Kafka's tool. */
 export function quorumStatus(context: Context): Command {
   return watchableCommand("status", {
-    summary: "Show the Raft quorum: who leads, who is down, and how far each is behind.",
+    summary: "Show the Raft quorum's leader, and the state and lag of each controller.",
     examples: ["sordini quorum status", "sordini quorum status -o json | jq .leaderId"],
   })
     .alias("describe")

@@ -13,24 +13,24 @@ interface Options {
 /** `sordini server --config FILE` */
 export function server({ environment }: Context): Command {
   return describedCommand("server", {
-    summary: "Run one server: broker, controller or both, as process.roles says.",
+    summary: "Run a server as a broker, a controller or both, depending on process.roles.",
     examples: [
       "sordini server --config server.properties",
       "sordini server --config server.properties --override log.dirs=/var/lib/sordini",
       "KAFKA_NODE_ID=2 sordini server --config server.properties",
     ],
   })
-    .requiredOption("--config <file>", "server.properties, with Kafka's keys")
+    .requiredOption("--config <file>", "The server.properties file, which uses Kafka's keys")
     .option(
       "--override <key=value>",
-      "stronger than the file and KAFKA_* variables; repeatable",
+      "Override a setting from the file or the environment; repeatable",
       collected((text) => text),
     )
     .action(async ({ config, override = [] }: Options) => {
       const { preloadBuiltins, restartWithServerFlags } = await import(
         "@sordini/server/node-flags"
       );
-      // A process that replaces itself forgets what it was asked: what has come is heard first.
+      // Restarting the process would discard a pending stop signal, so let it arrive first.
       const { listenForStop } = await import("@sordini/server/stop-signals");
       const stop = listenForStop();
       await setImmediate();

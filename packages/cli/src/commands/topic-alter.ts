@@ -22,25 +22,25 @@ export function topicAlter(context: Context): Command {
     ],
   })
     .argument("<name>")
-    .option("--partitions <count>", "the new number of partitions, never fewer", wholeNumber(1))
-    .option("--config <key=value>", "set a setting; repeatable", collected(setting))
+    .option("--partitions <count>", "Increase the partition count to this total", wholeNumber(1))
+    .option("--config <key=value>", "Change a setting; repeatable", collected(setting))
     .option(
       "--reset-config <key>",
-      "put a setting back to its default; repeatable",
+      "Restore a setting's default; repeatable",
       collected((key) => key),
     )
-    .option("--dry-run", "check everything, change nothing")
+    .option("--dry-run", "Validate the change without applying it")
     .action(async (name: string, options: Options, command: Command) => {
       const { partitions, dryRun = false } = options;
       const changes = configChanges(name, options);
       if (partitions === undefined && changes.length === 0) {
-        command.error("error: nothing to change: give --partitions, --config or --reset-config");
+        command.error("error: nothing to change. Use --partitions, --config or --reset-config.");
       }
       await withAdmin(context, command, async (admin) => {
         const growth = partitions === undefined ? null : [{ name, count: partitions }];
         const check = { validateOnly: dryRun };
         if (changes.length > 0) {
-          // A count that is refused must not leave the settings changed without a word.
+          // Validate the count first, so that a failure does not leave the settings changed.
           if (growth !== null) await admin.createPartitions(growth, { validateOnly: true });
           await admin.alterConfigs(changes, check);
         }

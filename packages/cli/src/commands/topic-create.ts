@@ -23,16 +23,20 @@ export function topicCreate(context: Context): Command {
       "sordini topic create audit --config retention.ms=-1 --config min.insync.replicas=2",
     ],
   })
-    .argument("<name>", "letters, digits, '.', '_' and '-'")
-    .option("--partitions <count>", "default: num.partitions of the brokers", wholeNumber(1))
+    .argument("<name>", "The topic name, made of letters, digits, '.', '_' and '-'")
+    .option(
+      "--partitions <count>",
+      "The number of partitions (default: the brokers' num.partitions)",
+      wholeNumber(1),
+    )
     .option(
       "--replication-factor <count>",
-      "default: default.replication.factor of the brokers",
+      "Replicas per partition (default: the brokers' default.replication.factor)",
       wholeNumber(1, 32_767),
     )
-    .option("--config <key=value>", "a setting of the topic; repeatable", collected(setting))
-    .option("--if-not-exists", "leave a topic of that name as it is, and succeed")
-    .option("--dry-run", "check everything, create nothing")
+    .option("--config <key=value>", "Set a topic setting; repeatable", collected(setting))
+    .option("--if-not-exists", "Succeed without changes if the topic already exists")
+    .option("--dry-run", "Validate the request without creating the topic")
     .action(async (name: string, options: Options, command: Command) => {
       await withAdmin(context, command, async (admin) => {
         const { partitions, replicationFactor, config = [], dryRun = false } = options;
@@ -46,7 +50,7 @@ export function topicCreate(context: Context): Command {
         const created = await creating.catch(async (error: unknown) => {
           const exists = (error as SordiniError).code === "TOPIC_ALREADY_EXISTS";
           if (!exists || options.ifNotExists !== true) throw error;
-          await write(context.stdout, `topic ${name} exists already\n`);
+          await write(context.stdout, `topic ${name} already exists\n`);
           return [];
         });
         for (const each of created) {

@@ -13,7 +13,7 @@ interface Options {
   readonly dryRun?: boolean;
 }
 
-interface Cut extends TopicPartition {
+interface Deletion extends TopicPartition {
   readonly start: number;
   readonly beforeOffset: number;
 }
@@ -21,7 +21,7 @@ interface Cut extends TopicPartition {
 /** `sordini topic delete-records NAME --before POSITION` */
 export function topicDeleteRecords(context: Context): Command {
   return adminCommand("delete-records", {
-    summary: "Delete the oldest records of a topic, on every replica. There is no way back.",
+    summary: "Delete the oldest records of a topic from all replicas. This cannot be undone.",
     examples: [
       "sordini topic delete-records flights --before end --dry-run",
       "sordini topic delete-records flights --before @-7d",
@@ -31,35 +31,35 @@ export function topicDeleteRecords(context: Context): Command {
     .argument("<name>")
     .requiredOption(
       "--before <position>",
-      "the first to keep: end, @TIME, or an offset of one --partition",
+      "Delete records before this position: end, @TIME, or an offset (needs one --partition)",
       startPosition(context.now),
     )
     .option(
       "--partition <number>",
-      "only this partition; repeatable (default: all)",
+      "Delete only from this partition; repeatable (default: all)",
       collected(wholeNumber(0)),
     )
-    .option("--dry-run", "say what would be deleted, delete nothing")
+    .option("--dry-run", "Show what would be deleted without deleting it")
     .action(async (topic: string, options: Options, command: Command) => {
       const { before, partition: partitions, dryRun = false } = options;
       if (typeof before === "number" && partitions?.length !== 1) {
-        command.error("error: an offset belongs to one partition: give one --partition with it");
+        command.error("error: an offset in --before requires exactly one --partition");
       }
       await withAdmin(context, command, async (admin) => {
         const sources = partitions?.map((partition) => ({ topic, partition })) ?? [topic];
-        const cuts = await findCuts(admin, sources, before);
-        if (!dryRun) return deleteAll(context, admin, cuts);
-        for (const cut of cuts) await write(context.stdout, `${told(cut, "would delete")}\n`);
+        const planned = await planDeletions(admin, sources, before);
+        if (!dryRun) return deleteAll(context, admin, planned);
+        for (const deletion of planned) await write(context.stdout, `${describeDeletion(deletion, "would delete")}\n`);
       });
     });
 }
 
-/** Where each partition starts, and is to start. */
-async function findCuts(
+/** Returns the current and the new start offset of each partition. */
+async function planDeletions(
   admin: Admin,
   sources: readonly (string | TopicPartition)[],
   before: StartPosition,
-): Promise<Cut[]> {
+): Promise<Deletion[]> {
   const [starts, ends] = await Promise.all([
     admin.listOffsets(sources, "earliest"),
     admin.listOffsets(sources, "latest"),
@@ -67,25 +67,25 @@ async function findCuts(
   const found = typeof before === "number" ? [] : await admin.listOffsets(sources, before);
   return starts.map(({ topic, partition, offset }, index) => {
     const end = ends[index]?.offset ?? 0;
-    const asked = typeof before === "number" ? before : (found[index]?.offset ?? end);
-    if (asked > end) throw new UserError(`${topic}-${partition} ends at ${end}, before ${asked}`);
-    return { topic, partition, start: offset ?? 0, beforeOffset: asked };
+    const requested = typeof before === "number" ? before : (found[index]?.offset ?? end);
+    if (requested > end) throw new UserError(`${topic}-${partition} ends at ${end}, before ${requested}`);
+    return { topic, partition, start: offset ?? 0, beforeOffset: requested };
   });
 }
 
-/** What was deleted is told, even if something else could not be. */
-async function deleteAll({ stdout }: Context, admin: Admin, cuts: readonly Cut[]): Promise<void> {
-  const deletions = cuts.map(({ topic, partition, beforeOffset }) => {
+/** Deletes the records. Successful partitions are printed even if others fail. */
+async function deleteAll({ stdout }: Context, admin: Admin, planned: readonly Deletion[]): Promise<void> {
+  const deletions = planned.map(({ topic, partition, beforeOffset }) => {
     return { topic, partition, beforeOffset };
   });
   const results = await admin.deleteRecords(deletions);
-  for (const [index, cut] of cuts.entries()) {
-    if (results[index]?.error === null) await write(stdout, `${told(cut, "deleted")}\n`);
+  for (const [index, deletion] of planned.entries()) {
+    if (results[index]?.error === null) await write(stdout, `${describeDeletion(deletion, "deleted")}\n`);
   }
   throwFailed(results);
 }
 
-function told({ topic, partition, start, beforeOffset }: Cut, verb: string): string {
+function describeDeletion({ topic, partition, start, beforeOffset }: Deletion, verb: string): string {
   const name = `${topic}-${partition}`;
   if (beforeOffset <= start) return `${name}: nothing to delete, it starts at ${start}`;
   return `${name}: ${verb} offsets ${start} to ${beforeOffset - 1}`;

@@ -6,7 +6,7 @@ import { printDone } from "../output/items.ts";
 /** `sordini topic delete NAME...` */
 export function topicDelete(context: Context): Command {
   return adminCommand("delete", {
-    summary: "Delete topics with all their records. There is no way back.",
+    summary: "Delete topics and all of their records. This cannot be undone.",
     examples: ["sordini topic delete flights", "sordini topic delete old-1 old-2"],
   })
     .argument("<names...>")

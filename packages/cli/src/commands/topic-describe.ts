@@ -37,7 +37,7 @@ export function topicDescribe(context: Context): Command {
           admin.describeTopics([name]),
           admin.describeConfigs([{ type: "topic", name }]),
         ]);
-        if (topic === undefined) return; // one name asked for, one description or an error
+        if (topic === undefined) return; // Unreachable: describeTopics rejects for a missing topic.
         const configs = described?.entries ?? [];
         await printObject(context, options.output, {
           object: { ...topic, configs },
@@ -47,7 +47,7 @@ export function topicDescribe(context: Context): Command {
     });
 }
 
-/** Settings at their defaults are left to -o json: what was decided here should catch the eye. */
+/** Lists only non-default settings, so that they stand out. `-o json` includes all of them. */
 function describe(
   { name, topicId, partitions }: TopicDescription,
   { configs, stdout }: { readonly configs: readonly ConfigEntry[]; readonly stdout: Terminal },

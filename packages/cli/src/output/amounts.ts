@@ -1,11 +1,11 @@
-// Amounts in words, the same on every machine: no locale decides what a script has to parse.
+// Formats quantities without using the locale, so that scripts see the same output everywhere.
 
-/** `1 record`, `2 records`. */
+/** Formats a count with its noun: `1 record`, `2 records`. */
 export function counted(count: number, noun: string, plural = `${noun}s`): string {
   return `${count} ${count === 1 ? noun : plural}`;
 }
 
-/** Three digits and a unit: `2.3 MB`. */
+/** Formats a size with three significant digits: `2.3 MB`. */
 export function inBytes(bytes: number): string {
   if (bytes < 1000) return counted(bytes, "byte");
   const units = ["kB", "MB", "GB", "TB"];
@@ -18,7 +18,7 @@ export function inBytes(bytes: number): string {
   return `${amount.toPrecision(3)} ${units[unit] ?? ""}`;
 }
 
-/** `12 ms`, `3.4 s`, `2 min 5 s`. */
+/** Formats a duration: `12 ms`, `3.4 s`, `2 min 5 s`. */
 export function inTime(ms: number): string {
   if (ms < 1000) return `${Math.round(ms)} ms`;
   if (ms < 60_000) return `${(ms / 1000).toFixed(1)} s`;

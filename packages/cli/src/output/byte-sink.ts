@@ -1,12 +1,12 @@
 import type { Writable } from "node:stream";
 import { Exit, exitCodes, UserError } from "../errors.ts";
 
-/** One system call for this many bytes, where many small pieces are written. */
+/** Small writes are combined up to this size, to save system calls. */
 const pieceBytes = 64 * 1024;
 
 /**
- * Gathers output and writes it in large pieces. Appending never waits; call `flush` now and then,
- * and always at the end: it waits until the reader has taken the bytes.
+ * Buffers output. Appending never blocks, so call `flush` regularly and at the end. It waits for
+ * the stream and thereby applies backpressure.
  */
 export class ByteSink {
   readonly #stream: Writable;
@@ -21,13 +21,13 @@ export class ByteSink {
     return this.#length === 0;
   }
 
-  /** Enough has gathered to be worth a `flush`. */
+  /** Whether the caller should `flush` now. */
   get isFull(): boolean {
     return this.#length >= pieceBytes;
   }
 
   text(text: string): void {
-    this.#reserve(text.length * 3); // UTF-8 takes at most three bytes for a UTF-16 unit
+    this.#reserve(text.length * 3); // A UTF-16 code unit takes at most three bytes in UTF-8.
     this.#length += this.#buffer.write(text, this.#length);
   }
 
@@ -38,13 +38,13 @@ export class ByteSink {
   }
 
   /**
-   * Throws Exit with 0 when the reader has gone, as in `| head`: it has all that it wanted. Throws
-   * UserError when the output cannot be written, on a full disk for instance.
+   * Writes the buffer. Throws `Exit` with code 0 if the reader closed the pipe, as `head` does.
+   * Throws UserError for other write errors, such as a full disk.
    */
   async flush(): Promise<void> {
     if (this.#length === 0) return;
     const piece = this.#buffer.subarray(0, this.#length);
-    this.#buffer = Buffer.allocUnsafe(pieceBytes); // the old one is the stream's until written
+    this.#buffer = Buffer.allocUnsafe(pieceBytes); // The stream may still be using the old buffer.
     this.#length = 0;
     await write(this.#stream, piece);
   }
@@ -58,7 +58,7 @@ export class ByteSink {
   }
 }
 
-/** Writes `piece` and waits until it is taken. Throws as `ByteSink.flush` does. */
+/** Writes `piece` and waits until the stream has accepted it. Throws like `ByteSink.flush`. */
 export function write(stream: Writable, piece: Uint8Array | string): Promise<void> {
   return new Promise((resolve, reject) => {
     stream.write(piece, (error) => {

@@ -3,8 +3,8 @@ import type { Context } from "../context.ts";
 import { write } from "./byte-sink.ts";
 
 /**
- * Waits for an admin call on several items and prints those that succeeded, also when others
- * failed. Then it rejects as the call did, which prints a line for each of those.
+ * Awaits an admin call and prints the items that succeeded, even if others failed. It then rethrows
+ * the call's error, so that each failed item is reported too.
  */
 export async function printEach<T>(
   call: Promise<readonly T[]>,
@@ -19,7 +19,7 @@ export async function printEach<T>(
   await print(values);
 }
 
-/** As `printEach`, for a call that resolves to nothing: a line for each name. */
+/** Like `printEach`, for a call without results. Prints one line per name. */
 export function printDone(
   { stdout }: Pick<Context, "stdout">,
   call: Promise<void>,
@@ -29,7 +29,7 @@ export function printDone(
   return printEach(named, (done) => write(stdout, done.map((name) => `${line(name)}\n`).join("")));
 }
 
-/** For results that each have an `error`: ends the command with all of them, if there are any. */
+/** Throws the errors of all results that have one. */
 export function throwFailed(results: readonly { readonly error: Error | null }[]): void {
   const errors = results.flatMap(({ error }) => error ?? []);
   if (errors.length > 0) throw new AggregateError(errors);

@@ -5,18 +5,18 @@ import { type Column, formatTable } from "./table.ts";
 
 export type OutputFormat = "table" | "json" | "jsonl";
 
-/** `-o`, for the commands that list. */
+/** Creates the `-o` option of commands that print a listing. */
 export function outputOption(): Option {
-  return new Option("-o, --output <format>", "table, json (one array) or jsonl (an object a line)")
+  return new Option("-o, --output <format>", "The output format; jsonl prints one object per line")
     .choices(["table", "json", "jsonl"])
     .default("table");
 }
 
-/** What a command lists: the items for programs, columns over them for people. */
+/** A command's result. JSON formats print the items, and the table format uses the columns. */
 export interface Listing<T> {
   readonly items: readonly T[];
   readonly columns: readonly Column<T>[];
-  /** Lines before the table, for people only. */
+  /** Text above the table. JSON formats omit it. */
   readonly heading?: string;
 }
 
@@ -33,7 +33,7 @@ export async function printListing<T>(
   }
 }
 
-/** One thing with parts: programs get one object, people several tables. */
+/** Prints `object` as JSON, or `text()` in the table format. */
 export async function printObject(
   { stdout }: Pick<Context, "stdout">,
   format: OutputFormat,

@@ -1,4 +1,4 @@
-/** pino's numbers. */
+/** The names of pino's numeric log levels. */
 const levels: Readonly<Record<number, string>> = {
   20: "debug",
   30: "info",
@@ -8,13 +8,13 @@ const levels: Readonly<Record<number, string>> = {
 };
 
 /**
- * A server's log line for people: `12:00:01.042 broker 2 WARN fact (reason: why)`. What is no JSON
- * was said for people already.
+ * Formats a server's JSON log line as `12:00:01.042 broker 2 WARN message (key: value)`. Other
+ * lines are passed through with the broker's id.
  */
 export function readableLogLine(nodeId: number, line: string): string {
-  const fact = parsed(line);
-  if (fact === null) return `broker ${nodeId} ${line}`;
-  const { level, time, node: _node, msg, ...fields } = fact;
+  const entry = parsed(line);
+  if (entry === null) return `broker ${nodeId} ${line}`;
+  const { level, time, node: _node, msg, ...fields } = entry;
   const at = typeof time === "number" ? new Date(time).toISOString().slice(11, 23) : "";
   const details = Object.entries(fields).map(([key, value]) => `${key}: ${textOf(value)}`);
   const rest = details.length === 0 ? "" : ` (${details.join(", ")})`;
@@ -24,10 +24,10 @@ export function readableLogLine(nodeId: number, line: string): string {
 function parsed(line: string): Readonly<Record<string, unknown>> | null {
   try {
     const value: unknown = JSON.parse(line);
-    const isFact = typeof value === "object" && value !== null && "msg" in value;
-    return isFact ? { ...value } : null;
+    const isLogEntry = typeof value === "object" && value !== null && "msg" in value;
+    return isLogEntry ? { ...value } : null;
   } catch {
-    return null; // words, or half of a line from a process that was killed
+    return null; // The line is plain text, or was truncated when the process was killed.
   }
 }
 

@@ -1,13 +1,13 @@
 import type { GroupPartitionLag, TopicPartition } from "@sordini/client";
 import type { Column } from "./table.ts";
 
-export const placeColumns: readonly Column<TopicPartition>[] = [
+export const partitionColumns: readonly Column<TopicPartition>[] = [
   { title: "TOPIC", value: ({ topic }) => topic },
   { title: "PARTITION", value: ({ partition }) => partition, align: "right" },
 ];
 
 export const lagColumns: readonly Column<GroupPartitionLag>[] = [
-  ...placeColumns,
+  ...partitionColumns,
   { title: "COMMITTED", value: ({ offset }) => offset, align: "right" },
   { title: "END", value: ({ endOffset }) => endOffset, align: "right" },
   { title: "LAG", value: ({ lag }) => lag, align: "right" },

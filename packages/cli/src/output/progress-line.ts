@@ -2,12 +2,12 @@ import type { Terminal } from "../context.ts";
 
 const intervalMs = 200;
 
-/** Short work needs no progress line. */
+/** The line appears only after this delay, so that quick commands print nothing. */
 const silenceMs = 500;
 
 /**
- * One line on a terminal that is written over as work goes on. Shows nothing when `stream` is no
- * terminal, or when `quiet` says that something else is written there.
+ * A status line that is redrawn in place. It is disabled if `stream` is not a terminal, or if
+ * `quiet` is set because other output shares the terminal.
  */
 export class ProgressLine {
   readonly #stream: Terminal;
@@ -20,7 +20,7 @@ export class ProgressLine {
     this.#enabled = stream.isTTY === true && !quiet;
   }
 
-  /** Call it as often as you like: the text is asked for a few times a second. */
+  /** Cheap to call often, because `text` is evaluated only a few times per second. */
   update(text: () => string): void {
     if (!this.#enabled || performance.now() < this.#nextMs) return;
     this.#nextMs = performance.now() + intervalMs;

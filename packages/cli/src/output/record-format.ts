@@ -3,8 +3,8 @@ import type { ConsumedRecord } from "@sordini/client";
 import { unescaped } from "../escapes.ts";
 import type { ByteSink } from "./byte-sink.ts";
 
-// The format strings of `sordini consume -f`, with kcat's tokens. Keys and values go out as the
-// bytes that they are, so what was produced from a file comes back as the same file.
+// The format strings of `sordini consume -f`, which use kcat's tokens. Keys and values are written
+// as raw bytes, so a file survives a round trip through `produce` and `consume`.
 
 /** Writes one record. */
 export type RecordWriter = (record: ConsumedRecord, sink: ByteSink) => void;
@@ -30,13 +30,13 @@ export const tokens: readonly Token[] = [
   },
   { letter: "T", meaning: "timestamp, ms", write: numeric((record) => record.timestampMs) },
   { letter: "h", meaning: "headers as name=value,...", write: writeHeaders },
-  { letter: "%", meaning: "a per cent sign", write: (_, sink) => sink.text("%") },
+  { letter: "%", meaning: "a percent sign", write: (_, sink) => sink.text("%") },
 ];
 
-/** One line for the help text. */
+/** The list of tokens for the help text. */
 export const tokensHelp = tokens.map(({ letter, meaning }) => `%${letter} ${meaning}`).join("; ");
 
-/** The writer of a format string. Throws InvalidArgumentError for a token that it does not know. */
+/** Compiles a format string. Throws InvalidArgumentError for an unknown token. */
 export function compileFormat(format: string): RecordWriter {
   const writers = Array.from(format.matchAll(/%(.|$)|[^%]+/gsu), ([text, letter]) =>
     letter === undefined ? literal(unescaped(text)) : tokenWriter(letter),
@@ -46,13 +46,13 @@ export function compileFormat(format: string): RecordWriter {
   };
 }
 
-/** The value alone, as a pipe or a file wants it. */
+/** Writes only the value. This is the default for pipes and files. */
 export const valueLine = compileFormat("%v\\n");
 
-/** As `produce -i jsonl` reads it: the SDK writes bytes as text, or else as base64. */
+/** Writes the format that `produce -i jsonl` reads. Bytes that are not UTF-8 become base64. */
 export const jsonLine: RecordWriter = (record, sink) => sink.text(`${JSON.stringify(record)}\n`);
 
-/** Key and value as `produce -k` reads them. */
+/** Returns a writer for the format that `produce -k` reads. */
 export function keyedLine(separator: string): RecordWriter {
   return (record, sink) => {
     sink.bytes(record.key ?? nothing);
@@ -63,7 +63,7 @@ export function keyedLine(separator: string): RecordWriter {
 
 const tabbedLine = keyedLine("\t");
 
-/** For a person: with the key, where there is one. */
+/** Writes the key, if there is one, and the value. This is the default on a terminal. */
 export const terminalLine: RecordWriter = (record, sink) =>
   (record.key === null ? valueLine : tabbedLine)(record, sink);
 
@@ -75,7 +75,7 @@ function literal(text: string): RecordWriter {
 function tokenWriter(letter: string): RecordWriter {
   const token = tokens.find((each) => each.letter === letter);
   if (token !== undefined) return token.write;
-  throw new InvalidArgumentError(`Unknown token %${letter}; known are ${tokensHelp}.`);
+  throw new InvalidArgumentError(`Unknown token %${letter}. Valid tokens: ${tokensHelp}.`);
 }
 
 const nothing = new Uint8Array(0);

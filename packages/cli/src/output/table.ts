@@ -5,16 +5,15 @@ import type { Terminal } from "../context.ts";
 export interface Column<T> {
   readonly title: string;
   readonly value: (item: T) => string | number | null;
-  /** Numbers are easier to compare when they end together. */
+  /** Right alignment is for numbers. */
   readonly align?: "right";
 }
 
 const gap = "  ";
 
 /**
- * A table as text: aligned columns, two spaces apart, no lines, so that awk and cut can read it.
- * What is absent is shown as "-": every row has the same number of words. The titles are bold on a
- * terminal.
+ * Formats a table with aligned columns and no borders, so that awk can parse it. A missing value is
+ * shown as "-" to keep the number of fields constant. Titles are bold on a terminal.
  */
 export function formatTable<T>(
   columns: readonly Column<T>[],
@@ -36,7 +35,7 @@ export function formatTable<T>(
 
 function cell(value: string | number | null): string {
   if (value === null || value === "") return "-";
-  // A config value may hold anything; a terminal's control codes must not reach the terminal.
+  // Config values are arbitrary, so keep control characters away from the terminal.
   return String(value).replaceAll(/\p{Cc}/gu, "?");
 }
 

@@ -92,7 +92,10 @@ export interface AdminContext {
 const readOnlyCall = { attemptMs: 5 * attemptTimeoutMsMax };
 
 const nameChunks = { countMax: namesPerRequestMax, nameOf: (name: string) => name };
-const topicChunks = { countMax: changesPerRequestMax, nameOf: ({ name }: { name: string }) => name };
+const topicChunks = {
+  countMax: changesPerRequestMax,
+  nameOf: ({ name }: { name: string }) => name,
+};
 const configChunks = {
   countMax: changesPerRequestMax,
   nameOf: ({ resource }: { resource: ConfigResource }) => resourceName(resource),
@@ -149,7 +152,11 @@ export class ClusterAdmin implements Admin {
   async describeTopics(names: readonly string[]): Promise<TopicDescription[]> {
     checkNames(names, "topics to describe");
     const described = await sendInChunks(names, nameChunks, async (chunk) => {
-      const { topics } = await this.#call(clientService.getMetadata, { topics: chunk }, readOnlyCall);
+      const { topics } = await this.#call(
+        clientService.getMetadata,
+        { topics: chunk },
+        readOnlyCall,
+      );
       return topics.map(topicOutcome);
     });
     return valuesOf(described, toDescription);
@@ -287,11 +294,14 @@ export class ClusterAdmin implements Admin {
     if (timestampMs === undefined) {
       throw new SordiniError(
         "INVALID_REQUEST",
-        "listOffsets takes a time, \"earliest\", \"latest\" or \"maxTimestamp\", not an offset",
+        'listOffsets takes a time, "earliest", "latest" or "maxTimestamp", not an offset',
       );
     }
     const found = await this.#withRequestContext(async (context) => {
-      const requested = (await expandPartitions(context, sources)).map((topicPartition) => ({ ...topicPartition, timestampMs }));
+      const requested = (await expandPartitions(context, sources)).map((topicPartition) => ({
+        ...topicPartition,
+        timestampMs,
+      }));
       return listOffsets(context, requested);
     });
     return found.map(({ topic, partition, offset, timestampMs: time, leaderEpoch }) => ({
@@ -327,7 +337,9 @@ export class ClusterAdmin implements Admin {
   }
 
   async listGroupOffsets(group: string): Promise<GroupOffset[]> {
-    return (await this.#withRequestContext((context) => storedOffsets(context, group))).filter(isCommitted);
+    return (await this.#withRequestContext((context) => storedOffsets(context, group))).filter(
+      isCommitted,
+    );
   }
 
   async resetGroupOffsets(
@@ -336,7 +348,9 @@ export class ClusterAdmin implements Admin {
     options: ChangeOptions = {},
   ): Promise<ResetOffset[]> {
     const validateOnly = isValidateOnly(options);
-    return this.#withRequestContext((context) => resetOffsets(context, group, { reset, validateOnly }));
+    return this.#withRequestContext((context) =>
+      resetOffsets(context, group, { reset, validateOnly }),
+    );
   }
 
   deleteGroupOffsets(

@@ -11,7 +11,9 @@ type Described = ReceivedResponseOf<typeof adminService.describeConfigs>["resour
 export interface ConfigDescriber {
   readonly brokers: Brokers;
   /** Sends the request to any broker. */
-  readonly describeAtAnyBroker: (resources: readonly ConfigResource[]) => Promise<readonly Described[]>;
+  readonly describeAtAnyBroker: (
+    resources: readonly ConfigResource[],
+  ) => Promise<readonly Described[]>;
   readonly describeCluster: () => Promise<ClusterDescription>;
 }
 

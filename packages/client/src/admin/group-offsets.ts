@@ -9,7 +9,12 @@ import type { GroupLag, GroupOffset } from "../types/group-admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { checkGroup, describeGroup } from "./groups.ts";
 import { type ItemResponse, sendInChunks, outcomeOf, valuesOf } from "./items.ts";
-import { indexByPartition, sortPartitions, partitionName, toTopicPartition } from "../cluster/topic-partitions.ts";
+import {
+  indexByPartition,
+  sortPartitions,
+  partitionName,
+  toTopicPartition,
+} from "../cluster/topic-partitions.ts";
 
 /** Returns all stored offsets, including the -2 and -1 that kafkajs commits for a reset. */
 export async function storedOffsets(
@@ -36,7 +41,10 @@ export async function describeLag(context: LeadersContext, group: string): Promi
   const assigned = description.members.flatMap(({ memberId, assignment }) =>
     assignment.map((topicPartition) => ({ ...topicPartition, memberId })),
   );
-  const [owners, committed] = [indexByPartition(assigned), indexByPartition(stored.filter(isCommitted))];
+  const [owners, committed] = [
+    indexByPartition(assigned),
+    indexByPartition(stored.filter(isCommitted)),
+  ];
   const topicPartitions = sortPartitions([...assigned, ...stored].map(toTopicPartition));
   const bounds = await findBounds(context, topicPartitions);
   const partitions = topicPartitions.map((topicPartition, index) => {
@@ -73,7 +81,11 @@ export async function findBounds(
   // The group may be reading partitions that were added since the last metadata refresh.
   if (topicPartitions.some(isNew)) await metadata.tryRefresh();
   const at = (timestampMs: number) => {
-    const queries = topicPartitions.map(({ topic, partition }) => ({ topic, partition, timestampMs }));
+    const queries = topicPartitions.map(({ topic, partition }) => ({
+      topic,
+      partition,
+      timestampMs,
+    }));
     return listOffsets(context, queries, (_, error) => error);
   };
   const [starts, ends] = await Promise.all([at(offsetKinds.earliest), at(offsetKinds.latest)]);
@@ -92,9 +104,13 @@ export async function deleteGroupOffsets(
 ): Promise<TopicPartition[]> {
   checkArray(sources, "topics and partitions");
   const topics = new Set(sources.filter((source) => typeof source === "string"));
-  const topicPartitions = indexByPartition(sources.filter((source) => typeof source !== "string").map(toTopicPartition));
+  const topicPartitions = indexByPartition(
+    sources.filter((source) => typeof source !== "string").map(toTopicPartition),
+  );
   const stored = await storedOffsets(context, groupId);
-  const named = stored.filter((each) => topics.has(each.topic) || topicPartitions.has(partitionName(each)));
+  const named = stored.filter(
+    (each) => topics.has(each.topic) || topicPartitions.has(partitionName(each)),
+  );
   return changeOffsets(named.map(toTopicPartition), (partitions) =>
     callCoordinator(context, adminService.deleteGroupOffsets, { groupId, partitions }),
   );
@@ -110,7 +126,11 @@ export async function changeOffsets<Change extends TopicPartition>(
     const { results } = await send(chunk);
     return chunk.map((change, index) => {
       const { errorCode, errorMessage } = results[index] as ItemResponse;
-      return outcomeOf(partitionName(change), { errorCode, errorMessage, change }, toTopicPartition(change));
+      return outcomeOf(
+        partitionName(change),
+        { errorCode, errorMessage, change },
+        toTopicPartition(change),
+      );
     });
   });
   return valuesOf(outcomes, ({ change }) => change);

@@ -134,5 +134,8 @@ export async function eachGroup<Value>(
 /** Accepts the empty group id, because old Kafka clients commit offsets under it. */
 export function checkGroup(group: unknown): void {
   if (typeof group === "string") return;
-  throw new SordiniError("INVALID_GROUP_ID", `A group id must be a string, got ${formatValue(group)}`);
+  throw new SordiniError(
+    "INVALID_GROUP_ID",
+    `A group id must be a string, got ${formatValue(group)}`,
+  );
 }

@@ -17,7 +17,13 @@ import {
 } from "./group-offsets.ts";
 import { checkGroup, describeGroup } from "./groups.ts";
 import { settled } from "./items.ts";
-import { indexByPartition, sortPartitions, partitionName, expandPartitions, toTopicPartition } from "../cluster/topic-partitions.ts";
+import {
+  indexByPartition,
+  sortPartitions,
+  partitionName,
+  expandPartitions,
+  toTopicPartition,
+} from "../cluster/topic-partitions.ts";
 
 // The client resolves a reset to absolute offsets and validates all of them before it commits any.
 // A dry run therefore uses the same code, and a retried request does not shift twice.
@@ -68,7 +74,9 @@ async function targetsOf(
     const message = `Group ${quoted(group)} has no committed offsets. Specify the topics to reset.`;
     throw new SordiniError("GROUP_ID_NOT_FOUND", message);
   }
-  return sortPartitions(topicPartitions.map((topicPartition) => ({ ...toTopicPartition(topicPartition), ...goal })));
+  return sortPartitions(
+    topicPartitions.map((topicPartition) => ({ ...toTopicPartition(topicPartition), ...goal })),
+  );
 }
 
 function givenTargets(offsets: readonly (TopicPartition & { offset: number })[]): Target[] {
@@ -133,7 +141,12 @@ async function plan(
     const previousOffset = committed.get(partitionName(target))?.offset ?? null;
     const foundOffset = found.get(partitionName(target))?.offset ?? -1;
     const offset = offsetOf(target, { log, previousOffset, foundOffset });
-    return { ...toTopicPartition(target), previousOffset, offset, endOffset: Math.max(log.end, offset) };
+    return {
+      ...toTopicPartition(target),
+      previousOffset,
+      offset,
+      endOffset: Math.max(log.end, offset),
+    };
   });
 }
 

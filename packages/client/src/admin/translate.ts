@@ -25,7 +25,9 @@ type Quorum = ReceivedResponseOf<typeof adminService.describeQuorum>;
 
 type NewPartitions = Parameters<Admin["createPartitions"]>[0][number];
 
-export function topicOutcome<A extends ItemResponse & { readonly name: string }>(response: A): Outcome<A> {
+export function topicOutcome<A extends ItemResponse & { readonly name: string }>(
+  response: A,
+): Outcome<A> {
   return outcomeOf(response.name, response, { topic: response.name });
 }
 
@@ -62,7 +64,11 @@ export function toNewTopic(topic: NewTopic) {
 
 export function toNewPartitions(newPartitions: NewPartitions) {
   const known = ["name", "count", "assignments"];
-  checkOptionNames(newPartitions, { subject: "a partition increase", known, required: ["name", "count"] });
+  checkOptionNames(newPartitions, {
+    subject: "a partition increase",
+    known,
+    required: ["name", "count"],
+  });
   checkTypes(newPartitions, { name: "string", count: "int32" });
   const { name, count, assignments = [] } = newPartitions;
   return {
@@ -133,10 +139,7 @@ export function brokerIn({ brokers }: ClusterDescription, id: number | string): 
 export function toEndpoint(text: string): Endpoint {
   const endpoint = parseEndpoint(text);
   if (endpoint !== null) return endpoint;
-  throw new SordiniError(
-    "INVALID_REQUEST",
-    `A voter's endpoint must be host:port, got "${text}"`,
-  );
+  throw new SordiniError("INVALID_REQUEST", `A voter's endpoint must be host:port, got "${text}"`);
 }
 
 export function toReplica(replica: Quorum["voters"][number]): QuorumReplica {
@@ -166,15 +169,19 @@ export function resourceName({ type, name }: ResourceMessage): string {
   return `${type} ${name}`.trimEnd();
 }
 
-export function resourceOutcome<A extends ItemResponse & { readonly resource: ResourceMessage | null }>(
-  response: A,
-): Outcome<A> {
+export function resourceOutcome<
+  A extends ItemResponse & { readonly resource: ResourceMessage | null },
+>(response: A): Outcome<A> {
   const resource = toResource(response.resource);
   const topic = resource.type === "topic" ? resource.name : undefined;
   return outcomeOf(resourceName(resource), response, { topic });
 }
 
 export function checkResource(resource: ConfigResource): void {
-  checkOptionNames(resource, { subject: "a resource", known: ["type", "name"], required: ["type"] });
+  checkOptionNames(resource, {
+    subject: "a resource",
+    known: ["type", "name"],
+    required: ["type"],
+  });
   checkTypes(resource, { type: ["topic", "group", "broker", "cluster"], name: "string" });
 }

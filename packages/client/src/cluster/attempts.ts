@@ -5,7 +5,10 @@ import { inSeconds } from "../waiting.ts";
 export type OnFailed = (error: SordiniError, target: string) => void;
 
 /** Builds the error for a call that ran out of time, listing the last error of each address. */
-export function retriesExhausted(tried: ReadonlyMap<string, SordiniError>, afterMs: number): SordiniError {
+export function retriesExhausted(
+  tried: ReadonlyMap<string, SordiniError>,
+  afterMs: number,
+): SordiniError {
   // Sort the addresses, because the order of attempts depends on concurrent calls.
   const sorted = [...tried].toSorted(([a], [b]) => (a < b ? -1 : 1));
   const reasons = sorted.map(([target, { message }]) => withTarget(target, message));

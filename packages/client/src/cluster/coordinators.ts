@@ -72,6 +72,8 @@ export function throwIfError<Response extends Outcome>(response: Response): Resp
   return response;
 }
 
-export function isRetriableError(error: unknown): error is SordiniError & { readonly retriable: true } {
+export function isRetriableError(
+  error: unknown,
+): error is SordiniError & { readonly retriable: true } {
   return error instanceof SordiniError && error.retriable;
 }

@@ -89,7 +89,8 @@ export async function callLeaders<Query extends TopicPartition, Result extends L
         else fail(query, value);
       }
     }
-    if (leaderless.length > 0) lastError ??= new SordiniError("LEADER_NOT_AVAILABLE", noLeader(leaderless));
+    if (leaderless.length > 0)
+      lastError ??= new SordiniError("LEADER_NOT_AVAILABLE", noLeader(leaderless));
   }
   return queries.map((query) => found.get(query) as A);
 }
@@ -175,7 +176,8 @@ async function callLeader<Query extends TopicPartition, Result extends LeaderRes
       metadata.learnLeader({ name: topic, topicId }, partition, currentLeader);
     }
     if (errorCode === 0) return { query, value: leaderCall.toResult(routedQuery, result) };
-    const value = retriable.get(errorCode) ?? errorOf(errorCode, errorMessage, { topic, partition });
+    const value =
+      retriable.get(errorCode) ?? errorOf(errorCode, errorMessage, { topic, partition });
     if (value.retriable) retriable.set(errorCode, value);
     return { query, value };
   });
@@ -196,7 +198,10 @@ function missingResult({ topic, partition }: TopicPartition): SordiniError {
 function noLeader(queries: readonly TopicPartition[]): string {
   const topicPartitions = uniquePartitions(queries);
   const names = topicPartitions.slice(0, 5).map(({ topic, partition }) => `${topic}-${partition}`);
-  const more = topicPartitions.length > names.length ? ` and ${topicPartitions.length - names.length} more` : "";
+  const more =
+    topicPartitions.length > names.length
+      ? ` and ${topicPartitions.length - names.length} more`
+      : "";
   return `No leader is known for ${names.join(", ")}${more}`;
 }
 

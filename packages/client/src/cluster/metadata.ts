@@ -319,7 +319,9 @@ export class Metadata {
       .toSorted((a, b) => a.partition - b.partition)
       .map((partition, index) => {
         const old = before[index];
-        return old !== undefined && old.leaderEpoch > partition.leaderEpoch ? old : copyPartition(partition);
+        return old !== undefined && old.leaderEpoch > partition.leaderEpoch
+          ? old
+          : copyPartition(partition);
       });
     return { name, topicId, partitions };
   }
@@ -330,6 +332,12 @@ export class Metadata {
 }
 
 /** Copies field by field, because spreading a decoded message loses its inherited defaults. */
-function copyPartition({ partition, leaderId, leaderEpoch, replicas, isr }: PartitionInfo): PartitionInfo {
+function copyPartition({
+  partition,
+  leaderId,
+  leaderEpoch,
+  replicas,
+  isr,
+}: PartitionInfo): PartitionInfo {
   return { partition, leaderId, leaderEpoch, replicas, isr };
 }

@@ -32,8 +32,12 @@ export function partitionName({ topic, partition }: TopicPartition): string {
 }
 
 /** Indexes items by `partitionName`. */
-export function indexByPartition<P extends TopicPartition>(topicPartitions: readonly P[]): Map<string, P> {
-  return new Map(topicPartitions.map((topicPartition) => [partitionName(topicPartition), topicPartition]));
+export function indexByPartition<P extends TopicPartition>(
+  topicPartitions: readonly P[],
+): Map<string, P> {
+  return new Map(
+    topicPartitions.map((topicPartition) => [partitionName(topicPartition), topicPartition]),
+  );
 }
 
 /** Removes duplicates and sorts by topic, then by partition. */

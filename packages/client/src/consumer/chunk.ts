@@ -101,7 +101,13 @@ export class Chunk {
     const { bytes, partition, highWatermark, decompressedBytesMax } = this.#options;
     const { position, header, firstOffset } = located;
     const topicPartition = { topic: partition.topic, partition: partition.partition };
-    const source = { topicPartition, definition: partition.definition, header, firstOffset, highWatermark };
+    const source = {
+      topicPartition,
+      definition: partition.definition,
+      header,
+      firstOffset,
+      highWatermark,
+    };
     const { compression: codec, sizeBytes } = header;
     const block = bytes.subarray(position + batchOverheadBytes, position + sizeBytes);
     if (isForOffLoop(codec, block)) {
@@ -116,7 +122,10 @@ export class Chunk {
     }
     try {
       const decompression = { compression: nodeCompression, bytesMax: decompressedBytesMax };
-      return new FetchedBatch({ ...source, recordBytes: recordBytesOf(bytes, located, decompression) });
+      return new FetchedBatch({
+        ...source,
+        recordBytes: recordBytesOf(bytes, located, decompression),
+      });
     } catch (error) {
       throw toCorruptError(source, error);
     }

@@ -91,7 +91,9 @@ export class NamedPartitions implements PartitionProvider {
       partition.isAtStart = true;
       return;
     }
-    const isNamed = sources.some((source) => isPartitionSource(source) && isOf(source, topicPartition));
+    const isNamed = sources.some(
+      (source) => isPartitionSource(source) && isOf(source, topicPartition),
+    );
     if (isNamed) iteration.fail(noPartition(topicPartition));
     else iteration.remove(partition);
   }
@@ -106,7 +108,8 @@ export class NamedPartitions implements PartitionProvider {
       const { topicId = "", partitions = [] } = metadata.topic(topic) ?? {};
       for (const { partition } of partitions) {
         const topicPartition = { topic, partition };
-        if (iteration.find(topicPartition) !== undefined || isAmong(this.#pending, topicPartition)) continue;
+        if (iteration.find(topicPartition) !== undefined || isAmong(this.#pending, topicPartition))
+          continue;
         const definition = definitionOf(source);
         const start = { definition, topicId, offset: 0, endOffset: Number.POSITIVE_INFINITY };
         const added = new AssignedPartition(topicPartition, start);
@@ -121,6 +124,11 @@ function isOf(source: PartitionSource, { topic, partition }: TopicPartition): bo
   return topicNameOf(source.topic) === topic && source.partition === partition;
 }
 
-function isAmong(topicPartitions: readonly TopicPartition[], { topic, partition }: TopicPartition): boolean {
-  return topicPartitions.some((topicPartition) => topicPartition.topic === topic && topicPartition.partition === partition);
+function isAmong(
+  topicPartitions: readonly TopicPartition[],
+  { topic, partition }: TopicPartition,
+): boolean {
+  return topicPartitions.some(
+    (topicPartition) => topicPartition.topic === topic && topicPartition.partition === partition,
+  );
 }

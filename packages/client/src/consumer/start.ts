@@ -53,7 +53,10 @@ export async function findStarts(
 ): Promise<void> {
   const { clock } = context.runtime;
   const togetherUntilMs = clock.monotonicMs() + startTogetherMs;
-  let open = wanted.map((topicPartition) => ({ topicPartition, search: searchOf(topicPartition, { stopAtEnd }) }));
+  let open = wanted.map((topicPartition) => ({
+    topicPartition,
+    search: searchOf(topicPartition, { stopAtEnd }),
+  }));
   const begin = (found: FoundOffsets): void => {
     const isKnown = ({ search }: (typeof open)[number]): boolean =>
       queriesOf(search).every((query) => found.has(query));
@@ -115,7 +118,10 @@ async function refreshForOffsets(
 }
 
 /** Resolves a position to an offset. A time after the last record resolves to the end. */
-export async function resolveOffset(context: LeadersContext, topicPartition: PartitionPosition): Promise<number> {
+export async function resolveOffset(
+  context: LeadersContext,
+  topicPartition: PartitionPosition,
+): Promise<number> {
   const search = searchOf(topicPartition, { stopAtEnd: false });
   const found = await findOffsets(context, queriesOf(search));
   return startIn(context, { topicPartition, search, found }).offset;

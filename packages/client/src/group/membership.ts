@@ -280,7 +280,12 @@ export class Membership {
     if (hook !== null && hook.sinceMs < sinceMs) return { ...hook, isWaitedFor: true };
     if (work === undefined) return null;
     const { claim, offset } = work;
-    return { name: `offset ${offset}`, topicPartition: claim, sinceMs, isWaitedFor: claim.isRevoked };
+    return {
+      name: `offset ${offset}`,
+      topicPartition: claim,
+      sinceMs,
+      isWaitedFor: claim.isRevoked,
+    };
   }
 
   /**
@@ -288,7 +293,8 @@ export class Membership {
    */
   #throwIfWorkWasLost(): void {
     if (this.#hasDroppedWork) {
-      const message = "The consumer is leaving its group. The next owner will read this record again.";
+      const message =
+        "The consumer is leaving its group. The next owner will read this record again.";
       throw new SordiniError("CLIENT_CLOSED", message);
     }
     const { all } = this.activeWork;

@@ -29,7 +29,8 @@ export class SessionStream {
     this.#options = options;
     const target = { ...options, timers: options.runtime.timers, kind: "session" } as const;
     this.#stream = openStream(target, groupService.session, {
-      onMessage: (message) => (message.hasNews ? options.onChange() : this.#response?.resolve(message)),
+      onMessage: (message) =>
+        message.hasNews ? options.onChange() : this.#response?.resolve(message),
       onDrain: () => {},
       onClosed: (error) => this.close(error),
     });

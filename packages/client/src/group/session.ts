@@ -221,7 +221,9 @@ export class Session {
     this.#epoch = epochs.joining;
     this.leaseUntilMs = Number.NEGATIVE_INFINITY;
     const message = `The consumer has lost its partitions in group "${this.#options.group.group}"`;
-    const error = new SordiniError("FENCED_MEMBER_EPOCH", `${message}: ${cause.message}`, { cause });
+    const error = new SordiniError("FENCED_MEMBER_EPOCH", `${message}: ${cause.message}`, {
+      cause,
+    });
     this.#options.onFenced(error);
   }
 

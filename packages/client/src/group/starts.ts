@@ -1,6 +1,10 @@
 import { clientService, groupService } from "@sordini/rpc";
 import { inChunks } from "../cluster/chunks.ts";
-import { callCoordinator, type CoordinatorContext, isRetriableError } from "../cluster/coordinators.ts";
+import {
+  callCoordinator,
+  type CoordinatorContext,
+  isRetriableError,
+} from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { offsetKinds } from "../cluster/offsets.ts";
 import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts";

@@ -18,7 +18,8 @@ export class Subscription {
       else if (!isPartitionSource(source))
         this.topics.set(topicNameOf(source), definitionOf(source));
       else {
-        const message = "A group member cannot select partitions. Subscribe to the topic or omit group.";
+        const message =
+          "A group member cannot select partitions. Subscribe to the topic or omit group.";
         throw new SordiniError("INVALID_REQUEST", message);
       }
     }

@@ -80,7 +80,8 @@ function toHeaders(headers: unknown, topic: string): readonly RecordHeader[] {
   return Array.from(pairs as Iterable<unknown>, (pair, index) => {
     if (!Array.isArray(pair) || pair.length !== 2) throw malformed(`Header ${index} is not a pair`);
     const [key, value] = pair as unknown[];
-    if (typeof key !== "string") throw malformed(`The name of header ${index} is ${formatValue(key)}`);
+    if (typeof key !== "string")
+      throw malformed(`The name of header ${index} is ${formatValue(key)}`);
     if (value === null || isBytes(value)) return { key, value };
     const message = `Header "${key}" must be bytes, a string or null, got ${formatValue(value)}`;
     throw new SerializationError(message, { topic });

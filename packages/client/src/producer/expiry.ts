@@ -35,5 +35,8 @@ export function expireBatches(queue: PartitionQueue, times: ExpiryTimes): void {
 
 function topicGone({ topicPartition, lastError }: PartitionQueue): SordiniError {
   const message = `Topic "${topicPartition.topic}" no longer exists`;
-  return new SordiniError("UNKNOWN_TOPIC_OR_PARTITION", message, { ...topicPartition, cause: lastError });
+  return new SordiniError("UNKNOWN_TOPIC_OR_PARTITION", message, {
+    ...topicPartition,
+    cause: lastError,
+  });
 }

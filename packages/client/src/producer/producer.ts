@@ -143,7 +143,9 @@ export class RecordProducer implements Producer {
 
   enqueue<const T extends Topic>(topic: T, record: RecordFor<T>, onDelivery: OnDelivery): boolean {
     if (typeof onDelivery !== "function") {
-      throw invalid(`onDelivery must be a function, got ${formatValue(onDelivery)}. Use send instead.`);
+      throw invalid(
+        `onDelivery must be a function, got ${formatValue(onDelivery)}. Use send instead.`,
+      );
     }
     const entry = this.#entryOf(topic);
     if (!this.#canTake(entry)) return false;

@@ -28,7 +28,10 @@ export type Target = TopicPartition | SordiniError;
 export function splitBatch(batch: Batch): readonly Part[] {
   if (batch.count === 1) return [];
   const middle = batch.count >> 1;
-  return regroup(batch, (_, index) => ({ group: index < middle ? 0 : 1, target: batch.topicPartition }));
+  return regroup(batch, (_, index) => ({
+    group: index < middle ? 0 : 1,
+    target: batch.topicPartition,
+  }));
 }
 
 /**

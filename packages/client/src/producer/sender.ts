@@ -76,7 +76,8 @@ export class Sender {
     this.#listed.add(queue);
     this.#busy.add(queue);
     if (this.#ticking === null) this.#tickLater();
-    if (this.#options.lingerMs === 0 || this.#flushCount > 0 || queue.hasClosed) this.#dispatchSoon();
+    if (this.#options.lingerMs === 0 || this.#flushCount > 0 || queue.hasClosed)
+      this.#dispatchSoon();
     else this.#wakeAt(this.#clock.monotonicMs() + this.#options.lingerMs);
   }
 
@@ -147,7 +148,11 @@ export class Sender {
         // The old leader may be partitioned from the cluster and never respond.
         stream.forget(sent);
         const { nodeId } = stream.leader;
-        this.#retry(sent.recordSet, new ConnectionError(`Broker ${nodeId} is no longer the leader`), 0);
+        this.#retry(
+          sent.recordSet,
+          new ConnectionError(`Broker ${nodeId} is no longer the leader`),
+          0,
+        );
       }
     }
     for (const queue of this.#listed) {
@@ -195,7 +200,11 @@ export class Sender {
       this.#send(stream, request.recordSets, now);
       request = { recordSets: [], bytes: 0 };
     }
-    request.recordSets.push({ recordSet, topic: this.#options.topicOf(queue.topicPartition.topic), leader });
+    request.recordSets.push({
+      recordSet,
+      topic: this.#options.topicOf(queue.topicPartition.topic),
+      leader,
+    });
     request.bytes += recordSet.sizeBytes;
     requests.set(stream, request);
   }
@@ -208,7 +217,9 @@ export class Sender {
 
   #send(stream: ProduceStream, recordSets: readonly AddressedRecordSet[], now: number): void {
     const { requestTimeoutMs, deliveryTimeoutMs, acks } = this.#options;
-    const oldestMs = Math.min(...recordSets.map(({ recordSet }) => recordSet.batches[0]?.createdMs ?? now));
+    const oldestMs = Math.min(
+      ...recordSets.map(({ recordSet }) => recordSet.batches[0]?.createdMs ?? now),
+    );
     const leftMs = oldestMs + deliveryTimeoutMs - now;
     stream.send(recordSets, Math.max(1, Math.min(requestTimeoutMs, leftMs)));
     for (const { recordSet } of recordSets) {
@@ -248,7 +259,11 @@ export class Sender {
   }
 
   /** Retries the unanswered record sets in order, because their outcome is unknown. */
-  #onClosed(stream: ProduceStream, error: SordiniError, unanswered: readonly AddressedRecordSet[]): void {
+  #onClosed(
+    stream: ProduceStream,
+    error: SordiniError,
+    unanswered: readonly AddressedRecordSet[],
+  ): void {
     const { nodeId } = stream.leader;
     if (this.#streams.get(nodeId) === stream) this.#streams.delete(nodeId);
     const failures = (this.#broken.get(nodeId)?.failures ?? 0) + 1;
@@ -285,7 +300,8 @@ export class Sender {
     const { metadata } = this.#options;
     const { currentLeader } = result;
     const isNew =
-      currentLeader !== null && metadata.learnLeader(sent.topic, topicPartition.partition, currentLeader);
+      currentLeader !== null &&
+      metadata.learnLeader(sent.topic, topicPartition.partition, currentLeader);
     this.#retry(recordSet, error, isNew ? 0 : undefined);
     if (!isNew) metadata.refreshSoon();
   }

@@ -19,7 +19,11 @@ export function runSettings(options: RunOptions): RunSettings {
   const deadLetter = typeof topic === "string" ? topic : topic?.name;
   checkTypes({ deadLetter: deadLetter ?? topic }, { deadLetter: "string" });
   const { concurrency = 1, orderBy = "partition", retry = { attempts: 1 } } = options;
-  checkOptionNames(retry, { subject: "retry", known: ["attempts", "backoffMs"], required: ["attempts"] });
+  checkOptionNames(retry, {
+    subject: "retry",
+    known: ["attempts", "backoffMs"],
+    required: ["attempts"],
+  });
   const { attempts, backoffMs = backoffMsDefault } = retry;
   const [backoffMsFirst = Number.NaN, backoffMsMax = backoffMsFirst] = [backoffMs].flat();
   checkNumbers({ concurrency }, { concurrency: 1 });

@@ -11,7 +11,6 @@ import type {
   ResetOffset,
 } from "./group-admin.ts";
 
-
 /**
  * A topic to create. You can spread a typed topic into it: `{ ...orders, partitions: 3 }`. Its
  * serdes are not sent to the cluster.
