@@ -4,7 +4,7 @@ export interface Flight {
   /** Airport code, such as "ATL". */
   readonly origin: string;
   readonly destination: string;
-  /** Minutes; negative when it was early. */
+  /** The delay in minutes. Negative if the flight was early. */
   readonly delay: number;
 }
 

@@ -9,7 +9,9 @@ export function loadState(path: string): State {
     return JSON.parse(fs.readFileSync(path, "utf8")) as State;
   } catch (error) {
     const advice = "Repair it, or delete it to count from the start";
-    throw new Error(`${path} is corrupt: ${(error as Error).message}. ${advice}.`, { cause: error });
+    throw new Error(`${path} is corrupt: ${(error as Error).message}. ${advice}.`, {
+      cause: error,
+    });
   }
 }
 

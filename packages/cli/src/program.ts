@@ -101,7 +101,10 @@ export function createProgram(context: Context): Command {
     );
 
   program.addCommand(help(program), { hidden: true });
-  program.addHelpText("after", "\nRun `sordini help COMMAND` for a command's options and examples.");
+  program.addHelpText(
+    "after",
+    "\nRun `sordini help COMMAND` for a command's options and examples.",
+  );
   prepare(program, context);
   return program;
 }

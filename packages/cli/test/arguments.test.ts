@@ -20,7 +20,7 @@ describe("whole numbers", () => {
   });
 
   test.each(["", "-1", "11", "1.5", "1e1", "0x1", "ten", " 1", "99999999999999999999"])(
-    "%j is refused",
+    "%j is rejected",
     (text) => {
       expect(() => partition(text)).toThrow("Expected a whole number, from 0 to 10.");
     },
@@ -36,14 +36,14 @@ describe("addresses", () => {
   );
 
   test.each(["", "localhost", "localhost:", "a:0", "a:65536", ",", "http://a:1", ":9092"])(
-    "%j is refused",
+    "%j is rejected",
     (text) => {
       expect(() => bootstrapAddresses(text)).toThrow("Expected HOST:PORT");
     },
   );
 });
 
-describe("where to start", () => {
+describe("start positions", () => {
   const noon = Date.parse("2026-11-01T12:00:00Z");
   const parse = startPosition(() => noon);
 
@@ -79,8 +79,8 @@ describe("where to start", () => {
     "@1969-12-31",
     "@20261101",
     "@1700000000000000",
-  ])("%j is refused", (text) => {
-    expect(() => parse(text)).toThrow(/^Expected (start, end|a time after @)/);
+  ])("%j is rejected", (text) => {
+    expect(() => parse(text)).toThrow(/^Expected (start, end|a time after @|a valid date after @)/);
   });
 });
 

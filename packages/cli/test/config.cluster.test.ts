@@ -14,14 +14,14 @@ function run(...commandLine: string[]): Promise<Finished> {
   return sordini(commandLine, { bootstrap: cluster.bootstrap });
 }
 
-test("a setting takes effect while brokers run, and each broker tells its own", async () => {
+test("a setting takes effect without a restart, and each broker reports its own", async () => {
   await run("config", "set", "num.partitions=3", "log.retention.ms=5000000");
   const own = await run("config", "set", "--broker", "2", "log.retention.ms=7000000");
   expect([own.stdout, own.stderr]).toEqual(["changed log.retention.ms of broker 2\n", ""]);
   expect((await run("topic", "create", "flights")).stdout).toContain("3 partitions");
 
-  const describe = async (...owner: string[]) => {
-    const { stdout, stderr } = await run("config", "describe", ...owner, "-o", "json");
+  const describe = async (...selector: string[]) => {
+    const { stdout, stderr } = await run("config", "describe", ...selector, "-o", "json");
     expect(stderr).toBe("");
     const entries = JSON.parse(stdout) as { key: string; value: string; source: string }[];
     return new Map(entries.map(({ key, value, source }) => [key, `${value} (${source})`]));
@@ -36,6 +36,6 @@ test("a setting takes effect while brokers run, and each broker tells its own", 
   expect([...(await describe())]).toEqual([]);
   const refused = await run("config", "set", "node.id=7");
   expect(refused.stderr).toContain("node.id cannot be changed while a server runs");
-  const nobody = await run("config", "describe", "--broker", "9");
-  expect(nobody.stderr).toContain('there is no broker "9", only 1, 2');
+  const missing = await run("config", "describe", "--broker", "9");
+  expect(missing.stderr).toContain('Broker "9" not found. Registered brokers: 1, 2');
 });

@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { freePorts } from "@sordini/testing";
+import kafkajs from "kafkajs";
 import { afterAll, expect, test } from "vitest";
 import { serverNodeFlags } from "@sordini/server/node-flags";
 import { checkPortsFree } from "../src/dev-cluster.ts";
@@ -16,7 +17,7 @@ import { contextOf } from "./support/console.ts";
 const data = mkdtempSync(join(tmpdir(), "sordini-cli-"));
 afterAll(() => rmSync(data, { recursive: true, force: true }));
 
-/** The first of `count` free ports in a row. */
+/** Returns the first of `count` consecutive free ports. */
 async function freePortRow(count: number): Promise<number> {
   for (;;) {
     const [first = 0] = await freePorts(1);
@@ -33,7 +34,7 @@ async function served(dev: Sordini): Promise<string> {
   return /^bootstrap {2}(.*)$/m.exec(dev.stdout)?.[1] ?? "";
 }
 
-test("the README's walk, and the cluster goes on with --data where it stopped", async () => {
+test("runs the README's example, and resumes from --data after a restart", async () => {
   const port = await freePortRow(3);
   await using dev = new Sordini(["dev", "--data", join(data, "walk"), "--port", String(port)]);
   const bootstrap = await served(dev);
@@ -79,18 +80,40 @@ test("the README's walk, and the cluster goes on with --data where it stopped", 
   expect((await again.finished).exitCode).toBe(0);
 });
 
-test("who died is told with signal and process id, and --log is for people", async () => {
+test("topics default to three replicas and min.insync.replicas=2", async () => {
+  await using dev = new Sordini(["dev", "--port", String(await freePortRow(3))]);
+  const bootstrap = await served(dev);
+  await sordini(["topic", "create", "explicit"], { bootstrap });
+  // A Kafka client's metadata request creates a topic implicitly.
+  const kafka = new kafkajs.Kafka({
+    brokers: bootstrap.split(","),
+    logLevel: kafkajs.logLevel.NOTHING,
+    retry: { retries: 10 },
+  });
+  const producer = kafka.producer({ createPartitioner: kafkajs.Partitioners.DefaultPartitioner });
+  await producer.connect();
+  await producer.send({ topic: "implicit", messages: [{ value: "x" }] });
+  await producer.disconnect();
+
+  for (const topic of ["explicit", "implicit"]) {
+    const { stdout } = await sordini(["topic", "describe", topic], { bootstrap });
+    expect(stdout).toMatch(/^ +0 +\d +\d+ +\d,\d,\d /m);
+    expect(stdout).toMatch(/^min\.insync\.replicas +2 /m);
+  }
+});
+
+test("reports a killed broker with its signal and pid, and formats --log output", async () => {
   const port = await freePortRow(2);
   await using dev = new Sordini(["dev", "--brokers", "2", "--port", String(port), "--log"]);
   await served(dev);
   const [, pid] = /^processes +\d+ (\d+),/m.exec(dev.stdout) ?? [];
   process.kill(Number(pid), "SIGKILL");
-  const told = `broker 2 (process ${pid}) was ended by SIGKILL; its last words are in `;
-  await expect.poll(() => dev.stderr, { timeout: 20_000 }).toContain(told);
+  const expectedLine = `broker 2 (process ${pid}) was killed by SIGKILL; see its log in `;
+  await expect.poll(() => dev.stderr, { timeout: 20_000 }).toContain(expectedLine);
   expect(dev.stderr).toMatch(/^\d\d:\d\d:\d\d\.\d{3} broker [12] (info|WARN) \w/m);
 });
 
-test("at a terminal, Enter starts again who died", async () => {
+test("restarts a dead broker when Enter is pressed in a terminal", async () => {
   const port = await freePortRow(2);
   const terminal = Object.assign(new PassThrough(), { isTTY: true });
   const signals = new EventEmitter();
@@ -100,11 +123,11 @@ test("at a terminal, Enter starts again who died", async () => {
     await expect.poll(() => context.stdout.text, { timeout: 60_000 }).toContain("Ctrl-C stops");
     const [, pid] = /^processes +\d+ (\d+),/m.exec(context.stdout.text) ?? [];
     process.kill(Number(pid), "SIGKILL");
-    const told = `broker 2 (process ${pid}) was ended by SIGKILL`;
-    await expect.poll(() => context.stderr.text, { timeout: 60_000 }).toContain(told);
-    expect(context.stderr.text).toMatch(/; Enter starts it again\n$/);
+    const expectedLine = `broker 2 (process ${pid}) was killed by SIGKILL`;
+    await expect.poll(() => context.stderr.text, { timeout: 60_000 }).toContain(expectedLine);
+    expect(context.stderr.text).toMatch(/\. Press Enter to restart it\.\n$/);
     terminal.write("\n");
-    const again = /^broker 2 serves again \(process \d+\)\n/m;
+    const again = /^broker 2 restarted \(process \d+\)\n/m;
     await expect.poll(() => context.stderr.text, { timeout: 60_000 }).toMatch(again);
   } finally {
     signals.emit("SIGINT", "SIGINT");
@@ -112,7 +135,7 @@ test("at a terminal, Enter starts again who died", async () => {
   expect(await exitCode).toBe(0);
 });
 
-test("each new cluster has an id of its own", async () => {
+test("each new cluster has a unique id", async () => {
   const port = await freePortRow(2);
   const ids: (string | undefined)[] = [];
   for (const each of [port, port + 1]) {
@@ -124,38 +147,38 @@ test("each new cluster has an id of its own", async () => {
   expect(ids[0]).not.toBe(ids[1]);
 });
 
-test("a second one on the same folder is refused and changes nothing in it", async () => {
-  const folder = join(data, "twice");
+test("a second cluster in the same directory fails without changing anything", async () => {
+  const directory = join(data, "twice");
   const first = await freePortRow(1);
-  await using dev = new Sordini(devIn(folder, first));
+  await using dev = new Sordini(devIn(directory, first));
   await served(dev);
-  const settings = join(folder, "node-1", "server.properties");
+  const settings = join(directory, "node-1", "server.properties");
   const content = () => [
     readFileSync(settings, "utf8"),
-    new Set(readdirSync(folder, { recursive: true, encoding: "utf8" })),
+    new Set(readdirSync(directory, { recursive: true, encoding: "utf8" })),
   ];
   const before = content();
-  const twice = await sordini(devIn(folder, first)); // the ports are taken, too
+  const twice = await sordini(devIn(directory, first)); // the ports are taken, too
   expect(twice).toEqual({
     exitCode: 1,
     stdout: "",
     stderr: expect.stringMatching(
-      /^sordini: .*twice is in use by process \d+ .*: stop that one, or choose another --data\n$/,
+      /^sordini: .*twice is in use by process \d+ .*Stop that process or choose another --data\.\n$/,
     ),
   });
   expect(content()).toEqual(before);
 });
 
-function devIn(folder: string, port: number): string[] {
-  return ["dev", "--brokers", "1", "--data", folder, "--port", String(port)];
+function devIn(directory: string, port: number): string[] {
+  return ["dev", "--brokers", "1", "--data", directory, "--port", String(port)];
 }
 
-test("a folder's cluster keeps its size, and a port in use is named", async () => {
-  const folder = mkdtempSync(join(data, "size-"));
-  for (const node of ["node-1", "node-2", "node-3"]) mkdirSync(join(folder, node));
-  const size = await sordini(["dev", "--data", folder, "--brokers", "5"]);
+test("rejects a different broker count for existing data, and a port in use", async () => {
+  const directory = mkdtempSync(join(data, "size-"));
+  for (const node of ["node-1", "node-2", "node-3"]) mkdirSync(join(directory, node));
+  const size = await sordini(["dev", "--data", directory, "--brokers", "5"]);
   expect(size).toMatchObject({ exitCode: 1, stdout: "" });
-  expect(size.stderr).toContain("holds a cluster of 3 brokers, not 5: leave --brokers out");
+  expect(size.stderr).toContain("holds a cluster of 3 brokers, not 5. Omit --brokers");
 
   const taken = createServer();
   await new Promise<void>((resolve) => taken.listen(0, "127.0.0.1", resolve));
@@ -164,13 +187,13 @@ test("a folder's cluster keeps its size, and a port in use is named", async () =
   expect(refused).toEqual({
     exitCode: 1,
     stdout: "",
-    stderr: `sordini: port ${port} cannot be used (EADDRINUSE): choose others with --port\n`,
+    stderr: `sordini: port ${port} cannot be used (EADDRINUSE). Choose another with --port.\n`,
   });
   await new Promise((resolve) => taken.close(resolve));
 });
 
-// It replaces its process by one with other flags of Node, and what came meanwhile was lost.
-test("one server by hand: a signal of its first moment ends it", () => {
+// The server re-executes itself with other Node flags, which used to lose a pending signal.
+test("sordini server stops on a signal that arrives during startup", () => {
   const config = join(data, "by-hand.properties");
   const voters = "controller.quorum.voters=1@127.0.0.1:1";
   writeFileSync(config, `process.roles=broker\nnode.id=1\n${voters}\nlog.dirs=${data}/by-hand\n`);
@@ -186,7 +209,7 @@ test("one server by hand: a signal of its first moment ends it", () => {
   expect(ended).toMatchObject({ status: 0, signal: null, stdout: "" });
 });
 
-test("one server by hand: a configuration that cannot be read is a user's mistake", async () => {
+test("sordini server reports an unreadable configuration file in one line", async () => {
   const { exitCode, stdout, stderr } = await sordini(["server", "--config", "no/such.properties"]);
   expect([exitCode, stdout]).toEqual([1, ""]);
   expect(stderr).toMatch(/^sordini: .*no\/such\.properties.*\n$/);

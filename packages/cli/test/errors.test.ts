@@ -7,15 +7,15 @@ function explained(error: unknown) {
   return explain(error, { debug: false });
 }
 
-describe("what an error means", () => {
-  test("a user's mistake is one line and 1", () => {
+describe("explain", () => {
+  test("a user error is one line with exit code 1", () => {
     expect(explained(new UserError("port 1 is taken"))).toEqual({
       exitCode: 1,
       text: "sordini: port 1 is taken",
     });
   });
 
-  test("an error of the SDK brings a hint where there is one", () => {
+  test("an SDK error gets a hint if one exists for its code", () => {
     expect(explained(new ConnectionError("no broker at 127.0.0.1:9092")).text).toBe(
       "sordini: no broker at 127.0.0.1:9092 " +
         "(set -b HOST:PORT or SORDINI_BOOTSTRAP; `sordini dev` starts a cluster)",
@@ -25,16 +25,16 @@ describe("what an error means", () => {
     );
   });
 
-  test("an error of the system speaks for itself", () => {
+  test("a system error keeps its own message", () => {
     const error = Object.assign(new Error("ENOENT: no such file, open 'x'"), { syscall: "open" });
     expect(explained(error)).toEqual({ exitCode: 1, text: `sordini: ${error.message}` });
     const withPath = Object.assign(error, { path: "x" });
     expect(explained(withPath).text).toBe("sordini: x: no such file");
   });
 
-  test("our own mistake is called one", () => {
+  test("an unexpected error is reported as a bug", () => {
     expect(explained(new TypeError("x is undefined")).text).toBe(
-      "sordini: unexpected: x is undefined (a bug; --debug shows where)",
+      "sordini: unexpected: x is undefined (this is a bug; --debug prints the stack trace)",
     );
     expect(explained("a string").text).toBe("sordini: unexpected: a string");
   });
@@ -45,7 +45,7 @@ describe("what an error means", () => {
     expect(explained(error).text).not.toContain("errors.test.ts");
   });
 
-  test("usage is 2, help is 0, Exit is what it says; all have said enough", () => {
+  test("usage errors, help and Exit set the exit code and print nothing more", () => {
     const usage = new CommanderError(1, "commander.unknownOption", "unknown option");
     const help = new CommanderError(0, "commander.helpDisplayed", "(outputHelp)");
     expect(explained(usage)).toEqual({ exitCode: 2, text: null });

@@ -6,17 +6,17 @@ import { type Admin, Client } from "@sordini/client";
 import { type Cluster, startCluster } from "@sordini/testing";
 import kafkajs from "kafkajs";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { Recorder, runAt, type World } from "./support/console.ts";
+import { Recorder, runAt, type Fixture } from "./support/console.ts";
 
-// Administration through command line, SDK and gRPC, of groups whose members are Kafka's clients.
+// Administers groups of Kafka clients through the CLI, the SDK and gRPC.
 
 let cluster: Cluster;
 let client: Client;
 let admin: Admin;
 let kafka: kafkajs.Kafka;
-const patiently = { timeout: 30_000 };
+const longTimeout = { timeout: 30_000 };
 
-/** Both partitions of `orders` hold the offsets 2 to 9; offset N is of day N of January 2026. */
+/** Both partitions of `orders` hold offsets 2 to 9. Offset N has the timestamp N January 2026. */
 beforeAll(async () => {
   const settings = { "offsets.topic.num.partitions": "6", "log.retention.ms": "-1" };
   cluster = await startCluster({ brokers: 3, settings });
@@ -45,11 +45,11 @@ afterAll(async () => {
   await cluster?.close();
 });
 
-const run = (line: string, world?: World) => runAt(cluster.bootstrap, line, world);
+const run = (line: string, fixture?: Fixture) => runAt(cluster.bootstrap, line, fixture);
 
-/** The lines of a command that succeeds, with single spaces and without random ids. */
-async function shown(line: string, world?: World): Promise<string[]> {
-  const { stdout, stderr, exitCode } = await run(line, world);
+/** Runs a command that must succeed. Returns its lines with spaces and random ids normalized. */
+async function outputOf(line: string, fixture?: Fixture): Promise<string[]> {
+  const { stdout, stderr, exitCode } = await run(line, fixture);
   expect([stderr, exitCode]).toEqual(["", 0]);
   const lines = stdout
     .replaceAll(/kafkajs-\S+/g, "ID")
@@ -58,8 +58,8 @@ async function shown(line: string, world?: World): Promise<string[]> {
   return lines.map((each) => each.trim().replaceAll(/ +/g, " "));
 }
 
-async function refused(line: string, message: string, world?: World): Promise<string> {
-  const { stdout, stderr, exitCode } = await run(line, world);
+async function refused(line: string, message: string, fixture?: Fixture): Promise<string> {
+  const { stdout, stderr, exitCode } = await run(line, fixture);
   expect(stderr).toContain(message);
   expect(exitCode).toBe(1);
   return stdout;
@@ -83,20 +83,20 @@ async function member(groupId: string) {
 }
 
 test("a new cluster has no groups", async () => {
-  expect(await shown("group list")).toEqual(["GROUP STATE TYPE PROTOCOL"]);
-  expect(await shown("group lag -o json")).toEqual(["[]"]);
-  await refused("group describe nosuch", 'there is no group "nosuch" (`sordini group list`');
+  expect(await outputOf("group list")).toEqual(["GROUP STATE TYPE PROTOCOL"]);
+  expect(await outputOf("group lag -o json")).toEqual(["[]"]);
+  await refused("group describe nosuch", 'there is no group "nosuch" (see `sordini group list`');
 });
 
-test("classic members begin where their group was reset to, and show their lag", async () => {
-  await shown("group reset billing --topic orders --to 9");
+test("classic members start at the reset offsets, and their lag is outputOf", async () => {
+  await outputOf("group reset billing --topic orders --to 9");
   await using first = await member("billing");
-  await expect.poll(() => first.seen.toSorted(), patiently).toEqual(["0@9", "1@9"]);
-  // kafkajs rejoins after any change of a leader, and does not retry a commit that this overtakes.
+  await expect.poll(() => first.seen.toSorted(), longTimeout).toEqual(["0@9", "1@9"]);
+  // kafkajs rejoins after any leader change and does not retry a commit that this interrupts.
   const commit = () =>
     first.consumer.commitOffsets([{ topic: "orders", partition: 0, offset: "0" }]);
-  await vi.waitFor(commit, patiently);
-  expect(await shown("group describe billing")).toEqual([
+  await vi.waitFor(commit, longTimeout);
+  expect(await outputOf("group describe billing")).toEqual([
     "group billing: Stable, type classic, assignor RoundRobinAssigner, 1 member, lag 9",
     "",
     "MEMBER INSTANCE CLIENT HOST LAG ASSIGNMENT",
@@ -106,20 +106,20 @@ test("classic members begin where their group was reset to, and show their lag",
     "orders 0 0 10 8 ID", // two are deleted
     "orders 1 9 10 1 ID",
   ]);
-  expect(await shown("group list --state stable")).toContain("billing Stable classic consumer");
+  expect(await outputOf("group list --state stable")).toContain("billing Stable classic consumer");
   expect(await admin.listGroups({ states: ["Empty"] })).toEqual([]);
   await using _second = await member("billing");
   const [group] = await admin.describeGroups(["billing"]);
   expect(group?.members.map(({ assignment }) => assignment.length)).toEqual([1, 1]);
 });
 
-test("what members use is neither reset nor deleted", async () => {
-  await shown("group reset busy --topic orders --topic refunds --to earliest");
+test("offsets of an active group cannot be reset or deleted", async () => {
+  await outputOf("group reset busy --topic orders --topic refunds --to earliest");
   {
     await using _ = await member("busy");
-    const who = 'group "busy" has members, "kafkajs" at 127.0.0.1: stop them first';
-    await refused("group reset busy --to latest", who);
-    await refused("group reset busy --to latest --dry-run", who);
+    const message = 'Group "busy" has active members ("kafkajs" at 127.0.0.1). Stop them first.';
+    await refused("group reset busy --to latest", message);
+    await refused("group reset busy --to latest --dry-run", message);
     await refused("group delete busy", "has members");
     const both = "group delete-offsets busy --topic orders --topic refunds";
     expect(await refused(both, 'reads topic "orders"')).toBe("deleted the offset of refunds-0\n");
@@ -131,7 +131,7 @@ test("what members use is neither reset nor deleted", async () => {
   expect(await offsetsOf("busy")).toEqual([]);
 });
 
-test("a group of the consumer protocol is shown the same way", async ({ onTestFinished }) => {
+test("a group of the consumer protocol is outputOf the same way", async ({ onTestFinished }) => {
   const consumer = new NextConsumer({
     clientId: "next",
     groupId: "modern",
@@ -141,17 +141,17 @@ test("a group of the consumer protocol is shown the same way", async ({ onTestFi
   onTestFinished(() => consumer.close(true));
   await consumer.consume({ topics: ["orders"], autocommit: false, maxWaitTime: 100 });
   const described = async () => (await run("group describe modern")).stdout;
-  await expect.poll(described, patiently).toMatch(/ next +127.0.0.1 +0\+ +orders:0,1\n/);
+  await expect.poll(described, longTimeout).toMatch(/ next +127.0.0.1 +0\+ +orders:0,1\n/);
   expect(await described()).toContain("Stable, type consumer, assignor uniform, 1 member, lag 0+");
-  expect((await shown("group list --type consumer")).slice(1)).toEqual([
+  expect((await outputOf("group list --type consumer")).slice(1)).toEqual([
     "modern Stable consumer consumer",
   ]);
-  await refused("group reset modern --topic orders --to latest", "has members");
+  await refused("group reset modern --topic orders --to latest", "has active members");
 });
 
 describe("a reset from the offsets 5 and 7", () => {
   const prepare = () =>
-    shown("group reset g --from-file -", { stdin: ['orders,0,5\r\n"orders",1,7\n'] });
+    outputOf("group reset g --from-file -", { stdin: ['orders,0,5\r\n"orders",1,7\n'] });
 
   test.each([
     ["--to earliest", [2, 2]],
@@ -163,67 +163,67 @@ describe("a reset from the offsets 5 and 7", () => {
     ["--shift-by 4", [9, 10]],
   ])("%s", async (options, [first = 0, second = 0]) => {
     await prepare();
-    const [heading, ...table] = await shown(`group reset g ${options} --dry-run`);
+    const [heading, ...table] = await outputOf(`group reset g ${options} --dry-run`);
     expect(heading).toBe("would reset group g");
     expect(table).toContain(`orders 1 7 ${second} ${10 - second}`);
     expect(await offsetsOf("g")).toEqual([5, 7]);
-    expect(await shown(`group reset g ${options}`)).toEqual(["reset group g", ...table]);
+    expect(await outputOf(`group reset g ${options}`)).toEqual(["reset group g", ...table]);
     expect(await offsetsOf("g")).toEqual([first, second]);
   });
 
   test.each([
-    ["g --to 1", "", "orders-0 can be reset to 2 through 10, not to 1"],
-    ["g --to latest --topic orders:0,9", "", 'topic "orders" has no partition 9'],
-    ["g --shift-by 1 --topic orders --topic refunds", "", "refunds-0 has no committed offset"],
-    ["g --from-file -", "orders,0,3\norders,1,11", "not to 11"],
-    ["g --from-file -", "orders,0,3\norders,0,4", "orders-0 is named twice"],
+    ["g --to 1", "", "Cannot reset orders-0 to 1: the range is 2 to 10"],
+    ["g --to latest --topic orders:0,9", "", 'Partition 9 of topic "orders" does not exist'],
+    ["g --shift-by 1 --topic orders --topic refunds", "", "Cannot shift refunds-0"],
+    ["g --from-file -", "orders,0,3\norders,1,11", "Cannot reset orders-1 to 11"],
+    ["g --from-file -", "orders,0,3\norders,0,4", "orders-0 is listed more than once"],
     ["g --from-file -", "orders,0,3\norders 1 3", "stdin: line 2 is not TOPIC,PARTITION,OFFSET"],
     ["g --from-file -", "[null]", "stdin: item 1 is not like"],
-    ["g --from-file -", "", "stdin: it holds no offset"],
+    ["g --from-file -", "", "stdin: the file contains no offsets"],
     ["g --from-file no/such", "", "no/such: no such file"],
-    ["nosuch --to latest", "", "has no committed offsets: name the topics"],
-    [" --to latest --topic orders", "", "the group's name is empty"],
+    ["nosuch --to latest", "", "has no committed offsets. Specify the topics"],
+    [" --to latest --topic orders", "", "The group id must not be empty"],
   ])("%s %j changes nothing", async (options, stdin, message) => {
     await prepare();
     expect(await refused(`group reset ${options}`, message, { stdin: [stdin] })).toBe("");
     expect(await offsetsOf("g")).toEqual([5, 7]);
   });
 
-  test("is saved by group lag, and given to another group", async () => {
+  test("can start from the output of group lag for another group", async () => {
     await prepare();
     const file = join(cluster.directory, "offsets.json");
     writeFileSync(file, (await run("group lag g -o json")).stdout);
-    const [heading] = await shown(`group reset copy --from-file ${file}`);
-    expect(heading).toBe("reset group copy, which had never committed here");
+    const [heading] = await outputOf(`group reset copy --from-file ${file}`);
+    expect(heading).toBe("reset group copy, which had no committed offsets in these partitions");
     expect(await offsetsOf("copy")).toEqual([5, 7]);
   });
 
-  test("is seen by --watch, which ends at Ctrl-C", async () => {
+  test("is outputOf by --watch, which exits on Ctrl-C", async () => {
     await prepare();
     const [stdout, signals] = [new Recorder(), new EventEmitter()];
     const watching = run("group describe g --watch --interval 20ms", { stdout, signals });
-    await expect.poll(() => stdout.text, patiently).toContain("lag 8\n");
+    await expect.poll(() => stdout.text, longTimeout).toContain("lag 8\n");
     await admin.resetGroupOffsets("g", { to: "latest" });
-    await expect.poll(() => stdout.text, patiently).toContain("lag 0\n");
+    await expect.poll(() => stdout.text, longTimeout).toContain("lag 0\n");
     signals.emit("SIGINT", "SIGINT");
     expect(await watching).toMatchObject({ exitCode: 130, stderr: "" });
   });
 });
 
-test("a topic that exists is an error, unless a script says that it may", async () => {
+test("creating an existing topic fails unless --if-not-exists is given", async () => {
   await refused("topic create orders", "exists");
-  const said = await shown("topic create orders --if-not-exists");
-  expect(said).toEqual(["topic orders exists already"]);
+  const lines = await outputOf("topic create orders --if-not-exists");
+  expect(lines).toEqual(["topic orders already exists"]);
   await refused("topic create wide --replication-factor 9 --if-not-exists", "9");
 });
 
-test("log directories are shown with what a topic takes of them", async () => {
-  const [, ...rows] = await shown("cluster log-dirs --topic orders");
+test("cluster log-dirs shows a topic's disk usage", async () => {
+  const [, ...rows] = await outputOf("cluster log-dirs --topic orders");
   expect(rows.join("\n")).toMatch(/^(\d online 2 [1-9]\d+ [1-9]\d+ \S+data\n?){3}$/);
-  expect(await shown("cluster log-dirs --broker 3 --replicas")).toContain(
+  expect(await outputOf("cluster log-dirs --broker 3 --replicas")).toContain(
     `3 online lonely 0 0 ${cluster.node(3).dataDirectory}`,
   );
-  await refused("cluster log-dirs --broker 9", "there is no broker 9, only 1, 2, 3");
+  await refused("cluster log-dirs --broker 9", "Broker 9 not found. Registered brokers: 1, 2, 3");
 });
 
 describe("when a node is killed", () => {
@@ -236,7 +236,7 @@ describe("when a node is killed", () => {
     await cluster.node(3).kill();
   });
 
-  test("no group is missing from the list, not even at once", async () => {
+  test("all groups are listed, even immediately afterwards", async () => {
     const [listed, described] = await Promise.all([
       admin.listGroups(),
       admin.describeGroups(names),
@@ -246,25 +246,25 @@ describe("when a node is killed", () => {
   });
 
   test("a partition without a leader does not hide the lag of the others", async () => {
-    await using hasty = new Client({ bootstrap: cluster.bootstrap, requestTimeoutMs: 1_000 });
-    const partitions = async () => (await hasty.admin().describeGroupLag(["0"]))[0]?.partitions;
-    const unled = { topic: "lonely", lag: null, error: { code: "LEADER_NOT_AVAILABLE" } };
-    await expect.poll(partitions, patiently).toMatchObject([unled, { lag: 8 }, { lag: 8 }]);
+    await using impatient = new Client({ bootstrap: cluster.bootstrap, requestTimeoutMs: 1_000 });
+    const partitions = async () => (await impatient.admin().describeGroupLag(["0"]))[0]?.partitions;
+    const leaderless = { topic: "lonely", lag: null, error: { code: "LEADER_NOT_AVAILABLE" } };
+    await expect.poll(partitions, longTimeout).toMatchObject([leaderless, { lag: 8 }, { lag: 8 }]);
   });
 
-  test("quorum status and log-dirs say so", async () => {
+  test("quorum status and log-dirs report it as down", async () => {
     await expect
-      .poll(() => shown("quorum status"), patiently)
+      .poll(() => outputOf("quorum status"), longTimeout)
       .toContain("down: node 3; 2 of 3 voters are up, 2 are needed");
-    expect((await refused("cluster log-dirs", "may be down")).match(/online/g)).toHaveLength(2);
+    expect((await refused("cluster log-dirs", "either down")).match(/online/g)).toHaveLength(2);
   });
 
   test("it is elected again once it is back", async () => {
     const elect = "cluster elect-leaders --topic refunds";
     await refused(elect, "refunds-0: broker 3, the preferred leader, is not in sync");
     await cluster.node(3).start();
-    await expect.poll(() => shown(elect), patiently).toEqual(["refunds-0: broker 3 leads"]);
-    expect(await shown(`${elect}:0 --unclean`)).toEqual(["no election is needed"]);
+    await expect.poll(() => outputOf(elect), longTimeout).toEqual(["refunds-0: elected broker 3"]);
+    expect(await outputOf(`${elect}:0 --unclean`)).toEqual(["no election is needed"]);
     expect((await run("cluster elect-leaders --unclean")).exitCode).toBe(2);
   });
 });

@@ -14,30 +14,30 @@ async function linesOf(pieces: readonly string[], bytesMax?: number): Promise<st
   return lines;
 }
 
-test("a last line without an end counts, an end without a line does not", async () => {
+test("a final line needs no newline, and a final newline adds no line", async () => {
   expect(await linesOf([])).toEqual([]);
   expect(await linesOf(["a\nb"])).toEqual(["a", "b"]);
   expect(await linesOf(["a\nb\n"])).toEqual(["a", "b"]);
   expect(await linesOf(["\n\n"])).toEqual(["", ""]);
 });
 
-test("carriage returns are bytes like others: what is produced comes back the same", async () => {
+test("carriage returns are preserved", async () => {
   expect(await linesOf(["a\r\n"])).toEqual(["a\r"]);
 });
 
-test("law: however the input is cut, the lines are the same", async () => {
+test("the lines do not depend on how the input is chunked", async () => {
   const pieces = fc.array(fc.stringMatching(/^[a\n]{0,6}$/), { maxLength: 8 });
   await fc.assert(
-    fc.asyncProperty(pieces, async (cut) => {
-      const whole = cut.join("");
+    fc.asyncProperty(pieces, async (chunks) => {
+      const whole = chunks.join("");
       const expected = whole.split("\n");
       if (expected.at(-1) === "") expected.pop();
-      expect(await linesOf(cut.filter((piece) => piece !== ""))).toEqual(expected);
+      expect(await linesOf(chunks.filter((piece) => piece !== ""))).toEqual(expected);
     }),
   );
 });
 
-test("an endless line is refused before it fills the memory", async () => {
+test("an endless line is rejected before it exhausts memory", async () => {
   const endless = Array.from({ length: 100 }, () => "aaaa");
   await expect(linesOf(["first\n", ...endless], 40)).rejects.toThrow(
     "line 2 of the input is longer than 40 bytes",

@@ -16,11 +16,11 @@ function run(...commandLine: string[]): Promise<Finished> {
   return sordini(commandLine, { bootstrap: cluster.bootstrap });
 }
 
-/** The one segment of the one topic's partition. */
+/** Returns the path of the topic's only segment. */
 function segment(): string {
   const data = cluster.node(1).dataDirectory;
-  const folder = readdirSync(data).find((name) => /^[\w-]{22}-0$/.test(name)) as string;
-  return join(data, folder, "00000000000000000000.log");
+  const directory = readdirSync(data).find((name) => /^[\w-]{22}-0$/.test(name)) as string;
+  return join(data, directory, "00000000000000000000.log");
 }
 
 async function values(): Promise<string[]> {
@@ -28,7 +28,7 @@ async function values(): Promise<string[]> {
   return stderr === "" ? stdout.trimEnd().split("\n") : [stderr];
 }
 
-test("one replica and one bad byte: the rest can be read again, and the log goes on", async () => {
+test("repairing the only replica keeps the intact batches and allows new writes", async () => {
   await run("topic", "create", "t", "--partitions", "1", "--replication-factor", "1");
   for (const value of ["a", "b", "c"]) {
     await sordini(["produce", "t"], { bootstrap: cluster.bootstrap, stdin: `${value}\n` });
@@ -43,17 +43,17 @@ test("one replica and one bad byte: the rest can be read again, and the log goes
 
   const name = path.split("/").at(-2) as string;
   const data = node.dataDirectory;
-  const looked = await run("log", "repair", data, name);
-  expect(looked.stderr).toBe("");
-  expect(looked.stdout).toContain("kept: 2 batches");
-  expect(looked.stdout).toContain("gone: 1 offset: 1\n");
-  expect(looked.stdout).toContain("Nothing was changed.");
+  const preview = await run("log", "repair", data, name);
+  expect(preview.stderr).toBe("");
+  expect(preview.stdout).toContain("kept: 2 batches");
+  expect(preview.stdout).toContain("lost: 1 offset: 1\n");
+  expect(preview.stdout).toContain("Nothing was changed.");
   expect(readFileSync(path).equals(bytes)).toBe(true);
 
   const repaired = await run("log", "repair", data, name, "--yes");
   expect([repaired.stderr, repaired.exitCode]).toEqual(["", 0]);
-  const aside = /old files are in (\S+)/.exec(repaired.stdout)?.[1] as string;
-  expect(readFileSync(join(aside, "00000000000000000000.log")).equals(bytes)).toBe(true);
+  const backup = /old files are in (\S+)/.exec(repaired.stdout)?.[1] as string;
+  expect(readFileSync(join(backup, "00000000000000000000.log")).equals(bytes)).toBe(true);
 
   await node.start();
   expect(await values()).toEqual(["a", "c"]);
@@ -61,7 +61,7 @@ test("one replica and one bad byte: the rest can be read again, and the log goes
   expect(await values()).toEqual(["a", "c", "d"]);
 });
 
-test("a directory that is in use, or is none, is refused in a sentence", async () => {
+test("rejects a directory that is in use or is not a log directory", async () => {
   const inUse = await run("log", "repair", cluster.node(1).dataDirectory);
   expect([inUse.exitCode, inUse.stdout]).toEqual([1, ""]);
   expect(inUse.stderr).toContain("is in use by");

@@ -6,7 +6,7 @@ import { type Cluster, startCluster } from "@sordini/testing";
 import { afterEach, expect, test } from "vitest";
 import { type Finished, sordini } from "./support/binary.ts";
 
-// A quorum whose votes are gone, brought back by the command from what lies on the disks.
+// Recovers a quorum that has lost its Raft state from the data that remains on disk.
 
 let cluster: Cluster | undefined;
 
@@ -15,7 +15,7 @@ afterEach(async () => {
   cluster = undefined;
 });
 
-/** Names and contents of all that is below, but for locks and the claims of dead processes. */
+/** Hashes the names and contents of a directory tree, excluding lock files. */
 function treeOf(directory: string): string {
   const hash = createHash("sha256");
   const entries = readdirSync(directory, { recursive: true, withFileTypes: true });
@@ -43,7 +43,7 @@ async function valuesOf(bootstrap: string, topic: string): Promise<string[]> {
 const numbered = (word: string, count: number): string[] =>
   Array.from({ length: count }, (_, i) => `${word} ${i}`).toSorted();
 
-test("three controllers lose their votes, two of them everything: one is enough", async () => {
+test("recovers from one metadata log after all three controllers lose their votes", async () => {
   cluster = await startCluster({ brokers: 3 });
   const { bootstrap, nodes } = cluster;
   const run = (...line: string[]): Promise<Finished> => sordini(line, { bootstrap });
@@ -68,7 +68,7 @@ test("three controllers lose their votes, two of them everything: one is enough"
   const before = treeOf(first);
   const shown = await run("quorum", "recover", first);
   expect([shown.stderr, shown.exitCode]).toEqual(["", 0]);
-  expect(shown.stdout).toMatch(/goes furthest: entry \d+ of term \d+, 1 topic\./);
+  expect(shown.stdout).toMatch(/has the most recent metadata: entry \d+ of term \d+, 1 topic\./);
   expect(shown.stdout).toMatch(/raft-state-0 is missing.*\n[^]*Nothing was changed/);
   expect(treeOf(first)).toBe(before);
 

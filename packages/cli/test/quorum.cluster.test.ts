@@ -12,7 +12,7 @@ beforeAll(async () => {
 
 afterAll(() => cluster?.close());
 
-/** Runs a command at one node, so that it also works while others are down. */
+/** Runs a command against the cluster. */
 function run(...commandLine: string[]): Promise<Finished> {
   return sordini(commandLine, { bootstrap: cluster.bootstrap });
 }
@@ -23,7 +23,7 @@ async function quorum(): Promise<QuorumDescription> {
   return JSON.parse(stdout) as QuorumDescription;
 }
 
-test("a controller that lost its disk is replaced; then another may be lost (I14)", async () => {
+test("replacing a controller that lost its disk restores fault tolerance (I14)", async () => {
   await run("topic", "create", "before", "--replication-factor", "3");
   const { leaderId, voters } = await quorum();
   const [lost = 0, other = 0] = [1, 2, 3].filter((nodeId) => nodeId !== leaderId);
@@ -33,7 +33,7 @@ test("a controller that lost its disk is replaced; then another may be lost (I14
   rmSync(cluster.node(lost).dataDirectory, { recursive: true });
   await cluster.node(lost).start();
 
-  // It is another voter now: it observes, and its old self still stands among the voters.
+  // The node has a new directory id, so it is an observer. Its old id is still a voter.
   await expect.poll(async () => (await quorum()).observers.length, { timeout: 30_000 }).toBe(1);
   const observed = await quorum();
   expect(observed.voters).toHaveLength(3);
@@ -53,13 +53,13 @@ test("a controller that lost its disk is replaced; then another may be lost (I14
   expect(replaced.voters.map(({ nodeId }) => nodeId)).toEqual([1, 2, 3]);
   expect(replaced.observers).toEqual([]);
 
-  // Without the replacement these two would be one voter of three.
+  // Without the replacement, only one of three voters would be left.
   await cluster.node(other).kill();
   await run("topic", "create", "after", "--replication-factor", "1");
   const { stdout } = await run("topic", "list");
   expect(stdout).toMatch(/^after .*\nbefore /m);
 
-  // It need not be the leader that survives.
+  // The quorum also survives the loss of the original leader.
   await cluster.node(other).start();
   await cluster.node(leaderId).kill();
   const last = await run("topic", "create", "last", "--replication-factor", "1");

@@ -31,7 +31,7 @@ function runWith(stdin: string | Uint8Array, ...commandLine: string[]): Promise<
 describe("produce and consume", () => {
   const input = Array.from({ length: count }, (_, i) => `${i} ${"ü".repeat(i % 50)}\n`).join("");
 
-  test("a file comes back as the same file, whatever the codec", async () => {
+  test("a file survives a round trip with every codec", async () => {
     for (const codec of ["none", "gzip", "snappy", "lz4", "zstd"]) {
       const topic = `file-${codec}`;
       await run("topic", "create", topic, "--partitions", "1");
@@ -44,7 +44,7 @@ describe("produce and consume", () => {
     }
   });
 
-  test("-g goes on behind the last record that was printed", async () => {
+  test("-g resumes after the last printed record", async () => {
     await run("topic", "create", "shared", "--partitions", "1");
     await runWith("a\nb\nc\n", "produce", "shared");
     const read = (...flags: string[]) => run("consume", "shared", "-g", "us", ...flags);
@@ -53,7 +53,7 @@ describe("produce and consume", () => {
     expect(await read("--exit-at-end")).toMatchObject({ exitCode: 0, stdout: "" });
   });
 
-  test("-v names the place of every record, --from finds it again", async () => {
+  test("-v prints each record's offset, and --from reads from it", async () => {
     const { stdout } = await runWith("a\nb\nc\n", "produce", "lines", "-v", "-p", "0");
     expect(stdout).toBe("0 0\n0 1\n0 2\n");
     const read = await run("consume", "lines", "--from", "1", "-n", "1", "-f", "%o=%v");
@@ -73,7 +73,7 @@ describe("produce and consume", () => {
     expect(JSON.parse(offsets.stdout)).toMatchObject([{ start: 0, end: 3, records: 3 }]);
   });
 
-  test("what topic delete-records deletes is gone, and the rest stays", async () => {
+  test("topic delete-records removes only the records before the offset", async () => {
     await run("topic", "create", "aged", "--replication-factor", "3");
     await runWith("a\nb\nc\n", "produce", "aged");
     const deletion = ["topic", "delete-records", "aged", "--partition", "0", "--before"];
@@ -95,12 +95,12 @@ describe("produce and consume", () => {
     expect(stderr).toMatch(acks === "0" ? /^1 record sent, not ack/ : /^1 record acknowledged/);
   });
 
-  test("a reader who leaves early ends the command quietly", async () => {
+  test("exits quietly when the reader closes the pipe early", async () => {
     const { bootstrap } = cluster;
     await using consumer = new Sordini(["consume", "file-gzip"], { bootstrap });
     await expect.poll(() => consumer.stdout.length, { timeout: 20_000 }).toBeGreaterThan(0);
     consumer.process.stdout.destroy();
-    // A pipe tells only who writes, and all may have been written already.
+    // Only a write detects a closed pipe, and all records may have been written already.
     await runWith("one more\n", "produce", "file-gzip");
     const { exitCode, stderr } = await consumer.finished;
     expect([exitCode, stderr]).toEqual([0, ""]);
@@ -116,7 +116,7 @@ describe("produce and consume", () => {
     expect(await consumer.finished).toMatchObject({ exitCode: expected, stderr: "" });
   });
 
-  test("Ctrl-C during produce delivers what was read, and says so", async () => {
+  test("Ctrl-C during produce delivers the lines already read and reports them", async () => {
     const { bootstrap } = cluster;
     await using producer = new Sordini(["produce", "waiting", "-v"], { bootstrap });
     producer.process.stdin.write("one\ntwo\nthr");
@@ -128,7 +128,7 @@ describe("produce and consume", () => {
   });
 });
 
-describe("parts of topics, and copies", () => {
+describe("ranges and copies", () => {
   const at = (line: string, stdin = "") => runAt(cluster.bootstrap, line, { stdin: [stdin] });
 
   beforeAll(async () => {
@@ -165,7 +165,7 @@ describe("parts of topics, and copies", () => {
     expect(exitCode).toBe(1);
   });
 
-  test("what consume -o jsonl prints is produced again as it was", async () => {
+  test("the output of consume -o jsonl can be produced again unchanged", async () => {
     await at("produce odd -p 1 -k : -Z -H a=1 -H a=2", ":keyless\ngone:\n");
     const binary = { keyBase64: "/w==", value: "\n", headers: [{ name: "h", value: null }] };
     await at("produce odd -p 1 -i jsonl", JSON.stringify(binary));
@@ -181,14 +181,14 @@ describe("parts of topics, and copies", () => {
     expect(copy.stdout).toBe(stdout.replaceAll('"odd"', '"copy"'));
   });
 
-  test("topic delete answers for each name", async () => {
+  test("topic delete reports a result for each name", async () => {
     const { stdout, stderr, exitCode } = await at("topic delete odd nosuch copy neither");
     expect([stdout, exitCode]).toEqual(["deleted topic odd\ndeleted topic copy\n", 1]);
     expect(stderr).toMatch(/^sordini: .*nosuch.*\nsordini: .*neither.*\n$/m);
   });
 });
 
-describe("bad input is one line on stderr and 1", () => {
+describe("bad input prints one line to stderr and exits with 1", () => {
   test.each([
     ["unknown topic", ["topic", "describe", "nosuch"], /nosuch.*`sordini topic list`/],
     ["unknown topic to read", ["consume", "nosuch"], /nosuch.*`sordini topic list`/],
@@ -240,7 +240,7 @@ describe("bad input is one line on stderr and 1", () => {
     ["produce", "lines"],
     ["consume", "lines"],
     ["offsets", "lines"],
-  ])("nobody at the address: %s %s", async (...commandLine) => {
+  ])("unreachable address: %s %s", async (...commandLine) => {
     const [port] = await freePorts(1);
     const started = performance.now();
     const bootstrap = `127.0.0.1:${port}`;
@@ -252,7 +252,7 @@ describe("bad input is one line on stderr and 1", () => {
     expect([exitCode, stdout]).toEqual([1, ""]);
     const [waits, error, ...more] = stderr.split("\n");
     expect(waits).toMatch(/^sordini: waiting for .*connect ECONNREFUSED/);
-    expect(error).toMatch(/^sordini: no broker could be reached within 3\..*SORDINI_BOOTSTRAP/);
+    expect(error).toMatch(/^sordini: No broker could be reached within 3\..*SORDINI_BOOTSTRAP/);
     for (const line of [waits, error]) expect(line).toContain(bootstrap);
     expect(more).toEqual([""]);
     expect(tookMs).toBeGreaterThanOrEqual(3_000);
@@ -262,7 +262,7 @@ describe("bad input is one line on stderr and 1", () => {
 describe("after the cluster has stopped", () => {
   beforeAll(() => cluster.stop());
 
-  test("log dump shows every batch of a segment, and names the damage", async () => {
+  test("log dump shows every batch of a segment and reports corruption", async () => {
     const [segment = ""] = readdirSync(cluster.directory, { recursive: true, encoding: "utf8" })
       .filter((name) => name.endsWith("00000000000000000000.log"))
       .map((name) => join(cluster.directory, name))
@@ -274,18 +274,18 @@ describe("after the cluster has stopped", () => {
     expect([whole.stderr, whole.exitCode]).toEqual(["", 0]);
 
     truncateSync(segment, readFileSync(segment).length - 1);
-    const cut = await sordini(["log", "dump", segment]);
-    expect(cut.exitCode).toBe(1);
-    expect(cut.stderr).toMatch(/the last \d+ bytes are not a whole batch\n$/);
+    const truncated = await sordini(["log", "dump", segment]);
+    expect(truncated.exitCode).toBe(1);
+    expect(truncated.stderr).toMatch(/the last \d+ bytes are not a whole batch\n$/);
     appendFileSync(segment, Buffer.alloc(1, 0x55));
     const flipped = await sordini(["log", "dump", segment]);
     expect(flipped.exitCode).toBe(1);
-    expect(flipped.stderr).toMatch(/1 batch with a wrong CRC, the first at byte \d+\n$/);
+    expect(flipped.stderr).toMatch(/1 batch with a bad CRC, the first at byte \d+\n$/);
   });
 
   test.each([
     ["no/such.log", /^sordini: no\/such.log: no such file or directory/],
-    [".", /^sordini: \. is no file/],
+    [".", /^sordini: \. is not a file/],
     [process.execPath, /no record batch at byte 0/],
   ])("log dump %s", async (file, message) => {
     const { exitCode, stderr } = await sordini(["log", "dump", file]);

@@ -15,7 +15,7 @@ test.each([
   [12, 12],
   [12, 3],
   [3, 12],
-])("a topic of %i partitions deleted and created again with %i, at work", async (from, to) => {
+])("clients survive a topic of %i partitions being recreated with %i", async (from, to) => {
   await using client = new Client({ bootstrap: cluster.bootstrap });
   await using other = new Client({ bootstrap: cluster.bootstrap });
   const name = `again-${from}-${to}`;
@@ -49,7 +49,7 @@ test.each([
   await reading;
 });
 
-test("too small an in-sync set: produce says so within seconds, and gives up in time", async () => {
+test("produce reports too few in-sync replicas within seconds, then times out", async () => {
   await using client = new Client({ bootstrap: cluster.bootstrap });
   const config = { "min.insync.replicas": "3" };
   await client
@@ -74,9 +74,9 @@ test("too small an in-sync set: produce says so within seconds, and gives up in 
       .toMatch(/^sordini: waiting for strict-0 for \d\.\d s: 2 replicas are in sync/);
     const { exitCode, stderr } = await produce.finished;
     expect(exitCode).toBe(1);
-    expect(stderr).toContain("not acknowledged within 4000 ms");
+    expect(stderr).toContain("Not acknowledged within 4000 ms");
 
-    // One signal is all that scripts, Docker and systemd send.
+    // Docker and systemd send only one signal.
     await using stopped = new Sordini(["produce", "strict"], {
       bootstrap: cluster.bootstrap,
       stdin: "hello\n",

@@ -8,7 +8,7 @@ import { type Finished, sordini } from "./support/binary.ts";
 let cluster: Cluster;
 const metadata = mkdtempSync(join(tmpdir(), "sordini-unregister-"));
 
-// The controllers' disks are others than those of the brokers: only one of these is lost.
+// Metadata has its own directory, so that the test can delete only the broker's data.
 beforeAll(async () => {
   const nodeSettings = (nodeId: number) => ({ "metadata.log.dir": join(metadata, `${nodeId}`) });
   cluster = await startCluster({ brokers: 3, nodeSettings });
@@ -29,26 +29,26 @@ async function leaders(topic: string): Promise<(number | null)[]> {
   return partitions.map(({ leader }) => leader);
 }
 
-test("a broker that lost its disk is given up, with what only it had, and comes back", async () => {
+test("a broker that lost its disk can be unregistered and then rejoins empty", async () => {
   await run("topic", "create", "alone", "--partitions", "3", "--replication-factor", "1");
   await run("topic", "create", "shared", "--partitions", "3", "--replication-factor", "3");
   const unknown = await run("cluster", "unregister", "9");
   expect(unknown.stderr).toContain("no broker is registered with id 9");
   const alive = await run("cluster", "unregister", "2");
-  expect(alive.stderr).toContain("broker 2 is active: stop it first");
+  expect(alive.stderr).toContain("broker 2 is active. Stop it");
 
   const lost = `alone-${(await leaders("alone")).indexOf(2)}`;
   await cluster.node(2).kill();
   rmSync(cluster.node(2).dataDirectory, { recursive: true });
   const starting = cluster.node(2).start();
 
-  const asked = () => run("cluster", "unregister", "2");
+  const preview = () => run("cluster", "unregister", "2");
   await expect
-    .poll(async () => (await asked()).stdout, { timeout: 30_000 })
+    .poll(async () => (await preview()).stdout, { timeout: 30_000 })
     .toBe(
-      "broker 2 alone is in sync in 1 partition:\n" +
-        `  ${lost}: there is no other replica, all its records are given up\n\n` +
-        "Nothing was changed. --yes does it.\n",
+      "broker 2 has the only in-sync replica of 1 partition:\n" +
+        `  ${lost}: there is no other replica, so all records will be lost\n\n` +
+        "Nothing was changed. Run again with --yes to proceed.\n",
     );
   const done = await run("cluster", "unregister", "2", "--yes");
   expect(done.stdout).toContain("unregistered broker 2");

@@ -2,19 +2,19 @@ import { describe, expect, test } from "vitest";
 import { Client, ConnectionError, SordiniError } from "../src/index.ts";
 import { FakeCluster } from "./fake/fake-cluster.ts";
 
-describe("options are checked where they are given", () => {
+describe("option validation", () => {
   test.each([
-    ["", "bootstrap names no broker"],
-    ["localhost", 'bootstrap "localhost" is not host:port'],
-    ["a:1,b:99999", 'bootstrap "b:99999" is not host:port'],
+    ["", "bootstrap is empty"],
+    ["localhost", 'host:port with a port from 1 to 65535, got "localhost"'],
+    ["a:1,b:99999", 'host:port with a port from 1 to 65535, got "b:99999"'],
   ])("bootstrap %j", (bootstrap, message) => {
     expect(() => new Client({ bootstrap })).toThrow(message);
   });
 
-  test("an address that is not set, as of an environment variable", () => {
+  test("rejects an unset bootstrap, such as a missing environment variable", () => {
     const error = expect.objectContaining({
       code: "INVALID_CONFIG",
-      message: "bootstrap names no broker; give host:port",
+      message: "bootstrap is empty. Pass at least one host:port.",
     }) as Error;
     for (const bootstrap of [undefined, null, [], [undefined]]) {
       expect(() => new Client({ bootstrap } as never)).toThrow(error);
@@ -25,17 +25,17 @@ describe("options are checked where they are given", () => {
     expect(() => new Client({ bootstrap: ["[::1]:9092", " b:1 "] })).not.toThrow();
   });
 
-  test("names that mean nothing, from programs without types", async () => {
+  test("rejects unknown option names from untyped callers", async () => {
     await using client = new Client({ bootstrap: "a:1" });
     const options = { groupId: "g" } as object;
-    expect(() => client.consumer(options)).toThrow("groupId is no option of a consumer");
+    expect(() => client.consumer(options)).toThrow("Unknown option groupId for a consumer");
     expect(() => client.producer({ transactionalId: "t" } as object)).toThrow(
-      "transactionalId is no option of a producer; there are acks, batchBytes,",
+      "Unknown option transactionalId for a producer. Valid options: acks, batchBytes,",
     );
     const topic = { name: "t", settings: { "min.insync.replicas": "2" } };
     await expect(client.admin().createTopics([topic])).rejects.toMatchObject({
       code: "INVALID_CONFIG",
-      message: expect.stringMatching(/^settings is no option of a new topic; .*, config,/),
+      message: expect.stringMatching(/^Unknown option settings for a new topic\. .*, config,/),
     });
     const from = 99n as unknown as number;
     const [read] = await Promise.allSettled([client.admin().listOffsets(["t"], from)]);
@@ -44,20 +44,20 @@ describe("options are checked where they are given", () => {
 
   test("numbers, acks, codecs, groups", () => {
     const client = new Client({ bootstrap: "a:1" });
-    expect(() => client.producer({ acks: 2 as 1 })).toThrow('acks is 2; it may be "all", 1 or 0');
+    expect(() => client.producer({ acks: 2 as 1 })).toThrow('acks must be "all", 1 or 0, got 2');
     expect(() => client.producer({ acks: 1, idempotent: true })).toThrow(
-      'idempotent is true with acks: 1; it needs acks: "all"',
+      'An idempotent producer requires acks: "all", got acks: 1',
     );
-    expect(() => client.producer({ batchBytes: -1 })).toThrow("batchBytes is -1");
+    expect(() => client.producer({ batchBytes: -1 })).toThrow("batchBytes must be an integer");
     expect(() => client.producer({ compression: "brotli" as "gzip" })).toThrow(
-      'compression is "brotli"; it may be none, gzip, snappy, lz4, zstd',
+      'compression must be one of none, gzip, snappy, lz4, zstd, got "brotli"',
     );
-    expect(() => client.consumer({ group: "" })).toThrow("group has 0 characters");
+    expect(() => client.consumer({ group: "" })).toThrow("group must have 1 to 10000 characters, got 0");
     expect(() => new Client({ bootstrap: "a:1", connectTimeoutMs: 0 })).toThrow("connectTimeoutMs");
   });
 
-  // What a program in JavaScript may say, or one that is used to another client.
-  test("options that do not exist, which would do nothing", async () => {
+  // Mistakes from plain JavaScript, or from habits of other clients.
+  test("rejects unknown options instead of ignoring them", async () => {
     const client = new Client({ bootstrap: "a:1" });
     const admin = client.admin();
     const calls: [string, () => unknown][] = [
@@ -76,11 +76,11 @@ describe("options are checked where they are given", () => {
       const error: unknown = await (async () => call())().catch((reason: unknown) => reason);
       expect(error).toBeInstanceOf(SordiniError);
       expect(error).toMatchObject({ code: "INVALID_CONFIG" });
-      expect(String(error)).toContain(`${name} is no option of a`);
+      expect(String(error)).toContain(`Unknown option ${name} for`);
     }
   });
 
-  test("one thing where several are expected", async () => {
+  test("rejects a single item where an array is expected", async () => {
     await using client = new Client({ bootstrap: "a:1" });
     const admin = client.admin();
     const calls: [string, () => unknown][] = [
@@ -89,18 +89,18 @@ describe("options are checked where they are given", () => {
       ["topics to create", () => admin.createTopics({ name: "t" } as never)],
       ["topics to delete", () => admin.deleteTopics("t" as never)],
       ["topics to describe", () => admin.describeTopics("t" as never)],
-      ["topics that grow", () => admin.createPartitions({ name: "t", count: 2 } as never)],
-      ["changes of settings", () => admin.alterConfigs({ key: "k" } as never)],
+      ["topics to add partitions to", () => admin.createPartitions({ name: "t", count: 2 } as never)],
+      ["config changes", () => admin.alterConfigs({ key: "k" } as never)],
       ["resources to describe", () => admin.describeConfigs({ type: "topic" } as never)],
-      ["partitions that elect", () => admin.electLeaders({ partitions: "t" } as never)],
+      ["partitions", () => admin.electLeaders({ partitions: "t" } as never)],
       ["records to delete", () => admin.deleteRecords({ topic: "t", partition: 0 } as never)],
       ["topics and partitions", () => admin.listOffsets("t" as never, "latest")],
     ];
-    for (const [what, call] of calls) {
+    for (const [subject, call] of calls) {
       const error: unknown = await (async () => call())().catch((reason: unknown) => reason);
       expect(error).toBeInstanceOf(SordiniError);
       expect(error).toMatchObject({ code: "INVALID_CONFIG" });
-      expect(String(error)).toContain(`${what} are given as an array`);
+      expect(String(error)).toContain(`The ${subject} must be an array`);
     }
   });
 
@@ -113,26 +113,26 @@ describe("options are checked where they are given", () => {
       client.consumer().subscribe([source]).next(),
       client.admin().listOffsets(["t"], from as never),
     ];
-    // Without a position of its own, a source has the consumer's.
+    // A source with a null position falls back to the consumer's.
     for (const outcome of await Promise.allSettled(from === null ? calls.slice(1) : calls)) {
       const { reason } = outcome as PromiseRejectedResult;
       expect(reason).toBeInstanceOf(SordiniError);
-      expect(String(reason)).toMatch(/is no position: give "earliest"/);
+      expect(String(reason)).toMatch(/Invalid position .*: expected "earliest"/);
     }
   });
 
-  test("what a partition to be read cannot have", async () => {
+  test("rejects an unknown field in a partition source", async () => {
     using cluster = await FakeCluster.start(1);
     cluster.createTopic("t", 1);
     await using client = new Client({ bootstrap: cluster.bootstrap });
     const source = { topic: "t", partition: 0, offset: 5 } as never;
     const reading = client.consumer().subscribe([source]).next();
-    await expect(reading).rejects.toThrow("offset is no option of a partition");
+    await expect(reading).rejects.toThrow("Unknown option offset for a partition");
   });
 });
 
-describe("addresses that nobody answers", () => {
-  test("the error names what was tried, soon", async () => {
+describe("unreachable addresses", () => {
+  test("the error lists the addresses that were tried", async () => {
     await using client = new Client({
       bootstrap: "127.0.0.1:1,127.0.0.1:2",
       requestTimeoutMs: 1_500,
@@ -147,11 +147,11 @@ describe("addresses that nobody answers", () => {
       const { reason } = outcome as PromiseRejectedResult;
       expect(reason).toBeInstanceOf(ConnectionError);
       expect(reason).toMatchObject({ code: "NETWORK_EXCEPTION", retriable: true });
-      expect(String(reason)).toMatch(/no broker could be reached .* Tried 127\.0\.0\.1:1: .*:2: /);
+      expect(String(reason)).toMatch(/No broker could be reached .* Tried 127\.0\.0\.1:1: .*:2: /);
     }
   });
 
-  test("one that answers is enough, and one that fails later is passed over", async () => {
+  test("one reachable broker is enough, and a broker that fails later is skipped", async () => {
     using cluster = await FakeCluster.start(2);
     cluster.createTopic("t", 1);
     await using client = new Client({ bootstrap: ["127.0.0.1:1", cluster.bootstrap].join(",") });
@@ -161,9 +161,9 @@ describe("addresses that nobody answers", () => {
   });
 });
 
-test("a closed client says so", async () => {
+test("a closed client throws", async () => {
   const client = new Client({ bootstrap: "127.0.0.1:1" });
   await client.close();
   expect(() => client.producer()).toThrow(SordiniError);
-  expect(() => client.admin()).toThrow("the client is closed");
+  expect(() => client.admin()).toThrow("The client is closed");
 });

@@ -3,8 +3,8 @@ import { type AddressInfo, createServer, type Server, type Socket } from "node:n
 import { Client } from "../src/index.ts";
 import { FakeCluster } from "./fake/fake-cluster.ts";
 
-/** Takes connections and never says a word. */
-class Mute implements Disposable {
+/** A server that accepts connections but never responds. */
+class SilentServer implements Disposable {
   readonly #server: Server;
   readonly #sockets: Socket[] = [];
 
@@ -13,10 +13,10 @@ class Mute implements Disposable {
     server.on("connection", (socket) => this.#sockets.push(socket.on("error", () => undefined)));
   }
 
-  static async listen(): Promise<Mute> {
+  static async listen(): Promise<SilentServer> {
     const server = createServer().listen(0, "127.0.0.1");
     await new Promise((resolve) => server.once("listening", resolve));
-    return new Mute(server);
+    return new SilentServer(server);
   }
 
   get port(): number {
@@ -29,7 +29,7 @@ class Mute implements Disposable {
   }
 }
 
-/** What became of each promise, or "pending", after `ms`. */
+/** Returns each promise's outcome after `ms`, or "pending". */
 function within(ms: number, promises: readonly Promise<unknown>[]): Promise<unknown[]> {
   const outcomes = promises.map((promise) =>
     promise.then(
@@ -41,9 +41,9 @@ function within(ms: number, promises: readonly Promise<unknown>[]): Promise<unkn
   return Promise.all(outcomes.map((outcome) => Promise.race([outcome, timeout])));
 }
 
-test("whatever waits for a silent cluster ends when the client is closed", async () => {
-  using mute = await Mute.listen();
-  const client = new Client({ bootstrap: `127.0.0.1:${mute.port}` });
+test("closing the client settles every call to an unresponsive cluster", async () => {
+  using silent = await SilentServer.listen();
+  const client = new Client({ bootstrap: `127.0.0.1:${silent.port}` });
   const producer = client.producer();
   const consumer = client.consumer({ from: "earliest" });
   const promises = [
@@ -71,7 +71,7 @@ test("whatever waits for a silent cluster ends when the client is closed", async
   ]);
 });
 
-test("a close with less time shortens one that waits", async () => {
+test("a second close with a shorter timeout shortens the first", async () => {
   using cluster = await FakeCluster.start(1);
   cluster.createTopic("t", 1);
   cluster.onProduce = () => "ignore";
@@ -84,7 +84,7 @@ test("a close with less time shortens one that waits", async () => {
   expect(outcomes).toEqual(["CLIENT_CLOSED", "done", "done", "done"]);
 });
 
-test("a send whose wait was aborted holds up no flush", async () => {
+test("an aborted send does not block flush", async () => {
   using cluster = await FakeCluster.start(1);
   cluster.createTopic("t", 1);
   await using client = new Client({ bootstrap: cluster.bootstrap });
@@ -102,8 +102,8 @@ test("a send whose wait was aborted holds up no flush", async () => {
   expect(await within(1_000, [first, flushed])).toEqual(["done", "done"]);
 });
 
-test("a consumer that is closed ends its questions", async () => {
-  using mute = await Mute.listen();
+test("closing a consumer aborts its in-flight requests", async () => {
+  using silent = await SilentServer.listen();
   using cluster = await FakeCluster.start(1);
   cluster.createTopic("t", 1);
   await using client = new Client({ bootstrap: cluster.bootstrap });
@@ -111,7 +111,7 @@ test("a consumer that is closed ends its questions", async () => {
   const records = consumer.subscribe(["t"]);
   cluster.log("t").write([{ value: "x" }]);
   await records.next();
-  cluster.advertisedPorts.set(0, mute.port);
+  cluster.advertisedPorts.set(0, silent.port);
   await client.producer().ready("t");
   cluster.moveLeader("t", 0, 0);
   const next = records.next();

@@ -7,10 +7,10 @@ import { systemRuntime } from "../src/runtime/system-runtime.ts";
 import type { Connection, OpenStream, Transport } from "../src/runtime/transport.ts";
 import { FakeCluster } from "./fake/fake-cluster.ts";
 
-// Whatever a collaborator throws, and whenever: no exception leaves a callback of the SDK (vitest
-// fails on those), and every promise settles.
+// Whenever a dependency throws, every promise must settle and no exception may escape an SDK
+// callback. Vitest fails the run if one does.
 
-/** Throws in the call of that number (from 1) of the function of that name, and in no other. */
+/** Throws on the nth call (counted from 1) of the named function, and on no other. */
 class Trap {
   readonly #name: string;
   #left: number;
@@ -64,9 +64,9 @@ function trappedConnection(trap: Trap, real: Connection): Connection {
       const stream = real.openStream(method, {
         ...handlers,
         onMessage: (message) => {
-          // What no broker says: the SDK's own handler then throws.
-          const isNonsense = trapSprings(trap, "message");
-          handlers.onMessage(isNonsense ? (null as unknown as typeof message) : message);
+          // An invalid message makes the SDK's own handler throw.
+          const isInvalid = trapSprings(trap, "message");
+          handlers.onMessage(isInvalid ? (null as unknown as typeof message) : message);
           if (trapSprings(trap, "broken") && count++ === 0) stream.cancel();
         },
       });
@@ -98,7 +98,7 @@ function trappedStream<S extends OpenStream<never>>(trap: Trap, real: S): S {
   } as S;
 }
 
-/** Sends, reads, flushes and closes. Every promise of it settles within `msMax`. */
+/** Sends, reads, flushes and closes. Resolves to the outcome of every call. */
 async function use(client: ClientApi, cluster: FakeCluster, trap: Trap): Promise<unknown[]> {
   const producer = client.producer({
     deliveryTimeoutMs: 1_000,
@@ -191,12 +191,12 @@ describe.each(collaborators)("%s", (name) => {
       new Promise((resolve) => setTimeout(resolve, 4_000, "some promise never settled")),
     ]);
     expect(outcomes).toBeInstanceOf(Array);
-    const strange = (outcomes as unknown[]).filter(
+    const unexpected = (outcomes as unknown[]).filter(
       (outcome) =>
         outcome instanceof Error &&
         !(outcome instanceof SordiniError) &&
         !outcome.message.endsWith("has thrown"),
     );
-    expect(strange).toEqual([]);
+    expect(unexpected).toEqual([]);
   });
 });

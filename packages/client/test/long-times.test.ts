@@ -4,12 +4,12 @@ import { Client } from "../src/index.ts";
 import { systemRuntime } from "../src/runtime/system-runtime.ts";
 import { FakeCluster } from "./fake/fake-cluster.ts";
 
-// "For ever" is a time that people give. Neither Node's timers nor gRPC's deadlines hold it.
+// Users pass huge timeouts to mean "forever", but those overflow Node's timers and gRPC deadlines.
 
 const dayMs = 86_400_000;
 
 test.each([25 * dayMs, 40 * dayMs, 2 ** 32, Number.MAX_SAFE_INTEGER])(
-  "times of %d ms are no short ones",
+  "timeouts of %d ms do not overflow",
   async (ms) => {
     using cluster = await FakeCluster.start(1);
     cluster.onProduce = () => sleep(20, "append" as const);
@@ -33,7 +33,7 @@ test.each([25 * dayMs, 40 * dayMs, 2 ** 32, Number.MAX_SAFE_INTEGER])(
   },
 );
 
-test("a producer that closes without a time limit sends what it has", async () => {
+test("close with an infinite timeout delivers buffered records", async () => {
   using cluster = await FakeCluster.start(1);
   cluster.createTopic("t", 1);
   cluster.onProduce = () => sleep(20, "append" as const);
@@ -44,7 +44,7 @@ test("a producer that closes without a time limit sends what it has", async () =
   expect(await sent).toMatchObject({ offset: 0 });
 });
 
-test("the SDK's timers hold a wait of 40 days", () => {
+test("the SDK's timers support a delay of 40 days", () => {
   vi.useFakeTimers();
   try {
     const { timers } = systemRuntime({ clientId: "test", connectTimeoutMs: 1 });

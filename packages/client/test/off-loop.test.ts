@@ -10,21 +10,21 @@ const bytesMax = whole.length;
 describe.each([
   ["gzip", gzipSync],
   ["zstd", zstdCompressSync],
-] as const)("a large block of several %s streams", (codec, pack) => {
-  const bytes = Buffer.concat(parts.map((part) => pack(part)));
+] as const)("a large block of several %s streams", (codec, compress) => {
+  const bytes = Buffer.concat(parts.map((part) => compress(part)));
 
-  test("is unpacked to its end", async () => {
-    const unpacked = await decompressOffLoop(codec, { bytes, bytesMax });
-    expect(Buffer.from(unpacked).toString()).toBe(whole);
+  test("is decompressed completely", async () => {
+    const decompressed = await decompressOffLoop(codec, { bytes, bytesMax });
+    expect(Buffer.from(decompressed).toString()).toBe(whole);
   });
 
-  test("is bounded as a whole", async () => {
-    const unpacking = decompressOffLoop(codec, { bytes, bytesMax: bytesMax - 1 });
-    await expect(unpacking).rejects.toThrow(MalformedError);
+  test("is limited by its total size", async () => {
+    const decompressing = decompressOffLoop(codec, { bytes, bytesMax: bytesMax - 1 });
+    await expect(decompressing).rejects.toThrow(MalformedError);
   });
 });
 
-test("a small block of many zstd frames is as much work as a large one", async () => {
+test("a small block with many zstd frames goes to the thread pool", async () => {
   const few = Buffer.concat(Array.from({ length: 4 }, () => zstdCompressSync("x")));
   const many = Buffer.concat(Array.from({ length: 250 }, () => few));
   expect(isForOffLoop("zstd", few)).toBe(false);

@@ -16,8 +16,8 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { nodeCompression } from "@sordini/compression";
 
-// What other JavaScript clients encode, we read; what we encode, they read. Neither checks a CRC,
-// so that ours is checked by validateProduced on their batches and by @node-rs/crc32 on ours.
+// Checks that we and other JavaScript clients can read each other's batches. Those clients do not
+// verify CRCs, so our CRC is tested by running validateProduced on their batches.
 
 interface PlainRecord {
   readonly timestamp: number;
@@ -51,14 +51,14 @@ function ours(records: readonly PlainRecord[], codec: CompressionCodec): Uint8Ar
   return builder.build({ crc32c, compressWith, producer: { id: 77, epoch: 1, baseSequence: 5 } });
 }
 
-/** Takes the bytes as a broker does, then reads every record as a consumer does. */
+/** Validates the bytes as a broker would, then reads every record as a consumer would. */
 function readByUs(bytes: Uint8Array): PlainRecord[] {
   const limits = { batchBytesMax: 1 << 20, batchCountMax: 1 };
   expect(validateProduced(bytes, crc32c, limits)).toHaveLength(1);
   const read: PlainRecord[] = [];
   for (const batch of iterateBatches(bytes)) {
-    const unpack = { compression: nodeCompression, bytesMax: 1 << 20 };
-    const records = recordBytesOf(bytes, batch, unpack);
+    const decompression = { compression: nodeCompression, bytesMax: 1 << 20 };
+    const records = recordBytesOf(bytes, batch, decompression);
     expect(validateRecords(records, batch.header)).toBeUndefined();
     for (const record of iterateRecords(records, batch.header)) {
       const headers = record.readHeaders().map(({ key, value }) => [key, asText(value)]);
@@ -125,7 +125,7 @@ function writtenByPlatformatic(
   const messages = records.map(({ timestamp, key, value, headers }) => ({
     topic: "t",
     timestamp: BigInt(timestamp),
-    // Its types know no null, its encoder does: a tombstone is a message with a null value.
+    // The library's types exclude null, but its encoder accepts it for tombstones.
     key: asBuffer(key) as Buffer,
     value: asBuffer(value) as Buffer,
     headers: new Map(
@@ -136,7 +136,7 @@ function writtenByPlatformatic(
   return Uint8Array.from(writer.buffer);
 }
 
-// kafkajs has no types for what lies inside; these are the parts that its produce and fetch use.
+// kafkajs has no types for its internals, so these declare the parts that we use.
 interface KafkajsEncoder {
   readonly buffer: Buffer;
 }
@@ -167,7 +167,7 @@ const { CompressionCodecs } = require("kafkajs") as {
   CompressionCodecs: Record<number, () => KafkajsCodec>;
 };
 
-// It has gzip built in; the others are plugged in, as its users plug in theirs.
+// kafkajs only includes gzip. The other codecs are registered as its users would do.
 for (const codec of ["snappy", "lz4", "zstd"] as const) {
   CompressionCodecs[codecNumber(codec)] = () => ({
     compress: async ({ buffer }) => Buffer.from(nodeCompression.compress(codec, buffer)),

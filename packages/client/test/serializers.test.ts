@@ -2,7 +2,7 @@ import { utf8Encode } from "@sordini/base";
 import { describe, expect, test } from "vitest";
 import { bytes, json, SerializationError, type StandardSchema, string } from "../src/index.ts";
 
-/** A schema as libraries offer them: text in, a length out. */
+/** A Standard Schema that accepts a string and transforms it to its length. */
 const lengthOf: StandardSchema<string, number> = {
   "~standard": {
     version: 1,
@@ -34,19 +34,19 @@ describe("serdes", () => {
     expect(serde.serialize("four")).toBe('"four"');
     expect(serde.deserialize(utf8Encode('"four"'))).toBe(4);
     expect(() => serde.serialize(4 as unknown as string)).toThrow(
-      "does not follow its schema: a.0: not text; at all",
+      "does not match its schema: a.0: not text; at all",
     );
     expect(() => serde.deserialize(utf8Encode("4"))).toThrow(SerializationError);
   });
 
-  test("what JSON turns into something that its schema refuses is not sent", () => {
+  test("rejects a value that would fail its schema after a JSON round trip", () => {
     const validate = (value: unknown) =>
       value instanceof Date ? { value } : { issues: [{ message: "no date" }] };
     const date: StandardSchema = { "~standard": { version: 1, vendor: "test", validate } };
-    expect(() => json(date).serialize(new Date(0))).toThrow("when it is read from JSON: no date");
+    expect(() => json(date).serialize(new Date(0))).toThrow("after a JSON round trip: no date");
   });
 
-  test("a schema that validates asynchronously is refused", () => {
+  test("a schema that validates asynchronously is rejected", () => {
     const later: StandardSchema = {
       "~standard": { version: 1, vendor: "test", validate: async (value) => ({ value }) },
     };

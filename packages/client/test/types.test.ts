@@ -28,8 +28,8 @@ function orderSerde() {
 
 // Never called: the compiler is the test.
 async function typed() {
-  const place = await producer.send(orders, { key: "u1", value: { id: "1", placedAt: "today" } });
-  expectTypeOf(place.offset).toEqualTypeOf<number>();
+  const metadata = await producer.send(orders, { key: "u1", value: { id: "1", placedAt: "today" } });
+  expectTypeOf(metadata.offset).toEqualTypeOf<number>();
   await producer.send(orders, { key: null, value: null });
   // @ts-expect-error an order has an id
   await producer.send(orders, { value: { placedAt: "today" } });

@@ -7,8 +7,8 @@ const unhandled = vi.fn();
 beforeEach(() => void process.on("unhandledRejection", unhandled));
 afterEach(() => void process.off("unhandledRejection", unhandled));
 
-// It was under way already: its own end, later, would have been the end of the user's program.
-test("what is waited for is heard, also when there is no timer for the wait", async () => {
+// The promise is already running, so an unhandled rejection would crash the application.
+test("within handles the promise's rejection even if creating the timer throws", async () => {
   const timers = {
     soon: () => {},
     after: () => {

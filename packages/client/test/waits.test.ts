@@ -2,11 +2,11 @@ import { connect, createServer } from "node:net";
 import { describe, expect, test } from "vitest";
 import { Client, type Waiting } from "../src/index.ts";
 import { FakeCluster } from "./fake/fake-cluster.ts";
-import { leapingClient } from "./fake/leaping-client.ts";
+import { clientWithClock } from "./fake/leaping-client.ts";
 
 /**
- * A port that nobody listens on, and nobody else is given while the tests run: the other end of a
- * connection has it.
+ * A port that refuses connections and cannot be reassigned during the tests, because it is the
+ * client end of an open connection.
  */
 const closedPort = await new Promise<number>((resolve) => {
   const server = createServer(({ remotePort }) => resolve(remotePort as number));
@@ -24,12 +24,12 @@ async function failureOf(promise: Promise<unknown>): Promise<Error> {
   );
 }
 
-interface World extends AsyncDisposable {
+interface Fixture extends AsyncDisposable {
   readonly cluster: FakeCluster;
   readonly client: Client;
 }
 
-async function world(): Promise<World> {
+async function setUp(): Promise<Fixture> {
   const cluster = await FakeCluster.start(1);
   cluster.createTopic("t", 1);
   const client = new Client({ bootstrap: cluster.bootstrap, requestTimeoutMs: 3_000 });
@@ -43,58 +43,58 @@ async function world(): Promise<World> {
   };
 }
 
-describe.concurrent("while no broker answers", () => {
-  test("records wait until their deadline, and it is told what for", async () => {
+describe.concurrent("while no broker is reachable", () => {
+  test("records wait until their deadline, and the wait is reported", async () => {
     const port = closedPort;
-    const heard: Waiting[] = [];
+    const reports: Waiting[] = [];
     await using client = new Client({
       bootstrap: `127.0.0.1:${port},127.0.0.1:${port}`,
       connectTimeoutMs: 100,
     });
     const producer = client.producer({
       deliveryTimeoutMs: 3_000,
-      onWaiting: (waiting) => heard.push(waiting),
+      onWaiting: (waiting) => reports.push(waiting),
     });
     const startMs = performance.now();
     const error = await failureOf(producer.send("t", { value: "x" }));
     expect(performance.now() - startMs).toBeGreaterThanOrEqual(2_999);
-    const why = `127.0.0.1:${port}: connect ECONNREFUSED 127.0.0.1:${port}`;
-    expect(error.message).toMatch(/^no broker could be reached within \d+\.\d s\. Tried /);
-    expect(error.message).toMatch(new RegExp(`${why}$`));
+    const reason = `127.0.0.1:${port}: connect ECONNREFUSED 127.0.0.1:${port}`;
+    expect(error.message).toMatch(/^No broker could be reached within \d+\.\d s\. Tried /);
+    expect(error.message).toMatch(new RegExp(`${reason}$`));
     expect(error).toMatchObject({ code: "NETWORK_EXCEPTION", retriable: true });
-    expect(heard).toHaveLength(1);
-    expect(heard[0]).toMatchObject({ topic: "t", partition: null, partitions: 0 });
-    expect(heard[0]?.attempts).toBeGreaterThan(1);
-    expect(heard[0]?.message).toMatch(/^waiting for topic "t" for \d+\.\d s: /);
-    expect(heard[0]?.message).toContain(why);
+    expect(reports).toHaveLength(1);
+    expect(reports[0]).toMatchObject({ topic: "t", partition: null, partitions: 0 });
+    expect(reports[0]?.attempts).toBeGreaterThan(1);
+    expect(reports[0]?.message).toMatch(/^waiting for topic "t" for \d+\.\d s: /);
+    expect(reports[0]?.message).toContain(reason);
   });
 
   test("each record has its own deadline", async () => {
-    const { client, leap } = leapingClient({ bootstrap: `127.0.0.1:${closedPort}` });
+    const { client, advanceClock } = clientWithClock({ bootstrap: `127.0.0.1:${closedPort}` });
     const producer = client.producer({ deliveryTimeoutMs: 600_000 });
     const failed: string[] = [];
     const send = (value: string): Promise<unknown> =>
       producer.send("t", { value }).catch(() => failed.push(value));
     const first = send("a");
-    leap(400_000);
+    advanceClock(400_000);
     const second = send("b");
-    leap(300_000);
+    advanceClock(300_000);
     await first;
     expect(failed).toEqual(["a"]);
-    leap(400_000);
+    advanceClock(400_000);
     await second;
     expect(failed).toEqual(["a", "b"]);
     await client.close();
   });
 
-  test.each(["listTopics", "createTopics", "listOffsets"] as const)("%s tells it", async (call) => {
+  test.each(["listTopics", "createTopics", "listOffsets"] as const)("%s reports it", async (call) => {
     const port = closedPort;
-    const heard: Waiting[] = [];
+    const reports: Waiting[] = [];
     await using client = new Client({
       bootstrap: `127.0.0.1:${port}`,
       connectTimeoutMs: 100,
       requestTimeoutMs: 3_000,
-      onWaiting: (waiting) => heard.push(waiting),
+      onWaiting: (waiting) => reports.push(waiting),
     });
     const admin = client.admin();
     const called = {
@@ -102,39 +102,39 @@ describe.concurrent("while no broker answers", () => {
       createTopics: () => admin.createTopics([{ name: "t" }]),
       listOffsets: () => admin.listOffsets(["t"], "latest"),
     }[call]();
-    const why = `127.0.0.1:${port}: connect ECONNREFUSED 127.0.0.1:${port}`;
+    const reason = `127.0.0.1:${port}: connect ECONNREFUSED 127.0.0.1:${port}`;
     const error = await failureOf(called);
-    expect(error.message).toMatch(/^no broker could be reached within \d+\.\d s\. Tried /);
-    expect(error.message).toMatch(new RegExp(`${why}$`));
-    const what = call === "listOffsets" ? 'topic "t"' : "a broker";
-    expect(heard.map(({ message }) => message)).toEqual([
-      expect.stringMatching(`^waiting for ${what} for \\d+\\.\\d s: ${why}$`),
+    expect(error.message).toMatch(/^No broker could be reached within \d+\.\d s\. Tried /);
+    expect(error.message).toMatch(new RegExp(`${reason}$`));
+    const subject = call === "listOffsets" ? 'topic "t"' : "a broker";
+    expect(reports.map(({ message }) => message)).toEqual([
+      expect.stringMatching(`^waiting for ${subject} for \\d+\\.\\d s: ${reason}$`),
     ]);
   });
 
-  test("a cluster that starts later is found by whoever waits", async () => {
+  test("pending calls succeed once the cluster starts", async () => {
     using cluster = await FakeCluster.start(1);
     cluster.createTopic("t", 1);
     cluster.broker(0).close();
     const client = new Client({ bootstrap: cluster.bootstrap, connectTimeoutMs: 100 });
     const admin = client.admin();
-    const heard = Promise.withResolvers<Waiting>();
-    const consumer = client.consumer({ from: "earliest", onWaiting: heard.resolve });
+    const reports = Promise.withResolvers<Waiting>();
+    const consumer = client.consumer({ from: "earliest", onWaiting: reports.resolve });
     const waiting = Promise.all([
       client.producer().send("t", { value: "x" }),
       consumer.subscribe(["t"]).next(),
       admin.listTopics(),
       admin.createTopics([{ name: "u" }]),
     ]);
-    expect((await heard.promise).message).toContain("connect ECONNREFUSED");
+    expect((await reports.promise).message).toContain("connect ECONNREFUSED");
     await cluster.broker(0).listen();
-    const [place, record] = await waiting;
-    expect(place).toMatchObject({ offset: 0 });
+    const [metadata, record] = await waiting;
+    expect(metadata).toMatchObject({ offset: 0 });
     expect(record.done).toBe(false);
     await client.close();
   });
 
-  test("a producer that is closed gives up what waits, and asks no longer", async () => {
+  test("closing a producer fails its waiting records", async () => {
     const client = new Client({ bootstrap: `127.0.0.1:${closedPort}` });
     const producer = client.producer();
     const sent = failureOf(producer.send("t", { value: "x" }));
@@ -145,19 +145,19 @@ describe.concurrent("while no broker answers", () => {
 });
 
 test.concurrent("the client reports that it is waiting for an unknown topic", async () => {
-  await using w = await world();
-  const heard: string[] = [];
+  await using w = await setUp();
+  const reports: string[] = [];
   const producer = w.client.producer({
     topicTimeoutMs: 3_000,
-    onWaiting: ({ message }) => heard.push(message),
+    onWaiting: ({ message }) => reports.push(message),
   });
   const error = await failureOf(producer.send("ordesr", { value: "x" }));
   expect(error).toMatchObject({ code: "UNKNOWN_TOPIC_OR_PARTITION", topic: "ordesr" });
-  expect(heard).toEqual([expect.stringMatching(/^waiting for topic "ordesr" for \d+\.\d s: /)]);
+  expect(reports).toEqual([expect.stringMatching(/^waiting for topic "ordesr" for \d+\.\d s: /)]);
 });
 
 test.concurrent("the client waits longer for starting brokers than for a topic", async () => {
-  await using w = await world();
+  await using w = await setUp();
   let isStarting = true;
   w.cluster.onMetadata = () => (isStarting ? "LEADER_NOT_AVAILABLE" : null);
   const producer = w.client.producer({ topicTimeoutMs: 100 });
@@ -168,71 +168,71 @@ test.concurrent("the client waits longer for starting brokers than for a topic",
 });
 
 test.concurrent("an unreachable leader is reported with its connection error", async () => {
-  await using w = await world();
+  await using w = await setUp();
   const port = closedPort;
   w.cluster.advertisedPorts.set(0, port);
-  const heard: Waiting[] = [];
+  const reports: Waiting[] = [];
   const producer = w.client.producer({
     deliveryTimeoutMs: 3_000,
-    onWaiting: (waiting) => heard.push(waiting),
+    onWaiting: (waiting) => reports.push(waiting),
   });
   const sent = producer.send("t", { value: "x" });
   const error = (await sent.catch((e: unknown) => e)) as Error;
-  const why =
+  const reason =
     `127.0.0.1:${port}: connect ECONNREFUSED 127.0.0.1:${port}; ` +
-    `the cluster answers at ${w.cluster.bootstrap}, so this broker may be down; ` +
-    "if it never could be reached from here, it advertises a wrong address " +
+    `the cluster is reachable at ${w.cluster.bootstrap}, so this broker is either down or ` +
+    "advertises an address that this client cannot reach " +
     "(see advertised.listeners)";
   expect(error.message).toMatch(
-    /^not acknowledged within 3000 ms after \d+ attempts; last error: /,
+    /^Not acknowledged within 3000 ms after \d+ attempts; last error: /,
   );
-  expect(error.message).toContain(why);
+  expect(error.message).toContain(reason);
   expect(error).toMatchObject({ cause: { code: "NETWORK_EXCEPTION" } });
-  expect(heard).toHaveLength(1);
-  expect(heard[0]).toMatchObject({ topic: "t", partition: 0, partitions: 1 });
-  expect(heard[0]?.attempts).toBeGreaterThan(1);
-  expect(heard[0]?.message).toMatch(/^waiting for t-0 for \d+\.\d s: /);
-  expect(heard[0]?.message).toContain(why);
+  expect(reports).toHaveLength(1);
+  expect(reports[0]).toMatchObject({ topic: "t", partition: 0, partitions: 1 });
+  expect(reports[0]?.attempts).toBeGreaterThan(1);
+  expect(reports[0]?.message).toMatch(/^waiting for t-0 for \d+\.\d s: /);
+  expect(reports[0]?.message).toContain(reason);
 });
 
 test.concurrent.each([0, "earliest"] as const)("a read from %j reports it too", async (from) => {
-  await using w = await world();
+  await using w = await setUp();
   const port = closedPort;
   w.cluster.advertisedPorts.set(0, port);
-  const heard = Promise.withResolvers<Waiting>();
-  const consumer = w.client.consumer({ from, onWaiting: heard.resolve });
+  const reports = Promise.withResolvers<Waiting>();
+  const consumer = w.client.consumer({ from, onWaiting: reports.resolve });
   const next = consumer.subscribe(["t"]).next();
-  const { message } = await heard.promise;
+  const { message } = await reports.promise;
   expect(message).toContain(`connect ECONNREFUSED 127.0.0.1:${port}`);
-  expect(message).toContain("this broker may be down; if it never could be reached");
+  expect(message).toContain("this broker is either down or advertises");
   await consumer.close();
   expect((await next).done).toBe(true);
 });
 
 test.concurrent("the client reports that it is waiting for in-sync replicas", async () => {
-  await using w = await world();
+  await using w = await setUp();
   w.cluster.onProduce = () => ({ error: "NOT_ENOUGH_REPLICAS" });
-  const heard = Promise.withResolvers<Waiting>();
-  const producer = w.client.producer({ onWaiting: heard.resolve });
+  const reports = Promise.withResolvers<Waiting>();
+  const producer = w.client.producer({ onWaiting: reports.resolve });
   const sent = producer.send("t", { value: "x" });
-  expect(await heard.promise).toMatchObject({ error: { code: "NOT_ENOUGH_REPLICAS" } });
+  expect(await reports.promise).toMatchObject({ error: { code: "NOT_ENOUGH_REPLICAS" } });
   w.cluster.onProduce = () => "append";
   expect(await sent).toMatchObject({ offset: 0 });
 });
 
 test.concurrent("the client reports that it is waiting for a response", async () => {
-  await using w = await world();
+  await using w = await setUp();
   w.cluster.onProduce = () => "ignore";
-  const heard = Promise.withResolvers<Waiting>();
-  const producer = w.client.producer({ onWaiting: heard.resolve, deliveryTimeoutMs: 3_000 });
+  const reports = Promise.withResolvers<Waiting>();
+  const producer = w.client.producer({ onWaiting: reports.resolve, deliveryTimeoutMs: 3_000 });
   producer.send("t", { value: "x" }).catch(() => {});
-  expect((await heard.promise).message).toMatch(/^waiting for t-0 for \d+\.\d s: no answer yet$/);
+  expect((await reports.promise).message).toMatch(/^waiting for t-0 for \d+\.\d s: no response yet$/);
 });
 
 test.concurrent("idle and recovered partitions are not reported as waiting", async () => {
-  await using w = await world();
-  const heard: Waiting[] = [];
-  const onWaiting = (waiting: Waiting): unknown => heard.push(waiting);
+  await using w = await setUp();
+  const reports: Waiting[] = [];
+  const onWaiting = (waiting: Waiting): unknown => reports.push(waiting);
   const producer = w.client.producer({ onWaiting });
   await producer.send("t", { value: "x" });
   const records = w.client.consumer({ from: "earliest", onWaiting }).subscribe(["t"]);
@@ -241,8 +241,8 @@ test.concurrent("idle and recovered partitions are not reported as waiting", asy
   await new Promise((resolve) => setTimeout(resolve, 300));
   await w.cluster.broker(0).listen();
   const next = records.next();
-  await new Promise((resolve) => setTimeout(resolve, 3_500)); // it is well, but nothing comes
-  expect(heard).toEqual([]);
+  await new Promise((resolve) => setTimeout(resolve, 3_500)); // The partition is healthy but idle.
+  expect(reports).toEqual([]);
   await producer.send("t", { value: "y" });
   expect((await next).done).toBe(false);
 });

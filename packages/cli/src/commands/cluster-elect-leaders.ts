@@ -28,7 +28,9 @@ export function clusterElectLeaders(context: Context): Command {
     .option("--unclean", "Elect an out-of-sync replica if there is no leader; may lose records")
     .action(async ({ topic: named, unclean = false }: Options, command: Command) => {
       if (unclean && named === undefined) {
-        command.error("error: --unclean requires --topic, because it may lose acknowledged records");
+        command.error(
+          "error: --unclean requires --topic, because it may lose acknowledged records",
+        );
       }
       await withAdmin(context, command, async (admin) => {
         const chosen = named === undefined ? {} : { partitions: await partitionsOf(admin, named) };

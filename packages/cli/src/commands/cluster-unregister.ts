@@ -69,7 +69,8 @@ function description(broker: number, atRisk: readonly AtRiskPartition[]): string
     if (successors.length > 0) {
       return `${nameOf(each)}: broker ${successors[0]} will lead, and may lack recent records`;
     }
-    if (fencedReplicas.length > 0) return `${nameOf(each)}: start broker ${fencedReplicas.join(" or ")} first`;
+    if (fencedReplicas.length > 0)
+      return `${nameOf(each)}: start broker ${fencedReplicas.join(" or ")} first`;
     return `${nameOf(each)}: there is no other replica, so all records will be lost`;
   });
   return [heading, ...lines.map((line) => `  ${line}`), ""].join("\n");
@@ -77,7 +78,9 @@ function description(broker: number, atRisk: readonly AtRiskPartition[]): string
 
 /** Elects the surviving replicas first, so that the broker cannot return empty and lead. */
 async function electSuccessors(admin: Admin, atRisk: readonly AtRiskPartition[]): Promise<void> {
-  const waiting = atRisk.filter(({ successors, fencedReplicas }) => successors.length + fencedReplicas.length > 0);
+  const waiting = atRisk.filter(
+    ({ successors, fencedReplicas }) => successors.length + fencedReplicas.length > 0,
+  );
   const blocked = waiting.filter(({ successors }) => successors.length === 0);
   if (blocked.length > 0) {
     const names = blocked.map(nameOf).join(", ");

@@ -47,7 +47,8 @@ export function clusterWait(context: Context): Command {
         for (let pauseMs = pauseMsMin; ; pauseMs = Math.min(2 * pauseMs, pauseMsMax)) {
           const { isReady, state } = await checkReadiness(admin, options);
           if (isReady) return write(context.stdout, `${state}\n`);
-          if (deadline.aborted) throw new UserError(`timed out: ${state} (raise --timeout to wait longer)`);
+          if (deadline.aborted)
+            throw new UserError(`timed out: ${state} (raise --timeout to wait longer)`);
           if (pauseMs === pauseMsMax && state !== lastReported) {
             context.stderr.write(`sordini: waiting: ${state}\n`);
             lastReported = state;

@@ -1,7 +1,12 @@
 import type { Command } from "commander";
 import type { ConfigEntry } from "@sordini/client";
 import { adminCommand, withAdmin } from "../command.ts";
-import { type ResourceOptions, selectedResource, resourceLabel, withResourceOptions } from "../config-resource.ts";
+import {
+  type ResourceOptions,
+  selectedResource,
+  resourceLabel,
+  withResourceOptions,
+} from "../config-resource.ts";
 import type { Context } from "../context.ts";
 import { type OutputFormat, outputOption, printListing } from "../output/listing.ts";
 import type { Column } from "../output/table.ts";

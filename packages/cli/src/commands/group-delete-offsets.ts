@@ -16,7 +16,11 @@ export function groupDeleteOffsets(context: Context): Command {
     ],
   })
     .argument("<group>")
-    .requiredOption("--topic <topic>", "The TOPIC or TOPIC:0,1,2 to delete offsets for; repeatable", topicsOrPartitions)
+    .requiredOption(
+      "--topic <topic>",
+      "The TOPIC or TOPIC:0,1,2 to delete offsets for; repeatable",
+      topicsOrPartitions,
+    )
     .action(async (group: string, options: { topic: TopicsOrPartitions }, command: Command) => {
       await withAdmin(context, command, async (admin) => {
         const deletion = admin.deleteGroupOffsets(group, options.topic);
@@ -25,7 +29,12 @@ export function groupDeleteOffsets(context: Context): Command {
             await write(context.stdout, `deleted the offset of ${nameOf(topicPartition)}\n`);
           }
         });
-        const found = new Set((await deletion).flatMap((topicPartition) => [topicPartition.topic, nameOf(topicPartition)]));
+        const found = new Set(
+          (await deletion).flatMap((topicPartition) => [
+            topicPartition.topic,
+            nameOf(topicPartition),
+          ]),
+        );
         const missing = options.topic.map(nameOf).filter((name) => !found.has(name));
         if (missing.length === 0) return;
         throw new UserError(`group ${group} has no committed offset in ${missing.join(", ")}`);

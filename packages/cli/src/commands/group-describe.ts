@@ -76,6 +76,8 @@ function totalLag(partitions: readonly GroupPartitionLag[]): string {
 /** Formats an assignment as `orders:0,2;refunds:1`. */
 function assignmentText(assignment: readonly TopicPartition[]): string {
   return [...Map.groupBy(assignment, ({ topic }) => topic)]
-    .map(([topic, partitions]) => `${topic}:${partitions.map(({ partition }) => partition).join(",")}`)
+    .map(
+      ([topic, partitions]) => `${topic}:${partitions.map(({ partition }) => partition).join(",")}`,
+    )
     .join(";");
 }

@@ -54,7 +54,8 @@ async function readBatches(file: string): Promise<Contents> {
     import("node:fs/promises"),
   ]);
   const stats = await stat(file); // Node's own error names a missing file.
-  if (!stats.isFile()) throw new UserError(`${file} is not a file. Specify one segment (NAME.log).`);
+  if (!stats.isFile())
+    throw new UserError(`${file} is not a file. Specify one segment (NAME.log).`);
   const batches: DumpedBatch[] = [];
   const ports = { files: new NodeFiles(), crc32c: systemCrc32c };
   try {

@@ -72,7 +72,10 @@ async function repairAll(
     const name = logDirectoryName(id);
     const reason = corrupt.find((each) => logDirectoryName(each.id) === name)?.reason;
     await write(stdout, `${name}: ${reason ?? "not marked corrupt"}\n`);
-    await write(stdout, await (shouldApply ? applyRepair(directory, id) : previewRepair(directory, id)));
+    await write(
+      stdout,
+      await (shouldApply ? applyRepair(directory, id) : previewRepair(directory, id)),
+    );
   }
   if (shouldApply) return;
   await write(

@@ -76,7 +76,10 @@ export function produce(context: Context): Command {
 const codecs: readonly CompressionCodec[] = ["none", "gzip", "snappy", "lz4", "zstd"];
 
 function withLineFormat(command: Command): Command {
-  const input = new Option("-i, --input <format>", "Read text, or the output of `consume -o jsonl`");
+  const input = new Option(
+    "-i, --input <format>",
+    "Read text, or the output of `consume -o jsonl`",
+  );
   const keep = new Option("--keep-partition", "With -i jsonl, use each line's partition field");
   return command
     .addOption(input.choices(["text", "jsonl"]).default("text"))
@@ -86,7 +89,11 @@ function withLineFormat(command: Command): Command {
       keySeparator,
     )
     .option("-Z, --empty-as-null", "Send an empty key as null, and an empty value as a tombstone")
-    .option("-H, --header <name=value>", "Add a header to all records; repeatable", collected(header))
+    .option(
+      "-H, --header <name=value>",
+      "Add a header to all records; repeatable",
+      collected(header),
+    )
     .option("-p, --partition <number>", "Send to this partition (default: by key)", wholeNumber(0))
     .addOption(keep.conflicts("partition"));
 }

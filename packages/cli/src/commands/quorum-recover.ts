@@ -67,7 +67,10 @@ export function quorumRecover(context: Context): Command {
           });
           await write(context.stdout, describePlan(plan, context));
           if (options.yes !== true) {
-            await write(context.stdout, "\nNothing was changed. Run again with --yes to proceed.\n");
+            await write(
+              context.stdout,
+              "\nNothing was changed. Run again with --yes to proceed.\n",
+            );
             return;
           }
           await write(context.stdout, describeDone(plan, await carryOut(plan)));

@@ -49,7 +49,8 @@ export function topicDeleteRecords(context: Context): Command {
         const sources = partitions?.map((partition) => ({ topic, partition })) ?? [topic];
         const planned = await planDeletions(admin, sources, before);
         if (!dryRun) return deleteAll(context, admin, planned);
-        for (const deletion of planned) await write(context.stdout, `${describeDeletion(deletion, "would delete")}\n`);
+        for (const deletion of planned)
+          await write(context.stdout, `${describeDeletion(deletion, "would delete")}\n`);
       });
     });
 }
@@ -68,24 +69,33 @@ async function planDeletions(
   return starts.map(({ topic, partition, offset }, index) => {
     const end = ends[index]?.offset ?? 0;
     const requested = typeof before === "number" ? before : (found[index]?.offset ?? end);
-    if (requested > end) throw new UserError(`${topic}-${partition} ends at ${end}, before ${requested}`);
+    if (requested > end)
+      throw new UserError(`${topic}-${partition} ends at ${end}, before ${requested}`);
     return { topic, partition, start: offset ?? 0, beforeOffset: requested };
   });
 }
 
 /** Deletes the records. Successful partitions are printed even if others fail. */
-async function deleteAll({ stdout }: Context, admin: Admin, planned: readonly Deletion[]): Promise<void> {
+async function deleteAll(
+  { stdout }: Context,
+  admin: Admin,
+  planned: readonly Deletion[],
+): Promise<void> {
   const deletions = planned.map(({ topic, partition, beforeOffset }) => {
     return { topic, partition, beforeOffset };
   });
   const results = await admin.deleteRecords(deletions);
   for (const [index, deletion] of planned.entries()) {
-    if (results[index]?.error === null) await write(stdout, `${describeDeletion(deletion, "deleted")}\n`);
+    if (results[index]?.error === null)
+      await write(stdout, `${describeDeletion(deletion, "deleted")}\n`);
   }
   throwFailed(results);
 }
 
-function describeDeletion({ topic, partition, start, beforeOffset }: Deletion, verb: string): string {
+function describeDeletion(
+  { topic, partition, start, beforeOffset }: Deletion,
+  verb: string,
+): string {
   const name = `${topic}-${partition}`;
   if (beforeOffset <= start) return `${name}: nothing to delete, it starts at ${start}`;
   return `${name}: ${verb} offsets ${start} to ${beforeOffset - 1}`;

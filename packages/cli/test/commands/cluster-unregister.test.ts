@@ -13,7 +13,7 @@ const broker = (nodeId: number, fenced: boolean) => ({
   leaders: 0,
 });
 
-/** Broker 2 alone is in sync in orders-0, which has other replicas. */
+/** Unregisters broker 2, which has the only in-sync replica of orders-0. */
 async function unregister(others: readonly number[]) {
   const done: string[] = [];
   const partitions = [
@@ -30,10 +30,10 @@ async function unregister(others: readonly number[]) {
       metadataVersion: 1,
       brokers: [broker(1, false), broker(2, true), broker(3, true)],
     }),
-    electLeaders: async ({ partitions: asked = [], unclean } = {}) => {
-      const names = asked.map(({ topic, partition }) => `${topic}-${partition}`).join(" ");
+    electLeaders: async ({ partitions: requested = [], unclean } = {}) => {
+      const names = requested.map(({ topic, partition }) => `${topic}-${partition}`).join(" ");
       done.push(`elect ${names} ${unclean}`);
-      return asked.map((each: TopicPartition) => ({ ...each, leader: 1, error: null }));
+      return requested.map((each: TopicPartition) => ({ ...each, leader: 1, error: null }));
     },
     unregisterBroker: async (nodeId) => void done.push(`unregister ${nodeId}`),
   };
@@ -41,19 +41,19 @@ async function unregister(others: readonly number[]) {
   return { ...(await runIn({ client }, ["cluster", "unregister", "2", "--yes"])), done };
 }
 
-test("a replica that lives leads before an empty disk may come back", async () => {
+test("elects a live replica before the broker can return with an empty disk", async () => {
   const { done, stdout } = await unregister([3, 1]);
   expect(done).toEqual(["elect orders-0 true", "unregister 2"]);
-  expect(stdout).toContain("orders-0: broker 1 leads with its own");
+  expect(stdout).toContain("orders-0: broker 1 will lead");
 });
 
-test("a replica that may come back is waited for", async () => {
+test("fails while the only other replica is offline", async () => {
   const { done, stdout, stderr, exitCode } = await unregister([3]);
   expect(stdout).toContain("orders-0: start broker 3 first");
-  expect(stderr).toContain("no other replica of orders-0 lives at present");
+  expect(stderr).toContain("no other replica of orders-0 is online");
   expect([done, exitCode]).toEqual([[], 1]);
 });
 
-test("without one, what only it had is given up", async () => {
+test("unregisters the broker if the partition has no other replica", async () => {
   expect((await unregister([])).done).toEqual(["unregister 2"]);
 });

@@ -9,26 +9,26 @@ interface State {
   readonly fenced: readonly number[];
   readonly leader: number | null;
   readonly isr: readonly number[];
-  /** Of the voter on node 2. */
+  /** The last contact of the voter on node 2. */
   readonly lastContactMs?: number;
   readonly observers?: readonly number[];
   readonly configuredVoterCount?: number;
-  /** The broker whose replica is damaged. */
-  readonly damagedOn?: number;
+  /** The broker whose replica is corrupt. */
+  readonly corruptOn?: number;
   /** The broker that the command line cannot reach. */
   readonly hidden?: number;
-  /** The topic goes between two questions. */
+  /** Whether the topic is deleted between listing and describing. */
   readonly isDeleted?: boolean;
 }
 
 const refused = new SordiniError("NETWORK_EXCEPTION", "connection refused");
 const gone = new SordiniError("UNKNOWN_TOPIC_OR_PARTITION", 'there is no topic "orders"');
 
-const well: State = { controllerId: 1, registered: [1, 2], fenced: [], leader: 1, isr: [1, 2] };
+const healthy: State = { controllerId: 1, registered: [1, 2], fenced: [], leader: 1, isr: [1, 2] };
 
-/** The cluster goes through `states`, one at each look, and stays in the last. */
+/** The cluster advances through `states`, one per poll, and stays in the last. */
 function wait(states: State[], timeout: string, ...more: string[]) {
-  let state = well;
+  let state = healthy;
   const topic = { name: "orders", topicId: "id" };
   const admin: Partial<Admin> = {
     describeCluster: async () => {
@@ -71,7 +71,7 @@ function wait(states: State[], timeout: string, ...more: string[]) {
       state.registered.map((nodeId) => {
         if (nodeId === state.hidden) return { nodeId, logDirs: [], error: refused };
         const held = { topic: "orders", partition: 0, sizeBytes: 0 };
-        const replicas = nodeId === state.damagedOn ? [] : [held];
+        const replicas = nodeId === state.corruptOn ? [] : [held];
         return {
           nodeId,
           logDirs: [{ path: "/data", online: true, totalBytes: null, usableBytes: null, replicas }],
@@ -85,30 +85,30 @@ function wait(states: State[], timeout: string, ...more: string[]) {
       return [{ ...topic, partitions }];
     },
   };
-  const words = ["cluster", "wait", "--brokers", "2", "--timeout", timeout, ...more];
-  return runIn({ client: new FakeClient({ admin }) }, words);
+  const args = ["cluster", "wait", "--brokers", "2", "--timeout", timeout, ...more];
+  return runIn({ client: new FakeClient({ admin }) }, args);
 }
 
-test("ends once the last replica has caught up", async () => {
+test("exits once the last replica has caught up", async () => {
   const states = [
-    { ...well, fenced: [2] },
-    { ...well, isDeleted: true },
-    { ...well, isr: [1] },
-    well,
+    { ...healthy, fenced: [2] },
+    { ...healthy, isDeleted: true },
+    { ...healthy, isr: [1] },
+    healthy,
   ];
   const stdout = "2 brokers active, all replicas in sync\n";
   expect(await wait(states, "30s")).toMatchObject({ exitCode: 0, stdout });
   expect(states).toEqual([]);
 });
 
-test("a broker that cannot be asked from here is judged by what the controllers say", async () => {
-  expect(await wait([{ ...well, hidden: 2 }], "1ms")).toMatchObject({ exitCode: 0 });
+test("relies on metadata for a broker that the CLI cannot reach", async () => {
+  expect(await wait([{ ...healthy, hidden: 2 }], "1ms")).toMatchObject({ exitCode: 0 });
 });
 
-test("--voters says how many voters are intended", async () => {
-  const shrunk = { ...well, configuredVoterCount: 3 };
+test("--voters sets the expected number of voters", async () => {
+  const shrunk = { ...healthy, configuredVoterCount: 3 };
   expect(await wait([shrunk], "1ms", "--voters", "2")).toMatchObject({ exitCode: 0 });
-  expect(await wait([well], "1ms", "--voters", "3")).toMatchObject({ exitCode: 1 });
+  expect(await wait([healthy], "1ms", "--voters", "3")).toMatchObject({ exitCode: 1 });
 });
 
 test.each([
@@ -122,9 +122,9 @@ test.each([
   [{ configuredVoterCount: 5 }, "there are 2 voters, not 5 (start another controller"],
   [{ observers: [3] }, "there are 2 voters, and controller 3 has no vote (`sordini quorum add 3`)"],
   [{ isr: [1] }, "1 partition not in sync, such as orders-0"],
-  [{ damagedOn: 2 }, "orders-0 on broker 2 is out of service"],
+  [{ corruptOn: 2 }, "orders-0 on broker 2 is offline"],
   [{ leader: null }, "1 partition not in sync, such as orders-0"],
-])("gives up at its timeout, and says why: %j", async (trouble, why) => {
-  const stderr = expect.stringContaining(why);
-  expect(await wait([{ ...well, ...trouble }], "1ms")).toMatchObject({ exitCode: 1, stderr });
+])("times out with the reason: %j", async (problem, reason) => {
+  const stderr = expect.stringContaining(reason);
+  expect(await wait([{ ...healthy, ...problem }], "1ms")).toMatchObject({ exitCode: 1, stderr });
 });

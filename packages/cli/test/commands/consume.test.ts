@@ -19,14 +19,14 @@ async function consume(options: readonly string[], parts: FakeParts = { batches 
 }
 
 describe("sordini consume", () => {
-  test("prints values, a line each, from the start", async () => {
+  test("prints one value per line from the start by default", async () => {
     const { stdout, stderr, exitCode, consumerOptions, sources } = await consume([]);
     expect([stdout, stderr, exitCode]).toEqual(["a\nb\nc\n", "", 0]);
     expect(consumerOptions).toEqual({ from: "earliest", stopAtEnd: false });
     expect(sources).toEqual(["flights"]);
   });
 
-  test("prints by a format, or as JSON, but not both", async () => {
+  test("prints with a format string or as JSON, but not both", async () => {
     const formatted = await consume(["-f", "%p %o %k %v\\n"]);
     expect(formatted.stdout).toBe("0 0 SFO a\n0 1 OAK b\n1 0  c\n");
     const { stdout } = await consume(["-o", "jsonl", "-n", "1"]);
@@ -36,14 +36,14 @@ describe("sordini consume", () => {
     expect(both.stderr).toContain("cannot be used with option");
   });
 
-  test("shows keys when asked to, and to a person", async () => {
+  test("prints keys with -k and on a terminal", async () => {
     expect((await consume(["-k", "%"])).stdout).toBe("SFO%a\nOAK%b\n%c\n");
     const stdout = Object.assign(new Recorder(), { isTTY: true });
     await runIn({ client: new FakeClient({ batches }), stdout }, ["consume", "flights"]);
     expect(stdout.text).toBe("SFO\ta\nOAK\tb\nc\n");
   });
 
-  test("passes on where to read", async () => {
+  test("passes the partitions and start position to the consumer", async () => {
     const options = ["--from", "@-1h", "--exit-at-end", "-p", "1", "-p", "0"];
     const { consumerOptions, sources } = await consume(options);
     const timestampMs = Date.parse("2026-11-01T11:00:00Z");
@@ -54,7 +54,7 @@ describe("sordini consume", () => {
     ]);
   });
 
-  test.each([1, 2])("ends after -n %i records, although more may come", async (count) => {
+  test.each([1, 2])("exits after -n %i records without waiting for more", async (count) => {
     const parts = { batches, waitsForMore: true };
     const { stdout, exitCode } = await consume(["-n", String(count)], parts);
     expect([stdout, exitCode]).toEqual(["a\nb\n".slice(0, count * 2), 0]);
@@ -64,7 +64,7 @@ describe("sordini consume", () => {
     ["SIGHUP", 129],
     ["SIGINT", 130],
     ["SIGTERM", 143],
-  ])("ends quietly at %s", async (signal, expected) => {
+  ])("exits quietly on %s", async (signal, expected) => {
     const signals = new EventEmitter();
     const stdout = new Recorder();
     const client = new FakeClient({ batches, waitsForMore: true });
@@ -77,7 +77,7 @@ describe("sordini consume", () => {
     expect(client.isClosed).toBe(true);
   });
 
-  test("ends quietly when the reader of its output has gone", async () => {
+  test("exits quietly when stdout is closed", async () => {
     const stdout = new Recorder();
     stdout.failure = Object.assign(new Error("write EPIPE"), { code: "EPIPE" });
     const client = new FakeClient({ batches, waitsForMore: true });
@@ -87,11 +87,11 @@ describe("sordini consume", () => {
 
   test.each([
     [["--from", "beginning"], "Expected start, end, an offset, or @TIME"],
-    [["--until", "@2027-01-01"], "Expected a time that has passed."],
-    [["-o", "beginning"], "Expected text or jsonl; --from says"],
+    [["--until", "@2027-01-01"], "Expected a time in the past."],
+    [["-o", "beginning"], "Expected text or jsonl. Use --from"],
     [["-n", "0"], "Expected a whole number, 1 or more."],
     [["-p", "x"], "Expected a whole number, 0 or more."],
-    [["-f", "%q"], "Unknown token %q; known are %t topic"],
+    [["-f", "%q"], "Unknown token %q. Valid tokens: %t topic"],
   ])("%j is a usage error", async (options, message) => {
     const { exitCode, stderr } = await consume(options);
     expect(exitCode).toBe(2);

@@ -2,18 +2,18 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { type Ran, runIn } from "../support/console.ts";
+import { type RunResult, runIn } from "../support/console.ts";
 
-// That a server which serves is healthy, the tests of the compose files see on real processes.
+// The Docker Compose tests cover the healthy case with real processes.
 
-let folder: string;
+let directory: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "sordini-health-"));
+  directory = mkdtempSync(join(tmpdir(), "sordini-health-"));
 });
-afterEach(() => rmSync(folder, { recursive: true }));
+afterEach(() => rmSync(directory, { recursive: true }));
 
-function healthWith(settings: readonly string[]): Promise<Ran> {
-  const file = join(folder, "server.properties");
+function healthWith(settings: readonly string[]): Promise<RunResult> {
+  const file = join(directory, "server.properties");
   writeFileSync(file, settings.join("\n"));
   return runIn({}, ["health", "--config", file, "--timeout-ms", "2000"]);
 }
@@ -21,19 +21,19 @@ function healthWith(settings: readonly string[]): Promise<Ran> {
 const broker = ["process.roles=broker", "node.id=1", "controller.quorum.voters=9@127.0.0.1:1"];
 
 describe("sordini health", () => {
-  test("ends with 1 and one line where nobody answers", async () => {
+  test("exits with 1 and one line if the server is unreachable", async () => {
     const { exitCode, stdout, stderr } = await healthWith([...broker, "listeners=A://127.0.0.1:1"]);
     expect([exitCode, stdout]).toEqual([1, ""]);
     expect(stderr).toMatch(/^sordini: 127\.0\.0\.1:1 does not answer: .*ECONNREFUSED.*\n$/);
   });
 
-  test("ends with 1 where the settings make no sense", async () => {
+  test("exits with 1 if the configuration is invalid", async () => {
     const { exitCode, stderr } = await healthWith(["process.roles=broker"]);
     expect(exitCode).toBe(1);
     expect(stderr).toContain("sordini: node.id is not set");
   });
 
-  test("needs to know the settings", async () => {
+  test("requires --config", async () => {
     const { exitCode, stderr } = await runIn({}, ["health"]);
     expect(exitCode).toBe(2);
     expect(stderr).toContain("--config <file>");

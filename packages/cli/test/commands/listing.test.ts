@@ -1,6 +1,6 @@
 import { type Admin, ConnectionError, SordiniError, type TopicListing } from "@sordini/client";
 import { describe, expect, test } from "vitest";
-import { type Ran, runIn } from "../support/console.ts";
+import { type RunResult, runIn } from "../support/console.ts";
 import { FakeClient } from "../support/fake-client.ts";
 
 const flights: TopicListing = {
@@ -11,15 +11,15 @@ const flights: TopicListing = {
 };
 const airports: TopicListing = { ...flights, name: "airports", topicId: "id-2", partitions: 12 };
 
-/** Runs a command against an admin client that knows these calls only. */
-function runWith(admin: Partial<Admin>, ...commandLine: string[]): Promise<Ran> {
+/** Runs a command against an admin client that implements only these methods. */
+function runWith(admin: Partial<Admin>, ...commandLine: string[]): Promise<RunResult> {
   return runIn({ client: new FakeClient({ admin }) }, commandLine);
 }
 
 describe("sordini topic list", () => {
   const listTopics = async () => [flights, airports];
 
-  test("is a table in order of name", async () => {
+  test("prints a table sorted by name", async () => {
     const { stdout, stderr, exitCode } = await runWith({ listTopics }, "topic", "list");
     expect(stdout.split("\n")).toEqual([
       "TOPIC     PARTITIONS  REPLICATION  ID",
@@ -30,7 +30,7 @@ describe("sordini topic list", () => {
     expect([stderr, exitCode]).toEqual(["", 0]);
   });
 
-  test("is an array, or a line each", async () => {
+  test("prints JSON or JSON Lines", async () => {
     const json = await runWith({ listTopics }, "topic", "list", "-o", "json");
     expect(JSON.parse(json.stdout)).toEqual([airports, flights]);
     const { stdout } = await runWith({ listTopics }, "topic", "list", "--output=jsonl");
@@ -40,7 +40,7 @@ describe("sordini topic list", () => {
     expect(JSON.parse(none.stdout)).toEqual([]);
   });
 
-  test("refuses another format", async () => {
+  test("rejects an unknown format", async () => {
     const { exitCode, stderr } = await runIn({}, ["topic", "list", "-o", "yaml"]);
     expect(exitCode).toBe(2);
     expect(stderr).toMatch(/^sordini: .*'yaml' is invalid. Allowed choices are table, json, jsonl/);
@@ -49,7 +49,7 @@ describe("sordini topic list", () => {
 
 const entry = { documentation: "", type: "long", readOnly: false, synonyms: [] };
 
-test("sordini topic describe shows partitions, and the settings that were decided", async () => {
+test("sordini topic describe shows partitions and non-default settings", async () => {
   const admin: Partial<Admin> = {
     describeTopics: async () => [
       {
@@ -87,7 +87,7 @@ test("sordini topic describe shows partitions, and the settings that were decide
   expect(JSON.parse(json.stdout)).toMatchObject({ name: "flights", configs: [{}, {}] });
 });
 
-test("sordini cluster info shows the brokers and who is the active controller", async () => {
+test("sordini cluster info shows the brokers and the active controller", async () => {
   const broker = { nodeId: 1, host: "127.0.0.1", port: 9092, rack: null, fenced: false };
   const describeCluster = async () => ({
     clusterId: "c-1",
@@ -109,16 +109,16 @@ test("sordini cluster info shows the brokers and who is the active controller", 
   ]);
 });
 
-test("sordini cluster finalize asks for the newest level, or for a given one", async () => {
-  const asked: (number | undefined)[] = [];
+test("sordini cluster finalize requests the latest level or the given one", async () => {
+  const requested: (number | undefined)[] = [];
   const finalizeMetadataVersion = async (level?: number) => {
-    asked.push(level);
+    requested.push(level);
     return level ?? 3;
   };
   const newest = await runWith({ finalizeMetadataVersion }, "cluster", "finalize");
   expect(newest.stdout).toBe("metadata.version is 3\n");
   await runWith({ finalizeMetadataVersion }, "cluster", "finalize", "2");
-  expect(asked).toEqual([undefined, 2]);
+  expect(requested).toEqual([undefined, 2]);
 });
 
 test("sordini quorum status shows how far each voter is behind", async () => {
@@ -138,7 +138,7 @@ test("sordini quorum status shows how far each voter is behind", async () => {
   const cluster = { clusterId: "c", controllerId: null, metadataVersion: 1, brokers: [] };
   const admin = { describeQuorum, describeCluster: async () => cluster };
   const { stdout, stderr } = await runWith(admin, "quorum", "status");
-  expect(stderr).toContain("there is no active controller"); // when it began to ask
+  expect(stderr).toContain("there is no active controller");
   expect(stdout.split("\n")).toEqual([
     "leader 1, epoch 3, high watermark 40",
     "down: node 3; 2 of 3 voters are up, 2 are needed",
@@ -170,10 +170,10 @@ test("sordini offsets shows start and end of each partition in order", async () 
 });
 
 describe("changes", () => {
-  test("sordini topic create passes on what was said, and nothing else", async () => {
-    const asked: unknown[] = [];
+  test("sordini topic create sends only the options that were given", async () => {
+    const requested: unknown[] = [];
     const createTopics: Admin["createTopics"] = async (topics, options) => {
-      asked.push({ topics, options });
+      requested.push({ topics, options });
       return [{ name: "flights", topicId: "id", partitions: 3, replicationFactor: 1 }];
     };
     const one = await runWith({ createTopics }, "topic", "create", "flights");
@@ -189,7 +189,7 @@ describe("changes", () => {
     ];
     const two = await runWith({ createTopics }, "topic", "create", "flights", ...all);
     expect(two.stdout).toMatch(/^would create topic flights/);
-    expect(asked).toEqual([
+    expect(requested).toEqual([
       { topics: [{ name: "flights", config: {} }], options: { validateOnly: false } },
       {
         topics: [{ name: "flights", partitions: 3, replicationFactor: 2, config: { a: "b=c" } }],
@@ -199,17 +199,17 @@ describe("changes", () => {
   });
 
   test("sordini topic alter changes settings and adds partitions", async () => {
-    const asked: unknown[] = [];
+    const requested: unknown[] = [];
     const admin: Partial<Admin> = {
-      alterConfigs: async (changes) => void asked.push(changes),
+      alterConfigs: async (changes) => void requested.push(changes),
       createPartitions: async (topics, how) =>
-        void asked.push(how?.validateOnly ? "tried" : topics),
+        void requested.push(how?.validateOnly ? "tried" : topics),
     };
     const options = ["--partitions", "6", "--config", "a=1", "--reset-config", "b"];
     const { stdout } = await runWith(admin, "topic", "alter", "flights", ...options);
     expect(stdout).toBe("altered topic flights\n");
     const resource = { type: "topic", name: "flights" };
-    expect(asked).toEqual([
+    expect(requested).toEqual([
       "tried",
       [
         { resource, key: "a", value: "1" },
@@ -219,7 +219,7 @@ describe("changes", () => {
     ]);
     const nothing = await runIn({}, ["topic", "alter", "flights"]);
     expect(nothing.exitCode).toBe(2);
-    expect(nothing.stderr).toMatch(/^sordini: nothing to change: give --partitions/);
+    expect(nothing.stderr).toMatch(/^sordini: nothing to change. Use --partitions/);
   });
 
   test("sordini topic delete takes several names", async () => {
@@ -228,7 +228,7 @@ describe("changes", () => {
     expect(stdout).toBe("deleted topic a\ndeleted topic b\n");
   });
 
-  test("sordini topic delete says what is gone, even when the next one is not there", async () => {
+  test("sordini topic delete reports deleted topics even if another is missing", async () => {
     const error = new SordiniError("UNKNOWN_TOPIC_OR_PARTITION", "no topic no");
     const items = [
       { name: "a", error: null },
@@ -258,7 +258,7 @@ describe("the cluster's address", () => {
     expect(client.isClosed).toBe(true);
   });
 
-  test("is checked wherever it comes from", async () => {
+  test("is validated both as an option and from the environment", async () => {
     const option = await runIn({}, ["topic", "list", "-b", "nowhere"]);
     expect(option.exitCode).toBe(2);
     expect(option.stderr).toContain("'nowhere' is invalid. Expected HOST:PORT");
@@ -277,10 +277,10 @@ describe("errors", () => {
     [new ConnectionError("no broker answers"), /^sordini: no broker answers \(set -b HOST:PORT/],
     [
       new SordiniError("UNKNOWN_TOPIC_OR_PARTITION", "no x"),
-      /^sordini: no x \(`sordini topic list`/,
+      /^sordini: no x \(see `sordini topic list`/,
     ],
     [new SordiniError("INVALID_CONFIG", "a\nb"), /^sordini: a b\n$/],
-  ])("%s is one line and 1", async (error, expected) => {
+  ])("%s prints one line and exits with 1", async (error, expected) => {
     const { exitCode, stdout, stderr } = await runWith(refusing(error), "topic", "list");
     expect(stderr).toMatch(expected);
     expect(stderr.split("\n")).toHaveLength(2);
@@ -300,13 +300,13 @@ describe("errors", () => {
   test.each([
     [[], ""],
     [["topic"], ""],
-    [["topics"], "sordini: unknown command 'topics' (Did you mean topic?) (--help shows how)\n"],
+    [["topics"], "sordini: unknown command 'topics' (Did you mean topic?) (see --help)\n"],
     [["help", "topic", "make"], "sordini: unknown command 'topic make'"],
-    [["topic", "create"], "sordini: missing required argument 'name' (--help shows how)\n"],
-    [["topic", "list", "--all"], "sordini: unknown option '--all' (--help shows how)\n"],
+    [["topic", "create"], "sordini: missing required argument 'name' (see --help)\n"],
+    [["topic", "list", "--all"], "sordini: unknown option '--all' (see --help)\n"],
     [["produce", "a", "b"], "sordini: records are read from stdin"],
     [["offsets", "a", "b"], "sordini: too many arguments for 'offsets'."],
-    [["server"], "sordini: required option '--config <file>' not specified (--help shows how)\n"],
+    [["server"], "sordini: required option '--config <file>' not specified (see --help)\n"],
     [["dev", "--brokers", "0"], "sordini: option '--brokers <count>' argument '0' is invalid."],
     [["dev", "--port", "65536"], "sordini: option '--port <port>' argument '65536' is invalid."],
   ] as const)("usage: sordini %j", async (commandLine, message) => {
@@ -321,14 +321,14 @@ describe("errors", () => {
     ["help topic create", "topic create --help"],
     ["topic help create", "topic create --help"],
     ["help quorum describe", "quorum status --help"],
-  ])("sordini %s is sordini %s", async (asked, same) => {
-    expect(await runIn({}, asked.split(" "))).toEqual(await runIn({}, same.split(" ")));
+  ])("sordini %s is sordini %s", async (requested, same) => {
+    expect(await runIn({}, requested.split(" "))).toEqual(await runIn({}, same.split(" ")));
   });
 
-  test("help and version are no errors", async () => {
+  test("--help and --version exit with 0", async () => {
     const help = await runIn({}, ["--help"]);
     expect([help.exitCode, help.stderr]).toEqual([0, ""]);
-    expect(help.stdout).toContain("Look and change:");
+    expect(help.stdout).toContain("Administration:");
     const version = await runIn({}, ["--version"]);
     expect(version.stdout).toMatch(/^\d+\.\d+\.\d+\n$/);
   });

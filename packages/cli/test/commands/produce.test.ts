@@ -24,7 +24,7 @@ function lines(count: number): string {
 }
 
 describe("sordini produce", () => {
-  test("sends a record a line and sums up on stderr", async () => {
+  test("sends one record per line and prints a summary to stderr", async () => {
     const { sent, stdout, stderr, exitCode, producerOptions } = await produce(["a\n\nb"], {});
     expect(sent.map(({ value }) => value)).toEqual(["a", "", "b"]);
     expect([stdout, exitCode]).toEqual(["", 0]);
@@ -42,7 +42,7 @@ describe("sordini produce", () => {
     expect(tabs.sent).toMatchObject([{ key: "a", value: "b" }]);
   });
 
-  test("stops at a line without its separator, and says which", async () => {
+  test("stops at a line without the separator and reports its number", async () => {
     const { sent, stderr, exitCode } = await produce(["a:1\nb\nc:3\n"], { options: ["-k", ":"] });
     expect(sent).toMatchObject([{ key: "a" }]);
     expect(exitCode).toBe(1);
@@ -58,19 +58,19 @@ describe("sordini produce", () => {
     expect(stdout).toBe("4 0\n4 1\n");
   });
 
-  test("sends every record although nobody reads the places any more", async () => {
+  test("keeps sending after stdout is closed", async () => {
     const stdout = new Recorder();
     stdout.failure = Object.assign(new Error("write EPIPE"), { code: "EPIPE" });
     const producer = new FakeProducer({ space: 1 });
     const client = new FakeClient({ producer });
-    const world = { client, stdout, stdin: [lines(10), lines(10)] };
-    const { exitCode, stderr } = await runIn(world, ["produce", "flights", "-v"]);
+    const fixture = { client, stdout, stdin: [lines(10), lines(10)] };
+    const { exitCode, stderr } = await runIn(fixture, ["produce", "flights", "-v"]);
     expect(exitCode).toBe(0);
     expect(stderr).toMatch(/^20 records acknowledged/);
     expect(producer.sent).toHaveLength(20);
   });
 
-  test("ends with an error when the places cannot be written", async () => {
+  test("fails if the offsets cannot be printed", async () => {
     const stdout = new Recorder();
     stdout.failure = Object.assign(new Error("no space"), { code: "ENOSPC" });
     const client = new FakeClient({ producer: new FakeProducer() });
@@ -83,7 +83,7 @@ describe("sordini produce", () => {
     expect(stderr).toMatch(/\nsordini: cannot write the output: no space\n$/);
   });
 
-  test("reads no further than the producer's buffer has space", async () => {
+  test("stops reading while the producer's buffer is full", async () => {
     const producer = new FakeProducer({ space: 7 });
     const { sent, exitCode, stderr } = await produce([lines(500), lines(500)], { producer });
     expect(producer.pendingMax).toBe(7);
@@ -92,7 +92,7 @@ describe("sordini produce", () => {
     expect(stderr).toMatch(/^1000 records acknowledged, /);
   });
 
-  test("goes on after a record that is too large, and counts it", async () => {
+  test("continues after an oversized record and counts it as failed", async () => {
     const tooLarge = new SordiniError("MESSAGE_TOO_LARGE", "2 MB are more than 1 MB");
     const producer = new FakeProducer({ failures: { big: tooLarge } });
     const { sent, exitCode, stderr } = await produce(["a\nbig\n", "b\n"], { producer });
@@ -104,16 +104,16 @@ describe("sordini produce", () => {
     );
   });
 
-  test("ends its reading at a failure that the next record would share", async () => {
+  test("stops reading after an error that later records would hit too", async () => {
     const refused = new SordiniError("NOT_ENOUGH_REPLICAS", "1 of 2 replicas is in sync");
     const producer = new FakeProducer({ space: 1, failures: { "3": refused } });
     const { sent, exitCode, stderr } = await produce([lines(100)], { producer });
-    expect(sent.map(({ value }) => value)).toEqual(["0", "1", "2", "4"]); // 4 was on its way
+    expect(sent.map(({ value }) => value)).toEqual(["0", "1", "2", "4"]); // 4 was in flight.
     expect(exitCode).toBe(1);
     expect(stderr).toMatch(/\nsordini: 1 record not acknowledged: line 4: 1 of 2 replicas is in/);
   });
 
-  test("says why it stopped reading where that is not the first failure", async () => {
+  test("reports why it stopped reading if that is not the first failure", async () => {
     const failures = { big: new SordiniError("MESSAGE_TOO_LARGE", "too large") };
     const producer = new FakeProducer({ space: 1, failures });
     const { stderr } = await produce([":big\n:a\nb\n:c\n"], { producer, options: ["-k", ":"] });
@@ -131,13 +131,13 @@ describe("sordini produce", () => {
     ['{"value":"","valueBase64":""}', "has both"],
     ['{"value":"","timestampMs":"now"}', "has a timestampMs that is not a whole number"],
     ['{"value":"","headers":[["a","b"]]}', "has headers that are not a list"],
-  ])("the JSON line %s is refused", async (line, message) => {
+  ])("the JSON line %s is rejected", async (line, message) => {
     const { exitCode, stderr, sent } = await produce([line], { options: ["-i", "jsonl"] });
     expect([exitCode, sent]).toEqual([1, []]);
     expect(stderr).toContain(`line 1 ${message}`);
   });
 
-  test("does not call acks=0 an acknowledgement", async () => {
+  test("does not report records as acknowledged with acks=0", async () => {
     const { stderr, producerOptions } = await produce(["a\n"], {
       options: ["--acks", "0", "--compression", "zstd", "--linger", "5ms"],
     });
@@ -145,10 +145,10 @@ describe("sordini produce", () => {
     expect(producerOptions).toEqual({ acks: 0, compression: "zstd", lingerMs: 5 });
   });
 
-  test("says that a topic is unknown before it reads anything", async () => {
+  test("reports an unknown topic before reading any input", async () => {
     const { exitCode, stderr } = await runIn({ client: new FakeClient() }, ["produce", "nosuch"]);
     expect(exitCode).toBe(1);
-    expect(stderr).toMatch(/^sordini: no topic is named nosuch \(`sordini topic list` shows/);
+    expect(stderr).toMatch(/^sordini: no topic is named nosuch \(see `sordini topic list`/);
   });
 
   test.each([

@@ -1,6 +1,6 @@
 import { type Admin, type QuorumReplica, type QuorumVoter, SordiniError } from "@sordini/client";
 import { describe, expect, test } from "vitest";
-import { type Ran, runIn } from "../support/console.ts";
+import { type RunResult, runIn } from "../support/console.ts";
 import { FakeClient } from "../support/fake-client.ts";
 
 const replica = (nodeId: number, directoryId: string): QuorumReplica => ({
@@ -21,11 +21,11 @@ const quorum = {
   observers: [replica(3, "new"), replica(4, "four")],
 };
 
-/** Runs a command; returns which change was asked for. */
-async function run(...commandLine: string[]): Promise<Ran & { asked: QuorumVoter | null }> {
-  let asked: QuorumVoter | null = null;
+/** Runs a command and returns the voter change that it requested. */
+async function run(...commandLine: string[]): Promise<RunResult & { requested: QuorumVoter | null }> {
+  let requested: QuorumVoter | null = null;
   const change = (voter: QuorumVoter) => {
-    asked = voter;
+    requested = voter;
     return Promise.resolve([{ nodeId: 1, directoryId: "one" }, voter]);
   };
   const admin: Partial<Admin> = {
@@ -34,28 +34,28 @@ async function run(...commandLine: string[]): Promise<Ran & { asked: QuorumVoter
     removeQuorumVoter: change,
   };
   const ran = await runIn({ client: new FakeClient({ admin }) }, ["quorum", ...commandLine]);
-  return { ...ran, asked };
+  return { ...ran, requested };
 }
 
 describe("sordini quorum add", () => {
   test("finds the directory of an observer", async () => {
-    const { asked, stdout, exitCode } = await run("add", "3");
-    expect(asked).toEqual({ nodeId: 3, directoryId: "new" });
+    const { requested, stdout, exitCode } = await run("add", "3");
+    expect(requested).toEqual({ nodeId: 3, directoryId: "new" });
     expect(stdout).toBe("added voter 3 with directory new; the voters are 1, 3\n");
     expect(exitCode).toBe(0);
   });
 
-  test("takes a directory by name", async () => {
-    const { asked } = await run("add", "5", "--directory", "five");
-    expect(asked).toEqual({ nodeId: 5, directoryId: "five" });
+  test("accepts an explicit directory id", async () => {
+    const { requested } = await run("add", "5", "--directory", "five");
+    expect(requested).toEqual({ nodeId: 5, directoryId: "five" });
   });
 
-  test("lets the quorum wait for a node that it does not see yet", async () => {
-    const { asked, exitCode } = await run("add", "5");
-    expect([asked, exitCode]).toEqual([{ nodeId: 5, directoryId: "" }, 0]);
+  test("lets the controller wait for a node that is not an observer yet", async () => {
+    const { requested, exitCode } = await run("add", "5");
+    expect([requested, exitCode]).toEqual([{ nodeId: 5, directoryId: "" }, 0]);
   });
 
-  test("does not take the dead directory of a voter that was just removed", async () => {
+  test("ignores the dead directory of a voter that was just removed", async () => {
     const seen = [[{ ...replica(5, "dead"), lastContactMs: 400 }], [replica(5, "fresh")]];
     const admin: Partial<Admin> = {
       describeQuorum: async () => ({ ...quorum, observers: seen.shift() ?? [] }),
@@ -65,13 +65,13 @@ describe("sordini quorum add", () => {
     expect(stdout).toContain("with directory fresh");
   });
 
-  test("says that a voter is one", async () => {
+  test("fails if the node is already a voter", async () => {
     const voter = await run("add", "2");
-    expect(voter.stderr).toContain("controller 2 is a voter already");
-    expect([voter.exitCode, voter.asked]).toEqual([1, null]);
+    expect(voter.stderr).toContain("controller 2 is already a voter");
+    expect([voter.exitCode, voter.requested]).toEqual([1, null]);
   });
 
-  test("says what the cluster says", async () => {
+  test("prints the cluster's error", async () => {
     const addQuorumVoter = () =>
       Promise.reject(new SordiniError("DUPLICATE_VOTER", "controller 4 is a voter already"));
     const admin = { describeQuorum: () => Promise.resolve(quorum), addQuorumVoter };
@@ -84,18 +84,18 @@ describe("sordini quorum add", () => {
 
 describe("sordini quorum remove", () => {
   test("finds the directory of a voter, not of an observer", async () => {
-    const { asked, stdout } = await run("remove", "3");
-    expect(asked).toEqual({ nodeId: 3, directoryId: "old" });
+    const { requested, stdout } = await run("remove", "3");
+    expect(requested).toEqual({ nodeId: 3, directoryId: "old" });
     expect(stdout).toContain("removed voter 3 with directory old; the voters are ");
   });
 
-  test("says who votes", async () => {
-    const { stderr, exitCode, asked } = await run("remove", "4");
+  test("lists the voters if the node is not one of them", async () => {
+    const { stderr, exitCode, requested } = await run("remove", "4");
     expect(stderr).toContain("controller 4 is not one of the voters (1, 2, 3)");
-    expect([exitCode, asked]).toEqual([1, null]);
+    expect([exitCode, requested]).toEqual([1, null]);
   });
 
-  test("wants a node", async () => {
+  test("requires a numeric node id", async () => {
     const { exitCode, stderr } = await run("remove", "three");
     expect(stderr).toContain("Expected a whole number");
     expect(exitCode).toBe(2);

@@ -18,20 +18,20 @@ async function run(...options: string[]) {
   const admin: Partial<Admin> = {
     listOffsets: async (sources, at) => {
       const isAll = typeof sources[0] === "string";
-      const places = isAll ? held.map((_, partition) => partition) : numbersOf(sources);
-      return places.map((partition) => {
+      const partitions = isAll ? held.map((_, partition) => partition) : numbersOf(sources);
+      return partitions.map((partition) => {
         const offsets = held[partition]!;
         const offset = at === "earliest" || at === "latest" ? offsets[at] : offsets.byTime;
         return { topic: "flights", partition, offset, timestampMs: null, leaderEpoch: 0 };
       });
     },
-    deleteRecords: async (asked) => {
-      deletions.push(...asked);
-      return asked.map(({ topic, partition, beforeOffset }) => {
-        const place = { topic, partition };
+    deleteRecords: async (requested) => {
+      deletions.push(...requested);
+      return requested.map(({ topic, partition, beforeOffset }) => {
+        const topicPartition = { topic, partition };
         const isTooHigh = Number(beforeOffset) > held[partition]!.latest;
         const error = isTooHigh ? new SordiniError("OFFSET_OUT_OF_RANGE", "up to 10") : null;
-        return { ...place, lowWatermark: isTooHigh ? null : Number(beforeOffset), error };
+        return { ...topicPartition, lowWatermark: isTooHigh ? null : Number(beforeOffset), error };
       });
     },
   };
@@ -45,7 +45,7 @@ function numbersOf(sources: readonly (string | TopicPartition)[]): number[] {
 }
 
 describe("sordini topic delete-records", () => {
-  test("deletes in every partition, and says what", async () => {
+  test("deletes from every partition and prints the deleted offsets", async () => {
     const { stdout, exitCode, deletions } = await run("--before", "end");
     expect(stdout.split("\n")).toEqual([
       "flights-0: deleted offsets 5 to 9",
@@ -56,18 +56,18 @@ describe("sordini topic delete-records", () => {
     expect(deletions.map(({ beforeOffset }) => beforeOffset)).toEqual([10, 3]);
   });
 
-  test("deletes what is older than a time: all, where nothing is newer", async () => {
+  test("deletes records before a time, or all if none is newer", async () => {
     const { deletions } = await run("--before", "@-7d");
     expect(deletions.map(({ beforeOffset }) => beforeOffset)).toEqual([8, 3]);
   });
 
-  test("only says what it would do with --dry-run", async () => {
+  test("deletes nothing with --dry-run", async () => {
     const { stdout, deletions } = await run("--partition=0", "--before=7", "--dry-run");
     expect(stdout).toBe("flights-0: would delete offsets 5 to 6\n");
     expect(deletions).toEqual([]);
   });
 
-  test("takes an offset for one partition, not beyond its end", async () => {
+  test("accepts an offset only for one partition and only up to its end", async () => {
     const unclear = await run("--before", "7");
     expect([unclear.exitCode, unclear.stderr]).toEqual([2, expect.stringMatching("--partition")]);
     expect(unclear.deletions).toEqual([]);

@@ -4,7 +4,7 @@ import { ByteSink } from "../../src/output/byte-sink.ts";
 import { Recorder } from "../support/console.ts";
 
 describe("a byte sink", () => {
-  test("gathers small pieces into one write, in order", async () => {
+  test("combines small pieces into one write, in order", async () => {
     const output = new Recorder();
     const sink = new ByteSink(output);
     for (let i = 0; i < 1000; i++) {
@@ -17,7 +17,7 @@ describe("a byte sink", () => {
     expect(output.text).toBe(Array.from({ length: 1000 }, (_, i) => `${i} ü\n`).join(""));
   });
 
-  test("takes pieces that are larger than its buffer, and says that it is full", async () => {
+  test("accepts pieces larger than its buffer and reports that it is full", async () => {
     const output = new Recorder();
     const sink = new ByteSink(output);
     const large = "ü".repeat(300_000);
@@ -30,7 +30,7 @@ describe("a byte sink", () => {
     expect(output.text).toBe(`a${large}`);
   });
 
-  test("does not change what the stream still holds", async () => {
+  test("does not reuse a buffer that the stream still holds", async () => {
     const output = new Recorder();
     const sink = new ByteSink(output);
     sink.text("first");
@@ -40,7 +40,7 @@ describe("a byte sink", () => {
     expect(output.pieces.map(String)).toEqual(["first", "second"]);
   });
 
-  test("ends quietly when the reader has gone, with an error on a full disk", async () => {
+  test("exits quietly on a closed pipe, and fails on a full disk", async () => {
     for (const [code, expected] of [
       ["EPIPE", Exit],
       ["ENOSPC", UserError],

@@ -42,17 +42,17 @@ describe("a format string", () => {
     expect((await format("[%k|%v|%K|%S]", { offset: 0 })).toString()).toBe("[||-1|-1]");
   });
 
-  test("keeps bytes that are no text", async () => {
+  test("preserves bytes that are not text", async () => {
     const value = Uint8Array.of(0xff, 0x00, 0x80);
     expect(await format("%v", { offset: 0, value })).toEqual(Buffer.from(value));
   });
 
   test.each([
-    ["%x", "Unknown token %x; known are %t topic;"],
-    ["%", "Unknown token %;"],
-    ["\\q", "Unknown escape \\q;"],
-    ["a\\", "Unknown escape \\;"],
-  ])("%s is refused with what is known", (template, message) => {
+    ["%x", "Unknown token %x. Valid tokens: %t topic;"],
+    ["%", "Unknown token %."],
+    ["\\q", "Unknown escape \\q."],
+    ["a\\", "Unknown escape \\."],
+  ])("%s is rejected with the valid choices", (template, message) => {
     expect(() => compileFormat(template)).toThrow(message);
   });
 });

@@ -32,11 +32,11 @@ describe("a table", () => {
     expect(words).toEqual([3, 3, 1]);
   });
 
-  test("without items has its titles", () => {
+  test("prints the titles if there are no items", () => {
     expect(table()).toEqual(["NAME  SIZE  AGAIN", ""]);
   });
 
-  test("never passes control codes on, and counts characters, not UTF-16 units", () => {
+  test("replaces control codes, and counts characters instead of UTF-16 units", () => {
     expect(table({ name: "\u001b[31m😀", size: 1 }).at(1)).toBe("?[31m😀     1  ?[31m😀");
   });
 

@@ -4,24 +4,24 @@ import { waitingLines, waitingUntil } from "../../src/output/waiting.ts";
 import { Recorder } from "../support/console.ts";
 
 function waitingFor(waitedMs: number) {
-  const place = { topic: "t", partition: 0, partitions: 1, attempts: 3, error: null };
-  return { ...place, waitedMs, message: "waiting for t-0: connect\nECONNREFUSED 127.0.0.1:9999" };
+  const topicPartition = { topic: "t", partition: 0, partitions: 1, attempts: 3, error: null };
+  return { ...topicPartition, waitedMs, message: "waiting for t-0: connect\nECONNREFUSED 127.0.0.1:9999" };
 }
 
-test("a line for what is waited for, even if the message has two", () => {
+test("prints a wait on one line, even if the message has two", () => {
   const stderr = new Recorder();
   waitingLines({ stderr })(waitingFor(1_000));
   expect(stderr.text).toBe("sordini: waiting for t-0: connect ECONNREFUSED 127.0.0.1:9999\n");
 });
 
-test("a topic that may be mistyped needs no line: the error comes soon", () => {
+test("prints nothing for a missing topic, because the error follows shortly", () => {
   const stderr = new Recorder();
   const error = new SordiniError("UNKNOWN_TOPIC_OR_PARTITION", "no such topic");
   waitingLines({ stderr })({ ...waitingFor(1_000), partition: null, error });
   expect(stderr.text).toBe("");
 });
 
-test("the wait ends when it has lasted for too long", () => {
+test("aborts the wait after the timeout", () => {
   const stderr = new Recorder();
   const givenUp = new AbortController();
   const say = waitingUntil({ stderr }, { timeoutMs: 3_000, givenUp });

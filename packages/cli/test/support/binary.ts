@@ -15,7 +15,7 @@ export interface SpawnOptions {
   readonly stdin?: string | Uint8Array;
 }
 
-/** The real command in a process of its own. */
+/** Runs the real command in a child process. */
 export class Sordini implements AsyncDisposable {
   readonly process: ChildProcessWithoutNullStreams;
   readonly finished: Promise<Finished>;
@@ -32,7 +32,7 @@ export class Sordini implements AsyncDisposable {
     this.process.stderr.setEncoding("utf8").on("data", (text: string) => {
       this.stderr += text;
     });
-    // A command that refuses its arguments never reads its input.
+    // A command that rejects its arguments never reads its input.
     this.process.stdin.on("error", () => undefined);
     if (stdin !== undefined) this.process.stdin.end(stdin);
     this.finished = new Promise((resolve) => {
@@ -42,14 +42,14 @@ export class Sordini implements AsyncDisposable {
     });
   }
 
-  /** Asks it to stop, so that a test that fails leaves no cluster behind. */
+  /** Stops the process, so that a failing test leaves no cluster behind. */
   async [Symbol.asyncDispose](): Promise<void> {
     this.process.kill("SIGTERM");
     await this.finished;
   }
 }
 
-/** Runs a command to its end. */
+/** Runs a command to completion. */
 export async function sordini(
   commandLine: readonly string[],
   options: SpawnOptions = {},
@@ -61,5 +61,5 @@ export async function sordini(
   return finished;
 }
 
-/** A command that takes longer is asked to stop; its exit code then fails the test. */
+/** A command that takes longer is stopped, and its exit code then fails the test. */
 const runMsMax = 60_000;

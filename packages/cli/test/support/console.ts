@@ -4,7 +4,7 @@ import { Client, type ClientApi } from "@sordini/client";
 import { type Context, processContext } from "../../src/context.ts";
 import { run } from "../../src/run.ts";
 
-/** A stream that remembers what was written, and can fail as a pipe without a reader does. */
+/** A stream that records its output, and can simulate a write error such as a closed pipe. */
 export class Recorder extends Writable {
   readonly pieces: Buffer[] = [];
   failure: (Error & { code?: string }) | null = null;
@@ -19,7 +19,7 @@ export class Recorder extends Writable {
   }
 }
 
-export interface World {
+export interface Fixture {
   readonly client?: ClientApi;
   readonly stdin?: Iterable<string | Uint8Array>;
   readonly environment?: Readonly<Record<string, string>>;
@@ -27,7 +27,7 @@ export interface World {
   readonly signals?: EventEmitter;
 }
 
-export interface Ran {
+export interface RunResult {
   readonly exitCode: number;
   readonly stdout: string;
   readonly stderr: string;
@@ -35,15 +35,15 @@ export interface Ran {
   readonly connected: readonly string[];
 }
 
-export function contextOf(world: World): Context & { stdout: Recorder; stderr: Recorder } {
-  const { client, stdin = [], environment = {} } = world;
-  const stdout = world.stdout ?? new Recorder();
+export function contextOf(fixture: Fixture): Context & { stdout: Recorder; stderr: Recorder } {
+  const { client, stdin = [], environment = {} } = fixture;
+  const stdout = fixture.stdout ?? new Recorder();
   return {
     stdin: Readable.from(Array.from(stdin, (piece) => Buffer.from(piece))),
     stdout,
     stderr: new Recorder(),
     environment,
-    signals: world.signals ?? new EventEmitter(),
+    signals: fixture.signals ?? new EventEmitter(),
     now: () => Date.parse("2026-11-01T12:00:00Z"),
     connect: async () => {
       if (client === undefined) throw new Error("this command should not connect");
@@ -53,9 +53,9 @@ export function contextOf(world: World): Context & { stdout: Recorder; stderr: R
 }
 
 /** Runs one command line inside this process. */
-export async function runIn(world: World, commandLine: readonly string[]): Promise<Ran> {
+export async function runIn(fixture: Fixture, commandLine: readonly string[]): Promise<RunResult> {
   const connected: string[] = [];
-  const context = contextOf(world);
+  const context = contextOf(fixture);
   const { connect, stdout, stderr } = context;
   const exitCode = await run(commandLine, {
     ...context,
@@ -68,8 +68,8 @@ export async function runIn(world: World, commandLine: readonly string[]): Promi
 }
 
 /** Runs a command line, split at its spaces, inside this process against a real cluster. */
-export function runAt(bootstrap: string, line: string, world: World = {}): Promise<Ran> {
-  return runIn({ ...world, client: new Client({ bootstrap }) }, line.split(" "));
+export function runAt(bootstrap: string, line: string, fixture: Fixture = {}): Promise<RunResult> {
+  return runIn({ ...fixture, client: new Client({ bootstrap }) }, line.split(" "));
 }
 
 /**
@@ -79,7 +79,7 @@ export function runAt(bootstrap: string, line: string, world: World = {}): Promi
 export async function runInProcess(
   commandLine: readonly string[],
   { bootstrap, stdin }: { readonly bootstrap: string; readonly stdin: string | Uint8Array },
-): Promise<Omit<Ran, "connected">> {
+): Promise<Omit<RunResult, "connected">> {
   const context = contextOf({ stdin: [stdin], environment: { SORDINI_BOOTSTRAP: bootstrap } });
   const { connect, now } = processContext();
   const exitCode = await run(commandLine, { ...context, connect, now });

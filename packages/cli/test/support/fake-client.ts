@@ -15,7 +15,7 @@ import {
   SordiniError,
 } from "@sordini/client";
 
-/** A record as a test writes it. */
+/** A compact record literal for tests. */
 export interface FakeRecord {
   readonly partition?: number;
   readonly offset: number;
@@ -43,11 +43,11 @@ function bytesOf(value: string | Uint8Array | null): Uint8Array | null {
   return typeof value === "string" ? Buffer.from(value) : value;
 }
 
-/** What a test sets, and what it looks at afterwards. */
+/** The behaviour of a `FakeClient`. */
 export interface FakeParts {
   /** Batches that a consumer yields, each a list of records of one partition. */
   readonly batches?: readonly (readonly FakeRecord[])[];
-  /** After its batches a consumer waits for ever, as for records to come. */
+  /** Whether the consumer then waits forever for more records. */
   readonly waitsForMore?: boolean;
   readonly admin?: Partial<Admin>;
   readonly producer?: FakeProducer;
@@ -110,10 +110,10 @@ export class FakeClient implements ClientApi {
   }
 }
 
-/** Takes `space` records, then none until they are acknowledged. */
+/** Accepts `space` records, then rejects more until they are acknowledged. */
 export class FakeProducer {
   readonly sent: { readonly key: string | null; readonly value: string; partition: number }[] = [];
-  /** The most records that were taken and not acknowledged at one time. */
+  /** The peak number of unacknowledged records. */
   pendingMax = 0;
   readonly #space: number;
   readonly #failures: ReadonlyMap<string, SordiniError>;

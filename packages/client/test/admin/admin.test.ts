@@ -3,7 +3,7 @@ import { Metadata } from "../../src/cluster/metadata.ts";
 import { Client, json, string } from "../../src/index.ts";
 import { FakeCluster } from "../fake/fake-cluster.ts";
 
-async function world(requestTimeoutMs = 1_000) {
+async function setUp(requestTimeoutMs = 1_000) {
   const cluster = await FakeCluster.start(2);
   const client = new Client({ bootstrap: cluster.bootstrap, requestTimeoutMs });
   return {
@@ -19,7 +19,7 @@ async function world(requestTimeoutMs = 1_000) {
 
 describe("topics", () => {
   test("a typed topic is created from its definition", async () => {
-    await using w = await world();
+    await using w = await setUp();
     const orders = { name: "orders", key: string, value: json<number>() } as const;
     expect(await w.admin.createTopics([{ ...orders, partitions: 3 }])).toMatchObject([
       { name: "orders", partitions: 3 },
@@ -27,7 +27,7 @@ describe("topics", () => {
   });
 
   test("create, list, describe, delete", async () => {
-    await using w = await world();
+    await using w = await setUp();
     const created = await w.admin.createTopics([
       { name: "t", partitions: 3, replicationFactor: 1 },
     ]);
@@ -46,8 +46,8 @@ describe("topics", () => {
     });
   });
 
-  test("the error of a call on several topics tells what became of each", async () => {
-    await using w = await world();
+  test("the error of a multi-topic call lists each topic's result", async () => {
+    await using w = await setUp();
     w.cluster.createTopic("a", 1);
     w.cluster.createTopic("b", 1);
     await expect(
@@ -67,27 +67,27 @@ describe("topics", () => {
 });
 
 describe("offsets", () => {
-  test("of topics and partitions, from the leaders, in order", async () => {
-    await using w = await world();
+  test("are listed for topics and partitions in request order", async () => {
+    await using w = await setUp();
     w.cluster.createTopic("t", 3);
     w.cluster.log("t", 1).write([{ value: "a" }, { value: "b" }], 5_000);
     const latest = await w.admin.listOffsets(["t", { topic: "t", partition: 1 }], "latest");
     expect(latest.map(({ offset }) => offset)).toEqual([0, 2, 0, 2]);
-    const place = { topic: "t", partition: 1 };
-    expect(await w.admin.listOffsets([place], new Date(5_000))).toMatchObject([
+    const topicPartition = { topic: "t", partition: 1 };
+    expect(await w.admin.listOffsets([topicPartition], new Date(5_000))).toMatchObject([
       { offset: 0, timestampMs: 5_000 },
     ]);
-    expect(await w.admin.listOffsets([place], { timestampMs: 6_000 })).toMatchObject([
+    expect(await w.admin.listOffsets([topicPartition], { timestampMs: 6_000 })).toMatchObject([
       { offset: null, timestampMs: null },
     ]);
-    await expect(w.admin.listOffsets(["t"], 7)).rejects.toThrow("not at an offset");
+    await expect(w.admin.listOffsets(["t"], 7)).rejects.toThrow("not an offset");
     await expect(w.admin.listOffsets([{ topic: "t", partition: 9 }], "latest")).rejects.toThrow(
-      'topic "t" has no partition 9',
+      'Partition 9 of topic "t" does not exist',
     );
   });
 
-  test("a leader that moved is asked instead", async () => {
-    await using w = await world();
+  test("are fetched from the new leader after a leader change", async () => {
+    await using w = await setUp();
     w.cluster.createTopic("t", 1);
     await w.admin.listOffsets(["t"], "latest");
     w.cluster.moveLeader("t", 0, 1);
@@ -95,9 +95,9 @@ describe("offsets", () => {
   });
 });
 
-describe("deleted records", () => {
-  test("have a result each, and one that fails holds up none of the others", async () => {
-    await using w = await world();
+describe("deleteRecords", () => {
+  test("returns a result per partition, and one failure does not affect the others", async () => {
+    await using w = await setUp();
     w.cluster.createTopic("t", 3);
     for (const partition of [0, 1, 2]) w.cluster.log("t", partition).write([{ value: "a" }]);
     w.cluster.onDeletion = (_, log) =>
@@ -118,8 +118,8 @@ describe("deleted records", () => {
     ]);
   });
 
-  test("are asked of the leader that is there by now", async () => {
-    await using w = await world();
+  test("follows a leader change", async () => {
+    await using w = await setUp();
     w.cluster.createTopic("t", 1);
     w.cluster.log("t", 0).write([{ value: "a" }]);
     await w.admin.listOffsets(["t"], "latest");
@@ -129,17 +129,17 @@ describe("deleted records", () => {
     ).toMatchObject([{ lowWatermark: 1 }]);
   });
 
-  test("of a topic that is not there wait for it once, not once for each partition", async () => {
-    await using w = await world();
+  test("waits for a missing topic once, not once per partition", async () => {
+    await using w = await setUp();
     using lookUp = vi.spyOn(Metadata.prototype, "lookUp");
-    const asked = [0, 1, 2].map((partition) => ({ topic: "gone", partition, beforeOffset: 1 }));
+    const requested = [0, 1, 2].map((partition) => ({ topic: "gone", partition, beforeOffset: 1 }));
     const refused = { error: { code: "UNKNOWN_TOPIC_OR_PARTITION" } };
-    expect(await w.admin.deleteRecords(asked)).toMatchObject([refused, refused, refused]);
+    expect(await w.admin.deleteRecords(requested)).toMatchObject([refused, refused, refused]);
     expect(lookUp).toHaveBeenCalledTimes(1);
   });
 
-  test("to the end are those that were there when the call began", async () => {
-    await using w = await world();
+  test("resolves latest once, so a retry keeps newer records", async () => {
+    await using w = await setUp();
     w.cluster.createTopic("t", 1);
     const log = w.cluster.log("t", 0);
     log.write([{ value: "old" }]);
@@ -153,8 +153,8 @@ describe("deleted records", () => {
     expect(await w.admin.deleteRecords([toEnd])).toMatchObject([{ lowWatermark: 1 }]);
   });
 
-  test("are not those of another topic that has the name by now", async () => {
-    await using w = await world();
+  test("does not delete from a recreated topic on retry", async () => {
+    await using w = await setUp();
     w.cluster.createTopic("t", 1);
     w.cluster.onDeletion = () => {
       w.cluster.createTopic("t", 1).partitions[0]?.write([{ value: "new" }]);
@@ -166,19 +166,19 @@ describe("deleted records", () => {
     expect(w.cluster.log("t", 0).logStart).toBe(0);
   });
 
-  test("need an offset, or a word that is known", async () => {
-    await using w = await world();
+  test("rejects an invalid beforeOffset", async () => {
+    await using w = await setUp();
     for (const beforeOffset of [-1, 1.5, "earliest" as never]) {
       await expect(
         w.admin.deleteRecords([{ topic: "t", partition: 0, beforeOffset }]),
-      ).rejects.toThrow('it may be "latest" or an offset');
+      ).rejects.toThrow('must be "latest" or an offset');
     }
   });
 });
 
 describe("the cluster", () => {
   test("unknown numbers are null", async () => {
-    await using w = await world();
+    await using w = await setUp();
     const cluster = await w.admin.describeCluster();
     expect(cluster).toMatchObject({ clusterId: "fake", controllerId: null, metadataVersion: 1 });
     expect(await w.admin.finalizeMetadataVersion()).toBe(3);
@@ -189,8 +189,8 @@ describe("the cluster", () => {
     expect(quorum.voters).toMatchObject([{ nodeId: 1, lastContactMs: null, lastCaughtUpMs: 0 }]);
   });
 
-  test("a voter is added by node and directory; who is none cannot be removed", async () => {
-    await using w = await world();
+  test("adds a voter, and rejects the removal of a non-voter", async () => {
+    await using w = await setUp();
     const voter = { nodeId: 2, directoryId: "e" };
     const voters = await w.admin.addQuorumVoter(voter);
     expect(voters).toEqual([{ nodeId: 1, directoryId: "d" }, voter]);
@@ -198,12 +198,12 @@ describe("the cluster", () => {
     await expect(removal).rejects.toMatchObject({ code: "VOTER_NOT_FOUND", retriable: false });
   });
 
-  test("what may pass is tried again at another broker; what cannot is told at once", async () => {
-    await using w = await world();
-    let asked = 0;
-    w.cluster.onMetadata = () => (++asked < 3 ? "NOT_CONTROLLER" : null);
+  test("retries a retriable error on another broker, and throws others immediately", async () => {
+    await using w = await setUp();
+    let requested = 0;
+    w.cluster.onMetadata = () => (++requested < 3 ? "NOT_CONTROLLER" : null);
     expect(await w.admin.listTopics()).toEqual([]);
-    expect(asked).toBe(3);
+    expect(requested).toBe(3);
     w.cluster.onMetadata = () => "CLUSTER_AUTHORIZATION_FAILED";
     await expect(w.admin.listTopics()).rejects.toMatchObject({
       code: "CLUSTER_AUTHORIZATION_FAILED",
@@ -211,8 +211,8 @@ describe("the cluster", () => {
   });
 });
 
-test("wide requests are several ones that brokers take", async () => {
-  await using w = await world(60_000);
+test("large requests are split to fit the brokers' limits", async () => {
+  await using w = await setUp(60_000);
   const names = Array.from({ length: 4_500 }, (_, i) => `wide-${i}`);
   await w.admin.createTopics(names.map((name) => ({ name, partitions: 2, replicationFactor: 1 })));
   expect((await w.admin.describeTopics(names)).map(({ name }) => name)).toEqual(names);

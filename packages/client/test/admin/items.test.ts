@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { sendInChunks, throwIfFailed } from "../../src/admin/items.ts";
 import { TimeoutError } from "../../src/index.ts";
 
-test("what earlier requests did is told when a later one fails, and no more is sent", async () => {
+test("keeps earlier results and stops sending when a later request fails", async () => {
   const sent: string[] = [];
   const names = "abcdefghijklmnop".split("");
   const outcomes = await sendInChunks(names, { countMax: 7, nameOf: String }, async (chunk) => {

@@ -7,19 +7,19 @@ import { SordiniError } from "../../src/errors.ts";
 import type { Address } from "../../src/runtime/address.ts";
 import { systemRuntime } from "../../src/runtime/system-runtime.ts";
 
-// A broker that is kept out has no producer ids and no metadata: each refusal moved the client on,
-// so that two of them brought it back, again and again.
-test("a refused call asks another broker, also when others have moved on meanwhile", async () => {
-  const asked: string[] = [];
-  let onAsked = (): void => undefined;
+// An unregistered broker serves neither producer ids nor metadata. Each failure used to rotate the
+// client, so two concurrent failures brought it back to the same broker.
+test("a rejected call tries another broker even if a concurrent call already rotated", async () => {
+  const requested: string[] = [];
+  let onRequest = (): void => undefined;
   const connections = {
     reached: () => undefined,
     to: (address: Address) => ({
       streamCount: 0,
       connection: {
         unary: async () => {
-          asked.push(formatEndpoint(address));
-          onAsked();
+          requested.push(formatEndpoint(address));
+          onRequest();
           return { producer: address.port === 1 ? null : { producerId: 7 } };
         },
       },
@@ -31,17 +31,17 @@ test("a refused call asks another broker, also when others have moved on meanwhi
     runtime: systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 }),
     requestTimeoutMs: 1_000,
   });
-  onAsked = () => {
-    if (asked.length === 1) brokers.rotate();
+  onRequest = () => {
+    if (requested.length === 1) brokers.rotate();
   };
   const { producer } = await brokers.call(
     clientService.initProducer,
     {},
     {
       attemptMs: 1_000,
-      errorIn: (answer) =>
-        answer.producer === null ? new SordiniError("COORDINATOR_LOAD_IN_PROGRESS", "none") : null,
+      errorIn: (response) =>
+        response.producer === null ? new SordiniError("COORDINATOR_LOAD_IN_PROGRESS", "none") : null,
     },
   );
-  expect([producer?.producerId, asked]).toEqual([7, ["h:1", "h:2"]]);
+  expect([producer?.producerId, requested]).toEqual([7, ["h:1", "h:2"]]);
 });

@@ -5,14 +5,14 @@ import { type RecordContent } from "@sordini/records";
 import { Client, type ConsumerOptions, json, SerializationError, string } from "../../src/index.ts";
 import { FakeCluster } from "../fake/fake-cluster.ts";
 
-interface World extends AsyncDisposable {
+interface Fixture extends AsyncDisposable {
   readonly cluster: FakeCluster;
   readonly client: Client;
   consumer(options?: ConsumerOptions): ReturnType<Client["consumer"]>;
 }
 
-/** Topic `t` with batches of the values given, one array a batch, all in partition 0. */
-async function world(batches: readonly (readonly string[])[], partitions = 1): Promise<World> {
+/** Creates topic `t`, and writes each array of values to partition 0 as one batch. */
+async function setUp(batches: readonly (readonly string[])[], partitions = 1): Promise<Fixture> {
   const cluster = await FakeCluster.start(2);
   cluster.createTopic("t", partitions);
   for (const [index, values] of batches.entries()) {
@@ -57,15 +57,15 @@ describe("where reading begins and ends", () => {
     [{ timestampMs: 9_000 }, []],
     ["latest", []],
   ] as const)("from %j to the end", async (from, expected) => {
-    await using w = await world(batches);
+    await using w = await setUp(batches);
     const consumer = w.consumer({ from, stopAtEnd: true });
     const seen: string[] = [];
     for await (const { value } of consumer.subscribe([topic])) seen.push(value ?? "");
     expect(seen).toEqual(expected);
   });
 
-  test("one partition, from an offset of its own; records carry all that they have", async () => {
-    await using w = await world(batches, 2);
+  test("reads one partition from its own offset, with all record fields", async () => {
+    await using w = await setUp(batches, 2);
     const headers = [
       { key: "h", value: "1" },
       { key: "h", value: "2" },
@@ -91,8 +91,8 @@ describe("where reading begins and ends", () => {
     }
   });
 
-  test("what is written while reading arrives", async () => {
-    await using w = await world([["0"]]);
+  test("delivers records that are produced while reading", async () => {
+    await using w = await setUp([["0"]]);
     const records = w.consumer().subscribe([topic]);
     expect((await records.next()).value?.value).toBe("0");
     const next = records.next();
@@ -101,8 +101,8 @@ describe("where reading begins and ends", () => {
     expect((await next).value?.value).toBe("1");
   });
 
-  test("batches: whole, iterable again, and where to go on from", async () => {
-    await using w = await world(batches);
+  test("batches expose their offsets and can be iterated repeatedly", async () => {
+    await using w = await setUp(batches);
     const seen: unknown[] = [];
     for await (const batch of w.consumer({ from: 1, stopAtEnd: true }).batches([topic])) {
       const { firstOffset, nextOffset, highWatermark } = batch;
@@ -117,7 +117,7 @@ describe("where reading begins and ends", () => {
   });
 
   test("partitions that are added are read from their beginning", async () => {
-    await using w = await world([["0"]]);
+    await using w = await setUp([["0"]]);
     const records = w.consumer().subscribe([topic]);
     await records.next();
     w.cluster.createTopic("other", 1);
@@ -134,7 +134,7 @@ describe("seek, pause, resume, position", () => {
   ];
 
   test("a seek in the middle of a batch drops the rest of it", async () => {
-    await using w = await world(batches);
+    await using w = await setUp(batches);
     const consumer = w.consumer();
     const seen: string[] = [];
     for await (const { value, partition } of consumer.subscribe([topic])) {
@@ -146,8 +146,8 @@ describe("seek, pause, resume, position", () => {
     expect(seen).toEqual(["0", "1", "4", "0", "1"]);
   });
 
-  test("a paused partition yields nothing, then goes on where it was", async () => {
-    await using w = await world(batches, 2);
+  test("a paused partition yields nothing, then resumes where it was", async () => {
+    await using w = await setUp(batches, 2);
     w.cluster.log("t", 1).write([{ value: "other" }]);
     const consumer = w.consumer();
     const positions: unknown[] = [];
@@ -166,26 +166,26 @@ describe("seek, pause, resume, position", () => {
     expect(seen.filter((value) => value !== "other")).toEqual(["0", "1", "2", "3", "4"]);
   });
 
-  test("a partition that is paused while its batch is unpacked loses nothing", async () => {
-    await using w = await world([]);
+  test("pausing during decompression loses no records", async () => {
+    await using w = await setUp([]);
     const producer = w.client.producer({ compression: "gzip", batchBytes: 1_000_000 });
     const values = Array.from({ length: 400 }, () => ({ value: randomBytes(1_000) }));
-    await producer.sendMany("t", values); // so large that another thread unpacks it
-    const place = { topic: "t", partition: 0 };
-    for (let turns = 0; turns < 60; turns += 3) {
+    await producer.sendMany("t", values); // Large enough for the thread pool.
+    const topicPartition = { topic: "t", partition: 0 };
+    for (let ticks = 0; ticks < 60; ticks += 3) {
       const consumer = w.consumer();
       const first = consumer.subscribe(["t"]).next();
       while (consumer.assignment.length === 0) await setImmediate();
-      for (let turn = 0; turn < turns; turn++) await setImmediate();
-      consumer.pause([place]);
-      consumer.resume([place]);
-      expect([turns, (await first).value?.offset]).toEqual([turns, 0]);
+      for (let tick = 0; tick < ticks; tick++) await setImmediate();
+      consumer.pause([topicPartition]);
+      consumer.resume([topicPartition]);
+      expect([ticks, (await first).value?.offset]).toEqual([ticks, 0]);
       await consumer.close();
     }
   });
 
-  test("two loops over the same batches miss none while one is unpacked", async () => {
-    await using w = await world([]);
+  test("two loops over one iterator miss no batch during decompression", async () => {
+    await using w = await setUp([]);
     const producer = w.client.producer({ compression: "gzip", batchBytes: 1_000_000 });
     for (let i = 0; i < 4; i++) await producer.send("t", { value: randomBytes(400_000) });
     const shared = w.consumer({ stopAtEnd: true }).batches("t");
@@ -197,58 +197,58 @@ describe("seek, pause, resume, position", () => {
     expect(seen).toEqual([0, 1, 2, 3]);
   });
 
-  test("of two seeks that overlap the later one counts", async () => {
-    await using w = await world(batches);
+  test("the later of two overlapping seeks wins", async () => {
+    await using w = await setUp(batches);
     const consumer = w.consumer();
     await consumer.subscribe([topic]).next();
-    const place = { topic: "t", partition: 0 };
+    const topicPartition = { topic: "t", partition: 0 };
     await Promise.all([
-      consumer.seek({ ...place, to: "latest" }),
-      consumer.seek({ ...place, to: 2 }),
+      consumer.seek({ ...topicPartition, to: "latest" }),
+      consumer.seek({ ...topicPartition, to: 2 }),
     ]);
-    expect(consumer.position(place)).toBe(2);
+    expect(consumer.position(topicPartition)).toBe(2);
   });
 
-  test("a pause holds from the moment in which it is said", async () => {
-    await using w = await world(batches);
+  test("a pause takes effect immediately", async () => {
+    await using w = await setUp(batches);
     const consumer = w.consumer();
     const records = consumer.subscribe([topic]);
-    const place = { topic: "t", partition: 0 };
+    const topicPartition = { topic: "t", partition: 0 };
     for (let count = 0; count < 3; count++) await records.next();
     await sleep(100); // the other batch arrives, too
     const next = records.next();
-    consumer.pause([place]);
-    expect(consumer.position(place)).toBe(3);
+    consumer.pause([topicPartition]);
+    expect(consumer.position(topicPartition)).toBe(3);
     const early = await Promise.race([next, sleep(100, "nothing")]);
     expect(early).toBe("nothing");
-    consumer.resume([place]);
+    consumer.resume([topicPartition]);
     expect((await next).value?.value).toBe("3");
     expect((await records.next()).value?.value).toBe("4");
   });
 
-  test("whoever asks for the next record before he has the last gets each of them", async () => {
-    await using w = await world(batches);
+  test("concurrent next calls get consecutive records", async () => {
+    await using w = await setUp(batches);
     const records = w.consumer({ stopAtEnd: true }).subscribe([topic]);
-    const asked = Array.from({ length: 7 }, () => records.next());
-    const seen = (await Promise.all(asked)).map(({ value }) => value?.value);
+    const requested = Array.from({ length: 7 }, () => records.next());
+    const seen = (await Promise.all(requested)).map(({ value }) => value?.value);
     expect(seen).toEqual(["0", "1", "2", "3", "4", undefined, undefined]);
   });
 
-  test("only what is being read can be moved", async () => {
-    await using w = await world(batches);
+  test("seek and pause reject an unassigned partition", async () => {
+    await using w = await setUp(batches);
     const consumer = w.consumer();
-    const place = { topic: "t", partition: 0 };
-    await expect(consumer.seek({ ...place, to: 0 })).rejects.toThrow("t-0 is not being read");
-    await expect(consumer.seek({ ...place, offset: 0 } as never)).rejects.toThrow("partition, to");
-    expect(() => consumer.pause([place])).toThrow("t-0 is not being read");
-    expect(consumer.position(place)).toBeUndefined();
+    const topicPartition = { topic: "t", partition: 0 };
+    await expect(consumer.seek({ ...topicPartition, to: 0 })).rejects.toThrow("t-0 is not assigned");
+    await expect(consumer.seek({ ...topicPartition, offset: 0 } as never)).rejects.toThrow("partition, to");
+    expect(() => consumer.pause([topicPartition])).toThrow("t-0 is not assigned");
+    expect(consumer.position(topicPartition)).toBeUndefined();
     expect(consumer.assignment).toEqual([]);
   });
 });
 
 describe("leaders and offsets that move", () => {
-  test("a leader that moved: reading goes on without gap or repetition", async () => {
-    await using w = await world([["0", "1"], ["2"]]);
+  test("continues without gaps or duplicates after a leader change", async () => {
+    await using w = await setUp([["0", "1"], ["2"]]);
     const records = w.consumer().subscribe([topic]);
     const seen = [];
     for (let i = 0; i < 6; i++) {
@@ -263,8 +263,8 @@ describe("leaders and offsets that move", () => {
     await records.return?.();
   });
 
-  test("a leader that was killed", async () => {
-    await using w = await world([["0", "1"]]);
+  test("continues after the leader is killed", async () => {
+    await using w = await setUp([["0", "1"]]);
     const records = w.consumer().subscribe([topic]);
     await records.next();
     w.cluster.broker(0).close();
@@ -273,8 +273,8 @@ describe("leaders and offsets that move", () => {
     expect(await take(records, 2)).toEqual(["1", "2"]);
   });
 
-  test("an offset that is gone: an error, or the policy's end of the log", async () => {
-    await using w = await world([["0", "1"], ["2", "3"], ["4"]]);
+  test("an out-of-range offset fails or resets according to outOfRange", async () => {
+    await using w = await setUp([["0", "1"], ["2", "3"], ["4"]]);
     w.cluster.log("t").logStart = 2;
     const failing = w.consumer({ from: 0 }).subscribe([topic]);
     await expect(failing.next()).rejects.toMatchObject({
@@ -293,23 +293,23 @@ describe("leaders and offsets that move", () => {
   });
 
   test("a topic or partition that does not exist", async () => {
-    await using w = await world([]);
+    await using w = await setUp([]);
     const consumer = w.consumer({ topicTimeoutMs: 50 });
     await expect(consumer.subscribe(["nowhere"]).next()).rejects.toMatchObject({
       code: "UNKNOWN_TOPIC_OR_PARTITION",
       message: 'there is no topic "nowhere"',
     });
     const source = { topic: "t", partition: 5 };
-    await expect(consumer.subscribe([source]).next()).rejects.toThrow("has no partition 5");
+    await expect(consumer.subscribe([source]).next()).rejects.toThrow("Partition 5 of topic");
     await expect(consumer.subscribe(["t", { topic: "t", partition: 0 }]).next()).rejects.toThrow(
-      "t-0 is named twice",
+      "t-0 is listed more than once",
     );
   });
 });
 
 describe("the end of an iteration", () => {
   test("leaving the loop closes the streams, and another may begin", async () => {
-    await using w = await world([["0", "1"]]);
+    await using w = await setUp([["0", "1"]]);
     const consumer = w.consumer();
     expect(await take(consumer.subscribe([topic]), 1)).toEqual(["0"]);
     await expect.poll(() => w.cluster.broker(0).consumeStreams).toBe(0);
@@ -317,14 +317,14 @@ describe("the end of an iteration", () => {
   });
 
   test("one iteration at a time", async () => {
-    await using w = await world([["0"]]);
+    await using w = await setUp([["0"]]);
     const consumer = w.consumer();
     consumer.subscribe([topic]);
-    expect(() => consumer.subscribe([topic])).toThrow("has not ended");
+    expect(() => consumer.subscribe([topic])).toThrow("already iterating");
   });
 
   test("abort throws the signal's reason, even while waiting", async () => {
-    await using w = await world([["0"]]);
+    await using w = await setUp([["0"]]);
     const abort = new AbortController();
     const records = w.consumer().subscribe([topic], { signal: abort.signal });
     await records.next();
@@ -334,8 +334,8 @@ describe("the end of an iteration", () => {
     await expect.poll(() => w.cluster.broker(0).consumeStreams).toBe(0);
   });
 
-  test("close ends a loop that waits", async () => {
-    await using w = await world([["0"]]);
+  test("close ends a waiting loop", async () => {
+    await using w = await setUp([["0"]]);
     const consumer = w.consumer();
     const records = consumer.subscribe([topic]);
     await records.next();
@@ -346,9 +346,9 @@ describe("the end of an iteration", () => {
   });
 });
 
-describe("batches as they come", () => {
+describe("batch contents", () => {
   test.each(["gzip", "snappy", "lz4", "zstd"] as const)("%s, small and large", async (codec) => {
-    await using w = await world([]);
+    await using w = await setUp([]);
     const producer = w.client.producer({ compression: codec, batchBytes: 300_000 });
     const values = Array.from({ length: 300 }, (_, i) => Math.sin(i).toString().repeat(50));
     await producer.sendMany(
@@ -362,12 +362,12 @@ describe("batches as they come", () => {
     const bounded = w.consumer({ decompressedBytesMax: 1_000 });
     await expect(bounded.subscribe([topic]).next()).rejects.toMatchObject({
       code: "CORRUPT_MESSAGE",
-      message: expect.stringContaining("more than this consumer's decompressedBytesMax") as string,
+      message: expect.stringContaining("exceeds decompressedBytesMax") as string,
     });
   });
 
-  test("a damaged batch is refused", async () => {
-    await using w = await world([["0", "1"], ["2"]]);
+  test("rejects a corrupt batch", async () => {
+    await using w = await setUp([["0", "1"], ["2"]]);
     const { bytes } = w.cluster.log("t").batches[1] as { bytes: Uint8Array };
     bytes[bytes.length - 2] = 0xff;
     const records = w.consumer().subscribe([topic]);
@@ -380,7 +380,7 @@ describe("batches as they come", () => {
   });
 
   test("control batches are skipped", async () => {
-    await using w = await world([["0"]]);
+    await using w = await setUp([["0"]]);
     w.cluster.log("t").writeControl();
     w.cluster.log("t").write([{ value: "2" }]);
     w.cluster.log("t").writeControl();
@@ -390,8 +390,8 @@ describe("batches as they come", () => {
     expect(seen).toEqual([0, 2]);
   });
 
-  test("of a compacted topic the records that are left are read, from any offset", async () => {
-    await using w = await world([["0", "1", "2"], ["3"], ["4", "5"], ["6", "7", "8", "9"]]);
+  test("reads the remaining records of a compacted topic from any offset", async () => {
+    await using w = await setUp([["0", "1", "2"], ["3"], ["4", "5"], ["6", "7", "8", "9"]]);
     const left = [1, 4, 5, 7, 8];
     w.cluster.log("t").compact((offset) => left.includes(offset));
     for (let from = 0; from <= 10; from++) {
@@ -402,19 +402,19 @@ describe("batches as they come", () => {
     }
   });
 
-  test("what does not follow the topic's definition says where it is", async () => {
-    await using w = await world([["{}"], ["nonsense"]]);
+  test("a deserialization error names the partition and offset", async () => {
+    await using w = await setUp([["{}"], ["malformed"]]);
     const typed = { name: "t", value: json() } as const;
     const records = w.consumer().subscribe([typed]);
     expect((await records.next()).value?.value).toEqual({});
     const { value: record } = await records.next();
     expect(() => record?.value).toThrow(SerializationError);
-    expect(() => record?.value).toThrow("value of t-0 at offset 1 cannot be read: not JSON");
+    expect(() => record?.value).toThrow("value of t-0 at offset 1: invalid JSON");
   });
 
-  test("credit bounds what is unread", async () => {
+  test("flow control bounds the unread bytes", async () => {
     const batches = Array.from({ length: 50 }, (_, i) => [String(i).repeat(1_000)]);
-    await using w = await world(batches);
+    await using w = await setUp(batches);
     const consumer = w.consumer({ fetchBytes: 10_000, stopAtEnd: true });
     let read = 0;
     let unreadMax = 0;

@@ -15,7 +15,7 @@ async function consumed(topic: Topic, content: RecordContent) {
   throw new Error("no record came");
 }
 
-const place = { topic: "t", partition: 0, offset: 0, timestampMs: 1_000 };
+const location = { topic: "t", partition: 0, offset: 0, timestampMs: 1_000 };
 const typed = { name: "t", key: string, value: json() };
 const logged = (value: unknown): string => inspect(value).replaceAll(/\s+/g, " ");
 const viaJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
@@ -23,7 +23,7 @@ const viaJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 test("console.log, JSON and spread show a typed record", async () => {
   const headers = [{ key: "trace", value: "1" }];
   const { batch, record } = await consumed(typed, { key: "k", value: '{"a":1}', headers });
-  const fields = { ...place, key: "k", value: { a: 1 } };
+  const fields = { ...location, key: "k", value: { a: 1 } };
   expect({ ...record }).toEqual({ ...fields, headers: record.headers });
   expect(viaJson(record)).toEqual({ ...fields, headers: [{ name: "trace", value: "1" }] });
   expect(logged(record)).toBe(
@@ -36,11 +36,11 @@ test("console.log, JSON and spread show a typed record", async () => {
 
 test("bytes are text in JSON, a byte order mark included, or base64", async () => {
   const { record } = await consumed("t", { key: "\ufeffü", value: Uint8Array.of(255) });
-  expect(viaJson(record)).toEqual({ ...place, key: "\ufeffü", valueBase64: "/w==", headers: [] });
+  expect(viaJson(record)).toEqual({ ...location, key: "\ufeffü", valueBase64: "/w==", headers: [] });
   expect({ ...record }.value).toBe(record.value);
 });
 
-test("a value is decoded when it is first asked for, and once", async () => {
+test("a value is decoded once, on first access", async () => {
   const deserialize = vi.fn(() => undefined);
   const { record } = await consumed(
     { name: "t", value: { ...string, deserialize } },
@@ -56,6 +56,6 @@ test("a record that cannot be decoded can be logged", async () => {
   expect(() => record.value).toThrow(SerializationError);
   expect(logged(record)).toContain("value: '{oops', valueError:");
   expect(JSON.stringify(record)).toContain(
-    '"value":"{oops","valueError":"value of t-0 at offset 0',
+    '"value":"{oops","valueError":"Cannot deserialize the value of t-0 at offset 0',
   );
 });

@@ -4,13 +4,13 @@ import { FakeCluster, type FakeTopic } from "../fake/fake-cluster.ts";
 
 const topic = { name: "t", key: string, value: string } as const;
 
-interface World extends AsyncDisposable {
+interface Fixture extends AsyncDisposable {
   readonly cluster: FakeCluster;
-  /** The next `count` values of one iteration, which goes on from call to call. */
+  /** Returns the next `count` values of one continuing iteration. */
   read(count: number): Promise<(string | null)[]>;
 }
 
-async function world(options: ConsumerOptions, partitions = 1): Promise<World> {
+async function setUp(options: ConsumerOptions, partitions = 1): Promise<Fixture> {
   const cluster = await FakeCluster.start(2);
   cluster.createTopic("t", partitions);
   cluster.log("t").write(["old 0", "old 1", "old 2"].map((value) => ({ value })));
@@ -31,9 +31,9 @@ async function world(options: ConsumerOptions, partitions = 1): Promise<World> {
 }
 
 test.each([["earliest"], [0], [2], ["latest"], [{ timestampMs: 1 }]] as const)(
-  "from %j: a topic that is created again is read from its first record on",
+  "from %j: a recreated topic is read from its first record",
   async (from) => {
-    await using w = await world({ from });
+    await using w = await setUp({ from });
     const first = w.read(1);
     await expect.poll(() => w.cluster.assignments.length).toBe(1);
     w.cluster.log("t").write([{ value: "old 3" }]);
@@ -41,16 +41,16 @@ test.each([["earliest"], [0], [2], ["latest"], [{ timestampMs: 1 }]] as const)(
     await first;
     w.cluster.deleteTopic("t");
     w.cluster.createTopic("t", 1);
-    const news = Array.from({ length: 8 }, (_, i) => `new ${i}`);
-    w.cluster.log("t").write(news.map((value) => ({ value })));
+    const newValues = Array.from({ length: 8 }, (_, i) => `new ${i}`);
+    w.cluster.log("t").write(newValues.map((value) => ({ value })));
     w.cluster.pumpAll();
     const seen = await w.read(9 - (await readOld(w)));
-    expect(seen.filter((value) => value?.startsWith("new"))).toEqual(news.slice(1));
+    expect(seen.filter((value) => value?.startsWith("new"))).toEqual(newValues.slice(1));
   },
 );
 
-/** Reads to the first record of the new topic, over what had arrived of the old one. */
-async function readOld(w: World): Promise<number> {
+/** Skips buffered records of the old topic, up to the first record of the new one. */
+async function readOld(w: Fixture): Promise<number> {
   for (;;) {
     const [value] = await w.read(1);
     if (value?.startsWith("new") !== true) continue;
@@ -59,7 +59,7 @@ async function readOld(w: World): Promise<number> {
   }
 }
 
-/** Until the client has asked so often again: what it made of earlier answers has happened. */
+/** Waits for `count` more metadata requests, by which time earlier responses have been applied. */
 async function moreMetadata(cluster: FakeCluster, count: number): Promise<void> {
   const wanted = cluster.metadataRequests + count;
   await expect
@@ -67,8 +67,8 @@ async function moreMetadata(cluster: FakeCluster, count: number): Promise<void> 
     .toBeGreaterThanOrEqual(wanted);
 }
 
-test("more partitions, or fewer: what there is now is read", async () => {
-  await using w = await world({ from: "earliest" }, 3);
+test("follows a recreated topic with more or fewer partitions", async () => {
+  await using w = await setUp({ from: "earliest" }, 3);
   await w.read(3);
   w.cluster.createTopic("t", 2);
   w.cluster.log("t", 0).write([{ value: "a" }]);
@@ -83,11 +83,11 @@ test("more partitions, or fewer: what there is now is read", async () => {
   expect(new Set(await w.read(4))).toEqual(new Set(["p0", "p1", "p2", "p3"]));
 });
 
-test("a partition that was gone in between is read once when a third topic has it", async () => {
-  await using w = await world({ from: "earliest" }, 2);
+test("reads a partition once after it disappears and returns in a third topic", async () => {
+  await using w = await setUp({ from: "earliest" }, 2);
   const { cluster } = w;
   await w.read(3);
-  // Metadata tells of the second topic while the first one is still served.
+  // Metadata reports the second topic while the first is still being served.
   cluster.topics.set("t, not yet deleted", cluster.topics.get("t") as FakeTopic);
   cluster.createTopic("t", 2);
   cluster.log("t", 1).write([{ value: "second topic" }]);
@@ -99,7 +99,7 @@ test("a partition that was gone in between is read once when a third topic has i
   cluster.log("t", 1).leaderId = 0;
   cluster.log("t", 1).write([{ value: "third topic" }]);
   expect(await w.read(1)).toEqual(["third topic"]);
-  // Whatever was still bound to the broker of the first topic is looked for elsewhere.
+  // Force any partition that is still attached to the first topic's broker to reattach.
   cluster.broker(1).close();
   await moreMetadata(cluster, 4);
   await cluster.broker(1).listen();
@@ -107,8 +107,8 @@ test("a partition that was gone in between is read once when a third topic has i
   expect(await w.read(1)).toEqual(["from the broker that was away"]);
 });
 
-test("a broker that lags does not lead back to the topic that was deleted", async () => {
-  await using w = await world({ from: "earliest" });
+test("a lagging broker cannot switch the consumer back to the deleted topic", async () => {
+  await using w = await setUp({ from: "earliest" });
   await w.read(3);
   w.cluster.laggingTopics.set(1, new Map(w.cluster.topics));
   w.cluster.createTopic("t", 1);
@@ -127,8 +127,8 @@ test("a broker that lags does not lead back to the topic that was deleted", asyn
   expect(await next).toEqual(["new 2"]);
 });
 
-test("the new topic's beginning may be gone already", async () => {
-  await using w = await world({ from: 0 });
+test("starts at the new topic's log start offset if it is above 0", async () => {
+  await using w = await setUp({ from: 0 });
   await w.read(3);
   const { partitions } = w.cluster.createTopic("t", 1);
   const [log] = partitions;
@@ -139,16 +139,16 @@ test("the new topic's beginning may be gone already", async () => {
   expect(await w.read(1)).toEqual(["kept"]);
 });
 
-test("reading to an end that is gone fails, and says why", async () => {
-  await using w = await world({ from: "earliest", stopAtEnd: true, fetchBytes: 1 });
+test("stopAtEnd fails if the topic is recreated before the end", async () => {
+  await using w = await setUp({ from: "earliest", stopAtEnd: true, fetchBytes: 1 });
   w.cluster.log("t").write([{ value: "old 3" }]);
   await w.read(1); // no credit is left for more
   w.cluster.createTopic("t", 1);
   await expect(w.read(5)).rejects.toMatchObject({ code: "UNKNOWN_TOPIC_ID", topic: "t" });
 });
 
-test("what was read to its end has ended, whatever has its name by then", async () => {
-  await using w = await world({ from: "earliest", stopAtEnd: true });
+test("a finished iteration is unaffected by a recreated topic", async () => {
+  await using w = await setUp({ from: "earliest", stopAtEnd: true });
   expect(await w.read(3)).toEqual(["old 0", "old 1", "old 2"]);
   const { metadataRequests } = w.cluster;
   w.cluster.createTopic("t", 1);
@@ -158,15 +158,15 @@ test("what was read to its end has ended, whatever has its name by then", async 
   expect(await w.read(1)).toEqual([null]);
 });
 
-test("nobody needs to know where a partition began that is gone", async () => {
-  await using w = await world({ from: 9, outOfRange: "earliest" }, 2);
-  let questions = 0;
+test("ignores a failed offset reset for a partition that no longer exists", async () => {
+  await using w = await setUp({ from: 9, outOfRange: "earliest" }, 2);
+  let lookups = 0;
   w.cluster.log("t", 1).offsetAt = () => {
-    questions++;
+    lookups++;
     throw w.cluster.failure("LEADER_NOT_AVAILABLE");
   };
   await w.read(3);
-  await expect.poll(() => questions).toBeGreaterThan(0);
+  await expect.poll(() => lookups).toBeGreaterThan(0);
   w.cluster.createTopic("t", 1);
   w.cluster.log("t").write([{ value: "new" }]);
   expect(await w.read(1)).toEqual(["new"]);
@@ -176,7 +176,7 @@ test("nobody needs to know where a partition began that is gone", async () => {
   expect(await w.read(1)).toEqual(["newer"]);
 });
 
-test("an offset to begin at is one of the topic that is there", async () => {
+test("an explicit start offset refers to the current topic, not a cached one", async () => {
   using cluster = await FakeCluster.start(2);
   cluster.createTopic("t", 1);
   await using client = new Client({ bootstrap: cluster.bootstrap });

@@ -17,7 +17,7 @@ import { FakeConsumeStream } from "./fake-consume-stream.ts";
 
 type ProduceStream = ServerStream<typeof clientService.produce>;
 
-type DeletionAsked = ReceivedRequestOf<typeof clientService.deleteRecords>["partitions"][number];
+type DeletionRequest = ReceivedRequestOf<typeof clientService.deleteRecords>["partitions"][number];
 
 export class FakeBroker {
   readonly #cluster: FakeCluster;
@@ -25,7 +25,7 @@ export class FakeBroker {
   readonly #consumers = new Set<FakeConsumeStream>();
   #server = new Server({ "grpc.max_receive_message_length": -1 });
   #port = 0;
-  /** Produce requests so far. */
+  /** The number of produce requests received. */
   requestCount = 0;
   #unansweredBytes = 0;
 
@@ -50,7 +50,7 @@ export class FakeBroker {
     return this.#consumers.size;
   }
 
-  /** Listens on a port of its own; after `close` on the same one again. */
+  /** Listens on a free port, or on the previous port after `close`. */
   async listen(): Promise<void> {
     this.#server = new Server({ "grpc.max_receive_message_length": -1 });
     this.#server.addService(clientService, implementation(clientService, this.#clientHandlers()));
@@ -67,13 +67,13 @@ export class FakeBroker {
     });
   }
 
-  /** As a process that is killed. */
+  /** Stops abruptly, like a killed process. */
   close(): void {
     for (const consumer of this.#consumers) consumer.close();
     this.#server.forceShutdown();
   }
 
-  /** Pushes what is new, and tells consumers of partitions that moved away. */
+  /** Pushes new batches and leader changes to consumers. */
   pump(): void {
     for (const consumer of this.#consumers) consumer.pump();
   }
@@ -97,7 +97,7 @@ export class FakeBroker {
       },
       initProducer: () => {
         const { producersRefused } = cluster;
-        if (producersRefused !== null) return this.refusal(producersRefused);
+        if (producersRefused !== null) return this.errorFields(producersRefused);
         return { producer: { producerId: cluster.nextProducerId++, producerEpoch: 0 } };
       },
       getMetadata: (request) => cluster.describe(this.#nodeId, request),
@@ -105,28 +105,28 @@ export class FakeBroker {
         offsets: partitions.map(({ topicId, partition, timestampMs }) => {
           const log = cluster.find(topicId, partition);
           if (log === undefined || log.leaderId !== this.#nodeId) {
-            return { topicId, partition, ...this.refusal("NOT_LEADER_OR_FOLLOWER") };
+            return { topicId, partition, ...this.errorFields("NOT_LEADER_OR_FOLLOWER") };
           }
           return { topicId, partition, ...log.offsetAt(timestampMs) };
         }),
       }),
       deleteRecords: async ({ partitions }) => ({
-        partitions: await Promise.all(partitions.map((asked) => this.#deleteRecords(asked))),
+        partitions: await Promise.all(partitions.map((requested) => this.#deleteRecords(requested))),
       }),
     };
   }
 
-  async #deleteRecords({ topicId, partition, beforeOffset }: DeletionAsked) {
-    const place = { topicId, partition };
+  async #deleteRecords({ topicId, partition, beforeOffset }: DeletionRequest) {
+    const topicPartition = { topicId, partition };
     const log = this.#cluster.find(topicId, partition);
-    if (log === undefined) return { ...place, ...this.refusal("UNKNOWN_TOPIC_ID") };
+    if (log === undefined) return { ...topicPartition, ...this.errorFields("UNKNOWN_TOPIC_ID") };
     const currentLeader = this.currentLeader(topicId, partition);
     const error = await this.#cluster.onDeletion(this.#nodeId, log);
-    if (error !== null) return { ...place, ...this.refusal(error), currentLeader };
-    return { ...place, lowWatermark: log.delete(beforeOffset) };
+    if (error !== null) return { ...topicPartition, ...this.errorFields(error), currentLeader };
+    return { ...topicPartition, lowWatermark: log.delete(beforeOffset) };
   }
 
-  refusal(error: ErrorName) {
+  errorFields(error: ErrorName) {
     return { errorCode: errorCode(error), errorMessage: `fake ${error}` };
   }
 
@@ -146,12 +146,12 @@ export class FakeBroker {
       const seen = { brokerId: this.#nodeId, partition, requestNumber };
       const verdict = this.#isLeaderOf(partition)
         ? await this.#cluster.onProduce(seen)
-        : this.#notHere(partition);
-      this.#answer(stream, request, { partition, verdict });
+        : this.#notLeaderError(partition);
+      this.#response(stream, request, { partition, verdict });
     }
   }
 
-  #notHere({ topicId, partition }: ProducePartitionMessage): ProduceVerdict {
+  #notLeaderError({ topicId, partition }: ProducePartitionMessage): ProduceVerdict {
     if (this.#cluster.find(topicId, partition) === undefined) return { error: "UNKNOWN_TOPIC_ID" };
     return { error: "NOT_LEADER_OR_FOLLOWER", withLeader: true };
   }
@@ -160,18 +160,18 @@ export class FakeBroker {
     return this.#cluster.find(topicId, partition)?.leaderId === this.#nodeId;
   }
 
-  #answer(
+  #response(
     stream: ProduceStream,
     { requestId, acks }: ProduceRequestMessage,
-    { partition: asked, verdict }: { partition: ProducePartitionMessage; verdict: ProduceVerdict },
+    { partition: requested, verdict }: { partition: ProducePartitionMessage; verdict: ProduceVerdict },
   ): void {
-    const { topicId, partition, runs } = asked;
+    const { topicId, partition, runs } = requested;
     const bytes = runs[0] ?? new Uint8Array(0);
     if (verdict === "ignore") return;
     this.#unansweredBytes -= bytes.length;
     if (verdict === "drop") return this.drop(stream);
     const refuse = (error: ErrorName, currentLeader: CurrentLeaderMessage | null): void => {
-      const result = { ...this.refusal(error), baseOffset: -1, currentLeader };
+      const result = { ...this.errorFields(error), baseOffset: -1, currentLeader };
       const results = [{ requestId, topicId, partition, ...result }];
       stream.write({ creditBytes: bytes.length, results });
     };

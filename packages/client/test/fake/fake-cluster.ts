@@ -17,9 +17,9 @@ type MetadataResponse = ResponseOf<typeof clientService.getMetadata>;
 /** What a broker does with one partition of a produce request. */
 export type ProduceVerdict =
   | "append"
-  /** Appends, but never answers. */
+  /** Appends but never responds. */
   | "swallow"
-  /** Neither appends nor answers. */
+  /** Neither appends nor responds. */
   | "ignore"
   /** Appends, then breaks the stream. */
   | "appendAndDrop"
@@ -41,36 +41,36 @@ export interface FakeTopic {
 }
 
 /**
- * Brokers inside the test, on real sockets: as much of a broker as a client can see, and a script
- * for what goes wrong.
+ * In-process fake brokers on real sockets. They implement just enough for a client, and have hooks
+ * to inject failures.
  */
 export class FakeCluster {
   readonly brokers: FakeBroker[] = [];
   readonly topics = new Map<string, FakeTopic>();
   /** Called for each partition of each produce request. */
   onProduce: (seen: SeenProduce) => ProduceVerdict | Promise<ProduceVerdict> = () => "append";
-  /** Called for each metadata request; a name of an error makes the whole call fail. */
+  /** Called for each metadata request. Returning an error name fails the whole call. */
   onMetadata: (brokerId: number) => ErrorName | null = () => null;
   /** Called for each partition whose records are to be deleted. */
   onDeletion: (brokerId: number, log: FakeLog) => ErrorName | null | Promise<ErrorName | null> = (
     brokerId,
     { leaderId },
   ) => (brokerId === leaderId ? null : "NOT_LEADER_OR_FOLLOWER");
-  /** What brokers say leads, where that is not the truth: a broker that lags. */
+  /** By broker id, the stale leader that this broker reports for every partition. */
   readonly staleLeaders = new Map<number, number>();
-  /** Topics as brokers know them that lag behind. */
+  /** By broker id, the stale topics that a lagging broker reports. */
   readonly laggingTopics = new Map<number, ReadonlyMap<string, FakeTopic>>();
-  /** Ports that metadata names instead of the true ones: nobody listens there. */
+  /** By broker id, a wrong port for metadata to advertise. */
   readonly advertisedPorts = new Map<number, number>();
-  /** Bytes that a produce stream may have unanswered. */
+  /** The initial credit of a produce stream. */
   produceWindowBytes = 32 << 20;
   nextProducerId = 0;
-  /** Why producers get no id. */
+  /** The error to return for producer id requests. */
   producersRefused: ErrorName | null = null;
   metadataRequests = 0;
-  /** Most topics that one request has named. */
+  /** The largest number of topics in one request. */
   entriesMax = 0;
-  /** Every assignment of a consume stream, as it came. */
+  /** Every partition assignment that consume streams received, in order. */
   readonly assignments: { brokerId: number; partition: number; offset: number }[] = [];
   unansweredBytesMax = 0;
   creditGranted = 0;
@@ -92,7 +92,7 @@ export class FakeCluster {
     return this.brokers.map(({ address }) => address).join(",");
   }
 
-  /** Partition p is led by broker p mod brokers. Replaces a topic of that name by another one. */
+  /** Creates or recreates a topic. Partition p is led by broker p modulo the broker count. */
   createTopic(name: string, partitionCount: number): FakeTopic {
     const partitions = Array.from(
       { length: partitionCount },
@@ -116,7 +116,7 @@ export class FakeCluster {
     return topic?.partitions[partition];
   }
 
-  /** False: there is none. */
+  /** Returns false if the topic does not exist. */
   deleteTopic(name: string): boolean {
     const topic = this.topics.get(name);
     if (topic === undefined) return false;
@@ -126,7 +126,7 @@ export class FakeCluster {
     return true;
   }
 
-  /** Moves a partition; whoever asks its old leader is told. */
+  /** Changes a partition's leader. The old leader then responds with a leader hint. */
   moveLeader(name: string, partition: number, leaderId: number): void {
     const log = this.log(name, partition);
     log.leaderId = leaderId;
@@ -134,7 +134,7 @@ export class FakeCluster {
     this.pumpAll();
   }
 
-  /** Looks whether there is anything new for consumers. */
+  /** Pushes new batches and errors to all consumers. */
   pumpAll(): void {
     for (const broker of this.brokers) broker.pump();
   }
@@ -149,7 +149,7 @@ export class FakeCluster {
     return this.brokers[nodeId] as FakeBroker;
   }
 
-  /** What GetMetadata answers. */
+  /** Handles GetMetadata. */
   describe(brokerId: number, { topics, allTopics }: MetadataRequest): MetadataResponse {
     this.metadataRequests++;
     this.count(topics);
@@ -225,9 +225,9 @@ export class FakeCluster {
       topicId: topic.topicId,
       partitions: topic.partitions.map(({ leaderId, leaderEpoch }, partition) => {
         const stale = this.staleLeaders.get(brokerId);
-        const place = { partition, replicas: [0], isr: [0] };
-        if (stale !== undefined) return { ...place, leaderId: stale, leaderEpoch: 0 };
-        return { ...place, leaderId, leaderEpoch };
+        const description = { partition, replicas: [0], isr: [0] };
+        if (stale !== undefined) return { ...description, leaderId: stale, leaderEpoch: 0 };
+        return { ...description, leaderId, leaderEpoch };
       }),
     };
   }

@@ -13,7 +13,7 @@ interface Assigned {
   offset: number;
 }
 
-/** A consume stream of a fake broker: one batch a message, while there is credit. */
+/** A fake broker's consume stream. It sends one batch per message while it has credit. */
 export class FakeConsumeStream {
   readonly #cluster: FakeCluster;
   readonly #broker: FakeBroker;
@@ -55,13 +55,13 @@ export class FakeConsumeStream {
 
   pump(): void {
     for (const [key, assigned] of this.#assigned) {
-      const error = this.#refusal(assigned);
+      const error = this.#errorFields(assigned);
       if (error === null) this.#push(assigned);
       else this.#refuse(key, assigned, error);
     }
   }
 
-  #refusal({ topicId, partition, offset }: Assigned): ErrorName | null {
+  #errorFields({ topicId, partition, offset }: Assigned): ErrorName | null {
     const log = this.#cluster.find(topicId, partition);
     if (log === undefined) return "UNKNOWN_TOPIC_ID";
     if (log.leaderId !== this.#broker.nodeId) return "NOT_LEADER_OR_FOLLOWER";

@@ -17,7 +17,7 @@ import {
   stampBatch,
 } from "@sordini/records";
 
-/** One partition of the fake cluster: whole batches in a row, all of them committed. */
+/** One partition of the fake cluster. All of its batches count as committed. */
 export class FakeLog {
   leaderId: number;
   leaderEpoch = 0;
@@ -29,7 +29,7 @@ export class FakeLog {
     bytes: Uint8Array;
   }[] = [];
 
-  /** By id and epoch: which sequences stand where, and the one that comes next. */
+  /** By producer id and epoch, the offset of each stored sequence and the next sequence. */
   readonly producers = new Map<
     string,
     { readonly offsets: Map<number, number>; readonly next: number }
@@ -39,7 +39,7 @@ export class FakeLog {
     this.leaderId = leaderId;
   }
 
-  /** Takes what a producer sent, once and in its order; gives the offset of the first record. */
+  /** Appends with duplicate and sequence checks. Returns the offset of the first record. */
   produce(bytes: Uint8Array): number | "OUT_OF_ORDER_SEQUENCE_NUMBER" {
     const { producerId, producerEpoch, baseSequence } = readBatchHeader(bytes, 0);
     if (producerId === -1) return this.append(bytes);
@@ -54,7 +54,7 @@ export class FakeLog {
     return first;
   }
 
-  /** Appends whole batches; gives the offset of the first record. */
+  /** Appends batches without checks. Returns the offset of the first record. */
   append(bytes: Uint8Array): number {
     const first = this.logEnd;
     for (const { position, header } of iterateBatches(bytes)) {
@@ -67,13 +67,13 @@ export class FakeLog {
     return first;
   }
 
-  /** What it answers is where it starts then. */
+  /** Advances the log start offset and returns it. */
   delete(beforeOffset: number): number {
     this.logStart = Math.max(this.logStart, beforeOffset);
     return this.logStart;
   }
 
-  /** The answer of ListOffsets: -1 latest, -2 earliest, else the first batch that is as new. */
+  /** Handles ListOffsets: -1 is latest, -2 is earliest, and anything else is a timestamp. */
   offsetAt(timestampMs: number): { readonly offset: number; readonly timestampMs: number } {
     if (timestampMs === -1) return { offset: this.logEnd, timestampMs: -1 };
     if (timestampMs === -2) return { offset: this.logStart, timestampMs: -1 };
@@ -88,15 +88,15 @@ export class FakeLog {
   values(): string[] {
     return this.batches.flatMap(({ bytes }) => {
       const header = readBatchHeader(bytes, 0);
-      const unpack = { compression: nodeCompression, bytesMax: 1 << 26 };
-      const records = recordBytesOf(bytes, { position: 0, header }, unpack);
+      const decompression = { compression: nodeCompression, bytesMax: 1 << 26 };
+      const records = recordBytesOf(bytes, { position: 0, header }, decompression);
       return Array.from(iterateRecords(records, header), ({ value }) =>
         value === null ? "null" : utf8Decode(value),
       );
     });
   }
 
-  /** Appends what a transaction's end leaves behind: one record that no program sees. */
+  /** Appends a transaction marker, which applications never see. */
   writeControl(): void {
     const builder = new BatchBuilder({ bytesMax: 1_000 });
     builder.append({ key: Uint8Array.of(0, 0, 0, 1), value: "" }, 1_000);
@@ -107,8 +107,8 @@ export class FakeLog {
   }
 
   /**
-   * Leaves only the records at those offsets, each where it was, as compaction does. A batch that
-   * loses all of its own is gone, but for the last one.
+   * Keeps only the selected records at their original offsets, as compaction does. Empty batches
+   * are removed, except for the last one.
    */
   compact(isKept: (offset: number) => boolean): void {
     const last = this.batches.at(-1);
@@ -131,7 +131,7 @@ export class FakeLog {
     }
   }
 
-  /** Appends one batch of these records, all of the same time. */
+  /** Appends the records as one batch with a single timestamp. */
   write(records: readonly RecordContent[], timestampMs = 1_000): void {
     const builder = new BatchBuilder({ bytesMax: 1 << 24 });
     for (const record of records) builder.append(record, timestampMs);

@@ -2,27 +2,27 @@ import { ClusterClient } from "../../src/cluster-client.ts";
 import type { ClientOptions } from "../../src/index.ts";
 import { systemRuntime } from "../../src/runtime/system-runtime.ts";
 
-export interface LeapingClient {
+export interface ClientWithClock {
   readonly client: ClusterClient;
-  /** Lets that much time pass at once, for this client's deadlines. */
-  readonly leap: (ms: number) => void;
+  /** Advances the client's clock. */
+  readonly advanceClock: (ms: number) => void;
 }
 
 /**
- * A client with real sockets whose deadlines pass when a test says so: however slow the machine is,
- * none passes before.
+ * Creates a client with real sockets and a clock that the test can advance. Tests can then use long
+ * deadlines, which never expire by accident on a slow machine.
  */
-export function leapingClient(options: ClientOptions): LeapingClient {
-  const real = systemRuntime({ clientId: "leaping", connectTimeoutMs: 3_000 });
-  let leaptMs = 0;
+export function clientWithClock(options: ClientOptions): ClientWithClock {
+  const real = systemRuntime({ clientId: "test", connectTimeoutMs: 3_000 });
+  let advancedMs = 0;
   const clock = {
-    monotonicMs: () => real.clock.monotonicMs() + leaptMs,
-    wallMs: () => real.clock.wallMs() + leaptMs,
+    monotonicMs: () => real.clock.monotonicMs() + advancedMs,
+    wallMs: () => real.clock.wallMs() + advancedMs,
   };
   return {
     client: new ClusterClient(options, { ...real, clock }),
-    leap: (ms) => {
-      leaptMs += ms;
+    advanceClock: (ms) => {
+      advancedMs += ms;
     },
   };
 }

@@ -2,16 +2,16 @@ import { readBatchHeader } from "@sordini/records";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { ClientApi, Producer, ProducerOptions } from "../../src/index.ts";
 import { FakeCluster, type ProduceVerdict } from "../fake/fake-cluster.ts";
-import { leapingClient } from "../fake/leaping-client.ts";
+import { clientWithClock } from "../fake/leaping-client.ts";
 
 let cluster: FakeCluster;
 let client: ClientApi;
-let leap: (ms: number) => void;
+let advanceClock: (ms: number) => void;
 
 beforeEach(async () => {
   cluster = await FakeCluster.start(2);
   cluster.createTopic("t", 1);
-  ({ client, leap } = leapingClient({ bootstrap: cluster.bootstrap }));
+  ({ client, advanceClock } = clientWithClock({ bootstrap: cluster.bootstrap }));
 });
 
 afterEach(async () => {
@@ -19,13 +19,13 @@ afterEach(async () => {
   cluster.close();
 });
 
-/** What is stored, each batch as `producer/epoch:sequence`; producers are counted as they come. */
+/** Describes each stored batch as `producer/epoch:sequence`, numbering producers from 0. */
 function stamps(): string[] {
   const headers = cluster.log("t").batches.map(({ bytes }) => readBatchHeader(bytes, 0));
-  // An answer that took too long has used up an id.
+  // Renumber the ids, because a timed-out request may have consumed one.
   const ids = [...new Set(headers.map(({ producerId }) => producerId))];
   return headers.map(({ producerId, producerEpoch, baseSequence }) => {
-    const producer = producerId < 0 ? "nobody" : ids.indexOf(producerId);
+    const producer = producerId < 0 ? "none" : ids.indexOf(producerId);
     return `${producer}/${producerEpoch}:${baseSequence}`;
   });
 }
@@ -34,7 +34,7 @@ async function sendEach(producer: Producer, values: readonly string[]): Promise<
   for (const value of values) await producer.send("t", { value });
 }
 
-test("each producer has an id, and each partition a sequence of its own", async () => {
+test("each producer has its own id and sequence", async () => {
   const [a, b] = [client.producer(), client.producer()];
   await sendEach(a, ["a0", "a1"]);
   await sendEach(b, ["b0"]);
@@ -42,14 +42,14 @@ test("each producer has an id, and each partition a sequence of its own", async 
   expect(stamps()).toEqual(["0/0:0", "0/0:1", "1/0:0", "0/0:2"]);
 });
 
-test("without acks of all, or by wish, none has one", async () => {
+test("a producer has no id without acks=all or with idempotent: false", async () => {
   await sendEach(client.producer({ acks: 1 }), ["x"]);
   await sendEach(client.producer({ idempotent: false }), ["y"]);
-  expect(stamps()).toEqual(["nobody/-1:-1", "nobody/-1:-1"]);
+  expect(stamps()).toEqual(["none/-1:-1", "none/-1:-1"]);
   expect(cluster.nextProducerId).toBe(0);
 });
 
-test("where no broker ever gives an id, as an older one, a record fails at once", async () => {
+test("a record fails immediately if the producer id request is not retriable", async () => {
   cluster.producersRefused = "UNSUPPORTED_VERSION";
   const producer = client.producer();
   const refused = ["x", "y"].map((value) => producer.send("t", { value }));
@@ -59,27 +59,27 @@ test("where no broker ever gives an id, as an older one, a record fails at once"
   expect(stamps()).toEqual(["0/0:0"]);
 });
 
-test("who gets no id yet waits for one, and says so in the end", async () => {
+test("a record waits for a producer id, and its timeout reports the cause", async () => {
   cluster.producersRefused = "COORDINATOR_LOAD_IN_PROGRESS";
   const producer = client.producer({ deliveryTimeoutMs: 60_000 });
   const failed = producer.send("t", { value: "x" });
   await expect.poll(() => cluster.metadataRequests).toBeGreaterThan(1);
-  leap(60_000);
+  advanceClock(60_000);
   await expect(failed).rejects.toThrow("fake COORDINATOR_LOAD_IN_PROGRESS");
   const sent = producer.send("t", { value: "y" });
   cluster.producersRefused = null;
   expect(await sent).toMatchObject({ offset: 0 });
 });
 
-describe("a leader says that a batch is not the next one", () => {
+describe("sequence errors", () => {
   const outOfOrder = { error: "OUT_OF_ORDER_SEQUENCE_NUMBER" } as const;
 
-  test("of one that may be stored: it was replaced, and another one is asked (B44)", async () => {
+  test("a batch that may be stored keeps its sequence and is retried (B44)", async () => {
     const producer = client.producer();
     await sendEach(producer, ["a"]);
     const left: ProduceVerdict[] = ["appendAndDrop", outOfOrder, outOfOrder];
     cluster.onProduce = () => {
-      leap(20_000); // it may be cut off for long
+      advanceClock(20_000); // The stale leader may be isolated for a long time.
       return left.shift() ?? "append";
     };
     await sendEach(producer, ["b", "c"]);
@@ -87,17 +87,17 @@ describe("a leader says that a batch is not the next one", () => {
     expect(stamps()).toEqual(["0/0:0", "0/0:1", "0/0:2"]);
   });
 
-  test("of one that is not stored: it goes on in another epoch", async () => {
+  test("a batch that is not stored is resent in a new epoch", async () => {
     const producer = client.producer();
     await sendEach(producer, ["a", "b"]);
     const log = cluster.log("t");
     const [known = ""] = log.producers.keys();
-    log.producers.set(known, { offsets: new Map(), next: 1 }); // has lost b
+    log.producers.set(known, { offsets: new Map(), next: 1 }); // The log has lost b.
     await sendEach(producer, ["c", "d"]);
     expect(stamps()).toEqual(["0/0:0", "0/0:1", "0/1:0", "0/1:1"]);
   });
 
-  test("as somebody else wrote under its id: it gets another one", async () => {
+  test("an invalid producer epoch leads to a new producer id", async () => {
     const producer = client.producer();
     await sendEach(producer, ["a"]);
     const left: ProduceVerdict[] = [{ error: "INVALID_PRODUCER_EPOCH" }];
@@ -107,7 +107,7 @@ describe("a leader says that a batch is not the next one", () => {
   });
 });
 
-test("a leader of before is not asked again, whatever brokers say that lag", async () => {
+test("never returns to an older leader, even if lagging brokers report it", async () => {
   const producer = client.producer();
   await sendEach(producer, ["a"]);
   cluster.moveLeader("t", 0, 1);
@@ -115,26 +115,26 @@ test("a leader of before is not asked again, whatever brokers say that lag", asy
   const requests = cluster.broker(0).requestCount;
   for (const { nodeId } of cluster.brokers) cluster.laggingTopics.set(nodeId, new Map());
   cluster.onProduce = () => ({ error: "NOT_LEADER_OR_FOLLOWER" });
-  leap(20_000); // they lag for so long that they are believed
+  advanceClock(20_000); // Long enough for the client to trust their metadata.
   const sent = producer.send("t", { value: "c" });
-  const asked = cluster.metadataRequests;
-  await expect.poll(() => cluster.metadataRequests).toBeGreaterThan(asked + 1);
+  const requested = cluster.metadataRequests;
+  await expect.poll(() => cluster.metadataRequests).toBeGreaterThan(requested + 1);
   cluster.laggingTopics.clear();
   for (const { nodeId } of cluster.brokers) cluster.staleLeaders.set(nodeId, 0);
-  await expect.poll(() => cluster.metadataRequests).toBeGreaterThan(asked + 5);
+  await expect.poll(() => cluster.metadataRequests).toBeGreaterThan(requested + 5);
   expect(cluster.broker(0).requestCount).toBe(requests);
   cluster.staleLeaders.clear();
   cluster.onProduce = () => "append";
   expect(await sent).toMatchObject({ offset: 2 });
 });
 
-test("after a batch that never got an answer the next one begins another epoch", async () => {
+test("starts a new epoch after a batch times out", async () => {
   const producer = client.producer({ deliveryTimeoutMs: 10_000 });
   await sendEach(producer, ["a"]);
   cluster.onProduce = () => "drop";
   const lost = producer.send("t", { value: "lost" });
   await expect.poll(() => cluster.broker(0).requestCount).toBeGreaterThan(1);
-  leap(10_000);
+  advanceClock(10_000);
   await expect(lost).rejects.toMatchObject({ code: "REQUEST_TIMED_OUT" });
   cluster.onProduce = () => "append";
   await sendEach(producer, ["b"]);
@@ -142,14 +142,14 @@ test("after a batch that never got an answer the next one begins another epoch",
   expect(stamps()).toEqual(["0/0:0", "0/1:0"]);
 });
 
-describe("several requests", () => {
+describe("pipelined requests", () => {
   const full: ProducerOptions = { batchBytes: 200, requestBytes: 1 };
   const values = Array.from({ length: 40 }, (_, i) => String(i).padStart(100, "0"));
   const records = values.map((value) => ({ value }));
 
-  test("are under way while batches are full, five at most", async () => {
+  test("are limited to five full batches", async () => {
     const producer = client.producer(full);
-    await sendEach(producer, ["first"]); // its leader knows it now
+    await sendEach(producer, ["first"]); // The leader now knows the sequence.
     let waiting = 0;
     let most = 0;
     cluster.onProduce = async (): Promise<ProduceVerdict> => {
@@ -163,7 +163,7 @@ describe("several requests", () => {
     expect(cluster.log("t").values()).toEqual(["first", ...values]);
   });
 
-  test("are not sent again when one behind them is refused", async () => {
+  test("are not resent when a later one is rejected", async () => {
     const producer = client.producer(full);
     await sendEach(producer, ["first"]);
     const seen: number[] = [];
@@ -171,7 +171,7 @@ describe("several requests", () => {
       const { baseSequence, producerEpoch } = readBatchHeader(partition.runs[0] as Uint8Array, 0);
       if (producerEpoch === 0) seen.push(baseSequence);
       if (producerEpoch === 0 && baseSequence === 3) return { error: "MESSAGE_TOO_LARGE" };
-      await new Promise((resolve) => setTimeout(resolve, 20)); // the refusal overtakes the others
+      await new Promise((resolve) => setTimeout(resolve, 20)); // The rejection arrives first.
       return "append";
     };
     const sent = await Promise.allSettled(records.map((record) => producer.send("t", record)));

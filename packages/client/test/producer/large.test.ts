@@ -5,7 +5,7 @@ import { FakeCluster } from "../fake/fake-cluster.ts";
 
 const mib = 1 << 20;
 
-async function world() {
+async function setUp() {
   const cluster = await FakeCluster.start(1);
   cluster.createTopic("t", 1);
   const client = new Client({ bootstrap: cluster.bootstrap, requestTimeoutMs: 5_000 });
@@ -19,8 +19,8 @@ async function world() {
   };
 }
 
-test("no batch is larger than what is unpacked by default, whatever batchBytes says", async () => {
-  await using w = await world();
+test("batches never exceed 32 MiB, regardless of batchBytes", async () => {
+  await using w = await setUp();
   const producer = w.client.producer({
     batchBytes: 60 * mib,
     requestBytes: 100 * mib,
@@ -40,19 +40,19 @@ test("no batch is larger than what is unpacked by default, whatever batchBytes s
   expect(count).toBe(40);
 }, 20_000);
 
-test("a record that no broker takes is refused at once, by name", async () => {
-  await using w = await world();
+test("a record above 128 MiB is rejected without being sent", async () => {
+  await using w = await setUp();
   const producer = w.client.producer();
   await expect(producer.send("t", { value: new Uint8Array(129 * mib) })).rejects.toMatchObject({
     code: "MESSAGE_TOO_LARGE",
     retriable: false,
-    message: "the record has more than 134217728 bytes, which no setting allows: send parts",
+    message: "The record exceeds the limit of 134217728 bytes. Split it.",
   });
   expect(w.cluster.broker(0).requestCount).toBe(0);
 });
 
-test("a refused batch of 30 MiB is halved; what is too large alone fails", async () => {
-  await using w = await world();
+test("a rejected 30 MiB batch is split, and only the oversized record fails", async () => {
+  await using w = await setUp();
   w.cluster.onProduce = ({ partition }) =>
     (partition.runs[0]?.length ?? 0) > 300_000 ? { error: "MESSAGE_TOO_LARGE" } : "append";
   const producer = w.client.producer({
@@ -70,11 +70,11 @@ test("a refused batch of 30 MiB is halved; what is too large alone fails", async
   expect(producer.bufferedBytes).toBe(0);
 }, 20_000);
 
-// Before, the line of waiting sends was quadratic: 20 times what sendMany takes. It takes 1.6 to 2
-// times as long, which is what a promise a record costs the language. The best of some rounds, in
-// time of this thread, is the same on a busy machine.
-test("many sends at once cost about what sendMany does", async () => {
-  await using w = await world();
+// The queue of waiting sends was once quadratic, at 20 times the cost of sendMany. A promise per
+// record should cost 1.6 to 2 times as much. The best thread CPU time of several rounds is stable
+// even on a busy machine.
+test("many concurrent sends cost about as much as sendMany", async () => {
+  await using w = await setUp();
   const records = Array.from({ length: 200_000 }, (_, i) => ({ value: `value ${i}` }));
   const cpuOf = async (act: () => Promise<unknown>): Promise<number> => {
     const before = process.threadCpuUsage();

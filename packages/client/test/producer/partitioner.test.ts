@@ -2,8 +2,8 @@ import { utf8Encode } from "@sordini/base";
 import { describe, expect, test } from "vitest";
 import { murmur2, partitionOfKey } from "../../src/producer/partitioner.ts";
 
-describe("murmur2 is Java's", () => {
-  // Hashes and partitions of 12 as Kafka's own client computes them.
+describe("murmur2 matches the Java client", () => {
+  // The hash and the partition (out of 12) that Kafka's own client computes.
   test.each([
     ["21", -973932308, 0],
     ["foobar", -790332482, 6],

@@ -10,27 +10,27 @@ import {
   TimeoutError,
 } from "../../src/index.ts";
 import { FakeCluster } from "../fake/fake-cluster.ts";
-import { leapingClient } from "../fake/leaping-client.ts";
+import { clientWithClock } from "../fake/leaping-client.ts";
 
-interface World extends AsyncDisposable {
+interface Fixture extends AsyncDisposable {
   readonly cluster: FakeCluster;
   readonly client: ClientApi;
   readonly producer: Producer;
-  /** Lets deadlines pass. */
-  readonly leap: (ms: number) => void;
+  /** Advances the client's clock. */
+  readonly advanceClock: (ms: number) => void;
 }
 
-async function world(options: ProducerOptions = {}, partitions = 1): Promise<World> {
+async function setUp(options: ProducerOptions = {}, partitions = 1): Promise<Fixture> {
   const cluster = await FakeCluster.start(3);
   cluster.createTopic("t", partitions);
   const settings = { bootstrap: cluster.bootstrap, requestTimeoutMs: 2_000 };
-  const { client, leap } = leapingClient(settings);
+  const { client, advanceClock } = clientWithClock(settings);
   const producer = client.producer(options);
   return {
     cluster,
     client,
     producer,
-    leap,
+    advanceClock,
     [Symbol.asyncDispose]: async () => {
       await client.close({ timeoutMs: 0 });
       cluster.close();
@@ -43,19 +43,19 @@ function numbers(count: number, from = 0): string[] {
 }
 
 describe("batches", () => {
-  test("what is sent in one turn leaves as one batch; each record has its offset", async () => {
-    await using w = await world();
+  test("records sent in one tick form one batch, and each gets its offset", async () => {
+    await using w = await setUp();
     const { producer, cluster } = w;
-    const places = await Promise.all(
+    const results = await Promise.all(
       numbers(500).map((value) => producer.send("t", { value, partition: 0 })),
     );
-    expect(places.map(({ offset }) => offset)).toEqual(numbers(500).map(Number));
+    expect(results.map(({ offset }) => offset)).toEqual(numbers(500).map(Number));
     expect(cluster.log("t").batches.length).toBe(1);
     expect(cluster.log("t").values()).toEqual(numbers(500));
   });
 
-  test("while a run is under way the next batch gathers", async () => {
-    await using w = await world();
+  test("records accumulate in the next batch while a request is in flight", async () => {
+    await using w = await setUp();
     const { producer, cluster } = w;
     const held = Promise.withResolvers<void>();
     cluster.onProduce = () => held.promise.then(() => "append" as const);
@@ -68,7 +68,7 @@ describe("batches", () => {
   });
 
   test("a batch lingers until it is full, or until flush", async () => {
-    await using w = await world({ lingerMs: 60_000, batchBytes: 1_000 });
+    await using w = await setUp({ lingerMs: 60_000, batchBytes: 1_000 });
     const { producer, cluster } = w;
     const sent = numbers(3).map((value) => producer.send("t", { value: value.repeat(400) }));
     await Promise.all(sent.slice(0, 2));
@@ -78,14 +78,14 @@ describe("batches", () => {
     await sent[2];
   });
 
-  test("lingering ends by itself", async () => {
-    await using w = await world({ lingerMs: 20 });
+  test("a batch is sent when lingerMs expires", async () => {
+    await using w = await setUp({ lingerMs: 20 });
     await w.producer.send("t", { value: "x" });
     expect(w.cluster.log("t").values()).toEqual(["x"]);
   });
 
-  test("a record that is larger than a batch travels alone", async () => {
-    await using w = await world({ batchBytes: 1_000 });
+  test("a record larger than batchBytes gets its own batch", async () => {
+    await using w = await setUp({ batchBytes: 1_000 });
     const values = ["a", "b".repeat(5_000), "c"];
     await w.producer.sendMany(
       "t",
@@ -96,9 +96,9 @@ describe("batches", () => {
   });
 
   test.each(["gzip", "snappy", "lz4", "zstd"] as const)(
-    "%s: small batches at once, large ones on another thread, in order",
+    "%s: batches stay in order when large ones are compressed on the thread pool",
     async (compression) => {
-      await using w = await world({ compression, batchBytes: 100_000 });
+      await using w = await setUp({ compression, batchBytes: 100_000 });
       const values = numbers(400).map((value) => value.repeat(500));
       await w.producer.sendMany(
         "t",
@@ -112,32 +112,32 @@ describe("batches", () => {
 });
 
 describe("partitions", () => {
-  test("a key's partition is Java's; a named one wins; keyless ones stay together", async () => {
-    await using w = await world({}, 12);
+  test("keys hash as in Java, an explicit partition wins, and keyless records stick", async () => {
+    await using w = await setUp({}, 12);
     const { producer } = w;
     expect((await producer.send("t", { key: "foobar", value: "" })).partition).toBe(6);
     expect((await producer.send("t", { key: "", value: "" })).partition).toBe(9);
     expect((await producer.send("t", { key: "foobar", value: "", partition: 2 })).partition).toBe(
       2,
     );
-    const places = await producer.sendMany("t", [{ value: "a" }, { value: "b" }, { value: "c" }]);
-    expect(new Set(places.map(({ partition }) => partition)).size).toBe(1);
+    const results = await producer.sendMany("t", [{ value: "a" }, { value: "b" }, { value: "c" }]);
+    expect(new Set(results.map(({ partition }) => partition)).size).toBe(1);
   });
 
-  test("records without a key reach all partitions in the end", async () => {
-    await using w = await world({ batchBytes: 1_000 }, 3);
-    const places = await w.producer.sendMany(
+  test("records without a key eventually reach all partitions", async () => {
+    await using w = await setUp({ batchBytes: 1_000 }, 3);
+    const results = await w.producer.sendMany(
       "t",
       numbers(300).map((value) => ({ value: value.repeat(50) })),
     );
-    expect(new Set(places.map(({ partition }) => partition)).size).toBe(3);
+    expect(new Set(results.map(({ partition }) => partition)).size).toBe(3);
   });
 
-  test("a partitioner of one's own; its mistakes are told", async () => {
-    await using w = await world({ partitioner: ({ key }) => Number(key) }, 3);
+  test("a custom partitioner is used, and an invalid result is rejected", async () => {
+    await using w = await setUp({ partitioner: ({ key }) => Number(key) }, 3);
     expect((await w.producer.send("t", { key: "2", value: "" })).partition).toBe(2);
     await expect(w.producer.send("t", { key: "7", value: "" })).rejects.toThrow(
-      "the partitioner chose 7; it may be 0 to 2",
+      "The partitioner must return 0 to 2, got 7",
     );
     await expect(w.producer.send("t", { value: "", partition: 3 })).rejects.toMatchObject({
       code: "UNKNOWN_TOPIC_OR_PARTITION",
@@ -154,8 +154,8 @@ describe("order survives failures", () => {
     "KAFKA_STORAGE_ERROR",
   ] as const;
 
-  test.each(retriable)("%s is tried again, and nothing overtakes", async (error) => {
-    await using w = await world({ batchBytes: 500, requestBytes: 1_500 });
+  test.each(retriable)("%s is retried without reordering", async (error) => {
+    await using w = await setUp({ batchBytes: 500, requestBytes: 1_500 });
     let failures = 0;
     w.cluster.onProduce = ({ requestNumber }) => {
       if (requestNumber % 3 === 0) return "append";
@@ -175,7 +175,7 @@ describe("order survives failures", () => {
     { idempotent: true, how: "stores each batch once" },
     { idempotent: false, how: "may store one twice, but never out of order" },
   ])("after a broken stream, idempotent: $idempotent $how", async ({ idempotent }) => {
-    await using w = await world({ batchBytes: 500, requestBytes: 1_500, idempotent });
+    await using w = await setUp({ batchBytes: 500, requestBytes: 1_500, idempotent });
     let drops = 0;
     w.cluster.onProduce = ({ requestNumber }) => {
       if (requestNumber % 3 !== 0) return "append";
@@ -192,8 +192,8 @@ describe("order survives failures", () => {
     expect([...new Set(stored)]).toEqual(values); // first occurrences, in order
   });
 
-  test("the new leader is found in the error reply, without asking for metadata", async () => {
-    await using w = await world();
+  test("uses the leader hint in an error response without refreshing metadata", async () => {
+    await using w = await setUp();
     await w.producer.send("t", { value: "before" });
     const { metadataRequests } = w.cluster;
     w.cluster.moveLeader("t", 0, 1);
@@ -202,21 +202,22 @@ describe("order survives failures", () => {
     expect(w.cluster.broker(1).requestCount).toBe(1);
   });
 
-  test("a broker that lags behind does not lead the producer back", async () => {
-    await using w = await world();
+  test("a lagging broker cannot send the producer back to the old leader", async () => {
+    await using w = await setUp();
     await w.producer.send("t", { value: "before" });
     w.cluster.moveLeader("t", 0, 1);
     for (const { nodeId } of w.cluster.brokers) w.cluster.staleLeaders.set(nodeId, 0);
     await w.producer.send("t", { value: "moved" });
     w.cluster.onProduce = ({ requestNumber }) =>
-      requestNumber === 2 ? { error: "NOT_ENOUGH_REPLICAS" } : "append"; // makes it ask around
+      // Forces a metadata refresh.
+      requestNumber === 2 ? { error: "NOT_ENOUGH_REPLICAS" } : "append";
     await w.producer.send("t", { value: "after" });
     expect(w.cluster.log("t").values()).toEqual(["before", "moved", "after"]);
     expect(w.cluster.broker(0).requestCount).toBe(2);
   });
 
-  test("a leader that was killed is left for the new one", async () => {
-    await using w = await world();
+  test("switches to the new leader after the old one is killed", async () => {
+    await using w = await setUp();
     await w.producer.send("t", { value: "before" });
     w.cluster.broker(0).close();
     const after = w.producer.send("t", { value: "after" });
@@ -225,8 +226,8 @@ describe("order survives failures", () => {
     expect(w.cluster.broker(2).requestCount).toBe(1);
   });
 
-  test("a leader that fell silent is left as soon as metadata names another one", async () => {
-    await using w = await world();
+  test("abandons a silent leader as soon as metadata reports a new one", async () => {
+    await using w = await setUp();
     w.cluster.onProduce = ({ brokerId }) => (brokerId === 0 ? "ignore" : "append");
     const sent = w.producer.send("t", { value: "x" });
     await expect.poll(() => w.cluster.broker(0).requestCount).toBe(1);
@@ -235,9 +236,9 @@ describe("order survives failures", () => {
   });
 });
 
-describe("what cannot be delivered", () => {
-  test("a refused batch takes no other one with it", async () => {
-    await using w = await world({ batchBytes: 500 });
+describe("delivery failures", () => {
+  test("a rejected batch does not fail other batches", async () => {
+    await using w = await setUp({ batchBytes: 500 });
     w.cluster.onProduce = ({ partition }) =>
       (partition.runs[0]?.length ?? 0) > 2_000 ? { error: "MESSAGE_TOO_LARGE" } : "append";
     const sent = ["a", "b".repeat(2_500), "c"].map((value) => w.producer.send("t", { value }));
@@ -245,27 +246,27 @@ describe("what cannot be delivered", () => {
     expect(outcomes.map(({ status }) => status)).toEqual(["fulfilled", "rejected", "fulfilled"]);
     expect(outcomes[1]).toMatchObject({ reason: { code: "MESSAGE_TOO_LARGE", topic: "t" } });
     expect(String((outcomes[1] as PromiseRejectedResult).reason)).toMatch(
-      /the record is too large for topic "t": .*; raise that setting of the topic \(alterConfigs/,
+      /The record is too large for topic "t": .*raise that limit with alterConfigs/,
     );
     expect(w.cluster.log("t").values()).toEqual(["a", "c"]);
   });
 
   test("a batch above the topic's limit is halved until it fits", async () => {
-    await using w = await world({ batchBytes: 100_000 });
+    await using w = await setUp({ batchBytes: 100_000 });
     w.cluster.onProduce = ({ partition }) =>
       (partition.runs[0]?.length ?? 0) > 1_000 ? { error: "MESSAGE_TOO_LARGE" } : "append";
     const values = numbers(40).map((value) => value.padStart(100, "0"));
-    const places = await w.producer.sendMany(
+    const results = await w.producer.sendMany(
       "t",
       values.map((value) => ({ value, headers: { h: "1" } })),
     );
     expect(w.cluster.log("t").values()).toEqual(values);
-    expect(places.map(({ offset }) => offset)).toEqual(numbers(40).map(Number));
+    expect(results.map(({ offset }) => offset)).toEqual(numbers(40).map(Number));
     expect(w.producer.bufferedBytes).toBe(0);
   });
 
-  test("a topic that does not exist: an error that names it, after a while", async () => {
-    await using w = await world({ topicTimeoutMs: 50 });
+  test("a missing topic fails after topicTimeoutMs with its name", async () => {
+    await using w = await setUp({ topicTimeoutMs: 50 });
     await expect(w.producer.send("nowhere", { value: "x" })).rejects.toMatchObject({
       code: "UNKNOWN_TOPIC_OR_PARTITION",
       topic: "nowhere",
@@ -273,10 +274,10 @@ describe("what cannot be delivered", () => {
     });
   });
 
-  // Found by simulation: the first to give up took the question away from the other, which then
-  // waited for ever.
-  test("whoever waits longer for a topic still gets an answer", async () => {
-    await using w = await world({ topicTimeoutMs: 50 });
+  // Found by simulation: the first lookup to time out removed the topic from the refresh, so the
+  // second one waited forever.
+  test("concurrent lookups with different timeouts both settle", async () => {
+    await using w = await setUp({ topicTimeoutMs: 50 });
     const patient = w.client.producer({ topicTimeoutMs: 200 });
     const sent = [w.producer, patient].map((each) => each.send("nowhere", { value: "x" }));
     const results = await Promise.allSettled(sent);
@@ -284,41 +285,41 @@ describe("what cannot be delivered", () => {
   });
 
   test("a topic that is created a moment later is waited for", async () => {
-    await using w = await world();
+    await using w = await setUp();
     const sent = w.producer.send("late", { value: "x" });
     await expect.poll(() => w.cluster.metadataRequests).toBeGreaterThan(1);
     w.cluster.createTopic("late", 1);
     expect(await sent).toMatchObject({ topic: "late", offset: 0 });
   });
 
-  test("a topic that was deleted", async () => {
-    await using w = await world({ topicTimeoutMs: 50 });
+  test("a send to a deleted topic fails", async () => {
+    await using w = await setUp({ topicTimeoutMs: 50 });
     await w.producer.send("t", { value: "x" });
     w.cluster.onProduce = () => ({ error: "UNKNOWN_TOPIC_ID" });
     await expect(w.producer.send("t", { value: "y" })).rejects.toMatchObject({
       code: "UNKNOWN_TOPIC_OR_PARTITION",
-      message: 'there is no topic "t" any more',
+      message: 'Topic "t" no longer exists',
     });
   });
 
-  test("a topic is gone when brokers go on saying so, not when other errors follow", async () => {
-    await using w = await world({ topicTimeoutMs: 5000 });
+  test("a different error resets the missing-topic timeout", async () => {
+    await using w = await setUp({ topicTimeoutMs: 5000 });
     let requests = 0;
     w.cluster.onProduce = () => {
       requests++;
-      if (requests === 3) w.leap(5000);
+      if (requests === 3) w.advanceClock(5000);
       if (requests > 3) return "append";
       return { error: requests === 1 ? "UNKNOWN_TOPIC_ID" : "NOT_ENOUGH_REPLICAS" };
     };
     expect(await w.producer.send("t", { value: "x" })).toMatchObject({ offset: 0 });
   });
 
-  test("nor when the broker that said so once cannot be reached", async () => {
-    await using w = await world({ topicTimeoutMs: 5000 });
+  test("a lost connection resets the missing-topic timeout", async () => {
+    await using w = await setUp({ topicTimeoutMs: 5000 });
     await w.producer.send("t", { value: "x" });
     const leader = w.cluster.broker(0);
     const comeBack = (): void => {
-      w.leap(5000);
+      w.advanceClock(5000);
       void leader.listen();
     };
     w.cluster.onProduce = () => {
@@ -330,22 +331,22 @@ describe("what cannot be delivered", () => {
     expect(await w.producer.send("t", { value: "y" })).toMatchObject({ offset: 1 });
   });
 
-  // Found by simulation: what was sent after the first timeout never timed out.
+  // Found by simulation: records sent after the first timeout never timed out.
   test("a partition without a leader: each delivery times out", async () => {
-    await using w = await world({ deliveryTimeoutMs: 100_000 });
+    await using w = await setUp({ deliveryTimeoutMs: 100_000 });
     await w.producer.send("t", { value: "x" });
     w.cluster.moveLeader("t", 0, -1);
     for (const value of ["y", "z", "w"]) {
       const sent = w.producer.send("t", { value });
-      w.leap(100_000);
+      w.advanceClock(100_000);
       await expect(sent).rejects.toBeInstanceOf(TimeoutError);
     }
   });
 
-  test("the delivery timeout says what went wrong last", async () => {
-    await using w = await world({ deliveryTimeoutMs: 100_000 });
+  test("a delivery timeout reports the last error", async () => {
+    await using w = await setUp({ deliveryTimeoutMs: 100_000 });
     w.cluster.onProduce = ({ requestNumber }) => {
-      if (requestNumber === 2) w.leap(100_000); // so that the first error has arrived
+      if (requestNumber === 2) w.advanceClock(100_000); // so that the first error has arrived
       return { error: "NOT_ENOUGH_REPLICAS" };
     };
     const error = await w.producer.send("t", { value: "x" }).catch((e: unknown) => e);
@@ -354,8 +355,8 @@ describe("what cannot be delivered", () => {
     expect(String(error)).toContain("last error: fake NOT_ENOUGH_REPLICAS");
   });
 
-  test("a partition that is added later is found by whoever tries again", async () => {
-    await using w = await world();
+  test("a retried send finds a partition that was just added", async () => {
+    await using w = await setUp();
     await w.producer.send("t", { value: "x" });
     const partition = w.cluster.topics.get("t")?.partitions.length ?? 0;
     const send = (): Promise<unknown> => w.producer.send("t", { value: "y", partition });
@@ -367,8 +368,8 @@ describe("what cannot be delivered", () => {
     await expect.poll(() => send().catch(() => null)).toMatchObject({ partition, offset: 0 });
   });
 
-  test("what cannot be written is refused before it is sent", async () => {
-    await using w = await world();
+  test("an invalid record is rejected before it is sent", async () => {
+    await using w = await setUp();
     const wrong = { value: 7 } as unknown as { value: string };
     await expect(w.producer.send("t", wrong)).rejects.toThrow("value is of type number");
     await expect(w.producer.send("t", { value: "x", timestampMs: 0.5 })).rejects.toMatchObject({
@@ -386,7 +387,7 @@ describe("what cannot be delivered", () => {
 
 describe("back pressure", () => {
   test("sends wait while the buffer is full, and keep their order", async () => {
-    await using w = await world({ bufferBytes: 2_000, batchBytes: 500 });
+    await using w = await setUp({ bufferBytes: 2_000, batchBytes: 500 });
     const held = Promise.withResolvers<void>();
     w.cluster.onProduce = () => held.promise.then(() => "append" as const);
     const values = numbers(100).map((value) => value.padStart(100, "0"));
@@ -400,8 +401,8 @@ describe("back pressure", () => {
     expect(w.producer.bufferedBytes).toBe(0);
   });
 
-  test("abort ends the wait for space; the record is not sent then", async () => {
-    await using w = await world({ bufferBytes: 200 });
+  test("abort ends the wait for buffer space", async () => {
+    await using w = await setUp({ bufferBytes: 200 });
     w.cluster.onProduce = () => "ignore";
     await w.producer.ready("t");
     void w.producer.send("t", { value: "x".repeat(300) }).catch(() => {});
@@ -412,7 +413,7 @@ describe("back pressure", () => {
   });
 
   test("a broker's credit is honoured", async () => {
-    await using w = await world({ batchBytes: 1_000, requestBytes: 1_000 });
+    await using w = await setUp({ batchBytes: 1_000, requestBytes: 1_000 });
     w.cluster.produceWindowBytes = 1_500;
     const values = numbers(100).map((value) => value.padStart(100, "0"));
     await w.producer.sendMany(
@@ -424,24 +425,24 @@ describe("back pressure", () => {
   });
 });
 
-describe("the quick ways", () => {
+describe("low-overhead sends", () => {
   test("enqueue calls back in order, without a promise", async () => {
-    await using w = await world();
+    await using w = await setUp();
     expect(w.producer.enqueue("t", { value: "too early" }, () => {})).toBe(false);
     await w.producer.ready("t");
-    const places: RecordMetadata[] = [];
+    const results: RecordMetadata[] = [];
     for (const value of numbers(10)) {
-      w.producer.enqueue("t", { value }, (error, place) => {
+      w.producer.enqueue("t", { value }, (error, metadata) => {
         expect(error).toBeNull();
-        places.push(place);
+        results.push(metadata);
       });
     }
     await w.producer.flush();
-    expect(places.map(({ offset }) => offset)).toEqual(numbers(10).map(Number));
+    expect(results.map(({ offset }) => offset)).toEqual(numbers(10).map(Number));
   });
 
   test("acks 0 resolves without an offset", async () => {
-    await using w = await world({ acks: 0 });
+    await using w = await setUp({ acks: 0 });
     expect(await w.producer.send("t", { value: "x" })).toEqual({
       topic: "t",
       partition: 0,
@@ -451,7 +452,7 @@ describe("the quick ways", () => {
   });
 
   test("a delivery is awaited like any promise", async () => {
-    await using w = await world();
+    await using w = await setUp();
     const { producer, cluster } = w;
     await producer.ready("t");
     let finished = 0;
@@ -465,9 +466,9 @@ describe("the quick ways", () => {
   });
 });
 
-describe("the end", () => {
+describe("close", () => {
   test("close delivers what is buffered", async () => {
-    await using w = await world({ lingerMs: 60_000 });
+    await using w = await setUp({ lingerMs: 60_000 });
     const sent = w.producer.send("t", { value: "x" });
     await w.producer.close();
     expect(await sent).toMatchObject({ offset: 0 });
@@ -477,8 +478,8 @@ describe("the end", () => {
     expect(() => w.producer.enqueue("t", { value: "y" }, () => {})).toThrow("closed");
   });
 
-  test("what is not delivered in time fails", async () => {
-    await using w = await world();
+  test("fails records that are not delivered within the timeout", async () => {
+    await using w = await setUp();
     w.cluster.onProduce = () => "ignore";
     const sent = w.producer.send("t", { value: "x" });
     const [outcome] = await Promise.allSettled([sent, w.producer.close({ timeoutMs: 50 })]);
@@ -486,12 +487,12 @@ describe("the end", () => {
   });
 });
 
-describe("what has to wait for its topic or for room", () => {
+describe("a send that waits for metadata or buffer space", () => {
   const of = (values: readonly string[]) => values.map((value) => ({ value: value.padEnd(100) }));
-  const offsets = (places: readonly RecordMetadata[]) => places.map(({ offset }) => offset);
+  const offsets = (results: readonly RecordMetadata[]) => results.map(({ offset }) => offset);
 
   test.each([{}, { bufferBytes: 300, batchBytes: 200 }])("keeps its order: %o", async (options) => {
-    await using w = await world(options);
+    await using w = await setUp(options);
     const sent = await Promise.all([
       w.producer.sendMany("t", of(numbers(6))),
       w.producer.send("t", { value: "6" }),
@@ -501,15 +502,15 @@ describe("what has to wait for its topic or for room", () => {
   });
 
   test.each(["flush", "close"] as const)("is waited for by %s", async (ending) => {
-    await using w = await world({ bufferBytes: 300, batchBytes: 200 });
+    await using w = await setUp({ bufferBytes: 300, batchBytes: 200 });
     const sent = w.producer.sendMany("t", of(numbers(6)));
     await w.producer[ending]();
     expect(w.cluster.log("t").values()).toHaveLength(6);
     expect(await sent).toHaveLength(6);
   });
 
-  test("is sent as it was when it was given", async () => {
-    await using w = await world();
+  test("is unaffected if the caller reuses its buffers", async () => {
+    await using w = await setUp();
     const value = Buffer.alloc(1);
     const sent: Promise<unknown>[] = ["a", "b"].map((letter) => {
       value.write(letter);
@@ -522,43 +523,43 @@ describe("what has to wait for its topic or for room", () => {
     expect(w.cluster.log("t").values()).toEqual(["a", "b", "c", "d"]);
   });
 
-  test("holds up no other topic, however long it is", async () => {
-    await using w = await world({ bufferBytes: 300, batchBytes: 200 });
+  test("does not starve other topics, however many records it has", async () => {
+    await using w = await setUp({ bufferBytes: 300, batchBytes: 200 });
     w.cluster.createTopic("other", 1);
-    const wish = { isOn: true };
+    const source = { isOn: true };
     function* whileWanted() {
-      for (let count = 0; wish.isOn && count < 2_000; count++) yield* of(["x"]);
+      for (let count = 0; source.isOn && count < 2_000; count++) yield* of(["x"]);
     }
     const many = w.producer.sendMany("t", whileWanted());
     await w.producer.send("other", { value: "1" });
     await w.producer.send("other", { value: "2" });
-    wish.isOn = false;
+    source.isOn = false;
     expect((await many).length).toBeLessThan(2_000);
   });
 
-  test("does not fill a queue again while that fails all it holds", async () => {
-    await using w = await world({ bufferBytes: 300, batchBytes: 200, topicTimeoutMs: 0 });
+  test("does not refill a queue that is failing its batches", async () => {
+    await using w = await setUp({ bufferBytes: 300, batchBytes: 200, topicTimeoutMs: 0 });
     await w.producer.ready("t");
     w.cluster.deleteTopic("t");
-    let [inTurn, inTurnMax] = [0, 0];
+    let [inTick, inTickMax] = [0, 0];
     function* counted() {
       for (let count = 0; count < 30; count++) {
-        if (inTurn === 0) setImmediate(() => (inTurn = 0));
-        inTurnMax = Math.max(inTurnMax, ++inTurn);
+        if (inTick === 0) setImmediate(() => (inTick = 0));
+        inTickMax = Math.max(inTickMax, ++inTick);
         yield* of(["x"]);
       }
     }
     await expect(w.producer.sendMany("t", counted())).rejects.toMatchObject({ topic: "t" });
-    expect(inTurnMax).toBeLessThan(10);
+    expect(inTickMax).toBeLessThan(10);
   });
 
-  test("is nothing where there are no records", async () => {
-    await using w = await world();
+  test("resolves immediately if it has no records", async () => {
+    await using w = await setUp();
     expect(await w.producer.sendMany("missing", [])).toEqual([]);
   });
 
-  test("is given up by an abort: its iterable is closed, and the next has its turn", async () => {
-    await using w = await world({ bufferBytes: 300, batchBytes: 200 });
+  test("closes its iterable on abort and unblocks the next send", async () => {
+    await using w = await setUp({ bufferBytes: 300, batchBytes: 200 });
     const abort = new AbortController();
     let isClosed = false;
     function* endless() {

@@ -2,13 +2,13 @@ import { expect, test } from "vitest";
 import { Client, type ProducerOptions } from "../../src/index.ts";
 import { FakeCluster } from "../fake/fake-cluster.ts";
 
-interface World extends AsyncDisposable {
+interface Fixture extends AsyncDisposable {
   readonly cluster: FakeCluster;
   readonly client: Client;
   readonly producer: ReturnType<Client["producer"]>;
 }
 
-async function world(partitions: number, options: ProducerOptions = {}): Promise<World> {
+async function setUp(partitions: number, options: ProducerOptions = {}): Promise<Fixture> {
   const cluster = await FakeCluster.start(2);
   cluster.createTopic("t", partitions);
   const client = new Client({ bootstrap: cluster.bootstrap, requestTimeoutMs: 2_000 });
@@ -29,29 +29,29 @@ function numbers(count: number): string[] {
   return Array.from({ length: count }, (_, i) => String(i));
 }
 
-/** Values of every partition, each in its order. */
+/** Returns the values of each partition in order. */
 function stored(cluster: FakeCluster): readonly string[][] {
   return cluster.topics.get("t")?.partitions.map((log) => log.values()) ?? [];
 }
 
-test("what is sent after a topic was deleted and created again is in the new one", async () => {
-  await using w = await world(3);
+test("records sent after a topic is recreated go to the new topic", async () => {
+  await using w = await setUp(3);
   await w.producer.sendMany(
     "t",
     numbers(12).map((value) => ({ key: value, value })),
   );
   w.cluster.deleteTopic("t");
   w.cluster.createTopic("t", 3);
-  const places = await w.producer.sendMany(
+  const results = await w.producer.sendMany(
     "t",
     numbers(12).map((value) => ({ key: value, value })),
   );
-  expect(places.length).toBe(12);
+  expect(results.length).toBe(12);
   expect(stored(w.cluster).flat().toSorted()).toEqual(numbers(12).toSorted());
 });
 
-test("what was under way to the old topic goes to the new one, in order and once", async () => {
-  await using w = await world(1, { batchBytes: 300, requestBytes: 600 });
+test("in-flight records move to the new topic in order and exactly once", async () => {
+  await using w = await setUp(1, { batchBytes: 300, requestBytes: 600 });
   w.cluster.onProduce = () => "swallow";
   const sent = numbers(50).map((value) =>
     w.producer.send("t", { value: value.padStart(50, "0"), partition: 0 }),
@@ -69,8 +69,8 @@ test.each([
   [2, 5, "none"],
   [5, 2, "none"],
   [4, 1, "zstd"],
-] as const)("from %i to %i partitions: keys go where they belong now", async (from, to, codec) => {
-  await using w = await world(from, { batchBytes: 100_000, compression: codec });
+] as const)("from %i to %i partitions: records are partitioned again", async (from, to, codec) => {
+  await using w = await setUp(from, { batchBytes: 100_000, compression: codec });
   w.cluster.onProduce = () => "ignore";
   const records = numbers(3_000).map((value) => ({
     key: `key ${Number(value) % 20}`,
@@ -81,7 +81,7 @@ test.each([
   await expect.poll(() => w.cluster.broker(0).requestCount).toBeGreaterThan(0);
   w.cluster.onProduce = () => "append";
   w.cluster.createTopic("t", to);
-  const places = await Promise.all(sent);
+  const results = await Promise.all(sent);
   expect(w.producer.bufferedBytes).toBe(0);
   const logs = stored(w.cluster);
   expect(
@@ -95,16 +95,16 @@ test.each([
     for (const values of byKey.values()) expect(values).toEqual(values.toSorted());
   }
   const fresh = await w.producer.sendMany("t", records.slice(0, 20));
-  expect(places.slice(0, 20).map(({ partition }) => partition)).toEqual(
+  expect(results.slice(0, 20).map(({ partition }) => partition)).toEqual(
     fresh.map(({ partition }) => partition),
   );
-  for (const [index, { partition, offset }] of places.entries()) {
+  for (const [index, { partition, offset }] of results.entries()) {
     expect(Number(logs[partition]?.[offset])).toBe(index);
   }
 });
 
 test("a record for a partition that the new topic does not have fails alone", async () => {
-  await using w = await world(3);
+  await using w = await setUp(3);
   w.cluster.onProduce = () => "ignore";
   const sent = [0, 1, 2].map((partition) => w.producer.send("t", { value: "x", partition }));
   await expect.poll(() => w.cluster.broker(0).requestCount).toBeGreaterThan(0);
@@ -118,24 +118,24 @@ test("a record for a partition that the new topic does not have fails alone", as
   expect(w.producer.bufferedBytes).toBe(0);
 });
 
-// Epochs of the old topic are higher than those of the new one: to believe the answer would be to
-// ask a broker that never led it, for good.
-test("a late answer about the old topic does not say who leads the new one", async () => {
-  await using w = await world(1);
+// The old topic's epochs are higher than the new one's. Trusting the hint would permanently direct
+// the client to a broker that is not the leader.
+test("ignores a late leader hint about the old topic", async () => {
+  await using w = await setUp(1);
   const admin = w.client.admin();
-  const asked = Promise.withResolvers<void>();
-  const answer = Promise.withResolvers<void>();
+  const received = Promise.withResolvers<void>();
+  const response = Promise.withResolvers<void>();
   w.cluster.moveLeader("t", 0, 1);
   w.cluster.onDeletion = async () => {
-    asked.resolve();
-    await answer.promise;
+    received.resolve();
+    await response.promise;
     return "NOT_LEADER_OR_FOLLOWER" as const;
   };
   const late = admin.deleteRecords([{ topic: "t", partition: 0, beforeOffset: 0 }]);
-  await asked.promise;
+  await received.promise;
   w.cluster.createTopic("t", 1);
-  await admin.createTopics([{ name: "other", partitions: 1 }]); // asks for all that is known
-  answer.resolve();
+  await admin.createTopics([{ name: "other", partitions: 1 }]); // Triggers a full refresh.
+  response.resolve();
   expect(await late).toMatchObject([{ error: { code: "UNKNOWN_TOPIC_ID" } }]);
   await w.producer.send("t", { value: "new" });
   expect(stored(w.cluster)).toEqual([["new"]]);

@@ -2,25 +2,25 @@ import { producerEpochMax } from "@sordini/base";
 import { expect, test } from "vitest";
 import { Sequence } from "../../src/producer/sequence.ts";
 
-/** Gives out the ids 7, 8, ..., each until it is given up. */
-function names() {
+/** Supplies the ids 7, 8, ..., advancing when one is discarded. */
+function producerIds() {
   return {
     id: 7,
-    giveUp(id: number): void {
+    discard(id: number): void {
       if (id === this.id) this.id++;
     },
   };
 }
 
-test("after the sequence 2147483647 comes 0 (I27, B46)", () => {
-  const sequence = new Sequence(names());
+test("the sequence wraps from 2147483647 to 0 (I27, B46)", () => {
+  const sequence = new Sequence(producerIds());
   sequence.take(2 ** 31 - 2);
   expect(sequence.take(3).baseSequence).toBe(2 ** 31 - 2);
   expect(sequence.take(1).baseSequence).toBe(1);
 });
 
-test("after the last epoch comes another id (I29)", () => {
-  const sequence = new Sequence(names());
+test("uses a new producer id after the last epoch (I29)", () => {
+  const sequence = new Sequence(producerIds());
   sequence.take(5);
   for (let epoch = 0; epoch < producerEpochMax; epoch++) sequence.beginEpoch();
   expect(sequence.take(5)).toEqual({ id: 7, epoch: producerEpochMax, baseSequence: 0 });
