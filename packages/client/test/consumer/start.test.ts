@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { expect, test } from "vitest";
 import type { ConsumerOptions, Waiting } from "../../src/index.ts";
 import { FakeCluster } from "../fake/fake-cluster.ts";
-import { clientWithClock } from "../fake/leaping-client.ts";
+import { clientWithClock } from "../fake/client-with-clock.ts";
 
 /** Creates topic `t` with one record in each of three partitions. Partition 1 has no leader. */
 async function setUp() {

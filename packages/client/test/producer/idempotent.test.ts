@@ -2,7 +2,7 @@ import { readBatchHeader } from "@sordini/records";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { ClientApi, Producer, ProducerOptions } from "../../src/index.ts";
 import { FakeCluster, type ProduceVerdict } from "../fake/fake-cluster.ts";
-import { clientWithClock } from "../fake/leaping-client.ts";
+import { clientWithClock } from "../fake/client-with-clock.ts";
 
 let cluster: FakeCluster;
 let client: ClientApi;

@@ -10,7 +10,7 @@ import {
   TimeoutError,
 } from "../../src/index.ts";
 import { FakeCluster } from "../fake/fake-cluster.ts";
-import { clientWithClock } from "../fake/leaping-client.ts";
+import { clientWithClock } from "../fake/client-with-clock.ts";
 
 interface Fixture extends AsyncDisposable {
   readonly cluster: FakeCluster;

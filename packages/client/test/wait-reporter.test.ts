@@ -2,7 +2,7 @@ import { connect, createServer } from "node:net";
 import { describe, expect, test } from "vitest";
 import { Client, type Waiting } from "../src/index.ts";
 import { FakeCluster } from "./fake/fake-cluster.ts";
-import { clientWithClock } from "./fake/leaping-client.ts";
+import { clientWithClock } from "./fake/client-with-clock.ts";
 
 /**
  * A port that refuses connections and cannot be reassigned during the tests, because it is the
