@@ -1,4 +1,4 @@
-// docs/reference/cli.md, from the definitions that `sordini --help` prints.
+// Generates docs/reference/cli.md from the same definitions that `sordini --help` prints.
 
 import { createProgram, processContext } from "sordini";
 import { code, generatedNote, prose, table } from "./markdown.ts";
@@ -13,7 +13,7 @@ Run it as \`npx sordini\` in the checkout, or in a project where you have
 - **Cluster address:** \`-b HOST:PORT[,HOST:PORT]\`, otherwise \`SORDINI_BOOTSTRAP\`, otherwise
   \`127.0.0.1:9092\`. List several brokers, so that commands work while one is down.
 - **Output:** results go to stdout, everything else to stderr. \`--debug\` adds stack traces.
-- **Exit codes:** 0 for success, 1 for an error, 2 for a wrong command line.
+- **Exit codes:** 0 for success, 1 for an error, 2 for invalid arguments.
 `;
 
 const commonOptions = ["--bootstrap", "--debug"];
@@ -45,7 +45,7 @@ function sectionsOf(command: Command, name: string): string[] {
   ];
 }
 
-/** What `--help` prints below the options. Indented lines, such as examples, become a list. */
+/** Returns the text below the options in `--help`. Indented lines become a list. */
 function epilogueOf(command: Command): string[] {
   let printed = "";
   command.configureOutput({ writeOut: (text) => (printed += text) });
@@ -57,7 +57,7 @@ function epilogueOf(command: Command): string[] {
   );
 }
 
-/** Commands and options in a line of shell that `sordini` does not have. */
+/** Returns the commands and options in a shell line that `sordini` does not support. */
 export function unknownWordsIn(line: string): string[] {
   const unquoted = line.replaceAll(/'[^']*'|"[^"]*"/g, "TEXT");
   return [...unquoted.matchAll(/(?:^|npx |[|&] )sordini ([^|&#]*)/g)].flatMap(([, rest = ""]) => {

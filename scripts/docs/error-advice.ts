@@ -5,19 +5,19 @@ type Advice = readonly [meaning: string, whatToDo: string];
 const grantPermission =
   "Grant the permission that the message names. Without an authorizer it does not occur.";
 const handled = "Nothing: clients handle it.";
-const internal = "Nothing: nodes handle it among themselves.";
+const internal = "Nothing: the cluster handles it internally.";
 const rejoins = "The client rejoins. If it repeats, look for slow or blocking handlers.";
-const correct = "Correct what the message names.";
+const correct = "Fix the problem that the message describes.";
 
-/** The compiler keeps this complete: a new error code needs an entry. */
+/** The meaning of each error code and what to do about it. A missing code is a type error. */
 export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> = {
   UNKNOWN_SERVER_ERROR: [
-    "The broker failed in a way that has no code of its own.",
+    "The broker failed in a way that has no specific error code.",
     "Read the message and the broker's log.",
   ],
   OFFSET_OUT_OF_RANGE: [
     "The offset was deleted, or lies beyond the end of the partition.",
-    "Check `sordini offsets`. `outOfRange` (SDK) or `auto.offset.reset` says how to go on.",
+    "Check `sordini offsets`. `outOfRange` (SDK) or `auto.offset.reset` controls where to resume.",
   ],
   CORRUPT_MESSAGE: [
     "A batch has a wrong checksum or is malformed.",
@@ -29,11 +29,11 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
   ],
   LEADER_NOT_AVAILABLE: [
     "The partition has no leader.",
-    "If it lasts, start a broker that `sordini topic describe` lists in the ISR.",
+    "If it persists, start a broker that `sordini topic describe` lists in the ISR.",
   ],
   NOT_LEADER_OR_FOLLOWER: ["Leadership has moved to another broker.", handled],
   REQUEST_TIMED_OUT: [
-    "No answer came in time. The request may or may not have taken effect.",
+    "No response arrived in time. The request may or may not have taken effect.",
     "Check `sordini cluster info`. Sending a record again yourself may duplicate it.",
   ],
   BROKER_NOT_AVAILABLE: ["The broker is down or stopping.", "Check `sordini cluster info`."],
@@ -53,7 +53,7 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
   COORDINATOR_LOAD_IN_PROGRESS: ["The coordinator is still loading its state.", handled],
   COORDINATOR_NOT_AVAILABLE: [
     "The group has no coordinator. Normal while the first group starts.",
-    "If it lasts, check that `offsets.topic.replication.factor` brokers are running.",
+    "If it persists, check that `offsets.topic.replication.factor` brokers are running.",
   ],
   NOT_COORDINATOR: ["Another broker coordinates the group now.", handled],
   INVALID_TOPIC_EXCEPTION: [
@@ -89,7 +89,7 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
   REBALANCE_IN_PROGRESS: ["The group is reassigning its partitions.", handled],
   INVALID_COMMIT_OFFSET_SIZE: [
     "An offset commit is too large to store.",
-    "Commit fewer partitions at once, or less metadata.",
+    "Commit fewer partitions per request, or less metadata.",
   ],
   TOPIC_AUTHORIZATION_FAILED: ["The caller lacks a permission on the topic.", grantPermission],
   GROUP_AUTHORIZATION_FAILED: ["The caller lacks a permission on the group.", grantPermission],
@@ -106,13 +106,16 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
     "Check the producer's clock, and that it sends milliseconds.",
   ],
   UNSUPPORTED_VERSION: [
-    "The feature is missing, or not enabled yet.",
+    "The feature is unsupported, or not enabled yet.",
     "See [what is missing](../migrate/from-kafka.md#what-is-missing), or finalize your upgrade.",
   ],
-  TOPIC_ALREADY_EXISTS: ["A topic of that name exists.", "Use it, or choose another name."],
+  TOPIC_ALREADY_EXISTS: [
+    "A topic with that name already exists.",
+    "Use it, or choose another name.",
+  ],
   INVALID_PARTITIONS: [
     "The partition count is invalid.",
-    "Use at least 1. A topic's count can only grow.",
+    "Use at least 1. A topic's partition count can only grow.",
   ],
   INVALID_REPLICATION_FACTOR: [
     "The replication factor is below 1, or there are too few brokers.",
@@ -125,7 +128,7 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
   INVALID_CONFIG: ["A setting or option is unknown, or has an illegal value.", correct],
   NOT_CONTROLLER: [
     "No active controller was reached.",
-    "If it lasts, check that a majority of controllers is running.",
+    "If it persists, check that a majority of controllers is running.",
   ],
   INVALID_REQUEST: ["The request is malformed or contradicts itself.", correct],
   TOPIC_DELETION_DISABLED: [
@@ -146,7 +149,7 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
     "Create a new producer if the client does not recover.",
   ],
   KAFKA_STORAGE_ERROR: [
-    "The broker's disk is full or has failed, or the log is damaged.",
+    "The broker's disk is full or has failed, or the log is corrupt.",
     "See [Disk failures](../operations/disk-failures.md).",
   ],
   UNKNOWN_PRODUCER_ID: [
@@ -167,7 +170,7 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
     "Upgrade the client, or use another codec.",
   ],
   STALE_BROKER_EPOCH: ["A broker used an outdated registration.", internal],
-  OFFSET_NOT_AVAILABLE: ["A new leader does not know the high watermark yet.", handled],
+  OFFSET_NOT_AVAILABLE: ["The new leader has not established the high watermark yet.", handled],
   MEMBER_ID_REQUIRED: ["A normal step in joining a group.", handled],
   PREFERRED_LEADER_NOT_AVAILABLE: [
     "The preferred replica is down or out of sync.",
@@ -204,14 +207,14 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
     "Give each node its own id, or see [Disk failures](../operations/disk-failures.md).",
   ],
   BROKER_ID_NOT_REGISTERED: ["No broker has this id.", "Check `sordini cluster info`."],
-  INCONSISTENT_TOPIC_ID: ["The topic was deleted and created again.", handled],
+  INCONSISTENT_TOPIC_ID: ["The topic was deleted and recreated.", handled],
   INCONSISTENT_CLUSTER_ID: [
     "The node or its data belongs to another cluster.",
     "Check `log.dirs`, `cluster.id` and `controller.quorum.voters`.",
   ],
   UNKNOWN_TOPIC_ID: [
     "The topic was deleted, or this broker does not know it yet.",
-    "If it lasts, check `sordini topic list`.",
+    "If it persists, check `sordini topic list`.",
   ],
   FETCH_SESSION_TOPIC_ID_ERROR: ["A fetch session mixed topic names and ids.", handled],
   INELIGIBLE_REPLICA: ["A fenced or stopping broker was proposed for the ISR.", internal],
@@ -229,7 +232,7 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
   ],
   UNSUPPORTED_ENDPOINT_TYPE: [
     "A DescribeCluster request asked for an unknown kind of node.",
-    "Ask for brokers, which is endpoint type 1.",
+    "Request endpoint type 1 (brokers).",
   ],
   MISMATCHED_ENDPOINT_TYPE: [
     "A request for controllers was sent to a broker.",

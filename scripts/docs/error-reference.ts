@@ -1,4 +1,4 @@
-// docs/reference/errors.md: numbers and retriability from the code, words from error-advice.ts.
+// Generates docs/reference/errors.md from the error codes and the text in error-advice.ts.
 
 import { errorCode } from "@sordini/base";
 import { type ErrorCode, SordiniError } from "@sordini/client";
@@ -19,12 +19,12 @@ so you normally see one only after a timeout. See also
 export function errorsPage(): string {
   const rows = Object.entries(errorAdvice)
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
-    .map(([name, advice]) => [`${code(name)} (${factsOf(name as ErrorCode)})`, ...advice]);
+    .map(([name, advice]) => [`${code(name)} (${describeCode(name as ErrorCode)})`, ...advice]);
   const titles = ["Error", "Meaning", "What to do"];
   return [intro, generatedNote("scripts/docs/error-advice.ts"), table(titles, rows)].join("\n");
 }
 
-function factsOf(name: ErrorCode): string {
+function describeCode(name: ErrorCode): string {
   const isSdkOnly =
     name === "CLIENT_CLOSED" || name === "CLIENT_FAULT" || name === "PROCESSING_TIMED_OUT";
   const number = isSdkOnly ? "SDK only" : errorCode(name);

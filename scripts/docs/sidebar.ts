@@ -34,6 +34,8 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
   },
   Reference: {
     "Command line": "reference/cli",
+    "SDK API": "reference/sdk",
+    "Testing API": "reference/testing",
     Configuration: "configuration",
     Errors: "reference/errors",
     Compatibility: "compatibility",

@@ -163,7 +163,7 @@ test("a second cluster in the same directory fails without changing anything", a
     exitCode: 1,
     stdout: "",
     stderr: expect.stringMatching(
-      /^sordini: .*twice is in use by process \d+ .*Stop that process or choose another --data\.\n$/,
+      /^sordini: .*twice is in use by process \d+ .*or choose another --data\.\n$/,
     ),
   });
   expect(content()).toEqual(before);

@@ -6,7 +6,7 @@ import type { ClientOptions } from "./types/client.ts";
 
 /**
  * The entry point of the SDK. A client opens connections on first use. Its producers, consumers and
- * admins share those connections and the cluster metadata.
+ * admins share those connections and the cluster metadata. See `ClientApi` for its methods.
  *
  * @example await using client = new Client({ bootstrap: "localhost:9092" });
  */

@@ -52,7 +52,9 @@ describe("option validation", () => {
     expect(() => client.producer({ compression: "brotli" as "gzip" })).toThrow(
       'compression must be one of none, gzip, snappy, lz4, zstd, got "brotli"',
     );
-    expect(() => client.consumer({ group: "" })).toThrow("group must have 1 to 10000 characters, got 0");
+    expect(() => client.consumer({ group: "" })).toThrow(
+      "group must have 1 to 10000 characters, got 0",
+    );
     expect(() => new Client({ bootstrap: "a:1", connectTimeoutMs: 0 })).toThrow("connectTimeoutMs");
   });
 
@@ -89,7 +91,10 @@ describe("option validation", () => {
       ["topics to create", () => admin.createTopics({ name: "t" } as never)],
       ["topics to delete", () => admin.deleteTopics("t" as never)],
       ["topics to describe", () => admin.describeTopics("t" as never)],
-      ["topics to add partitions to", () => admin.createPartitions({ name: "t", count: 2 } as never)],
+      [
+        "topics to add partitions to",
+        () => admin.createPartitions({ name: "t", count: 2 } as never),
+      ],
       ["config changes", () => admin.alterConfigs({ key: "k" } as never)],
       ["resources to describe", () => admin.describeConfigs({ type: "topic" } as never)],
       ["partitions", () => admin.electLeaders({ partitions: "t" } as never)],

@@ -28,7 +28,10 @@ function orderSerde() {
 
 // Never called: the compiler is the test.
 async function typed() {
-  const metadata = await producer.send(orders, { key: "u1", value: { id: "1", placedAt: "today" } });
+  const metadata = await producer.send(orders, {
+    key: "u1",
+    value: { id: "1", placedAt: "today" },
+  });
   expectTypeOf(metadata.offset).toEqualTypeOf<number>();
   await producer.send(orders, { key: null, value: null });
   // @ts-expect-error an order has an id

@@ -87,30 +87,33 @@ describe.concurrent("while no broker is reachable", () => {
     await client.close();
   });
 
-  test.each(["listTopics", "createTopics", "listOffsets"] as const)("%s reports it", async (call) => {
-    const port = closedPort;
-    const reports: Waiting[] = [];
-    await using client = new Client({
-      bootstrap: `127.0.0.1:${port}`,
-      connectTimeoutMs: 100,
-      requestTimeoutMs: 3_000,
-      onWaiting: (waiting) => reports.push(waiting),
-    });
-    const admin = client.admin();
-    const called = {
-      listTopics: () => admin.listTopics(),
-      createTopics: () => admin.createTopics([{ name: "t" }]),
-      listOffsets: () => admin.listOffsets(["t"], "latest"),
-    }[call]();
-    const reason = `127.0.0.1:${port}: connect ECONNREFUSED 127.0.0.1:${port}`;
-    const error = await failureOf(called);
-    expect(error.message).toMatch(/^No broker could be reached within \d+\.\d s\. Tried /);
-    expect(error.message).toMatch(new RegExp(`${reason}$`));
-    const subject = call === "listOffsets" ? 'topic "t"' : "a broker";
-    expect(reports.map(({ message }) => message)).toEqual([
-      expect.stringMatching(`^waiting for ${subject} for \\d+\\.\\d s: ${reason}$`),
-    ]);
-  });
+  test.each(["listTopics", "createTopics", "listOffsets"] as const)(
+    "%s reports it",
+    async (call) => {
+      const port = closedPort;
+      const reports: Waiting[] = [];
+      await using client = new Client({
+        bootstrap: `127.0.0.1:${port}`,
+        connectTimeoutMs: 100,
+        requestTimeoutMs: 3_000,
+        onWaiting: (waiting) => reports.push(waiting),
+      });
+      const admin = client.admin();
+      const called = {
+        listTopics: () => admin.listTopics(),
+        createTopics: () => admin.createTopics([{ name: "t" }]),
+        listOffsets: () => admin.listOffsets(["t"], "latest"),
+      }[call]();
+      const reason = `127.0.0.1:${port}: connect ECONNREFUSED 127.0.0.1:${port}`;
+      const error = await failureOf(called);
+      expect(error.message).toMatch(/^No broker could be reached within \d+\.\d s\. Tried /);
+      expect(error.message).toMatch(new RegExp(`${reason}$`));
+      const subject = call === "listOffsets" ? 'topic "t"' : "a broker";
+      expect(reports.map(({ message }) => message)).toEqual([
+        expect.stringMatching(`^waiting for ${subject} for \\d+\\.\\d s: ${reason}$`),
+      ]);
+    },
+  );
 
   test("pending calls succeed once the cluster starts", async () => {
     using cluster = await FakeCluster.start(1);
@@ -226,7 +229,9 @@ test.concurrent("the client reports that it is waiting for a response", async ()
   const reports = Promise.withResolvers<Waiting>();
   const producer = w.client.producer({ onWaiting: reports.resolve, deliveryTimeoutMs: 3_000 });
   producer.send("t", { value: "x" }).catch(() => {});
-  expect((await reports.promise).message).toMatch(/^waiting for t-0 for \d+\.\d s: no response yet$/);
+  expect((await reports.promise).message).toMatch(
+    /^waiting for t-0 for \d+\.\d s: no response yet$/,
+  );
 });
 
 test.concurrent("idle and recovered partitions are not reported as waiting", async () => {

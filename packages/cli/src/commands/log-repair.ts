@@ -107,7 +107,9 @@ export function formatReport(report: RepairReport): string {
   if (count === 0) return `${kept}\n  lost: nothing\n`;
   const ranges = lostRanges.slice(0, rangesShownMax).map(rangeText).join(", ");
   const more =
-    lostRanges.length > rangesShownMax ? ` and ${lostRanges.length - rangesShownMax} more ranges` : "";
+    lostRanges.length > rangesShownMax
+      ? ` and ${lostRanges.length - rangesShownMax} more ranges`
+      : "";
   return `${kept}\n  lost: ${counted(count, "offset")}: ${ranges}${more}\n`;
 }
 

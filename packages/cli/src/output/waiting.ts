@@ -19,9 +19,9 @@ export function waitingUntil(
   context: Pick<Context, "stderr">,
   { timeoutMs, givenUp }: { readonly timeoutMs: number; readonly givenUp: AbortController },
 ): OnWaiting {
-  const say = waitingLines(context);
+  const report = waitingLines(context);
   return (waiting) => {
-    if (waiting.waitedMs < timeoutMs) say(waiting);
+    if (waiting.waitedMs < timeoutMs) report(waiting);
     else givenUp.abort(new UserError(`gave up ${oneLine(waiting.message)}`));
   };
 }

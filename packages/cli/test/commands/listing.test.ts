@@ -274,7 +274,7 @@ describe("errors", () => {
   }
 
   test.each([
-    [new ConnectionError("no broker answers"), /^sordini: no broker answers \(set -b HOST:PORT/],
+    [new ConnectionError("no broker responds"), /^sordini: no broker responds \(set -b HOST:PORT/],
     [
       new SordiniError("UNKNOWN_TOPIC_OR_PARTITION", "no x"),
       /^sordini: no x \(see `sordini topic list`/,

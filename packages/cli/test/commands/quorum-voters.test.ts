@@ -22,7 +22,9 @@ const quorum = {
 };
 
 /** Runs a command and returns the voter change that it requested. */
-async function run(...commandLine: string[]): Promise<RunResult & { requested: QuorumVoter | null }> {
+async function run(
+  ...commandLine: string[]
+): Promise<RunResult & { requested: QuorumVoter | null }> {
   let requested: QuorumVoter | null = null;
   const change = (voter: QuorumVoter) => {
     requested = voter;

@@ -5,7 +5,11 @@ import { Recorder } from "../support/console.ts";
 
 function waitingFor(waitedMs: number) {
   const topicPartition = { topic: "t", partition: 0, partitions: 1, attempts: 3, error: null };
-  return { ...topicPartition, waitedMs, message: "waiting for t-0: connect\nECONNREFUSED 127.0.0.1:9999" };
+  return {
+    ...topicPartition,
+    waitedMs,
+    message: "waiting for t-0: connect\nECONNREFUSED 127.0.0.1:9999",
+  };
 }
 
 test("prints a wait on one line, even if the message has two", () => {
@@ -24,10 +28,10 @@ test("prints nothing for a missing topic, because the error follows shortly", ()
 test("aborts the wait after the timeout", () => {
   const stderr = new Recorder();
   const givenUp = new AbortController();
-  const say = waitingUntil({ stderr }, { timeoutMs: 3_000, givenUp });
-  say(waitingFor(2_999));
+  const report = waitingUntil({ stderr }, { timeoutMs: 3_000, givenUp });
+  report(waitingFor(2_999));
   expect(givenUp.signal.aborted).toBe(false);
-  say(waitingFor(3_000));
+  report(waitingFor(3_000));
   expect(String(givenUp.signal.reason)).toBe(
     "UserError: gave up waiting for t-0: connect ECONNREFUSED 127.0.0.1:9999",
   );

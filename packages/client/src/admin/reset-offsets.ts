@@ -162,10 +162,11 @@ function offsetOf(target: Target, { log, previousOffset, foundOffset }: Partitio
   const name = partitionName(target);
   if ("shiftBy" in target) {
     if (previousOffset !== null) return clamped(previousOffset + target.shiftBy, log);
-    const message = `Cannot shift ${name}: it has no committed offset. Select only partitions with one.`;
+    const message = `Cannot shift ${name}: it has no committed offset. Leave it out.`;
     throw new SordiniError("INVALID_REQUEST", message, target);
   }
   if (clamped(target.offset, log) === target.offset) return target.offset;
-  const message = `Cannot reset ${name} to ${target.offset}: the range is ${log.start} to ${log.end}`;
+  const range = `${log.start} to ${log.end}`;
+  const message = `Cannot reset ${name} to ${target.offset}: the range is ${range}`;
   throw new SordiniError("OFFSET_OUT_OF_RANGE", message, target);
 }

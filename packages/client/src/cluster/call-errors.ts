@@ -22,7 +22,7 @@ export function fromCallError(error: unknown, target: string): SordiniError {
     case "timedOut":
       return new TimeoutError(`${target} did not respond in time`, details);
     case "unknownMethod": {
-      const message = `${target} does not support this call. It is older, or not a broker listener.`;
+      const message = `${target} does not support this call. It may be older, or not a broker.`;
       return new SordiniError("UNSUPPORTED_VERSION", message, details);
     }
     case "refused":

@@ -42,8 +42,8 @@ export function timestampOf(position: StartPosition | "maxTimestamp"): number | 
 
 /** The error for a position of the wrong type, such as a bigint. */
 function noPosition(position: unknown): SordiniError {
-  const message = `Invalid position ${formatValue(position)}: expected "earliest", "latest", a number`;
-  return new SordiniError("INVALID_REQUEST", `${message}, a Date or { timestampMs }`);
+  const message = `Invalid position ${formatValue(position)}: expected "earliest", "latest"`;
+  return new SordiniError("INVALID_REQUEST", `${message}, a number, a Date or { timestampMs }`);
 }
 
 /**

@@ -267,8 +267,8 @@ export function toCorruptError(
   error: unknown,
 ): unknown {
   if (!(error instanceof MalformedError)) return error;
-  const where = `The batch at offset ${header.baseOffset} of ${topicPartition.topic}-${topicPartition.partition}`;
   const { topic, partition } = topicPartition;
+  const where = `The batch at offset ${header.baseOffset} of ${topic}-${partition}`;
   const message =
     error instanceof DecompressedTooLargeError
       ? `exceeds decompressedBytesMax when decompressed: ${error.message}`

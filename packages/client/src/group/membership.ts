@@ -316,7 +316,7 @@ export class Membership {
     if (metadata.length <= groupTextLengthMax) {
       return { claim, given: { offset, round: claim.round }, metadata };
     }
-    const message = `Offset metadata of ${metadata.length} characters exceeds offset.metadata.max.bytes`;
+    const message = `Metadata of ${metadata.length} characters exceeds offset.metadata.max.bytes`;
     throw new SordiniError("OFFSET_METADATA_TOO_LARGE", message, claim);
   }
 

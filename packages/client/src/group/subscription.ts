@@ -28,7 +28,7 @@ export class Subscription {
       .map(({ source, ignoreCase }) => `.*(?${ignoreCase ? "i" : ""}:${source}).*`)
       .join("|");
     if (this.pattern.length > groupTextLengthMax) {
-      const message = `The pattern is too long (${this.pattern.length} characters). List the topics.`;
+      const message = `The pattern is too long (${this.pattern.length} characters)`;
       throw new SordiniError("INVALID_REGULAR_EXPRESSION", message);
     }
   }

@@ -13,7 +13,7 @@ export function contentOf(topic: Topic, record: AnyRecord): RecordContent {
   const name = nameOf(topic);
   if (typeof record !== "object" || record === null || Array.isArray(record)) {
     const hint = Array.isArray(record) ? ". Use sendMany for several records." : "";
-    const message = `A record must be an object { key, value, headers }, got ${formatValue(record)}${hint}`;
+    const message = `A record must be an object { key, value }, got ${formatValue(record)}${hint}`;
     throw new SerializationError(message, { topic: name });
   }
   const { key = null, value, headers } = record;
@@ -96,6 +96,7 @@ function isBytes(value: unknown): value is Bytes {
 export function nameOf(topic: Topic | undefined): string {
   const name = typeof topic === "string" ? topic : topic?.name;
   if (typeof name === "string") return name;
-  const message = `Expected a topic name or { name }, as in send("orders", record), got ${formatValue(topic)}`;
+  const example = 'send("orders", record)';
+  const message = `Expected a topic name or { name }, as in ${example}, got ${formatValue(topic)}`;
   throw new SordiniError("INVALID_TOPIC_EXCEPTION", message);
 }

@@ -23,8 +23,8 @@ export type EncodedBatch =
  */
 export function encodeBatch(builder: BatchBuilder, codec: CompressionCodec): EncodedBatch {
   if (builder.sizeBytes < offLoopBytesMin || !hasOffLoopForm(codec)) {
-    const packing = { codec, compression: nodeCompression };
-    return { bytes: builder.build({ crc32c: deferredCrc, compressWith: packing }), plain: null };
+    const compressWith = { codec, compression: nodeCompression };
+    return { bytes: builder.build({ crc32c: deferredCrc, compressWith }), plain: null };
   }
   const plain = builder.build({ crc32c: deferredCrc });
   const records = plain.subarray(batchOverheadBytes);

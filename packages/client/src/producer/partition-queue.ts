@@ -314,7 +314,7 @@ export class PartitionQueue {
   #appendAlone(content: RecordContent, timestampMs: Millis): Batch {
     const builder = new BatchBuilder({ bytesMax: uncompressedBatchBytesMax });
     if (!builder.append(content, timestampMs)) {
-      const message = `The record exceeds the limit of ${uncompressedBatchBytesMax} bytes. Split it.`;
+      const message = `The record exceeds the limit of ${uncompressedBatchBytesMax} bytes`;
       throw new SordiniError("MESSAGE_TOO_LARGE", message, this.topicPartition);
     }
     const batch = new Batch(this.topicPartition, this.#context.clock.monotonicMs());

@@ -176,7 +176,7 @@ export class RecordProducer implements Producer {
     try {
       await within(this.#context.runtime, this.#flushing, timeoutMs);
     } finally {
-      const message = `The producer was closed, and no acknowledgement arrived within ${timeoutMs} ms`;
+      const message = `The producer was closed with no acknowledgement within ${timeoutMs} ms`;
       this.#end(new SordiniError("CLIENT_CLOSED", message));
     }
   }

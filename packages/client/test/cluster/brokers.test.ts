@@ -40,7 +40,9 @@ test("a rejected call tries another broker even if a concurrent call already rot
     {
       attemptMs: 1_000,
       errorIn: (response) =>
-        response.producer === null ? new SordiniError("COORDINATOR_LOAD_IN_PROGRESS", "none") : null,
+        response.producer === null
+          ? new SordiniError("COORDINATOR_LOAD_IN_PROGRESS", "none")
+          : null,
     },
   );
   expect([producer?.producerId, requested]).toEqual([7, ["h:1", "h:2"]]);

@@ -238,8 +238,12 @@ describe("seek, pause, resume, position", () => {
     await using w = await setUp(batches);
     const consumer = w.consumer();
     const topicPartition = { topic: "t", partition: 0 };
-    await expect(consumer.seek({ ...topicPartition, to: 0 })).rejects.toThrow("t-0 is not assigned");
-    await expect(consumer.seek({ ...topicPartition, offset: 0 } as never)).rejects.toThrow("partition, to");
+    await expect(consumer.seek({ ...topicPartition, to: 0 })).rejects.toThrow(
+      "t-0 is not assigned",
+    );
+    await expect(consumer.seek({ ...topicPartition, offset: 0 } as never)).rejects.toThrow(
+      "partition, to",
+    );
     expect(() => consumer.pause([topicPartition])).toThrow("t-0 is not assigned");
     expect(consumer.position(topicPartition)).toBeUndefined();
     expect(consumer.assignment).toEqual([]);

@@ -36,7 +36,12 @@ test("console.log, JSON and spread show a typed record", async () => {
 
 test("bytes are text in JSON, a byte order mark included, or base64", async () => {
   const { record } = await consumed("t", { key: "\ufeffü", value: Uint8Array.of(255) });
-  expect(viaJson(record)).toEqual({ ...location, key: "\ufeffü", valueBase64: "/w==", headers: [] });
+  expect(viaJson(record)).toEqual({
+    ...location,
+    key: "\ufeffü",
+    valueBase64: "/w==",
+    headers: [],
+  });
   expect({ ...record }.value).toBe(record.value);
 });
 

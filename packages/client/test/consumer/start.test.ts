@@ -67,7 +67,10 @@ test("stopAtEnd delivers the readable partitions before it fails", async () => {
 test("a partition that two calls wait for is counted once", async () => {
   await using w = await setUp();
   const reports = Promise.withResolvers<Waiting>();
-  const { client } = clientWithClock({ bootstrap: w.cluster.bootstrap, onWaiting: reports.resolve });
+  const { client } = clientWithClock({
+    bootstrap: w.cluster.bootstrap,
+    onWaiting: reports.resolve,
+  });
   const admin = client.admin();
   const calls = [admin.listOffsets(["t"], "earliest"), admin.listOffsets(["t"], "latest")];
   const ended = Promise.allSettled(calls);

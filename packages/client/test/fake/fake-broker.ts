@@ -111,7 +111,9 @@ export class FakeBroker {
         }),
       }),
       deleteRecords: async ({ partitions }) => ({
-        partitions: await Promise.all(partitions.map((requested) => this.#deleteRecords(requested))),
+        partitions: await Promise.all(
+          partitions.map((requested) => this.#deleteRecords(requested)),
+        ),
       }),
     };
   }
@@ -163,7 +165,10 @@ export class FakeBroker {
   #response(
     stream: ProduceStream,
     { requestId, acks }: ProduceRequestMessage,
-    { partition: requested, verdict }: { partition: ProducePartitionMessage; verdict: ProduceVerdict },
+    {
+      partition: requested,
+      verdict,
+    }: { partition: ProducePartitionMessage; verdict: ProduceVerdict },
   ): void {
     const { topicId, partition, runs } = requested;
     const bytes = runs[0] ?? new Uint8Array(0);

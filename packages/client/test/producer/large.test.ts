@@ -46,7 +46,7 @@ test("a record above 128 MiB is rejected without being sent", async () => {
   await expect(producer.send("t", { value: new Uint8Array(129 * mib) })).rejects.toMatchObject({
     code: "MESSAGE_TOO_LARGE",
     retriable: false,
-    message: "The record exceeds the limit of 134217728 bytes. Split it.",
+    message: "The record exceeds the limit of 134217728 bytes",
   });
   expect(w.cluster.broker(0).requestCount).toBe(0);
 });

@@ -214,7 +214,7 @@ describe("a member's loop", () => {
       const own = { ...place(0), offset: 2, metadata: "mine" };
       await consumer.commit([own]);
       await expect(consumer.commit([{ ...own, partition: 7 }])).rejects.toThrow(
-        "orders-7 is not assigned",
+        "orders-7: it is not assigned",
       );
       for (const metadata of ["x".repeat(5_000), "x".repeat(5_000_000)]) {
         await expect(consumer.commit([{ ...own, metadata }])).rejects.toMatchObject({
@@ -223,7 +223,7 @@ describe("a member's loop", () => {
       }
       for await (const { offset } of records) if (offset === 4) break;
       expect(await consumer.committed([place(0)])).toEqual([own]);
-      await expect(consumer.commit()).rejects.toThrow("no member at the moment");
+      await expect(consumer.commit()).rejects.toThrow("not a group member now");
     }),
   );
 
@@ -253,17 +253,21 @@ describe("a member's loop", () => {
   test(
     "refuses what cannot be meant",
     scene(1, async (shop) => {
-      expect(() => shop.service({ group: "" })).toThrow("group has 0 characters");
-      expect(() => shop.service({ group: "x".repeat(40_000) })).toThrow("it may have 1 to 10000");
-      expect(() => shop.sdk.consumer({ instanceId: "a" })).toThrow(
-        "instanceId needs a consumer group",
+      expect(() => shop.service({ group: "" })).toThrow(
+        "group must have 1 to 10000 characters, got 0",
       );
-      expect(() => shop.sdk.consumer().subscribe(/a/)).toThrow("a RegExp needs a consumer group");
+      expect(() => shop.service({ group: "x".repeat(40_000) })).toThrow("must have 1 to 10000");
+      expect(() => shop.sdk.consumer({ instanceId: "a" })).toThrow(
+        "instanceId requires a consumer group",
+      );
+      expect(() => shop.sdk.consumer().subscribe(/a/)).toThrow(
+        "a RegExp requires a consumer group",
+      );
       const { consumer } = shop.service();
-      expect(() => consumer.subscribe(place(0))).toThrow("a group chooses");
+      expect(() => consumer.subscribe(place(0))).toThrow("cannot select partitions");
       expect(() => consumer.subscribe(new RegExp("a".repeat(10_000_000)))).toThrow("too long");
       const signal = new AbortController() as never;
-      expect(() => consumer.subscribe(orders, { signal })).toThrow("it may be an AbortSignal");
+      expect(() => consumer.subscribe(orders, { signal })).toThrow("must be an AbortSignal");
       expect(() => consumer.pause([{ topic: "orders" } as never])).toThrow("option partition");
       await expect(consumer.committed(["orders" as never])).rejects.toThrow("option topic");
       await expect(consumer.subscribe("nosuch").next()).rejects.toThrow("nosuch");

@@ -29,7 +29,7 @@ describe("close", () => {
       await shop.untilEachHas(1, member);
       const sinceMs = shop.process.monotonicMs();
       void member.consumer.close({ timeoutMs: 500 });
-      await expect(member.ended).rejects.toThrow("did not end within 0.5 s");
+      await expect(member.ended).rejects.toThrow("did not finish within 0.5 s");
       expect(shop.process.monotonicMs() - sinceMs).toBeLessThan(1_000);
     }),
   );

@@ -113,8 +113,8 @@ describe("consumer.run", () => {
           deadLetter: { name },
           retry: { attempts: 3 },
         });
-      await expect(run("orders")).rejects.toThrow("which this consumer reads");
-      await expect(run("dead")).rejects.toThrow('the dead-letter topic "dead" cannot be used');
+      await expect(run("orders")).rejects.toThrow("that this consumer reads");
+      await expect(run("dead")).rejects.toThrow('The dead-letter topic "dead" cannot be used');
       await shop.create("dead");
       await run("dead");
       const letters = shop.sdk
@@ -199,7 +199,7 @@ describe("consumer.run", () => {
       await shop.send(1);
       const { consumer } = shop.service();
       const ran = consumer.run(orders, () => consumer.close({ timeoutMs: 500 }).then(() => never));
-      await expect(ran).rejects.toThrow("did not end within 0.5 s");
+      await expect(ran).rejects.toThrow("did not finish within 0.5 s");
       expect(await shop.committed()).toEqual([0]);
     }),
   );
