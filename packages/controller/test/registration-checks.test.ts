@@ -5,11 +5,11 @@ import { whyUnfitToRegister } from "../src/sessions/registration-checks.ts";
 
 const rng = new Prng(1);
 const sound: Registration = {
-  ...{ clusterId: randomUuid(rng), brokerId: 1, incarnationId: randomUuid(rng) },
+   clusterId: randomUuid(rng), brokerId: 1, incarnationId: randomUuid(rng),
   directoryIds: [randomUuid(rng)],
   endpoints: [{ listener: "GRPC", host: "127.0.0.1", port: 9092 }],
-  ...{ rack: null, wasCleanShutdown: true, metadataOffset: 0 },
-  ...{ previousBrokerEpoch: -1, recordedBrokerEpoch: 0 },
+   rack: null, wasCleanShutdown: true, metadataOffset: 0,
+   previousBrokerEpoch: -1, recordedBrokerEpoch: 0,
 };
 const endpoint = { listener: "A", host: "b", port: 1 };
 const [directoryId = ""] = sound.directoryIds;

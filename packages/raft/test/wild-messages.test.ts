@@ -46,11 +46,11 @@ const message: fc.Arbitrary<Message> = fc.oneof(
     ),
   fc.record({ kind: kinds("appendAccepted"), term: number, round: number, match: number }),
   fc.record({
-    ...{ kind: kinds("appendRejected"), term: number, round: number },
-    ...{ prevIndex: number, hint: logId },
+     kind: kinds("appendRejected"), term: number, round: number,
+     prevIndex: number, hint: logId,
   }),
   fc.record({
-    ...{ kind: kinds("snapshotChunk"), term: number, snapshot, position: number, done: bool },
+     kind: kinds("snapshotChunk"), term: number, snapshot, position: number, done: bool,
     bytes: fc.uint8Array({ maxLength: 2 }),
   }),
   fc.record({ kind: kinds("snapshotChunkReply"), term: number, snapshot: logId, position: number }),

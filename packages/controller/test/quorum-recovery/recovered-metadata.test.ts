@@ -9,7 +9,7 @@ import {
 import { MemoryKeyValueStoreLocation } from "@sordini/storage/testing";
 import { expect, test } from "vitest";
 import { readMetadata, recoveredRecords } from "../../src/quorum-recovery/recovered-metadata.ts";
-import { readRemains } from "../../src/quorum-recovery/remains.ts";
+import { salvageState } from "../../src/quorum-recovery/remains.ts";
 import { writeRecovered } from "../../src/quorum-recovery/write-recovered.ts";
 import { type OpenedRaftStore, openRaftStore } from "../../src/raft-store/open.ts";
 import { entryKey } from "../../src/raft-store/keys.ts";
@@ -20,8 +20,8 @@ const topicId = "AAAAAAAAAAAAAAAAAAAAAQ";
 const topic = encodeRecords([{ kind: "topic", v: 1, topicId, name: "t", internal: false }]);
 const partition = encodeRecords([
   {
-    ...{ kind: "partition", v: 1, topicId, partition: 0, replicas: [1], isr: [1], leader: 1 },
-    ...{ leaderEpoch: 3, partitionEpoch: 4 },
+     kind: "partition", v: 1, topicId, partition: 0, replicas: [1], isr: [1], leader: 1,
+     leaderEpoch: 3, partitionEpoch: 4,
   },
 ]);
 // Version 0.1 committed what it could not read: a resource of no known type.
@@ -44,7 +44,7 @@ async function write(...payloads: Uint8Array[]) {
 }
 
 test("what no node can read is dropped, and said; the rest is there", async () => {
-  const remains = await readRemains({
+  const remains = await salvageState({
     ...(await write(topic, unreadable, partition, foreign)),
     crc32c,
   });
@@ -59,7 +59,7 @@ test("what no node can read is dropped, and said; the rest is there", async () =
 
 test("what contradicts the entries before it is left out, and what follows it", async () => {
   const disk = await write(topic, partition, partition, topic);
-  const remains = await readRemains({ ...disk, crc32c });
+  const remains = await salvageState({ ...disk, crc32c });
   expect(remains).toMatchObject({ last: { index: 2, term: 2 }, heldUpTo: 4 });
   expect(remains.damage).toEqual([
     "entry 3 contradicts what is before it (partition 0 of t does not follow 0)",
@@ -69,7 +69,7 @@ test("what contradicts the entries before it is left out, and what follows it", 
 });
 
 test("what no node can read in a snapshot is dropped, and said; the rest is there", async () => {
-  const both = await readRemains({ ...(await write(topic, partition)), crc32c });
+  const both = await salvageState({ ...(await write(topic, partition)), crc32c });
   const remains = { ...both, entries: both.entries.slice(1) };
   const records = [topic, unreadable].map((each) => utf8Decode(each).slice(1, -1));
   const snapshotPayload = utf8Encode(`[${records.join()}]`);
@@ -84,7 +84,7 @@ test.each([
   ["a kind that came later", '[{"kind":"quota","v":1}]'],
   ["a later version of a known kind", '[{"kind":"topic","v":2,"topicId":"x"}]'],
 ])("what a newer version wrote is not given up: %s", async (_, json) => {
-  const remains = await readRemains({ ...(await write(topic, utf8Encode(json))), crc32c });
+  const remains = await salvageState({ ...(await write(topic, utf8Encode(json))), crc32c });
   expect(() => readMetadata(remains)).toThrow(NewerRecordError);
 });
 
@@ -92,13 +92,13 @@ test("damage ends what is read, and what was held beyond it is told", async () =
   const disk = await write(topic, partition, topic);
   disk.place.loseKey(entryKey(2));
   disk.files.durable.clear();
-  const remains = await readRemains({ ...disk, crc32c });
+  const remains = await salvageState({ ...disk, crc32c });
   expect(remains).toMatchObject({ last: { index: 1, term: 2 }, heldUpTo: 3 });
   expect(remains.damage.join()).toMatch(/raft-state-0 is missing.*entry 2 of 3: it is missing/);
 });
 
 test("a recovered folder votes, and everything goes on behind a gap", async () => {
-  const { image } = readMetadata(await readRemains({ ...(await write(topic, partition)), crc32c }));
+  const { image } = readMetadata(await salvageState({ ...(await write(topic, partition)), crc32c }));
   const lost = {
     topicId: "AAAAAAAAAAAAAAAAAAAAAg",
     name: "lost",
@@ -109,7 +109,7 @@ test("a recovered folder votes, and everything goes on behind a gap", async () =
   const options = {
     place: new MemoryKeyValueStoreLocation({ rng }),
     files: new MemoryRaftFiles(rng),
-    ...{ crc32c, rng, clusterId },
+     crc32c, rng, clusterId,
   };
   await writeRecovered(options, { nodeId: 1, at: { index: 50, term: 9 }, records });
   const opened = await openRaftStore(options);
@@ -121,7 +121,7 @@ test("a recovered folder votes, and everything goes on behind a gap", async () =
   const after = applyBatch(emptyImage, read).image;
   expect(after.topics.get(topicId)?.partitions.get(0)).toMatchObject({ leaderEpoch: 10_003 });
   expect(after.topics.get(lost.topicId)?.partitions.get(0)).toMatchObject({
-    ...{ leader: -1, isr: [2], replicas: [1, 2], leaderEpoch: 10_047 },
+     leader: -1, isr: [2], replicas: [1, 2], leaderEpoch: 10_047,
   });
   expect(after.lastBrokerEpoch).toBe(10_040);
 });
