@@ -1,6 +1,6 @@
 import { bounded, type Failure, failure, nearestNames, utf8Encode } from "@sordini/base";
 import { canonicalText, type ConfigType } from "./config-types.ts";
-import { adviceOnRefused } from "./foreign-keys.ts";
+import { adviceOnRefused } from "./unsupported-keys.ts";
 import { consumerGroupConfigs, groupConfigs } from "./group-configs.ts";
 import { configKeyLengthMax, configValueBytesMax } from "./limits.ts";
 import { serverConfigs } from "./server-settings.ts";

@@ -15,5 +15,5 @@ export * from "./raft-store/open.ts";
 export * from "./raft-store/raft-files.ts";
 export type { FeedSink, SnapshotPart } from "./sessions/session-feed.ts";
 export * from "./quorum-recovery/recovered-metadata.ts";
-export * from "./quorum-recovery/remains.ts";
+export * from "./quorum-recovery/salvaged-state.ts";
 export * from "./quorum-recovery/write-recovered.ts";

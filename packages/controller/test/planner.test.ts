@@ -8,7 +8,7 @@ import {
   replay,
 } from "@sordini/metadata";
 import { expect, test } from "vitest";
-import type { ProposeResult } from "../src/raft-node/pending-answers.ts";
+import type { ProposeResult } from "../src/raft-node/pending-requests.ts";
 import { Planner } from "../src/plan/planner.ts";
 
 /** A planner whose turns and whose log go on when the test says so. */

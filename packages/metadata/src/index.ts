@@ -11,7 +11,7 @@ export {
   type DynamicValue,
   groupConfigValue,
   serverConfigValue,
-} from "./configs-in-force.ts";
+} from "./effective-configs.ts";
 export * from "./delta.ts";
 export * from "./forwarded-commands.ts";
 export * from "./image.ts";

@@ -1,6 +1,6 @@
 import type { Millis } from "@sordini/base";
 import type { CleanupPolicy } from "@sordini/configs";
-import { type ConfigDefaults, type TopicConfigKey, topicConfigValue } from "./configs-in-force.ts";
+import { type ConfigDefaults, type TopicConfigKey, topicConfigValue } from "./effective-configs.ts";
 import type { Image } from "./image.ts";
 
 /** The settings of a topic that are in force, typed. -1 in a retention: no limit. */

@@ -2,7 +2,7 @@ import { askForVotes, countVote, hasWon } from "./elections.ts";
 import type { Candidate, Transition } from "./roles.ts";
 import { currentTerm, randomElectionTimeout, randomRetryDelay } from "./state.ts";
 import type { Peer, VoteReply } from "./types.ts";
-import type { Work } from "./work.ts";
+import type { Work } from "./step-context.ts";
 
 /** Starts a term of its own and asks for votes (5.2). That leaves once its own vote is synced. */
 export function becomeCandidate(

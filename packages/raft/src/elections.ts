@@ -12,7 +12,7 @@ import {
 } from "./state.ts";
 import { isMember, isSame } from "./voters.ts";
 import type { Outgoing, Peer, PreVoteMessage, VoteMessage } from "./types.ts";
-import type { Work } from "./work.ts";
+import type { Work } from "./step-context.ts";
 
 /** Starts a count of votes with our own, which counts for a voter only, and asks everyone else. */
 export function askForVotes(work: Work, question: Outgoing): Votes {

@@ -11,7 +11,7 @@ import type {
   Peer,
   SnapshotChunkReply,
 } from "./types.ts";
-import type { Work } from "./work.ts";
+import type { Work } from "./step-context.ts";
 
 // One follower in the eyes of its leader. It starts as a probe; the first append that fits makes it
 // replicate, where up to `appendsInFlightMax` appends travel at once; a rejection makes it a probe

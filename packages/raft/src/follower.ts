@@ -12,7 +12,7 @@ import {
 } from "./state.ts";
 import type { RaftState } from "./state.ts";
 import type { AppendMessage, Entry, Index, Peer, Term } from "./types.ts";
-import type { Work } from "./work.ts";
+import type { Work } from "./step-context.ts";
 
 /** Follows `leader` (null: unknown) in `term`, which may be this node's own or a later one. */
 export function becomeFollower(

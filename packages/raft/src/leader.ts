@@ -10,7 +10,7 @@ import { currentTerm, currentVoters, otherVoters } from "./state.ts";
 import type { RaftState } from "./state.ts";
 import { isMember, isPinned, isSame, peerKey, pin } from "./voters.ts";
 import type { EntryBody, Peer, ProposalAnswer, Voter } from "./types.ts";
-import type { Work } from "./work.ts";
+import type { Work } from "./step-context.ts";
 
 /**
  * Starts to lead with an entry of its own term, since nothing older is committed by counting

@@ -6,7 +6,7 @@ import { currentTerm, currentVoters } from "./state.ts";
 import type { RaftState } from "./state.ts";
 import { isMember, isSame, peerKey } from "./voters.ts";
 import type { ChangeAnswer, ChangeRefusal, EndpointUpdate, Voter, VoterChange } from "./types.ts";
-import type { Work } from "./work.ts";
+import type { Work } from "./step-context.ts";
 
 // Changes of the voter set (thesis, chapter 4; KIP-853; I10). One voter at a time: then a majority
 // of the old set and one of the new have a voter in common, and no joint configuration is needed

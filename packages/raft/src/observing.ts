@@ -1,7 +1,7 @@
 import { currentTerm, currentVoters, knownLeader, otherVoters } from "./state.ts";
 import type { ObserveReply, Peer } from "./types.ts";
 import { isSame } from "./voters.ts";
-import type { Work } from "./work.ts";
+import type { Work } from "./step-context.ts";
 
 /**
  * Asks every node that may be the leader to send the log. The voters in this node's log may have

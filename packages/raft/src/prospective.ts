@@ -3,7 +3,7 @@ import { askToObserve } from "./observing.ts";
 import type { Prospective, Transition } from "./roles.ts";
 import { currentTerm, randomElectionTimeout } from "./state.ts";
 import type { Peer, PreVoteReply } from "./types.ts";
-import type { Work } from "./work.ts";
+import type { Work } from "./step-context.ts";
 
 /** Asks around before it campaigns, so that a node that cannot win disturbs nobody (I11). */
 export function becomeProspective(work: Work, reason: string): Transition | null {

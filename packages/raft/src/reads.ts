@@ -4,7 +4,7 @@ import type { Leader } from "./roles.ts";
 import { currentVoters, knownLeader } from "./state.ts";
 import { isSame, peerKey } from "./voters.ts";
 import type { Peer } from "./types.ts";
-import type { Work } from "./work.ts";
+import type { Work } from "./step-context.ts";
 
 // ReadIndex (thesis, 6.4; I12). A read is answered once a quorum has answered a round of appends
 // that began after the read arrived: so no later leader had committed anything by then (B4). And

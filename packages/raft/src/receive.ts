@@ -25,7 +25,7 @@ import type {
   VoteMessage,
   VoteReply,
 } from "./types.ts";
-import type { Work } from "./work.ts";
+import type { Work } from "./step-context.ts";
 
 type Received = Extract<Input, { kind: "message" }>;
 

@@ -3,7 +3,7 @@ import { acknowledge, becomeFollower } from "./follower.ts";
 import type { Follower } from "./roles.ts";
 import { currentTerm, isEligible } from "./state.ts";
 import type { Index, LogId, Peer, Snapshot, SnapshotChunkMessage } from "./types.ts";
-import type { Work } from "./work.ts";
+import type { Work } from "./step-context.ts";
 
 /**
  * InstallSnapshot at the follower (figure 13). Chunks of one leader's snapshot are taken in order;

@@ -29,7 +29,7 @@ import type {
   Output,
   VoterChange,
 } from "./types.ts";
-import { Work } from "./work.ts";
+import { Work } from "./step-context.ts";
 
 /**
  * The whole of Raft: one input, one output. `state` is changed in place; the caller persists, sends

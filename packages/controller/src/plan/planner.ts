@@ -19,8 +19,8 @@ import {
 } from "@sordini/pipeline";
 import type { Refusal } from "@sordini/raft";
 import { commandBytesInFlightMax, commandBytesMax, commandsInFlightMax } from "../limits.ts";
-import type { ProposeResult, ReadResult } from "../raft-node/pending-answers.ts";
-import { toReply } from "./answers.ts";
+import type { ProposeResult, ReadResult } from "../raft-node/pending-requests.ts";
+import { toReply } from "./replies.ts";
 
 /** What the planner needs of the Raft node. */
 export interface Proposer {

@@ -10,7 +10,7 @@ import {
   replayAll,
 } from "@sordini/metadata";
 import { recoveryEpochGap, recoveryProducerIdGap } from "../limits.ts";
-import type { Remains } from "./remains.ts";
+import type { Remains } from "./salvaged-state.ts";
 
 /** The metadata in what remains of a controller, and what of it no node can read. */
 export interface ReadMetadata {

@@ -25,15 +25,15 @@ import {
   votersMax,
 } from "@sordini/raft";
 import type { AddressBook } from "./address-book.ts";
-import { peerMeant } from "./directories.ts";
+import { resolvePeer } from "./directories.ts";
 import {
   callerWaitShare,
   newVoterWaitMs,
   voterChangeRetryMs,
   voterChangeWaitMs,
 } from "../limits.ts";
-import { inDoubt, notLeading, throttled } from "../plan/answers.ts";
-import type { ChangeResult } from "../raft-node/pending-answers.ts";
+import { inDoubt, notLeading, throttled } from "../plan/replies.ts";
+import type { ChangeResult } from "../raft-node/pending-requests.ts";
 
 export interface VoterChangeOptions {
   readonly nodeId: NodeId;
@@ -69,7 +69,7 @@ export async function changeVoters(
   const since = clock.monotonicMs();
   const askedAt = node.now;
   for (;;) {
-    const peer = peerMeant(node.core, change);
+    const peer = resolvePeer(node.core, change);
     if (peer === "several") return ambiguous(change, nodeId);
     const refused = checkEndpoint(options, { ...change, peer });
     if (refused !== null) return { ...refused, controllerId: nodeId };
@@ -234,7 +234,7 @@ function describeNotReady(options: VoterChangeOptions, peer: Peer, waitedMs: Mil
   const { node, addresses, nodeId } = options;
   const { role } = node.core;
   const progress = role.kind === "leader" ? role.followers.get(peerKey(peer)) : undefined;
-  if (progress?.hasAnswered === true) {
+  if (progress?.hasResponded === true) {
     return `${name(peer)} has not caught up yet. Try again once it shows no lag`;
   }
   // The leader keeps dropping an observer that does not respond, so `progress` comes and goes.

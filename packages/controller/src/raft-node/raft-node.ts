@@ -48,7 +48,7 @@ import {
   type Proposal,
   type ProposeResult,
   type ReadResult,
-} from "./pending-answers.ts";
+} from "./pending-requests.ts";
 import { decodeMessage, encodeMessage } from "./raft-codec.ts";
 import type { OpenedRaftStore } from "../raft-store/open.ts";
 import type { RaftStore } from "../raft-store/raft-store.ts";

@@ -12,9 +12,9 @@ import type { Entry, Index, Recovered } from "@sordini/raft";
 import type { KeyValueStore, KeyValueStoreLocation } from "@sordini/storage";
 import { encodeEntry } from "./entry-codec.ts";
 import { stateKey } from "./keys.ts";
-import { OpeningStore, proofOfDamage } from "./opening-store.ts";
-import { proveLog } from "./prove-log.ts";
-import { type ProvenState, proveSnapshot } from "./prove-snapshot.ts";
+import { OpeningStore, asCorruption } from "./opening-store.ts";
+import { verifyLog } from "./verify-log.ts";
+import { type VerifiedState, verifySnapshot } from "./verify-snapshot.ts";
 import type { RaftFiles } from "./raft-files.ts";
 import { recoveredFrom } from "./recovered.ts";
 import { RaftStore } from "./raft-store.ts";
@@ -61,12 +61,12 @@ export async function openRaftStore(options: RaftStoreOptions): Promise<OpenedRa
     const found =
       slots.newest === null
         ? await findWithoutSlots({ ...options, opening }, slots)
-        : await findBehindSlots({ ...options, opening }, slots.newest, slots.problems);
+        : await findWithSlots({ ...options, opening }, slots.newest, slots.problems);
     if (isFailure(found)) {
       await opening.close();
       return found;
     }
-    return await proveAndRepair({ ...options, opening }, found, slots);
+    return await verifyAndRepair({ ...options, opening }, found, slots);
   } catch (error) {
     await opening.close().catch(() => undefined); // the first error is the one that tells
     throw error;
@@ -75,14 +75,14 @@ export async function openRaftStore(options: RaftStoreOptions): Promise<OpenedRa
 
 type Opening = RaftStoreOptions & { readonly opening: OpeningStore };
 
-async function proveAndRepair(
+async function verifyAndRepair(
   { files, crc32c, opening }: Opening,
   found: Found,
   slots: SlotsFound,
 ): Promise<OpenedRaftStore> {
   const { keyValues, state, formatted } = found;
-  const log = await proveLog(keyValues, state, crc32c);
-  const proven = await proveSnapshot(files, { state, log, crc32c });
+  const log = await verifyLog(keyValues, state, crc32c);
+  const proven = await verifySnapshot(files, { state, log, crc32c });
   const problems = [...found.problems, ...(proven.damage === null ? [] : [proven.damage])];
   const damaged = problems.length > 0;
   const next: StoreState = {
@@ -131,7 +131,7 @@ interface Found {
 }
 
 /** At least one slot is valid: it says what the key-value store must hold. */
-async function findBehindSlots(
+async function findWithSlots(
   options: Opening,
   slot: StoreState,
   slotProblems: readonly string[],
@@ -184,7 +184,7 @@ async function findWithoutSlots(options: Opening, slots: SlotsFound): Promise<Fo
   const { opening } = options;
   const opened = await opening.tryOpen({ createIfMissing: false });
   if (opened.keyValues === null) {
-    const wasUsed = opened.isDamaged || !slots.areBlank || (await opening.hasRemains());
+    const wasUsed = opened.isDamaged || !slots.areBlank || (await opening.hasLeftoverFiles());
     return format(options, newState(options, wasUsed), wasUsed ? [opened.problem] : []);
   }
   const { keyValues } = opened;
@@ -230,7 +230,7 @@ async function format(
   problems: readonly string[] = [],
 ): Promise<Found> {
   await writeSlot(files, state, crc32c);
-  await opening.setSnapshotsAside();
+  await opening.quarantineSnapshots();
   const keyValues = await opening.makeEmpty();
   return { keyValues, state: { ...state, formatting: false }, problems, formatted: true };
 }
@@ -245,7 +245,7 @@ async function readState(keyValues: KeyValueStore, crc32c: Crc32c): Promise<Stat
     if (bytes === undefined) return { state: null, problem: "the store has lost its state" };
     return { state: decodeState(bytes, crc32c) };
   } catch (error) {
-    const { message } = error instanceof MalformedError ? error : proofOfDamage(error);
+    const { message } = error instanceof MalformedError ? error : asCorruption(error);
     return { state: null, problem: `the store's state is damaged: ${message}` };
   }
 }
@@ -257,7 +257,7 @@ function lostUpTo(state: StoreState): { index: Index; term: number } {
   return { index, term: state.hardState.term };
 }
 
-function encodeAll({ entries, chain }: ProvenState, crc32c: Crc32c): [Index, Uint8Array][] {
+function encodeAll({ entries, chain }: VerifiedState, crc32c: Crc32c): [Index, Uint8Array][] {
   return entries.map((entry) => {
     const previousCrc = chain.at(entry.index - 1).crc;
     return [entry.index, encodeEntry(entry, { previousCrc, crc32c }).bytes];
@@ -265,7 +265,7 @@ function encodeAll({ entries, chain }: ProvenState, crc32c: Crc32c): [Index, Uin
 }
 
 /** Entries that were readable, but that the chosen snapshot has made superfluous. */
-function dropped(before: readonly Entry[], { entries }: ProvenState): Index[] {
+function dropped(before: readonly Entry[], { entries }: VerifiedState): Index[] {
   const kept = new Set(entries.map((entry) => entry.index));
   return before.map((entry) => entry.index).filter((index) => !kept.has(index));
 }

@@ -9,7 +9,7 @@ import {
 import { MemoryKeyValueStoreLocation } from "@sordini/storage/testing";
 import { expect, test } from "vitest";
 import { readMetadata, recoveredRecords } from "../../src/quorum-recovery/recovered-metadata.ts";
-import { salvageState } from "../../src/quorum-recovery/remains.ts";
+import { salvageState } from "../../src/quorum-recovery/salvaged-state.ts";
 import { writeRecovered } from "../../src/quorum-recovery/write-recovered.ts";
 import { type OpenedRaftStore, openRaftStore } from "../../src/raft-store/open.ts";
 import { entryKey } from "../../src/raft-store/keys.ts";

@@ -16,7 +16,7 @@ import type {
   Plan,
   PlanContext,
 } from "../commands.ts";
-import { listInForce } from "../configs-in-force.ts";
+import { listInForce } from "../effective-configs.ts";
 import { configResourceKey, configsOf, type Image } from "../image.ts";
 import { configChangesPerPlanMax, editedLengthPerPlanMax } from "../limits.ts";
 import type { ConfigResource } from "../records.ts";

@@ -5,7 +5,7 @@ import {
   consumerGroupConfigs,
 } from "@sordini/configs";
 import type { ConfigPair } from "../commands.ts";
-import { type ConfigDefaults, groupConfigValue, serverConfigValue } from "../configs-in-force.ts";
+import { type ConfigDefaults, groupConfigValue, serverConfigValue } from "../effective-configs.ts";
 import type { Image } from "../image.ts";
 import type { ConfigResource } from "../records.ts";
 

@@ -3,7 +3,7 @@ import type { PlanContext } from "../commands.ts";
 import { type Image, isLive, replicasOn } from "../image.ts";
 import { partitionsPerStepMax } from "../limits.ts";
 import type { PartitionChanged, PartitionState } from "../records.ts";
-import { topicConfigValue } from "../configs-in-force.ts";
+import { topicConfigValue } from "../effective-configs.ts";
 import type { Draft } from "./draft.ts";
 
 // Who leads a partition and who is in sync. These rules decide that no acknowledged record is lost

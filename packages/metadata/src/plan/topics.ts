@@ -21,7 +21,7 @@ import type {
   Plan,
   PlanContext,
 } from "../commands.ts";
-import { serverConfigValue } from "../configs-in-force.ts";
+import { serverConfigValue } from "../effective-configs.ts";
 import { counted } from "../counted.ts";
 import { type Image, topicByName } from "../image.ts";
 import { partitionsPerPlanMax, partitionsPerStepMax, topicsPerPlanMax } from "../limits.ts";

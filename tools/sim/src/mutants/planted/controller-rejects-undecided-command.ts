@@ -6,7 +6,7 @@ export default {
   breaks: ["I12", "I19", "B35"],
   edits: [
     {
-      file: "packages/controller/src/plan/answers.ts",
+      file: "packages/controller/src/plan/replies.ts",
       fragment: "return inDoubt(answer.leaderId, nodeId);",
       replacement: "return notLeading(answer.leaderId, nodeId);",
     },

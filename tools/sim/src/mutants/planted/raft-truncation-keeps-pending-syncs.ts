@@ -8,7 +8,7 @@ export default {
   breaks: ["I8", "B9"],
   edits: [
     {
-      file: "packages/raft/src/work.ts",
+      file: "packages/raft/src/step-context.ts",
       fragment: "disk.cutTo(from - 1);",
       replacement: "",
     },

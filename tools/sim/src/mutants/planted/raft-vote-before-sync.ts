@@ -6,7 +6,7 @@ export default {
   breaks: ["I1"],
   edits: [
     {
-      file: "packages/raft/src/work.ts",
+      file: "packages/raft/src/step-context.ts",
       fragment: "const after = this.state.disk.hardStateGate;",
       replacement: "const after = 0;",
     },

@@ -6,7 +6,7 @@ export default {
   breaks: ["I1"],
   edits: [
     {
-      file: "packages/raft/src/work.ts",
+      file: "packages/raft/src/step-context.ts",
       fragment: "hardState: this.#hardStateChanged ? disk.hardState : null,",
       replacement: "hardState: this.#hardStateChanged ? { ...disk.hardState, vote: null } : null,",
     },

@@ -1,7 +1,7 @@
 import { type Crc32c, MalformedError } from "@sordini/base";
 import type { Entry, LogId, Snapshot } from "@sordini/raft";
 import { Chain } from "./chain.ts";
-import type { ProvenLog } from "./prove-log.ts";
+import type { ProvenLog } from "./verify-log.ts";
 import type { RaftFiles } from "./raft-files.ts";
 import { decodeSnapshot, snapshotIdOf, snapshotName } from "./snapshot-file.ts";
 import type { StoreState } from "./store-state.ts";

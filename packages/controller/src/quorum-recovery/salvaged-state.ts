@@ -3,13 +3,13 @@ import type { Entry, Index, LogId, Term } from "@sordini/raft";
 import type { KeyValueStore, KeyValueStoreLocation } from "@sordini/storage";
 import { Chain } from "../raft-store/chain.ts";
 import { stateKey } from "../raft-store/keys.ts";
-import { proofOfDamage } from "../raft-store/opening-store.ts";
-import { type ProvenLog, proveLog } from "../raft-store/prove-log.ts";
-import { proveSnapshot } from "../raft-store/prove-snapshot.ts";
+import { asCorruption } from "../raft-store/opening-store.ts";
+import { type VerifiedLog, verifyLog } from "../raft-store/verify-log.ts";
+import { verifySnapshot } from "../raft-store/verify-snapshot.ts";
 import type { RaftFiles } from "../raft-store/raft-files.ts";
 import { readSlots } from "../raft-store/slots.ts";
 import { decodeState, type StoreState } from "../raft-store/store-state.ts";
-import { soundEntries } from "./sound-entries.ts";
+import { consistentEntries } from "./consistent-entries.ts";
 
 /** What can be read of one controller's metadata folder, whatever happened to it. */
 export interface Remains {
@@ -30,7 +30,7 @@ export interface Remains {
   readonly damage: readonly string[];
 }
 
-export interface RemainsOptions {
+export interface SalvageOptions {
   /** Of a copy, since opening a store writes into it. Null: there is none. */
   readonly place: KeyValueStoreLocation | null;
   /** Is only read. */
@@ -39,7 +39,7 @@ export interface RemainsOptions {
 }
 
 /** Reads as much as proves itself. Throws what the disk throws, but for proof of damage. */
-export async function readRemains({ place, files, crc32c }: RemainsOptions): Promise<Remains> {
+export async function salvageState({ place, files, crc32c }: SalvageOptions): Promise<Remains> {
   const slots = await readSlots(files, crc32c);
   const damage = [...slots.problems];
   const keyValues = place === null ? null : await openStore(place, damage);
@@ -47,11 +47,11 @@ export async function readRemains({ place, files, crc32c }: RemainsOptions): Pro
     const inside = keyValues === null ? null : await readState(keyValues, crc32c, damage);
     const known = [inside, slots.newest].filter((state) => state !== null);
     const state = inside ?? slots.newest ?? unknownState;
-    const log = keyValues === null ? emptyLog(state) : await proveLog(keyValues, state, crc32c);
-    const proven = await proveSnapshot(readOnly(files), { state, log, crc32c });
+    const log = keyValues === null ? emptyLog(state) : await verifyLog(keyValues, state, crc32c);
+    const proven = await verifySnapshot(readOnly(files), { state, log, crc32c });
     if (proven.damage !== null) damage.push(proven.damage);
     const snapshotPayload = proven.snapshot?.payload ?? null;
-    const { entries, contradiction } = soundEntries(snapshotPayload, proven.entries);
+    const { entries, contradiction } = consistentEntries(snapshotPayload, proven.entries);
     if (contradiction !== null) damage.push(contradiction);
     const { index, term } = entries.at(-1) ?? proven.snapshot?.snapshot ?? nothing;
     const heldUpTo = proven.entries.at(-1)?.index ?? index;
@@ -91,7 +91,7 @@ const unknownState: StoreState = {
   formatting: false,
 };
 
-function emptyLog(state: StoreState): ProvenLog {
+function emptyLog(state: StoreState): VerifiedLog {
   const chain = new Chain(state.base);
   return { entries: [], chain, strays: [], damage: null, unreadable: false };
 }
@@ -105,7 +105,7 @@ async function openStore(
     if (keyValues === null) damage.push("the store is gone");
     return keyValues;
   } catch (error) {
-    damage.push(proofOfDamage(error).message);
+    damage.push(asCorruption(error).message);
     return null;
   }
 }
@@ -120,7 +120,7 @@ async function readState(
     if (bytes !== undefined) return decodeState(bytes, crc32c);
     damage.push("the store has lost its state");
   } catch (error) {
-    const { message } = error instanceof MalformedError ? error : proofOfDamage(error);
+    const { message } = error instanceof MalformedError ? error : asCorruption(error);
     damage.push(`the store's state is damaged: ${message}`);
   }
   return null;
