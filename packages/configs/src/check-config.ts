@@ -1,10 +1,10 @@
 import { bounded, type Failure, failure, nearestNames, utf8Encode } from "@sordini/base";
 import { canonicalText, type ConfigType } from "./config-types.ts";
-import { adviceOnRefused } from "./unsupported-keys.ts";
+import { adviceForRefusedKey } from "./unsupported-keys.ts";
 import { consumerGroupConfigs, groupConfigs } from "./group-configs.ts";
 import { configKeyLengthMax, configValueBytesMax } from "./limits.ts";
 import { serverConfigs } from "./server-settings.ts";
-import { sameByOtherName } from "./similar-names.ts";
+import { equivalentKeys } from "./similar-names.ts";
 import { type ConfigResourceType, topicConfigs } from "./topic-settings.ts";
 
 /**
@@ -71,7 +71,7 @@ function unknownKey(
       near.length > 0 ? `: did you mean ${near.join(" or ")}?` : `: a group can set ${supported}`;
     return failure("INVALID_CONFIG", `${key} is not the name of a group configuration${hint}`);
   }
-  const refusal = owner === "topic" ? null : adviceOnRefused(key, value ?? "");
+  const refusal = owner === "topic" ? null : adviceForRefusedKey(key, value ?? "");
   if (refusal !== null) return failure("INVALID_CONFIG", `${key}: ${refusal}`);
   const update = owner === "topic" ? undefined : serverConfigs.get(key)?.update;
   if (update === "cluster-wide") {
@@ -86,7 +86,7 @@ function unknownKey(
     return failure("INVALID_CONFIG", `${key} is for server.properties only: set ${aliased[0]}`);
   }
   const known = owner === "topic" ? topicConfigs : serverConfigs;
-  const near = sameByOtherName(owner, key) ?? nearestNames(key, [...known.keys()]);
+  const near = equivalentKeys(owner, key) ?? nearestNames(key, [...known.keys()]);
   if (owner !== "topic" && topicConfigs.has(key)) {
     const forAll = near.length > 0 ? `; for all topics there is ${near.join(" or ")}` : "";
     return failure("INVALID_CONFIG", `${key} is a setting of one topic: name the topic${forAll}`);

@@ -381,7 +381,10 @@ export const serverConfigs: ReadonlyMap<string, ConfigDefinition> = new Map(
 function defaultOfTopics(definition: TopicConfigDefinition): ConfigDefinition {
   const { brokerKey: key, type, brokerType, defaultValue, doc, isForCluster } = definition;
   return {
-     key, doc, type: brokerType ?? type, fallback: defaultValue,
+    key,
+    doc,
+    type: brokerType ?? type,
+    fallback: defaultValue,
     update: isForCluster === true ? "cluster-wide" : "per-broker",
     aliases: topicAliases[key] ?? [],
     isIgnored: ignoredTopicDefaults.has(key),

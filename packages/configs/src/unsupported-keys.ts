@@ -14,7 +14,7 @@ export const ignoredKeys: readonly RegExp[] = [
 ];
 
 /** What to do instead of a setting that Sordini cannot honour; null if it is not such a setting. */
-export function adviceOnRefused(key: string, value: string): string | null {
+export function adviceForRefusedKey(key: string, value: string): string | null {
   return refusedKeys.find((rule) => rule.key.test(key) && rule.when(value.trim()))?.advice ?? null;
 }
 

@@ -57,14 +57,14 @@ import { PeerLevels } from "./quorum/peer-levels.ts";
 import { redirectTo, throttled } from "./plan/replies.ts";
 import { Planner } from "./plan/planner.ts";
 import { describeQuorum } from "./quorum/quorum.ts";
-import { QuorumWatch } from "./quorum/quorum-monitor.ts";
+import { QuorumMonitor } from "./quorum/quorum-monitor.ts";
 import { RaftNode, type StateMachine } from "./raft-node/raft-node.ts";
 import type { OpenedRaftStore } from "./raft-store/open.ts";
-import { whyUnfitToRegister } from "./sessions/registration-checks.ts";
+import { validateRegistration } from "./sessions/registration-checks.ts";
 import type { CommittedLog } from "./sessions/session-feed.ts";
 import { changeVoters } from "./quorum/voter-changes.ts";
 import { movedVoters, voterAddresses } from "./quorum/voter-endpoints.ts";
-import { deafHandle, WaitingSessions } from "./sessions/waiting-sessions.ts";
+import { noopHandle, WaitingSessions } from "./sessions/waiting-sessions.ts";
 
 /** Carries messages between controllers. It may lose and delay them, but never changes them. */
 export interface RaftTransport {
@@ -108,7 +108,7 @@ interface Leadership {
 export class Controller {
   readonly #options: ControllerOptions;
   readonly #node: RaftNode;
-  readonly #watch: QuorumWatch;
+  readonly #watch: QuorumMonitor;
   readonly #addresses: AddressBook;
   readonly #waiting = new WaitingSessions();
   readonly #supportedLevel: number;
@@ -143,11 +143,11 @@ export class Controller {
       onFailed: (error) => {
         this.#watch.stop();
         this.#follow(null);
-        this.#sendWaitingAway();
+        this.#redirectWaitingSessions();
         options.onFailed(error);
       },
     });
-    this.#watch = new QuorumWatch({
+    this.#watch = new QuorumMonitor({
       ...options,
       quorum: () => ({
         self: this.#node.self,
@@ -167,7 +167,7 @@ export class Controller {
     this.#watch.stop();
     await this.#node.stop();
     this.#follow(null);
-    this.#sendWaitingAway();
+    this.#redirectWaitingSessions();
   }
 
   /** The committed metadata, as far as this node knows it. */
@@ -243,13 +243,13 @@ export class Controller {
     const { planner } = this.#leadership;
     if (command.kind !== "finalizeMetadataVersion") return this.#submitTo(planner, command);
     const level = command.level === 0 ? this.#supportedLevel : command.level;
-    const why = this.#whyNotFinal(level);
+    const why = this.#checkFinalizable(level);
     if (why === null) return planner.submit({ ...command, level });
     return { ...failure("INVALID_UPDATE_VERSION", why), controllerId: nodeId };
   }
 
   /** The controllers' part: which brokers are behind, the metadata tell. */
-  #whyNotFinal(level: number): string | null {
+  #checkFinalizable(level: number): string | null {
     if (level <= metadataVersionOf(this.#image)) return null;
     if (level > this.#supportedLevel) {
       const { nodeId } = this.#options;
@@ -259,7 +259,7 @@ export class Controller {
     const others = currentVoters(this.#node.core).filter(
       (voter) => voter.nodeId !== this.#options.nodeId,
     );
-    return this.#peerLevels.whyBehind(level, others);
+    return this.#peerLevels.checkVoters(level, others);
   }
 
   #submitTo(planner: Planner, command: Command): Promise<CommandReply | Redirect> {
@@ -283,7 +283,7 @@ export class Controller {
       return this.#waiting.add(registration, sink);
     }
     sink.rejected(refused ?? this.#redirectSession());
-    return deafHandle;
+    return noopHandle;
   }
 
   /** Only the active controller knows, and it asks the quorum whether it still is. */
@@ -322,7 +322,7 @@ export class Controller {
     const { opened, nodeId } = this.#options;
     const { clusterId } = registration;
     if (clusterId === opened.store.clusterId) {
-      const unsound = whyUnfitToRegister(registration);
+      const unsound = validateRegistration(registration);
       if (unsound === null) return null;
       return { ...failure("INVALID_REQUEST", unsound), controllerId: nodeId };
     }
@@ -428,7 +428,7 @@ export class Controller {
     });
     this.#leadership = { term, planner, sessions };
     log.info("this is the active controller", { nodeId, epoch: term });
-    if (this.#image === emptyImage) this.#beginAtNewest(planner);
+    if (this.#image === emptyImage) this.#finalizeNewestLevel(planner);
     this.#recordEndpoints();
     sessions.start();
     this.#waiting.releaseAll((registration, sink) => sessions.open(registration, sink));
@@ -436,7 +436,7 @@ export class Controller {
   }
 
   /** A new cluster has nobody to wait for: a controller that is older is told to be upgraded. */
-  #beginAtNewest(planner: Planner): void {
+  #finalizeNewestLevel(planner: Planner): void {
     const level = this.#supportedLevel;
     if (level === metadataVersionOf(this.#image)) return;
     void planner.submit({ kind: "finalizeMetadataVersion", level }).then((reply) => {
@@ -448,7 +448,7 @@ export class Controller {
   #follow(leader: Peer | null): void {
     this.#rebalance?.cancel();
     this.#rebalance = null;
-    if (leader !== null) this.#sendWaitingAway();
+    if (leader !== null) this.#redirectWaitingSessions();
     if (this.#leadership === null) return;
     const { planner, sessions } = this.#leadership;
     this.#leadership = null;
@@ -458,10 +458,10 @@ export class Controller {
     sessions.stop(redirectTo(leader?.nodeId ?? null, message));
   }
 
-  #sendWaitingAway(): void {
+  #redirectWaitingSessions(): void {
     this.#waiting.releaseAll((_, sink) => {
       sink.rejected(this.#redirectSession());
-      return deafHandle;
+      return noopHandle;
     });
   }
 

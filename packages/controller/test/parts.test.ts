@@ -48,7 +48,10 @@ async function run(command: Command, { fails = -1, image = emptyImage } = {}) {
     if (part.kind === "createTopics") {
       sizes.push(part.topics.length);
       const topics = part.topics.map(({ name }) => ({
-         name, topicId: name, partitions: 1, replicationFactor: 1,
+        name,
+        topicId: name,
+        partitions: 1,
+        replicationFactor: 1,
       }));
       return { kind: "createTopics", topics };
     }

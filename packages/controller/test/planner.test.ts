@@ -49,9 +49,16 @@ class Bench {
 }
 
 const oneBroker: Image = replay(emptyImage, {
-   kind: "brokerRegistered", v: 1, brokerId: 1, brokerEpoch: 1,
-   incarnationId: "AAAAAAAAAAAAAAAAAAAAAA", directoryIds: ["AAAAAAAAAAAAAAAAAAAAAQ"],
-   endpoints: [], rack: null, fenced: false, inControlledShutdown: false,
+  kind: "brokerRegistered",
+  v: 1,
+  brokerId: 1,
+  brokerEpoch: 1,
+  incarnationId: "AAAAAAAAAAAAAAAAAAAAAA",
+  directoryIds: ["AAAAAAAAAAAAAAAAAAAAAQ"],
+  endpoints: [],
+  rack: null,
+  fenced: false,
+  inControlledShutdown: false,
 });
 
 const settled = () => new Promise((resolve) => setImmediate(resolve));

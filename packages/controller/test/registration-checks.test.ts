@@ -1,23 +1,28 @@
 import { Prng, randomUuid } from "@sordini/base";
 import type { Registration } from "@sordini/metadata";
 import { expect, test } from "vitest";
-import { whyUnfitToRegister } from "../src/sessions/registration-checks.ts";
+import { validateRegistration } from "../src/sessions/registration-checks.ts";
 
 const rng = new Prng(1);
 const sound: Registration = {
-   clusterId: randomUuid(rng), brokerId: 1, incarnationId: randomUuid(rng),
+  clusterId: randomUuid(rng),
+  brokerId: 1,
+  incarnationId: randomUuid(rng),
   directoryIds: [randomUuid(rng)],
   endpoints: [{ listener: "GRPC", host: "127.0.0.1", port: 9092 }],
-   rack: null, wasCleanShutdown: true, metadataOffset: 0,
-   previousBrokerEpoch: -1, recordedBrokerEpoch: 0,
+  rack: null,
+  wasCleanShutdown: true,
+  metadataOffset: 0,
+  previousBrokerEpoch: -1,
+  recordedBrokerEpoch: 0,
 };
 const endpoint = { listener: "A", host: "b", port: 1 };
 const [directoryId = ""] = sound.directoryIds;
 
 test("a broker registers", () => {
-  expect(whyUnfitToRegister(sound)).toBeNull();
+  expect(validateRegistration(sound)).toBeNull();
   const again = { previousBrokerEpoch: 7, recordedBrokerEpoch: 7, metadataOffset: 9, rack: "a" };
-  expect(whyUnfitToRegister({ ...sound, ...again })).toBeNull();
+  expect(validateRegistration({ ...sound, ...again })).toBeNull();
 });
 
 const cases: [Partial<Registration>, string][] = [
@@ -39,5 +44,5 @@ const cases: [Partial<Registration>, string][] = [
   [{ recordedBrokerEpoch: 2 ** 60 }, "a recorded broker epoch is 0 or more"],
 ];
 test.each(cases)("%j does not", (part, why) => {
-  expect(whyUnfitToRegister({ ...sound, ...part })).toContain(why);
+  expect(validateRegistration({ ...sound, ...part })).toContain(why);
 });

@@ -20,7 +20,7 @@ export const clusterId = "AAAAAAAAAAAAAAAAAAAAAA";
 
 const raft: RaftOptions = {
   heartbeatMs: 20,
-  campaignTurnMs: 20,
+  campaignStaggerMs: 20,
   electionTimeoutMs: { min: 100, max: 200 },
   appendEntriesMax: 64,
   appendsInFlightMax: 8,

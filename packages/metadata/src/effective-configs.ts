@@ -243,7 +243,7 @@ function described(
 }
 
 /** A list as it is in force, to add to its items or to take from them. */
-export function listInForce(
+export function effectiveListValue(
   image: Image,
   { resource, key }: { readonly resource: ConfigResource; readonly key: string },
   defaults: ConfigDefaults,

@@ -71,7 +71,7 @@ export function checkConfigLevel(record: MetadataRecord, image: Image): string |
 }
 
 /** Why a record of that kind may not be written yet, or null. */
-export function whyNotYet(kind: RecordKind, image: Image): string | null {
+export function checkRecordLevel(kind: RecordKind, image: Image): string | null {
   const finalized = metadataVersionOf(image);
   if (levelOfKind[kind] <= finalized) return null;
   return (

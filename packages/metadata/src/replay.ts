@@ -224,11 +224,11 @@ function topicWithId(image: Image, topicId: TopicId): TopicImage {
 }
 
 function assertConsistent(state: PartitionState): void {
-  const wrong = whyInconsistent(state);
+  const wrong = findInconsistency(state);
   assert(wrong === null, wrong ?? ""); // the sentence is made for the one that is wrong only
 }
 
-function whyInconsistent({ replicas, isr, leader }: PartitionState): string | null {
+function findInconsistency({ replicas, isr, leader }: PartitionState): string | null {
   if (!replicas.every(isFirstMention)) return `replicas ${replicas.join()} name a broker twice`;
   if (isr.length === 0) return "the last in-sync replica was removed (I16)";
   let before = -1;

@@ -34,7 +34,7 @@ export function checkTopicName(name: string): Failure | null {
  * INVALID_TOPIC_EXCEPTION, in Kafka's words, when another topic has the same name in metrics, where
  * "." and "_" are one; null when none has.
  */
-export function whyColliding(image: Image, name: string): Failure | null {
+export function checkNameCollision(image: Image, name: string): Failure | null {
   const [other] = image.collidingNames.get(collisionName(name)) ?? [];
   if (other === undefined || !hasCollisionCharacters(name)) return null;
   return invalid(`Topic '${name}' collides with existing topic: ${other}`);

@@ -379,8 +379,13 @@ function finished(image: Image, command: Command): Image {
 function inSyncAgain(image: Image): Image {
   const changes = replicasOn(image, 1).map(
     (state): MetadataRecord => ({
-       kind: "partitionChanged", v: 1, topicId: state.topicId, partition: state.partition,
-       isr: [1, 2, 3], leader: state.leader, leaderEpoch: state.leaderEpoch,
+      kind: "partitionChanged",
+      v: 1,
+      topicId: state.topicId,
+      partition: state.partition,
+      isr: [1, 2, 3],
+      leader: state.leader,
+      leaderEpoch: state.leaderEpoch,
       partitionEpoch: state.partitionEpoch + 1,
     }),
   );

@@ -148,7 +148,9 @@ const verbs: Readonly<Record<string, Verb>> = {
     return world.submit({
       kind: "alterConfigs",
       changes: [...options].map(([key, value]) => ({
-         resource, key, value: value || null,
+        resource,
+        key,
+        value: value || null,
         ...(isEdit ? { items } : {}),
       })),
       replaced: words.includes("replace") ? [resource] : [],

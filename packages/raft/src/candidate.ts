@@ -1,4 +1,4 @@
-import { askForVotes, countVote, hasWon } from "./elections.ts";
+import { requestVotes, countVote, hasWon } from "./elections.ts";
 import type { Candidate, Transition } from "./roles.ts";
 import { currentTerm, randomElectionTimeout, randomRetryDelay } from "./state.ts";
 import type { Peer, VoteReply } from "./types.ts";
@@ -12,7 +12,7 @@ export function becomeCandidate(
   const { state, now } = work;
   const term = currentTerm(state) + 1;
   work.setHardState({ term, vote: state.self });
-  const votes = askForVotes(work, { kind: "vote", term, last: state.log.last, transfer });
+  const votes = requestVotes(work, { kind: "vote", term, last: state.log.last, transfer });
   const electionAt = now + randomElectionTimeout(state);
   const role: Candidate = { kind: "candidate", votes, electionAt };
   state.role = role;

@@ -15,7 +15,7 @@ import type { Outgoing, Peer, PreVoteMessage, VoteMessage } from "./types.ts";
 import type { Work } from "./step-context.ts";
 
 /** Starts a count of votes with our own, which counts for a voter only, and asks everyone else. */
-export function askForVotes(work: Work, question: Outgoing): Votes {
+export function requestVotes(work: Work, question: Outgoing): Votes {
   const { state } = work;
   assert(state.canVote, "I13: a node without proof of its log campaigns");
   assert(isEligible(state), "I14: a non-voter campaigns");
@@ -41,13 +41,13 @@ export function hasWon(work: Work, votes: Votes): boolean {
  * (B17, B18). Only who asks the same at this moment lets the lower node id go first: two that
  * encourage each other would become candidates together and split the votes (5.2).
  */
-export function answerPreVote(work: Work, from: Peer, message: PreVoteMessage): void {
+export function handlePreVote(work: Work, from: Peer, message: PreVoteMessage): void {
   const { state } = work;
   const term = currentTerm(state);
   const granted =
     state.canVote &&
     message.term > term &&
-    !hearsLeader(work, from) &&
+    !hasLiveLeader(work, from) &&
     state.log.isUpToDate(message.last);
   work.send(from, { kind: "preVoteReply", term: granted ? message.term : term, granted });
   if (granted && state.role.kind === "prospective" && from.nodeId < state.self.nodeId) {
@@ -59,10 +59,10 @@ export function answerPreVote(work: Work, from: Peer, message: PreVoteMessage): 
 }
 
 /** RequestVote at the voter (figure 2, 5.4.1). */
-export function answerVote(work: Work, from: Peer, message: VoteMessage): void {
+export function handleVote(work: Work, from: Peer, message: VoteMessage): void {
   const { state } = work;
   // A voter that hears its leader protects it (4.2.3 of the thesis), unless it asked for this.
-  const refused = !message.transfer && hearsLeader(work, from);
+  const refused = !message.transfer && hasLiveLeader(work, from);
   if (!refused && message.term > currentTerm(state)) {
     becomeFollower(work, { term: message.term, leader: null, reason: "a vote in a later term" });
   }
@@ -86,7 +86,7 @@ export function answerVote(work: Work, from: Peer, message: VoteMessage): void {
  * True while a leader other than `from` is known to be alive. A leader that campaigns has plainly
  * stopped leading, so its own campaign is not held back by its own heartbeats (B17).
  */
-function hearsLeader(work: Work, from: Peer): boolean {
+function hasLiveLeader(work: Work, from: Peer): boolean {
   const { state, now } = work;
   const leader = knownLeader(state);
   if (leader === null || isSame(leader, from)) return false;

@@ -14,7 +14,7 @@ import type { Input, Message, Voter } from "./types.ts";
 type Received = Extract<Input, { kind: "message" }>;
 
 /** Why nothing may follow from the message; null: it is believed, as far as it is a sound one. */
-export function whyNotBelieved(state: RaftState, { from, to, message }: Received): string | null {
+export function checkEnvelope(state: RaftState, { from, to, message }: Received): string | null {
   if (!isSame(to, state.self)) {
     return `addressed to directory ${to.directoryId} of node ${to.nodeId}`;
   }
@@ -26,7 +26,7 @@ export function whyNotBelieved(state: RaftState, { from, to, message }: Received
     case "vote":
       return null;
     default:
-      return whyNotAddressed(to);
+      return checkAddressed(to);
   }
 }
 
@@ -35,16 +35,16 @@ export function whyNotBelieved(state: RaftState, { from, to, message }: Received
  * question of the first election, when nobody knows any: who asks it has no log, so that whoever
  * has one would refuse it in any case.
  */
-export function isQuestionOfVoter(state: RaftState, to: Voter): boolean {
+export function isValidVoteTarget(state: RaftState, to: Voter): boolean {
   return to.directoryId !== null || !isPinned(currentVoters(state));
 }
 
-function whyNotAddressed({ directoryId }: Voter): string | null {
+function checkAddressed({ directoryId }: Voter): string | null {
   return directoryId === null ? "it does not name the directory that it is for" : null;
 }
 
 /** Why a leader's message says what cannot be; null: it is sound. */
-export function whyUnsound(message: Message): string | null {
+export function checkContent(message: Message): string | null {
   if (message.kind === "append") {
     let { index, term } = message.prev;
     for (const entry of message.entries) {

@@ -30,11 +30,11 @@ export function createProgress(options: {
     commitSent: 0,
     sentAt: options.now,
     contactAt: options.now,
-    hasAnswered: false,
+    hasResponded: false,
     caughtUpAt: Number.NEGATIVE_INFINITY,
     goal: { index: options.next - 1, setAt: options.now },
     roundSent: 0,
-    roundHeard: 0,
+    roundAcked: 0,
   };
 }
 

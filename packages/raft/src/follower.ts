@@ -1,6 +1,6 @@
 import { assert } from "@sordini/base";
 import type { NodeId } from "@sordini/base";
-import { askToObserve } from "./observing.ts";
+import { requestToObserve } from "./observing.ts";
 import type { Follower, Transition } from "./roles.ts";
 import { refuseReads } from "./reads.ts";
 import {
@@ -65,7 +65,7 @@ export function followerTick(work: Work, role: Follower): Transition | null {
   const { state, now } = work;
   if (now < role.electionAt) return null;
   if (isEligible(state)) return { to: "prospective", reason: "no leader was heard" };
-  askToObserve(work);
+  requestToObserve(work);
   role.leader = null;
   role.electionAt = now + randomElectionTimeout(state);
   return null;
@@ -84,7 +84,7 @@ export function followerLostPeer(work: Work, role: Follower, nodeId: NodeId): vo
   const before = otherVoters(state).filter(
     (voter) => voter.nodeId !== nodeId && voter.nodeId < state.self.nodeId,
   );
-  waiting.electionAt = now + before.length * state.options.campaignTurnMs + hintJitter(state);
+  waiting.electionAt = now + before.length * state.options.campaignStaggerMs + hintJitter(state);
 }
 
 /** AppendEntries at the follower (figure 2). The term is already known to be the leader's. */

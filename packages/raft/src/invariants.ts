@@ -8,7 +8,7 @@ import type { Index, Term } from "./types.ts";
 export interface Milestones {
   readonly term: Term;
   readonly commit: Index;
-  readonly handedOut: Index;
+  readonly deliveredIndex: Index;
   readonly snapshot: Index;
 }
 
@@ -16,7 +16,7 @@ export function milestonesOf(state: RaftState): Milestones {
   return {
     term: currentTerm(state),
     commit: state.commit,
-    handedOut: state.handedOut,
+    deliveredIndex: state.deliveredIndex,
     snapshot: state.log.snapshot.index,
   };
 }
@@ -25,16 +25,16 @@ export function milestonesOf(state: RaftState): Milestones {
  * The cheap invariants of one node, after each step. Those of a cluster are the tests' business.
  */
 export function checkInvariants(state: RaftState, before: Milestones): void {
-  const { log, commit, handedOut, role } = state;
+  const { log, commit, deliveredIndex, role } = state;
   const term = currentTerm(state);
   assert(term >= before.term, `I2: the term went back from ${before.term} to ${term}`);
   assert(log.last.term <= term, `I2: the log is in term ${log.last.term}, the node in ${term}`);
   assert(commit >= before.commit, `I6: the commit index went back to ${commit}`);
   assert(commit <= log.last.index, `I5: commit ${commit} beyond the end ${log.last.index}`);
-  assert(handedOut >= before.handedOut, `B15: a page went back to ${handedOut}`);
-  assert(handedOut <= commit, `I7: handed out ${handedOut}, committed is ${commit}`);
+  assert(deliveredIndex >= before.deliveredIndex, `B15: a page went back to ${deliveredIndex}`);
+  assert(deliveredIndex <= commit, `I7: handed out ${deliveredIndex}, committed is ${commit}`);
   assert(log.snapshot.index >= before.snapshot, "I9: the log start went back");
-  assert(log.snapshot.index <= handedOut, "I9: a snapshot beyond what was applied");
+  assert(log.snapshot.index <= deliveredIndex, "I9: a snapshot beyond what was applied");
   switch (role.kind) {
     case "follower":
       assert(role.acked <= log.syncedIndex || role.acked <= commit, "I8: acked, but not synced");

@@ -4,12 +4,12 @@ import { directoriesPerNodeMax, proposalEntriesMax } from "./limits.ts";
 import { hasLeft } from "./membership.ts";
 import { createProgress, flushProgress } from "./follower-progress.ts";
 import { isQuorum, quorumValue } from "./quorum.ts";
-import { answerReads, startRound } from "./reads.ts";
+import { completeReads, startRound } from "./reads.ts";
 import type { Leader, Progress, Transition } from "./roles.ts";
 import { currentTerm, currentVoters, otherVoters } from "./state.ts";
 import type { RaftState } from "./state.ts";
 import { isMember, isPinned, isSame, peerKey, pin } from "./voters.ts";
-import type { EntryBody, Peer, ProposalAnswer, Voter } from "./types.ts";
+import type { EntryBody, Peer, ProposalResult, Voter } from "./types.ts";
 import type { Work } from "./step-context.ts";
 
 /**
@@ -54,7 +54,7 @@ export function leaderPropose(
   work: Work,
   role: Leader,
   payloads: readonly Uint8Array[],
-): ProposalAnswer {
+): ProposalResult {
   const { log, options, commit, self } = work.state;
   assert(payloads.length > 0, "a proposal has at least one entry");
   assert(payloads.length <= proposalEntriesMax, `a proposal has at most ${proposalEntriesMax}`);
@@ -73,7 +73,7 @@ export function leaderPropose(
 export function leaderAdvance(work: Work, role: Leader): void {
   leaderCommit(work, role);
   startRound(work, role);
-  answerReads(work, role);
+  completeReads(work, role);
 }
 
 /** The commit rule (5.3, 5.4.2): a quorum holds it synced, and it is of our own term (I6, B1). */
@@ -122,13 +122,13 @@ export function leaderTick(work: Work, role: Leader): Transition | null {
     work.events.push({ kind: "transferFailed", to, reason: "it did not take over in time" });
   }
   for (const [key, progress] of role.followers) {
-    if (now >= forgottenAt(state, progress)) role.followers.delete(key);
+    if (now >= expiresAt(state, progress)) role.followers.delete(key);
   }
   return null;
 }
 
 /** An observer that says nothing until then is gone; a voter stays. */
-function forgottenAt(state: RaftState, { peer, contactAt }: Progress): Millis {
+function expiresAt(state: RaftState, { peer, contactAt }: Progress): Millis {
   if (isMember(currentVoters(state), peer)) return Number.POSITIVE_INFINITY;
   return contactAt + state.options.electionTimeoutMs.max;
 }
@@ -145,7 +145,7 @@ function quorumContactAt(state: RaftState, role: Leader): Millis {
 export function leaderWakeAt(state: RaftState, role: Leader): Millis {
   // Heartbeats alone would not do: whatever else happens sends them too, and puts the next off.
   const followers = [...role.followers.values()].map((progress) =>
-    Math.min(progress.sentAt + state.options.heartbeatMs, forgottenAt(state, progress)),
+    Math.min(progress.sentAt + state.options.heartbeatMs, expiresAt(state, progress)),
   );
   const quorumCheck = quorumContactAt(state, role) + state.options.electionTimeoutMs.max;
   const deadline = role.transfer?.deadline ?? Number.POSITIVE_INFINITY;
@@ -198,7 +198,7 @@ export function leaderObserve(work: Work, role: Leader, peer: Peer): void {
   if (ofNode.length >= directoriesPerNodeMax) {
     // Directories can be made up, and must not keep out the one that the node has now.
     const voters = currentVoters(state);
-    const silent = ofNode.find((each) => !each.hasAnswered && !isMember(voters, each.peer));
+    const silent = ofNode.find((each) => !each.hasResponded && !isMember(voters, each.peer));
     if (silent === undefined) return;
     role.followers.delete(peerKey(silent.peer));
   }

@@ -12,7 +12,7 @@ export const proposalEntriesMax = 1_000;
 /** For a local network; the controller takes the times from its configuration. */
 export const defaultRaftOptions: RaftOptions = {
   heartbeatMs: 50,
-  campaignTurnMs: 50,
+  campaignStaggerMs: 50,
   electionTimeoutMs: { min: 150, max: 300 },
   appendEntriesMax: 64,
   appendsInFlightMax: 16,

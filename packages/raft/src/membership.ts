@@ -5,19 +5,31 @@ import type { Leader, Progress } from "./roles.ts";
 import { currentTerm, currentVoters } from "./state.ts";
 import type { RaftState } from "./state.ts";
 import { isMember, isSame, peerKey } from "./voters.ts";
-import type { ChangeAnswer, ChangeRefusal, EndpointUpdate, Voter, VoterChange } from "./types.ts";
+import type {
+  VoterChangeResult,
+  ChangeRefusal,
+  EndpointUpdate,
+  Voter,
+  VoterChange,
+} from "./types.ts";
 import type { Work } from "./step-context.ts";
 
 // Changes of the voter set (thesis, chapter 4; KIP-853; I10). One voter at a time: then a majority
 // of the old set and one of the new have a voter in common, and no joint configuration is needed
-// (B16). That holds between neighbouring sets only, hence the two conditions of `refusalNow`.
+// (B16). That holds between neighbouring sets only, hence the two conditions of `checkChangeAllowed`.
 
 /** Appends the next voter set, which counts at once, or says why not. */
-export function leaderChangeVoters(work: Work, role: Leader, change: VoterChange): ChangeAnswer {
+export function leaderChangeVoters(
+  work: Work,
+  role: Leader,
+  change: VoterChange,
+): VoterChangeResult {
   const { state } = work;
   const voters = votersAfter(currentVoters(state), change);
   const reason =
-    refusalNow(state, role) ?? refusalOf(work, role, change) ?? refusalOfSet(work, role, change);
+    checkChangeAllowed(state, role) ??
+    refusalOf(work, role, change) ??
+    checkResultingQuorum(work, role, change);
   if (reason !== null) return { accepted: false, refusal: { reason, leader: state.self } };
   const index = work.create([{ kind: "voters", voters }]);
   return { accepted: true, term: currentTerm(state), index };
@@ -31,9 +43,9 @@ export function leaderUpdateEndpoints(
   work: Work,
   role: Leader,
   update: EndpointUpdate,
-): ChangeAnswer {
+): VoterChangeResult {
   const { state } = work;
-  const reason = refusalNow(state, role);
+  const reason = checkChangeAllowed(state, role);
   if (reason !== null) return { accepted: false, refusal: { reason, leader: state.self } };
   const voters = currentVoters(state).map(
     (voter) => update.voters.find((moved) => isSame(voter, moved)) ?? voter,
@@ -53,7 +65,7 @@ function votersAfter(voters: readonly Voter[], change: VoterChange): readonly Vo
 }
 
 /** Whatever the change: is this the time for one? */
-function refusalNow(state: RaftState, role: Leader): Reason | null {
+function checkChangeAllowed(state: RaftState, role: Leader): Reason | null {
   // B2: a set that an earlier leader left behind may yet be truncated, or committed by a successor
   // that has it. Until an entry of this term is committed, this leader does not know which.
   if (!role.ready) return "notReady";
@@ -81,7 +93,7 @@ function refusalOf(work: Work, role: Leader, { kind, peer }: VoterChange): Reaso
 }
 
 /** A set that could not commit its own entry would be the last one. */
-function refusalOfSet(work: Work, role: Leader, change: VoterChange): Reason | null {
+function checkResultingQuorum(work: Work, role: Leader, change: VoterChange): Reason | null {
   const voters = votersAfter(currentVoters(work.state), change);
   if (voters.length === 0) return "lastVoter";
   const { askedAt = -Infinity } = change;
@@ -108,5 +120,5 @@ function patience({ options }: RaftState): Millis {
  */
 export function hasLeft(state: RaftState): boolean {
   const isOut = !isMember(currentVoters(state), state.self);
-  return isOut && state.log.voters.since <= state.handedOut;
+  return isOut && state.log.voters.since <= state.deliveredIndex;
 }

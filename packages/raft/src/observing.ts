@@ -7,7 +7,7 @@ import type { Work } from "./step-context.ts";
  * Asks every node that may be the leader to send the log. The voters in this node's log may have
  * been replaced, so the configured ones are asked too, and so is a leader that a follower named.
  */
-export function askToObserve(work: Work): void {
+export function requestToObserve(work: Work): void {
   const { state } = work;
   const observe = { kind: "observe", term: currentTerm(state) } as const;
   const known = [...otherVoters(state), ...state.bootstrapVoters].map(({ nodeId }) => nodeId);

@@ -1,5 +1,5 @@
-import { askForVotes, countVote, hasWon } from "./elections.ts";
-import { askToObserve } from "./observing.ts";
+import { requestVotes, countVote, hasWon } from "./elections.ts";
+import { requestToObserve } from "./observing.ts";
 import type { Prospective, Transition } from "./roles.ts";
 import { currentTerm, randomElectionTimeout } from "./state.ts";
 import type { Peer, PreVoteReply } from "./types.ts";
@@ -9,7 +9,7 @@ import type { Work } from "./step-context.ts";
 export function becomeProspective(work: Work, reason: string): Transition | null {
   const { state, now } = work;
   const term = currentTerm(state);
-  const votes = askForVotes(work, { kind: "preVote", term: term + 1, last: state.log.last });
+  const votes = requestVotes(work, { kind: "preVote", term: term + 1, last: state.log.last });
   const electionAt = now + randomElectionTimeout(state);
   const role: Prospective = { kind: "prospective", votes, electionAt };
   state.role = role;
@@ -23,7 +23,7 @@ export function becomeProspective(work: Work, reason: string): Transition | null
  */
 export function prospectiveTick(work: Work, role: Prospective): Transition | null {
   if (work.now < role.electionAt) return null;
-  askToObserve(work);
+  requestToObserve(work);
   return { to: "prospective", reason: "no answer to the pre-vote" };
 }
 

@@ -37,7 +37,7 @@ export function startRound(work: Work, role: Leader): void {
 }
 
 /** Answers the reads whose round a quorum has answered. */
-export function answerReads(work: Work, role: Leader): void {
+export function completeReads(work: Work, role: Leader): void {
   const { state } = work;
   if (!role.ready || role.reads.length === 0) return;
   const confirmed = confirmedRound(work, role);
@@ -58,6 +58,6 @@ export function refuseReads(work: Work, role: Leader, leader: Peer | null): void
 function confirmedRound(work: Work, role: Leader): number {
   const { self } = work.state;
   return quorumValue(currentVoters(work.state), (voter) =>
-    isSame(voter, self) ? role.round : (role.followers.get(peerKey(voter))?.roundHeard ?? 0),
+    isSame(voter, self) ? role.round : (role.followers.get(peerKey(voter))?.roundAcked ?? 0),
   );
 }

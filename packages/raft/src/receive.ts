@@ -1,5 +1,5 @@
 import { unreachable } from "@sordini/base";
-import { answerPreVote, answerVote } from "./elections.ts";
+import { handlePreVote, handleVote } from "./elections.ts";
 import { candidateReply } from "./candidate.ts";
 import { becomeFollower, followerAppend, followLeader } from "./follower.ts";
 import { leaderAdvance, leaderObserve } from "./leader.ts";
@@ -7,7 +7,7 @@ import { progressAccepted, progressChunkReply, progressRejected } from "./follow
 import { noteLeaderHint, redirectObserver } from "./observing.ts";
 import { prospectiveReply } from "./prospective.ts";
 import type { Transition } from "./roles.ts";
-import { isQuestionOfVoter, whyNotBelieved, whyUnsound } from "./envelope.ts";
+import { isValidVoteTarget, checkEnvelope, checkContent } from "./envelope.ts";
 import { followerChunk } from "./snapshots.ts";
 import { currentTerm, currentVoters, isEligible, knownLeader } from "./state.ts";
 import { isMember, isSame, peerKey } from "./voters.ts";
@@ -33,7 +33,7 @@ type Received = Extract<Input, { kind: "message" }>;
 export function receive(work: Work, received: Received): Transition | null {
   const { from, to, message } = received;
   const { state } = work;
-  const why = whyNotBelieved(state, received) ?? whyUnsound(message);
+  const why = checkEnvelope(state, received) ?? checkContent(message);
   if (why !== null) return refuse(work, from, why);
   switch (message.kind) {
     case "append":
@@ -47,8 +47,8 @@ export function receive(work: Work, received: Received): Transition | null {
       return null;
     case "preVote":
     case "vote":
-      if (isQuestionOfVoter(state, to)) answerQuestion(work, from, message);
-      else refuseQuestion(work, from, message);
+      if (isValidVoteTarget(state, to)) handleVoteRequest(work, from, message);
+      else rejectVoteRequest(work, from, message);
       return null;
     case "preVoteReply":
     case "voteReply":
@@ -127,23 +127,23 @@ function receiveObserve(work: Work, from: Peer): null {
  * (thesis, 4.2.2; I14). The leader takes such an asker for a node that needs the log: it was
  * removed without hearing of it, or its disk is new.
  */
-function answerQuestion(work: Work, from: Peer, message: PreVoteMessage | VoteMessage): void {
+function handleVoteRequest(work: Work, from: Peer, message: PreVoteMessage | VoteMessage): void {
   if (message.kind === "vote") {
-    answerVote(work, from, message);
+    handleVote(work, from, message);
     return;
   }
-  answerPreVote(work, from, message);
-  feedAsker(work, from);
+  handlePreVote(work, from, message);
+  replicateToNonVoter(work, from);
 }
 
 /** The term stays as it is, whatever the one of the question. */
-function refuseQuestion(work: Work, from: Peer, { kind }: PreVoteMessage | VoteMessage): void {
+function rejectVoteRequest(work: Work, from: Peer, { kind }: PreVoteMessage | VoteMessage): void {
   const term = currentTerm(work.state);
   work.send(from, { kind: kind === "vote" ? "voteReply" : "preVoteReply", term, granted: false });
-  feedAsker(work, from);
+  replicateToNonVoter(work, from);
 }
 
-function feedAsker(work: Work, from: Peer): void {
+function replicateToNonVoter(work: Work, from: Peer): void {
   const { role } = work.state;
   if (role.kind !== "leader" || isMember(currentVoters(work.state), from)) return;
   leaderObserve(work, role, from);
@@ -199,14 +199,14 @@ function receiveProgress(
     return;
   }
   progress.contactAt = work.now;
-  progress.hasAnswered = true;
+  progress.hasResponded = true;
   switch (message.kind) {
     case "appendAccepted":
-      progress.roundHeard = Math.max(progress.roundHeard, message.round);
+      progress.roundAcked = Math.max(progress.roundAcked, message.round);
       progressAccepted(work, progress, message);
       break;
     case "appendRejected":
-      progress.roundHeard = Math.max(progress.roundHeard, message.round);
+      progress.roundAcked = Math.max(progress.roundAcked, message.round);
       progressRejected(work, progress, message);
       break;
     case "snapshotChunkReply":

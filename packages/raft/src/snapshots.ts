@@ -57,7 +57,7 @@ function replyToChunk(
 export function snapshotLoaded(work: Work, snapshot: Snapshot): void {
   const { state } = work;
   const { role, log } = state;
-  if (snapshot.index <= state.handedOut) return;
+  if (snapshot.index <= state.deliveredIndex) return;
   if (log.holds(snapshot)) {
     log.compactTo(snapshot.index);
     work.compactTo = snapshot.index;
@@ -66,7 +66,7 @@ export function snapshotLoaded(work: Work, snapshot: Snapshot): void {
     work.restartAfter(snapshot);
   }
   state.commit = Math.max(state.commit, snapshot.index);
-  state.handedOut = snapshot.index;
+  state.deliveredIndex = snapshot.index;
   if (role.kind === "prospective" || role.kind === "candidate") {
     // The snapshot may bring a voter set without this node.
     const next = { term: currentTerm(state), leader: null, reason: "a snapshot took its place" };
@@ -93,7 +93,10 @@ export function snapshotFailed(work: Work, snapshot: LogId): void {
 /** A snapshot of our own stands at `index`: the log up to there may go (B20, B21). */
 export function snapshotWritten(work: Work, index: Index): void {
   const { state } = work;
-  assert(index <= state.handedOut, `I9: a snapshot at ${index}, applied is ${state.handedOut}`);
+  assert(
+    index <= state.deliveredIndex,
+    `I9: a snapshot at ${index}, applied is ${state.deliveredIndex}`,
+  );
   // A snapshot loaded meanwhile may already reach further.
   if (index <= state.log.snapshot.index) return;
   state.log.compactTo(index);

@@ -22,7 +22,7 @@ export interface RaftState {
   /** Everything up to here is committed. Invariant I6: never goes back. */
   commit: Index;
   /** Everything up to here was handed out as committed, or is in a loaded snapshot (B15). */
-  handedOut: Index;
+  deliveredIndex: Index;
   role: Role;
 }
 
@@ -45,7 +45,7 @@ export function createRaft(start: RaftStart): RaftState {
     log,
     disk: new Disk(recovered.hardState),
     commit: log.snapshot.index,
-    handedOut: log.snapshot.index,
+    deliveredIndex: log.snapshot.index,
     role: {
       kind: "follower",
       leader: null,
@@ -63,7 +63,7 @@ export function createRaft(start: RaftStart): RaftState {
 
 /** The nodes of a cluster start together: they should not campaign together. */
 function startJitter({ random, options }: RaftStart): Millis {
-  return randomBelow(random, Math.ceil(options.campaignTurnMs));
+  return randomBelow(random, Math.ceil(options.campaignStaggerMs));
 }
 
 function createRaftLog({ recovered, bootstrapVoters }: RaftStart): LogView {
@@ -95,12 +95,12 @@ export function randomElectionTimeout(state: {
 
 /** A short time after a hint, for those who got it a moment later. */
 export function hintJitter({ random, options }: RaftState): Millis {
-  return randomBelow(random, Math.ceil(options.campaignTurnMs / 5));
+  return randomBelow(random, Math.ceil(options.campaignStaggerMs / 5));
 }
 
 /** A turn, in which who goes first becomes a leader and speaks, and jitter as long. */
 export function randomRetryDelay({ random, options }: RaftState): Millis {
-  return options.campaignTurnMs + randomBelow(random, Math.ceil(options.campaignTurnMs));
+  return options.campaignStaggerMs + randomBelow(random, Math.ceil(options.campaignStaggerMs));
 }
 
 /** The voter set in force: the last one in the log, committed or not. */

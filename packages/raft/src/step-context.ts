@@ -3,7 +3,7 @@ import type { Millis } from "@sordini/base";
 import { currentVoters } from "./state.ts";
 import type { RaftState } from "./state.ts";
 import type {
-  ChangeAnswer,
+  VoterChangeResult,
   Entry,
   EntryBody,
   HardState,
@@ -12,9 +12,9 @@ import type {
   Outgoing,
   Output,
   Persist,
-  ProposalAnswer,
+  ProposalResult,
   RaftEvent,
-  ReadAnswer,
+  ReadIndexResult,
   ReceivedChunk,
   Send,
   Snapshot,
@@ -25,11 +25,11 @@ import type {
 export class Work {
   readonly state: RaftState;
   readonly now: Millis;
-  proposed: ProposalAnswer | null = null;
-  changed: ChangeAnswer | null = null;
+  proposed: ProposalResult | null = null;
+  changed: VoterChangeResult | null = null;
   received: ReceivedChunk | null = null;
   compactTo: Index | null = null;
-  readonly reads: ReadAnswer[] = [];
+  readonly reads: ReadIndexResult[] = [];
   readonly events: RaftEvent[] = [];
   readonly #messages: { readonly to: Voter; readonly message: Outgoing }[] = [];
   readonly #entries: Entry[] = [];

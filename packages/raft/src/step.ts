@@ -22,7 +22,7 @@ import { snapshotFailed, snapshotLoaded, snapshotWritten } from "./snapshots.ts"
 import { knownLeader } from "./state.ts";
 import type { RaftState } from "./state.ts";
 import type {
-  ChangeAnswer,
+  VoterChangeResult,
   EndpointUpdate,
   IndexRange,
   Input,
@@ -98,7 +98,7 @@ function handle(work: Work, input: Input): Transition | null {
   }
 }
 
-function changeVoters(work: Work, change: VoterChange | EndpointUpdate): ChangeAnswer {
+function changeVoters(work: Work, change: VoterChange | EndpointUpdate): VoterChangeResult {
   const { role } = work.state;
   if (role.kind !== "leader") {
     return { accepted: false, refusal: { reason: "notLeader", leader: knownLeader(work.state) } };
@@ -161,15 +161,15 @@ function enter(work: Work, transition: Transition): Transition | null {
 
 /** The next page of committed entries: contiguous, bounded, never the same twice (B15). */
 function nextPage(state: RaftState): IndexRange | null {
-  const from = state.handedOut + 1;
-  const to = Math.min(state.commit, state.handedOut + state.options.committedEntriesMax);
+  const from = state.deliveredIndex + 1;
+  const to = Math.min(state.commit, state.deliveredIndex + state.options.committedEntriesMax);
   if (to < from) return null;
-  state.handedOut = to;
+  state.deliveredIndex = to;
   return { from, to };
 }
 
 function wakeAt({ state, now }: Work): Millis {
-  if (state.handedOut < state.commit) return now;
+  if (state.deliveredIndex < state.commit) return now;
   if (state.role.kind === "leader" && hasLeft(state)) return now;
   return state.role.kind === "leader" ? leaderWakeAt(state, state.role) : state.role.electionAt;
 }

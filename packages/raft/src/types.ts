@@ -326,7 +326,7 @@ export interface Refusal {
   readonly leader: Peer | null;
 }
 
-export type ProposalAnswer =
+export type ProposalResult =
   | { readonly accepted: true; readonly term: Term; readonly range: IndexRange }
   | { readonly accepted: false; readonly refusal: Refusal };
 
@@ -356,12 +356,12 @@ export interface ChangeRefusal {
 }
 
 /** `index` is the entry of the new set: in force from now on, decided once that is committed. */
-export type ChangeAnswer =
+export type VoterChangeResult =
   | { readonly accepted: true; readonly term: Term; readonly index: Index }
   | { readonly accepted: false; readonly refusal: ChangeRefusal };
 
 /** `index` was the commit index at some moment after the request: apply up to it, then read. */
-export type ReadAnswer =
+export type ReadIndexResult =
   | { readonly id: number; readonly accepted: true; readonly index: Index }
   | { readonly id: number; readonly accepted: false; readonly refusal: Refusal };
 
@@ -396,10 +396,10 @@ export interface Output {
    */
   readonly committed: IndexRange | null;
   /** Answer to the `propose` of the same step. */
-  readonly proposed: ProposalAnswer | null;
+  readonly proposed: ProposalResult | null;
   /** Answer to the `addVoter`, `removeVoter` or `updateEndpoints` of the same step. */
-  readonly changed: ChangeAnswer | null;
-  readonly reads: readonly ReadAnswer[];
+  readonly changed: VoterChangeResult | null;
+  readonly reads: readonly ReadIndexResult[];
   readonly received: ReceivedChunk | null;
   /** The log up to and including this index may be deleted: a snapshot stands there (I9). */
   readonly compactTo: Index | null;
@@ -414,7 +414,7 @@ export interface RaftOptions {
   /** A leader says something to each peer at least this often. */
   readonly heartbeatMs: Millis;
   /** Who would campaign at the same moment takes turns of this length: several round trips. */
-  readonly campaignTurnMs: Millis;
+  readonly campaignStaggerMs: Millis;
   /**
    * A follower that hears nothing for a random time in [min, max) campaigns; a leader that a quorum
    * does not answer for `max` resigns (check-quorum, I11).

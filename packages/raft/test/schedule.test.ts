@@ -152,8 +152,8 @@ const actions: Record<string, Weighted> = {
     act: (world) => {
       const host = pick(world, world.cluster.running());
       if (host === undefined || host.state === null) return;
-      const { handedOut, log } = host.state;
-      if (handedOut > log.snapshot.index) world.cluster.snapshot(host, handedOut);
+      const { deliveredIndex, log } = host.state;
+      if (deliveredIndex > log.snapshot.index) world.cluster.snapshot(host, deliveredIndex);
     },
   },
   load: {

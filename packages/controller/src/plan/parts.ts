@@ -38,7 +38,7 @@ export async function submitInParts(
       const reply = await submit(part);
       if (isFailure<CommandReply>(reply)) {
         // What the parts before did is done: to say "not taken" would be asking for it again.
-        return replies.length === 0 ? reply : doneInPart(replies.length, reply);
+        return replies.length === 0 ? reply : partiallyApplied(replies.length, reply);
       }
       replies.push(reply);
       isDone = !leavesMore(part, reply);
@@ -55,7 +55,7 @@ function leavesMore(part: Command, reply: CommandReply): boolean {
   return "remaining" in reply && reply.remaining > 0;
 }
 
-function doneInPart(count: number, { message, controllerId }: Redirect): Redirect {
+function partiallyApplied(count: number, { message, controllerId }: Redirect): Redirect {
   const done = count === 1 ? "the first part" : `the first ${count} parts`;
   const what = `${done} of the request took effect, of the next one is known: ${message}`;
   return { ...failure("REQUEST_TIMED_OUT", what), controllerId };

@@ -4,7 +4,7 @@ import type { Entry } from "@sordini/raft";
 import { applyEntry, ContradictionError } from "../contradiction.ts";
 
 /** The entries before the first that contradicts what is before it. */
-export interface SoundEntries {
+export interface ConsistentEntries {
   readonly entries: readonly Entry[];
   /** Which one does, and how; null when none does. */
   readonly contradiction: string | null;
@@ -15,10 +15,10 @@ export interface SoundEntries {
  * keeps what is before it. What cannot be decoded is passed over here: who reads the metadata says
  * so.
  */
-export function soundEntries(
+export function consistentEntries(
   snapshotPayload: Uint8Array | null,
   entries: readonly Entry[],
-): SoundEntries {
+): ConsistentEntries {
   let image = snapshotPayload === null ? emptyImage : imageOf(snapshotPayload);
   if (image === null) return { entries, contradiction: null };
   for (const [position, { index, body }] of entries.entries()) {

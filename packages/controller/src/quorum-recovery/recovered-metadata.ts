@@ -75,14 +75,14 @@ export function recoveredRecords(
   const lastBrokerEpoch = Math.max(image.lastBrokerEpoch, found.brokerEpoch) + recoveryEpochGap;
   const nextProducerId = image.nextProducerId + recoveryProducerIdGap;
   return [
-    ...imageToRecords(image).map(behindGap),
+    ...imageToRecords(image).map(withEpochGap),
     ...found.topics.flatMap((topic) => topicRecords(topic, lastBrokerEpoch)),
     { kind: "brokerEpochGiven", v: 1, lastBrokerEpoch },
     { kind: "producerIdsGiven", v: 1, nextProducerId },
   ];
 }
 
-function behindGap(record: MetadataRecord): MetadataRecord {
+function withEpochGap(record: MetadataRecord): MetadataRecord {
   if (record.kind !== "partition") return record;
   const { leaderEpoch, partitionEpoch } = record;
   return {

@@ -12,7 +12,7 @@ import {
 // disk from its old one, and too few to write to it.
 
 /** The peer that the change means, which may name its directory by any first characters of it. */
-export function peerMeant(core: RaftState, { kind, peer }: VoterChange): Peer | "several" {
+export function resolvePeer(core: RaftState, { kind, peer }: VoterChange): Peer | "several" {
   const { nodeId, directoryId } = peer;
   const candidates = kind === "addVoter" ? followersOf(core, nodeId) : votersOf(core, nodeId);
   const meant = candidates.filter((each) => each.directoryId.startsWith(directoryId));

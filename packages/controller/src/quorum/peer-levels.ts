@@ -13,7 +13,7 @@ export class PeerLevels {
    * Why a quorum of `voters` cannot follow a log with records of `level`, or null. Who was not
    * heard of may be as old as it was: it would stop at the first of them.
    */
-  whyBehind(level: number, voters: readonly Voter[]): string | null {
+  checkVoters(level: number, voters: readonly Voter[]): string | null {
     for (const { nodeId } of voters) {
       const known = this.#levels.get(nodeId);
       if (known === undefined) {

@@ -17,7 +17,7 @@ const noLeader = "waits for a quorum: no controller leads";
 const missesSome = "the quorum misses controllers: it hears nothing of them";
 const missesVotes = "the quorum misses votes: controllers came back with other directories";
 
-export interface QuorumWatchOptions {
+export interface QuorumMonitorOptions {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly log: LogSink;
@@ -41,13 +41,13 @@ interface Heard {
  * one alone, and leaves the telling to it. Who came back with another directory, since its disk was
  * lost, is there but has no vote: it says so itself, and the others say it of it.
  */
-export class QuorumWatch {
-  readonly #options: QuorumWatchOptions;
+export class QuorumMonitor {
+  readonly #options: QuorumMonitorOptions;
   readonly #trouble: PersistentProblemLogger;
   readonly #heard = new Map<NodeId, Heard>();
   #timer: Timer | null = null;
 
-  constructor(options: QuorumWatchOptions) {
+  constructor(options: QuorumMonitorOptions) {
     this.#options = options;
     this.#trouble = new PersistentProblemLogger({
       ...options,
@@ -89,7 +89,7 @@ export class QuorumWatch {
     // Whoever knows no directories has not heard of a quorum: at the first start, or since its disk
     // was replaced or emptied by a recovery (docs/adr/0014).
     const isNew = leaderId === null && voters.some(({ directoryId }) => directoryId === null);
-    const advice = isNew ? { advice: newcomersAdvice } : {};
+    const advice = isNew ? { advice: newDirectoryAdvice } : {};
     const fields = { missing: silent, voters: ids(voters), ...advice };
     if (first === undefined) {
       if (leaderId === null) return { logMessage: noLeader, fields };
@@ -116,7 +116,7 @@ export class QuorumWatch {
   }
 }
 
-const newcomersAdvice =
+const newDirectoryAdvice =
   "this controller's folder is new: the first start of a cluster needs all controllers, a later " +
   "one those that hold its metadata: start those that are missing";
 

@@ -14,7 +14,7 @@ export function movedVoters(
   const { role, self } = core;
   if (role.kind !== "leader") return [];
   return currentVoters(core).flatMap((voter) => {
-    const hasResponded = role.followers.get(peerKey(voter))?.hasAnswered === true;
+    const hasResponded = role.followers.get(peerKey(voter))?.hasResponded === true;
     const advertised = hasResponded ? addresses.advertisedBy(voter) : undefined;
     const endpoint = isSame(voter, self) ? own : advertised;
     if (endpoint === undefined || isSameEndpoint(endpoint, voter.endpoint)) return [];

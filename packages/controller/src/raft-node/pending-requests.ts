@@ -1,11 +1,11 @@
 import { assert } from "@sordini/base";
 import type {
-  ChangeAnswer,
+  VoterChangeResult,
   ChangeRefusal,
   Index,
   Peer,
-  ProposalAnswer,
-  ReadAnswer,
+  ProposalResult,
+  ReadIndexResult,
   Refusal,
   Term,
 } from "@sordini/raft";
@@ -37,14 +37,14 @@ type Done = Proposal["done"];
 type ReadResolve = (result: ReadResult) => void;
 
 /** Who waits for what: proposals for their commit, reads for their index to be applied. */
-export class PendingAnswers {
+export class PendingRequests {
   readonly #proposals = new Map<Index, { readonly term: Term; readonly done: Done }>();
   readonly #asked = new Map<number, ReadResolve>();
   #applying: { readonly index: Index; readonly resolve: ReadResolve }[] = [];
   #nextReadId = 1;
 
   /** The core's answer to the `propose` of `proposals`. */
-  onProposed(proposals: readonly Proposal[], answer: ProposalAnswer): void {
+  onProposed(proposals: readonly Proposal[], answer: ProposalResult): void {
     if (!answer.accepted) {
       for (const { done } of proposals) done({ outcome: "refused", refusal: answer.refusal });
       return;
@@ -55,7 +55,7 @@ export class PendingAnswers {
   }
 
   /** The core's answer to a change of voters. */
-  onChanged(done: ChangeDone, answer: ChangeAnswer): void {
+  onChanged(done: ChangeDone, answer: VoterChangeResult): void {
     if (answer.accepted) this.#proposals.set(answer.index, { term: answer.term, done });
     else done({ outcome: "refused", refusal: answer.refusal });
   }
@@ -67,7 +67,7 @@ export class PendingAnswers {
     return id;
   }
 
-  onReadAnswer(answer: ReadAnswer, applied: Index): void {
+  onReadResult(answer: ReadIndexResult, applied: Index): void {
     const resolve = this.#asked.get(answer.id);
     assert(resolve !== undefined, `read ${answer.id} was answered twice`);
     this.#asked.delete(answer.id);

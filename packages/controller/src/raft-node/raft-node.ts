@@ -44,7 +44,7 @@ import { IncomingSnapshot } from "./incoming-snapshot.ts";
 import { snapshotChunkBytesMax } from "../limits.ts";
 import {
   type ChangeDone,
-  PendingAnswers,
+  PendingRequests,
   type Proposal,
   type ProposeResult,
   type ReadResult,
@@ -109,7 +109,7 @@ export class RaftNode {
   readonly #options: RaftNodeOptions;
   readonly #store: RaftStore;
   readonly #disk: DiskQueue;
-  readonly #pending = new PendingAnswers();
+  readonly #pending = new PendingRequests();
   readonly #incoming = new IncomingSnapshot();
   readonly #snapshots: SnapshotSchedule;
   readonly #inbox: { readonly input: Input; readonly waiting: Waiting }[] = [];
@@ -282,7 +282,7 @@ export class RaftNode {
     if (output.changed !== null && change !== null) this.#pending.onChanged(change, output.changed);
     this.#onEvents(output.events);
     if (output.committed !== null) this.#apply(output.committed);
-    for (const answer of output.reads) this.#pending.onReadAnswer(answer, this.#applied);
+    for (const answer of output.reads) this.#pending.onReadResult(answer, this.#applied);
     if (output.received !== null) this.#onChunk(output.received);
     if (output.compactTo !== null) {
       this.entries.compactTo(output.compactTo);

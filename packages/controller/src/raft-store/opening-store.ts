@@ -14,7 +14,7 @@ export type Attempt =
   | { readonly keyValues: null; readonly problem: string; readonly isDamaged: boolean };
 
 /** The error as proof that the store is damaged; any other error is thrown on. */
-export function proofOfDamage(error: unknown): KeyValueStoreError {
+export function asCorruption(error: unknown): KeyValueStoreError {
   if (error instanceof KeyValueStoreError && error.code === "CORRUPTED") return error;
   throw error;
 }
@@ -44,7 +44,7 @@ export class OpeningStore {
       this.#open = keyValues;
       return { keyValues };
     } catch (error) {
-      return { keyValues: null, problem: proofOfDamage(error).message, isDamaged: true };
+      return { keyValues: null, problem: asCorruption(error).message, isDamaged: true };
     }
   }
 
@@ -66,7 +66,7 @@ export class OpeningStore {
   }
 
   /** Snapshots, and what was set aside: by an earlier start, or by a recovery of the quorum. */
-  async hasRemains(): Promise<boolean> {
+  async hasLeftoverFiles(): Promise<boolean> {
     const names = await this.#files.list();
     return names.some((name) => snapshotIdOf(name) !== null || keptAside.test(name));
   }
@@ -75,7 +75,7 @@ export class OpeningStore {
     return (await this.#files.list()).filter((name) => snapshotIdOf(name) !== null);
   }
 
-  async setSnapshotsAside(): Promise<void> {
+  async quarantineSnapshots(): Promise<void> {
     for (const name of await this.snapshots()) {
       this.keptAside.push(await this.#files.quarantine(name));
     }
@@ -95,7 +95,7 @@ async function holdsEntries(keyValues: KeyValueStore): Promise<boolean> {
     for await (const _ of keyValues.iterate(allEntries)) return true;
     return false;
   } catch (error) {
-    proofOfDamage(error);
+    asCorruption(error);
     return true;
   }
 }

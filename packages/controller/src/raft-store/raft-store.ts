@@ -35,7 +35,7 @@ export class RaftStore {
   /** Of all snapshots that are being written. */
   #snapshots: Promise<unknown> = Promise.resolve();
   /** Their names: until they are proven, nobody else removes them. */
-  readonly #unprovenSnapshots = new Set<string>();
+  readonly #unverifiedSnapshots = new Set<string>();
 
   constructor(parts: RaftStoreParts) {
     this.#keyValues = parts.keyValues;
@@ -89,7 +89,7 @@ export class RaftStore {
     await this.#write(this.#state, changes);
     for (const id of ids) {
       const name = snapshotName(id);
-      if (id.index < index && !this.#unprovenSnapshots.has(name)) await this.#files.remove(name);
+      if (id.index < index && !this.#unverifiedSnapshots.has(name)) await this.#files.remove(name);
     }
   }
 
@@ -122,14 +122,14 @@ export class RaftStore {
   async #writeSnapshotFile(id: LogId, bytes: Uint8Array): Promise<Uint8Array> {
     decodeSnapshot(bytes, id, this.#crc32c);
     const name = snapshotName(id);
-    this.#unprovenSnapshots.add(name);
+    this.#unverifiedSnapshots.add(name);
     try {
       await this.#files.write(name, bytes);
       const written = await this.readSnapshotFile(id);
       if (written === null) throw new MalformedError(`the snapshot at ${id.index} has vanished`);
       return decodeSnapshot(written, id, this.#crc32c).payload;
     } finally {
-      this.#unprovenSnapshots.delete(name);
+      this.#unverifiedSnapshots.delete(name);
     }
   }
 

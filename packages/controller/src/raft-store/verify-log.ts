@@ -4,11 +4,11 @@ import type { KeyValueStore } from "@sordini/storage";
 import { Chain } from "./chain.ts";
 import { decodeEntry } from "./entry-codec.ts";
 import { allEntries, indexOfKey } from "./keys.ts";
-import { proofOfDamage } from "./opening-store.ts";
+import { asCorruption } from "./opening-store.ts";
 import type { StoreState } from "./store-state.ts";
 
 /** The part of a stored log that proves itself. */
-export interface ProvenLog {
+export interface VerifiedLog {
   readonly entries: readonly Entry[];
   readonly chain: Chain;
   /** Indexes of stored entries that are no part of it, and have to go. */
@@ -23,11 +23,11 @@ export interface ProvenLog {
  * Follows the chain from the base as far as it holds. A break beyond the last synced entry is a
  * torn tail, which nobody was told about; at or below it, it is damage and must be said (I13).
  */
-export async function proveLog(
+export async function verifyLog(
   keyValues: KeyValueStore,
   state: StoreState,
   crc32c: Crc32c,
-): Promise<ProvenLog> {
+): Promise<VerifiedLog> {
   const scan = await scanEntries(keyValues, state, crc32c);
   const { chain } = scan;
   const reached = chain.last.index;
@@ -67,7 +67,7 @@ async function scanEntries(
       if (index <= state.base.index || broken !== null) strays.push(index);
     }
   } catch (error) {
-    const broken = proofOfDamage(error).message;
+    const broken = asCorruption(error).message;
     return { entries, chain, strays, broken, unreadable: true };
   }
   return { entries, chain, strays, broken, unreadable: false };

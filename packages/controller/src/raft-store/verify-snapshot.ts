@@ -1,13 +1,13 @@
 import { type Crc32c, MalformedError } from "@sordini/base";
 import type { Entry, LogId, Snapshot } from "@sordini/raft";
 import { Chain } from "./chain.ts";
-import type { ProvenLog } from "./verify-log.ts";
+import type { VerifiedLog } from "./verify-log.ts";
 import type { RaftFiles } from "./raft-files.ts";
 import { decodeSnapshot, snapshotIdOf, snapshotName } from "./snapshot-file.ts";
 import type { StoreState } from "./store-state.ts";
 
 /** A snapshot that was read and verified. */
-export interface ProvenSnapshot {
+export interface VerifiedSnapshot {
   readonly snapshot: Snapshot;
   readonly payload: Uint8Array;
   /** The whole file. */
@@ -15,8 +15,8 @@ export interface ProvenSnapshot {
 }
 
 /** Snapshot and log as they fit together. */
-export interface ProvenState {
-  readonly snapshot: ProvenSnapshot | null;
+export interface VerifiedState {
+  readonly snapshot: VerifiedSnapshot | null;
   readonly entries: readonly Entry[];
   readonly chain: Chain;
   readonly damage: string | null;
@@ -27,10 +27,10 @@ export interface ProvenState {
  * only (I9), so it is true even where the log is damaged. The log goes on behind it, or starts
  * anew when it does not hold the snapshot's last entry.
  */
-export async function proveSnapshot(
+export async function verifySnapshot(
   files: RaftFiles,
-  { state, log, crc32c }: { state: StoreState; log: ProvenLog; crc32c: Crc32c },
-): Promise<ProvenState> {
+  { state, log, crc32c }: { state: StoreState; log: VerifiedLog; crc32c: Crc32c },
+): Promise<VerifiedState> {
   const { newest, problems } = await newestSnapshot(files, state, crc32c);
   const { chain, entries, damage } = log;
   if (newest === null || newest.snapshot.index < state.base.index) {
@@ -54,7 +54,7 @@ async function newestSnapshot(
   files: RaftFiles,
   state: StoreState,
   crc32c: Crc32c,
-): Promise<{ newest: ProvenSnapshot | null; problems: string[] }> {
+): Promise<{ newest: VerifiedSnapshot | null; problems: string[] }> {
   const names = (await files.list()).filter((name) => snapshotIdOf(name) !== null);
   const problems: string[] = [];
   for (const name of names.toSorted().toReversed()) {

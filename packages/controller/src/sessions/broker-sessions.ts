@@ -24,7 +24,7 @@ import {
   type SessionSink,
 } from "./broker-session.ts";
 import type { ControllerConfig } from "../config.ts";
-import { whyDuplicate } from "./duplicates.ts";
+import { checkDuplicateRegistration } from "./duplicates.ts";
 import { fenceRetryMs, sessionsMax } from "../limits.ts";
 import { submitWhole, type WholeReply } from "../plan/whole-commands.ts";
 import type { CommittedLog } from "./session-feed.ts";
@@ -138,7 +138,7 @@ export class BrokerSessions implements SessionHost {
 
   /**
    * The same broker in a new process (KIP-903): it holds the directories that the old one had
-   * locked, so that one is dead, however its stream looks. `whyDuplicate` has refused all others.
+   * locked, so that one is dead, however its stream looks. `checkDuplicateRegistration` has refused all others.
    */
   async supersede({ brokerId, incarnationId }: Registration): Promise<void> {
     const known = this.committed().image.brokers.get(brokerId);
@@ -192,7 +192,7 @@ export class BrokerSessions implements SessionHost {
 
   #checkRival(registration: Registration): Redirect | null {
     const { brokerId } = registration;
-    const message = whyDuplicate(registration, {
+    const message = checkDuplicateRegistration(registration, {
       known: this.committed().image.brokers.get(brokerId),
       session: this.#sessions.get(brokerId)?.registration,
     });

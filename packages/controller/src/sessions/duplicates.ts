@@ -19,7 +19,7 @@ export interface Holder {
  * 3. A new process with other directories is a second machine by mistake, or the same one with
  *    a new disk. Nobody can tell, so it waits until the session of the other has ended.
  */
-export function whyDuplicate(
+export function checkDuplicateRegistration(
   { brokerId, incarnationId, directoryIds, previousBrokerEpoch }: Registration,
   { known, session }: Holder,
 ): string | null {

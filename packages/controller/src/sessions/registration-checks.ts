@@ -8,7 +8,7 @@ type Endpoint = Registration["endpoints"][number];
  * Why nobody can be registered like that, or null. What a broker says of itself goes into the
  * metadata log, where every node reads it for as long as the cluster lives.
  */
-export function whyUnfitToRegister(registration: Registration): string | null {
+export function validateRegistration(registration: Registration): string | null {
   const { brokerId, incarnationId, directoryIds, endpoints, rack } = registration;
   if (!isCount(brokerId) || brokerId > nodeIdMax) {
     return `a broker id is from 0 to ${nodeIdMax}, found ${brokerId}`;
@@ -32,11 +32,11 @@ export function whyUnfitToRegister(registration: Registration): string | null {
   if (rack !== null && rack.length > nameLengthMax) {
     return `a rack has at most ${nameLengthMax} characters, found ${rack.length}`;
   }
-  return whyUnfitPosition(registration);
+  return validatePosition(registration);
 }
 
 /** -1 is "none" where the broker has no epoch yet. */
-function whyUnfitPosition(registration: Registration): string | null {
+function validatePosition(registration: Registration): string | null {
   const { metadataOffset, previousBrokerEpoch, recordedBrokerEpoch } = registration;
   if (!isCount(metadataOffset)) return `a metadata offset is 0 or more, found ${metadataOffset}`;
   if (previousBrokerEpoch !== -1 && !isCount(previousBrokerEpoch)) {

@@ -24,7 +24,7 @@ export class WaitingSessions {
   }
 
   add(registration: Registration, sink: SessionSink): SessionHandle {
-    const waiting: Waiting = { registration, sink, handle: deafHandle };
+    const waiting: Waiting = { registration, sink, handle: noopHandle };
     this.#waiting.add(waiting);
     return {
       heartbeat: (heartbeat) => waiting.handle.heartbeat(heartbeat),
@@ -44,7 +44,7 @@ export class WaitingSessions {
 }
 
 /** What the transport of a session that waits, or was rejected, reports concerns nobody. */
-export const deafHandle: SessionHandle = { heartbeat: ignore, onDrain: ignore, onClosed: ignore };
+export const noopHandle: SessionHandle = { heartbeat: ignore, onDrain: ignore, onClosed: ignore };
 
 function ignore(): void {
   // Nothing was promised to this broker.

@@ -20,8 +20,15 @@ const topicId = "AAAAAAAAAAAAAAAAAAAAAQ";
 const topic = encodeRecords([{ kind: "topic", v: 1, topicId, name: "t", internal: false }]);
 const partition = encodeRecords([
   {
-     kind: "partition", v: 1, topicId, partition: 0, replicas: [1], isr: [1], leader: 1,
-     leaderEpoch: 3, partitionEpoch: 4,
+    kind: "partition",
+    v: 1,
+    topicId,
+    partition: 0,
+    replicas: [1],
+    isr: [1],
+    leader: 1,
+    leaderEpoch: 3,
+    partitionEpoch: 4,
   },
 ]);
 // Version 0.1 committed what it could not read: a resource of no known type.
@@ -98,7 +105,9 @@ test("damage ends what is read, and what was held beyond it is told", async () =
 });
 
 test("a recovered folder votes, and everything goes on behind a gap", async () => {
-  const { image } = readMetadata(await salvageState({ ...(await write(topic, partition)), crc32c }));
+  const { image } = readMetadata(
+    await salvageState({ ...(await write(topic, partition)), crc32c }),
+  );
   const lost = {
     topicId: "AAAAAAAAAAAAAAAAAAAAAg",
     name: "lost",
@@ -109,7 +118,9 @@ test("a recovered folder votes, and everything goes on behind a gap", async () =
   const options = {
     place: new MemoryKeyValueStoreLocation({ rng }),
     files: new MemoryRaftFiles(rng),
-     crc32c, rng, clusterId,
+    crc32c,
+    rng,
+    clusterId,
   };
   await writeRecovered(options, { nodeId: 1, at: { index: 50, term: 9 }, records });
   const opened = await openRaftStore(options);
@@ -121,7 +132,10 @@ test("a recovered folder votes, and everything goes on behind a gap", async () =
   const after = applyBatch(emptyImage, read).image;
   expect(after.topics.get(topicId)?.partitions.get(0)).toMatchObject({ leaderEpoch: 10_003 });
   expect(after.topics.get(lost.topicId)?.partitions.get(0)).toMatchObject({
-     leader: -1, isr: [2], replicas: [1, 2], leaderEpoch: 10_047,
+    leader: -1,
+    isr: [2],
+    replicas: [1, 2],
+    leaderEpoch: 10_047,
   });
   expect(after.lastBrokerEpoch).toBe(10_040);
 });

@@ -41,7 +41,7 @@ export function assignByPlacement(
  * as many replicas in each, registered brokers, none twice, one of them live. Else
  * INVALID_REPLICA_ASSIGNMENT.
  */
-export function assignByHand(
+export function assignManually(
   image: Image,
   assignments: readonly ReplicaAssignment[],
   { firstPartition, replicationFactor }: { firstPartition: number; replicationFactor: number },

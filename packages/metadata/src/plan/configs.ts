@@ -16,7 +16,7 @@ import type {
   Plan,
   PlanContext,
 } from "../commands.ts";
-import { listInForce } from "../effective-configs.ts";
+import { effectiveListValue } from "../effective-configs.ts";
 import { configResourceKey, configsOf, type Image } from "../image.ts";
 import { configChangesPerPlanMax, editedLengthPerPlanMax } from "../limits.ts";
 import type { ConfigResource } from "../records.ts";
@@ -47,7 +47,7 @@ export function planAlterConfigs(
     if (isFailure<readonly ConfigPair[]>(pairs)) return { ...pairs, resource };
     const isReplaced = replacedIds.has(id) && !isOfInternalTopic(resource);
     const current = configsOf(image, resource);
-    const resets = isReplaced ? resetsBeside(pairs, current) : [];
+    const resets = isReplaced ? resetsForOmittedKeys(pairs, current) : [];
     const inconsistent = checkCompactionLags([...pairs, ...resets], current);
     if (inconsistent !== null) return { ...inconsistent, resource };
     for (const pair of [...pairs, ...resets]) setConfig(draft, resource, pair);
@@ -125,7 +125,8 @@ function editedList(
     const what = `${key} is not a list: nothing can be added to it or taken away, only set`;
     return failure("INVALID_CONFIG", what);
   }
-  const list = edits.lengthLeft < 0 ? "" : listInForce(image, { resource, key }, edits.context);
+  const list =
+    edits.lengthLeft < 0 ? "" : effectiveListValue(image, { resource, key }, edits.context);
   edits.lengthLeft -= list.length + (value ?? "").length;
   if (edits.lengthLeft < 0) {
     const most = `one request edits lists of at most ${editedLengthPerPlanMax} characters in all`;
@@ -142,7 +143,7 @@ function editedList(
 }
 
 /** Back to their defaults: all that are set and have no new value. */
-function resetsBeside(
+function resetsForOmittedKeys(
   pairs: readonly ConfigPair[],
   set: { keys(): Iterable<string> },
 ): readonly ConfigPair[] {

@@ -10,7 +10,7 @@ import { whyUnreadable } from "../codec.ts";
 import type { Command, Plan, PlanContext, ReplyTo } from "../commands.ts";
 import type { Image } from "../image.ts";
 import { partitionsPerStepMax } from "../limits.ts";
-import { checkConfigLevel, whyNotYet } from "../metadata-version.ts";
+import { checkConfigLevel, checkRecordLevel } from "../metadata-version.ts";
 import {
   planFenceBroker,
   planRegisterBroker,
@@ -64,7 +64,7 @@ function isSteps(
 function* checkReadable(image: Image, { records, reply }: Plan): Steps<Failure | null> {
   for (const [index, record] of records.entries()) {
     if (index % partitionsPerStepMax === 0 && index > 0) yield;
-    const notYet = whyNotYet(record.kind, image) ?? checkConfigLevel(record, image);
+    const notYet = checkRecordLevel(record.kind, image) ?? checkConfigLevel(record, image);
     if (notYet !== null) return failure("UNSUPPORTED_VERSION", notYet);
     const why = whyUnreadable(record);
     if (why === null) continue;

@@ -25,8 +25,8 @@ import { serverConfigValue } from "../effective-configs.ts";
 import { counted } from "../counted.ts";
 import { type Image, topicByName } from "../image.ts";
 import { partitionsPerPlanMax, partitionsPerStepMax, topicsPerPlanMax } from "../limits.ts";
-import { checkTopicName, isInternalTopic, whyColliding } from "../topic-names.ts";
-import { type Assignment, assignByHand, assignByPlacement, newPartition } from "./assignments.ts";
+import { checkTopicName, isInternalTopic, checkNameCollision } from "../topic-names.ts";
+import { type Assignment, assignManually, assignByPlacement, newPartition } from "./assignments.ts";
 import { checkCompactionLags, checkPairs } from "./configs.ts";
 import { Draft } from "./draft.ts";
 
@@ -94,11 +94,11 @@ function checkNewTopic(image: Image, topic: NewTopic): Failure | null {
   if (image.topicIds.has(name)) {
     return failure("TOPIC_ALREADY_EXISTS", `topic ${name} exists already`);
   }
-  if (isInternalTopic(name) && !isKeptByKey(topic)) {
+  if (isInternalTopic(name) && !isCompacted(topic)) {
     const message = `the brokers create ${name} themselves, as soon as somebody needs it`;
     return failure("INVALID_TOPIC_EXCEPTION", message);
   }
-  const colliding = whyColliding(image, name);
+  const colliding = checkNameCollision(image, name);
   if (colliding !== null) return colliding;
   if (assignments.length > 0 && (partitions !== -1 || replicationFactor !== -1)) {
     return failure(
@@ -111,7 +111,7 @@ function checkNewTopic(image: Image, topic: NewTopic): Failure | null {
 }
 
 /** The defaults of topics would lose what was promised, and whoever names a topic creates it. */
-function isKeptByKey({ configs }: NewTopic): boolean {
+function isCompacted({ configs }: NewTopic): boolean {
   return configs.some(({ key, value }) => key === "cleanup.policy" && value === "compact");
 }
 
@@ -129,7 +129,7 @@ function assignTopic(draft: Draft, topic: NewTopic, context: PlanContext): Assig
   if (partitions > draft.partitionsLeft) return tooManyPartitions();
   if (assignments.length > 0) {
     const replicationFactor = assignments[0]?.replicas.length ?? 0;
-    return assignByHand(draft.image, assignments, { firstPartition: 0, replicationFactor });
+    return assignManually(draft.image, assignments, { firstPartition: 0, replicationFactor });
   }
   const usual = serverConfigValue(draft.image, "default.replication.factor", context);
   const replicationFactor = orDefault(topic.replicationFactor, usual);
@@ -230,7 +230,7 @@ function* growTopic(
   const replicationFactor = topic.partitions.get(0)?.replicas.length ?? 0;
   const assignment =
     assignments.length > 0
-      ? assignByHand(draft.image, assignments, { firstPartition, replicationFactor })
+      ? assignManually(draft.image, assignments, { firstPartition, replicationFactor })
       : assignByPlacement(draft.image, { partitions: added, replicationFactor }, context);
   if (isFailure(assignment)) return assignment;
   if (assignment.length > partitionsPerStepMax) yield;

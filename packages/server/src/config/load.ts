@@ -1,5 +1,5 @@
 import {
-  adviceOnRefused,
+  adviceForRefusedKey,
   parseList,
   parseListeners,
   parseProtocols,
@@ -69,7 +69,7 @@ function refuseUnsupported(latest: ReadonlyMap<string, Property>): void {
   for (const property of latest.values()) {
     const { key, value, source } = property;
     const advice =
-      adviceOnRefused(key, value) ??
+      adviceForRefusedKey(key, value) ??
       checkZooKeeper(property, latest) ??
       checkConfigProvider(property, latest);
     if (advice !== null) throw new ConfigError(`${source}: ${key}=${value.trim()}: ${advice}`);

@@ -1,5 +1,5 @@
 import { nearestNames } from "@sordini/base";
-import { ignoredKeys, refusedKeys, sameByOtherName, serverConfigs } from "@sordini/configs";
+import { ignoredKeys, refusedKeys, equivalentKeys, serverConfigs } from "@sordini/configs";
 import type { GivenSettings } from "./given-settings.ts";
 import type { Property } from "./properties.ts";
 import type { ServerConfig } from "./server-config.ts";
@@ -25,7 +25,7 @@ export function noticesOfKey({ key, source }: Property): Notice[] {
   if (definition !== undefined || patterns.some((pattern) => pattern.test(key))) {
     return [{ level: "info", text: `${source}: ${key} has no effect in Sordini and is ignored` }];
   }
-  const near = sameByOtherName("broker", key) ?? nearestNames(key, [...definitionsByName.keys()]);
+  const near = equivalentKeys("broker", key) ?? nearestNames(key, [...definitionsByName.keys()]);
   const hint = near.length > 0 ? `: did you mean ${near.join(" or ")}?` : "";
   return [{ level: "warn", text: `${source}: unknown key ${key}${hint}` }];
 }

@@ -2,7 +2,7 @@ import { cp, mkdtemp } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { isFailure } from "@sordini/base";
-import { compareLast, DirectoryRaftFiles, type Remains, readRemains } from "@sordini/controller";
+import { compareLast, DirectoryRaftFiles, type Remains, salvageState } from "@sordini/controller";
 import {
   adviceFor,
   FileError,
@@ -145,13 +145,13 @@ function merged(
 async function readCopy(metadata: string, store: string | null): Promise<Remains> {
   const raftFiles = new DirectoryRaftFiles(files, metadata);
   const rest = { files: raftFiles, crc32c: systemCrc32c };
-  if (store === null) return readRemains({ ...rest, place: null });
+  if (store === null) return salvageState({ ...rest, place: null });
   const prefix = join(tmpdir(), "sordini-recover-");
   const temporary = await translated(prefix, () => mkdtemp(prefix));
   try {
     const copy = join(temporary, "log");
     await translated(copy, () => cp(join(metadata, store), copy, { recursive: true }));
-    return await readRemains({ ...rest, place: new LevelStorePlace(copy) });
+    return await salvageState({ ...rest, place: new LevelStorePlace(copy) });
   } finally {
     await files.remove(temporary);
   }

@@ -305,7 +305,7 @@ function drawRaft(
   return {
     ...defaultRaftOptions,
     heartbeatMs,
-    campaignTurnMs: heartbeatMs,
+    campaignStaggerMs: heartbeatMs,
     electionTimeoutMs: { min: electionMs, max: 2 * electionMs },
     appendEntriesMax: chance.pick([1, 2, 64]),
     appendsInFlightMax: chance.pick([1, 2, 16]),

@@ -35,7 +35,7 @@ export class Snapshots implements RaftRule {
       throw new InvariantViolation("I9", `the log start of ${name} went back to ${log.base}`);
     }
     const isStillLeader = before.isLeader && core.role.kind === "leader" && before.term === term;
-    if (!isStillLeader || log.base <= before.commit || log.base <= core.handedOut) return;
+    if (!isStillLeader || log.base <= before.commit || log.base <= core.deliveredIndex) return;
     throw new InvariantViolation("I9", `leader ${name} loaded a snapshot at ${log.base}`);
   }
 
