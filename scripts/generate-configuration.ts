@@ -1,5 +1,5 @@
-// Generates docs/configuration.md from the tables of packages/configs. `npm run gen` writes; a test
-// of that package compares.
+// Generates docs/configuration.md from the tables in packages/configs. `npm run gen` writes the
+// page, and a test in that package checks that it is up to date.
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import {
@@ -19,13 +19,13 @@ const intro = `# Configuration
 
 ${generatedNote("packages/configs")}
 Settings have Kafka's names, and mostly Kafka's defaults. Those that Kafka does not have begin with
-\`sordini.\`. A server takes them from these sources; later ones win:
+\`sordini.\`. A server reads these sources in order, and later ones override earlier ones:
 
 1. The file given to \`sordini server --config\`.
 2. The environment: \`KAFKA_NUM_PARTITIONS\` is \`num.partitions\`, and \`SORDINI_LOG_LEVEL\` is
    \`sordini.log.level\`.
 3. \`--override key=value\`.
-4. \`sordini config set\`, which takes effect at once and survives restarts.
+4. \`sordini config set\`, which takes effect immediately and survives restarts.
 
 \`\`\`sh
 npx sordini topic create audit --config retention.ms=86400000
@@ -117,7 +117,7 @@ function serverSection(definition: ConfigDefinition): string {
   });
 }
 
-/** A heading for each setting, so that search and links lead to it. Empty facts are left out. */
+/** Gives each setting a heading, so that it can be found and linked. Empty facts are omitted. */
 function section(key: string, doc: string, facts: Readonly<Record<string, string>>): string {
   const known = Object.entries(facts).filter(([, value]) => value !== "");
   const line = known.map(([name, value]) => `**${name}:** ${value}`).join(" · ");

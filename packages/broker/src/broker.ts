@@ -125,7 +125,6 @@ export class Broker {
           this.#cleaner.onSettings();
           onSettings?.(view);
         },
-        (record) => log.error("passes over a record that no node can read", { ...record }),
         (nextOffset) => sync.onReplayed(nextOffset),
       ),
       clock,

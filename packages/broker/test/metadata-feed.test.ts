@@ -1,7 +1,7 @@
 import { MalformedError, utf8Encode } from "@sordini/base";
 import { encodeRecords, type MetadataDelta, type MetadataRecord } from "@sordini/metadata";
 import { expect, test } from "vitest";
-import { MetadataFeed, type UnreadableRecord } from "../src/controller/metadata-feed.ts";
+import { MetadataFeed } from "../src/controller/metadata-feed.ts";
 
 const feature = (name: string): MetadataRecord => ({
   kind: "featureLevel",
@@ -18,15 +18,11 @@ const entry = (offset: number, ...names: string[]) => ({
 function newFeed() {
   const seen: string[][] = [];
   const deltas: MetadataDelta[] = [];
-  const unreadable: UnreadableRecord[] = [];
-  const feed = new MetadataFeed(
-    ({ image, delta }) => {
-      seen.push([...image.features.keys()].sort());
-      deltas.push(delta);
-    },
-    (record) => unreadable.push(record),
-  );
-  return { feed, seen, unreadable };
+  const feed = new MetadataFeed(({ image, delta }) => {
+    seen.push([...image.features.keys()].sort());
+    deltas.push(delta);
+  });
+  return { feed, seen };
 }
 
 test("a message is applied as one change, and known entries are skipped (I12)", () => {
@@ -38,14 +34,12 @@ test("a message is applied as one change, and known entries are skipped (I12)", 
   expect([feed.nextOffset, seen.at(-1)]).toEqual([5, ["a", "b", "c"]]);
 });
 
-test("an undecodable record is skipped and reported, and the others are applied", () => {
-  const { feed, seen, unreadable } = newFeed();
+test("rejects an entry with an invalid record and applies none of it", () => {
+  const { feed, seen } = newFeed();
   const invalid = { kind: "featureLevel", v: 1, feature: 7, level: 1 };
   const records = utf8Encode(JSON.stringify([feature("a"), invalid, feature("b")]));
-  feed.onEntries([{ offset: 1, epoch: 1, records }]);
-  expect([feed.nextOffset, seen]).toEqual([2, [["a", "b"]]]);
-  const what = "metadata record 1 (featureLevel): feature is 7, not text";
-  expect(unreadable).toEqual([{ offset: 1, what }]);
+  expect(() => feed.onEntries([{ offset: 1, epoch: 1, records }])).toThrow(MalformedError);
+  expect([feed.nextOffset, seen]).toEqual([0, []]);
 });
 
 test("a gap is refused", () => {

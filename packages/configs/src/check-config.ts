@@ -8,90 +8,95 @@ import { equivalentKeys } from "./similar-names.ts";
 import { type ConfigResourceType, topicConfigs } from "./topic-settings.ts";
 
 /**
- * Null when such a resource may have that setting while servers run, and the value is allowed; else
- * INVALID_CONFIG. A null value goes back to the default, so only its key is checked.
+ * Validates a dynamic config change. Returns null if the key can be changed on this resource type
+ * at run time and the value is valid, otherwise INVALID_CONFIG. A null value resets the key, so
+ * only the key is checked.
  */
 export function checkConfig(
-  owner: ConfigResourceType,
+  resourceType: ConfigResourceType,
   { key, value }: { readonly key: string; readonly value: string | null },
 ): Failure | null {
   const tooLong = checkLengths(key, value);
   if (tooLong !== null) return tooLong;
-  const type = configTypeOf(owner, key);
-  if (type === undefined) return unknownKey(owner, { key, value });
+  const type = configTypeOf(resourceType, key);
+  if (type === undefined) return unknownKey(resourceType, { key, value });
   if (value === null) return null;
   const checked = type.check(value);
   if ("value" in checked) return null;
   return failure("INVALID_CONFIG", `${key}=${bounded(value)} ${checked.wrong}`);
 }
 
-/** The form in which a value that passed `checkConfig` is stored. */
+/** Returns the canonical form in which a value that passed `checkConfig` is stored. */
 export function storedValue(
-  owner: ConfigResourceType,
+  resourceType: ConfigResourceType,
   { key, value }: { readonly key: string; readonly value: string },
 ): string {
-  const type = configTypeOf(owner, key);
+  const type = configTypeOf(resourceType, key);
   return type === undefined ? value : canonicalText(type, value);
 }
 
-/** Undefined where such a resource has no setting of that name that could be changed. */
+/** Returns the type of a key, or undefined if it cannot be changed on this resource type. */
 export function configTypeOf(
-  owner: ConfigResourceType,
+  resourceType: ConfigResourceType,
   key: string,
 ): ConfigType<unknown> | undefined {
-  if (owner === "topic") return topicConfigs.get(key)?.type;
-  if (owner === "group") return groupConfigs.get(key)?.type;
+  if (resourceType === "topic") return topicConfigs.get(key)?.type;
+  if (resourceType === "group") return groupConfigs.get(key)?.type;
   const definition = serverConfigs.get(key);
-  const isFree =
+  const isDynamic =
     definition?.update === "per-broker" ||
-    (definition?.update === "cluster-wide" && owner === "cluster");
-  return isFree ? definition.type : undefined;
+    (definition?.update === "cluster-wide" && resourceType === "cluster");
+  return isDynamic ? definition.type : undefined;
 }
 
-/** Before anything is made of them, an error message included (B23). */
+/** Lengths are checked first, so that huge input is never parsed or copied into a message (B23). */
 function checkLengths(key: string, value: string | null): Failure | null {
   if (key.length > configKeyLengthMax) {
-    const what = `no configuration has a name of ${key.length} characters`;
-    return failure("INVALID_CONFIG", `${what}: the longest allowed is ${configKeyLengthMax}`);
+    return failure(
+      "INVALID_CONFIG",
+      `The config name has ${key.length} characters, but the maximum is ${configKeyLengthMax}`,
+    );
   }
   const bytes = utf8Encode(value ?? "").length;
   if (bytes <= configValueBytesMax) return null;
-  const what = `${key} is given ${bytes} bytes`;
-  return failure("INVALID_CONFIG", `${what}: a value has at most ${configValueBytesMax}`);
+  return failure(
+    "INVALID_CONFIG",
+    `The value of ${key} has ${bytes} bytes, but the maximum is ${configValueBytesMax}`,
+  );
 }
 
 function unknownKey(
-  owner: ConfigResourceType,
+  resourceType: ConfigResourceType,
   { key, value }: { readonly key: string; readonly value: string | null },
 ): Failure {
-  if (owner === "group") {
-    const near = nearestNames(key, [...groupConfigs.keys()]);
+  if (resourceType === "group") {
+    const similar = nearestNames(key, [...groupConfigs.keys()]);
     const supported = Object.keys(consumerGroupConfigs).join(" and ");
     const hint =
-      near.length > 0 ? `: did you mean ${near.join(" or ")}?` : `: a group can set ${supported}`;
-    return failure("INVALID_CONFIG", `${key} is not the name of a group configuration${hint}`);
+      similar.length > 0 ? `. Did you mean ${similar.join(" or ")}?` : `. A group can set ${supported}`;
+    return failure("INVALID_CONFIG", `Unknown group config name: ${key}${hint}`);
   }
-  const refusal = owner === "topic" ? null : adviceForRefusedKey(key, value ?? "");
+  const refusal = resourceType === "topic" ? null : adviceForRefusedKey(key, value ?? "");
   if (refusal !== null) return failure("INVALID_CONFIG", `${key}: ${refusal}`);
-  const update = owner === "topic" ? undefined : serverConfigs.get(key)?.update;
+  const update = resourceType === "topic" ? undefined : serverConfigs.get(key)?.update;
   if (update === "cluster-wide") {
-    return failure("INVALID_CONFIG", `${key} is the same for all brokers: set it for the cluster`);
+    return failure("INVALID_CONFIG", `${key} cannot be set per broker: set it for the cluster`);
   }
   if (update === "read-only") {
     const advice = "set it in server.properties and restart the server";
     return failure("INVALID_CONFIG", `${key} cannot be changed while a server runs: ${advice}`);
   }
   const aliased = [...serverConfigs].find(([, { aliases }]) => aliases?.some((a) => a.key === key));
-  if (owner !== "topic" && aliased !== undefined) {
-    return failure("INVALID_CONFIG", `${key} is for server.properties only: set ${aliased[0]}`);
+  if (resourceType !== "topic" && aliased !== undefined) {
+    return failure("INVALID_CONFIG", `${key} is only valid in server.properties: set ${aliased[0]}`);
   }
-  const known = owner === "topic" ? topicConfigs : serverConfigs;
-  const near = equivalentKeys(owner, key) ?? nearestNames(key, [...known.keys()]);
-  if (owner !== "topic" && topicConfigs.has(key)) {
-    const forAll = near.length > 0 ? `; for all topics there is ${near.join(" or ")}` : "";
-    return failure("INVALID_CONFIG", `${key} is a setting of one topic: name the topic${forAll}`);
+  const known = resourceType === "topic" ? topicConfigs : serverConfigs;
+  const similar = equivalentKeys(resourceType, key) ?? nearestNames(key, [...known.keys()]);
+  if (resourceType !== "topic" && topicConfigs.has(key)) {
+    const forAll = similar.length > 0 ? `, or set ${similar.join(" or ")} for all topics` : "";
+    return failure("INVALID_CONFIG", `${key} is a topic config: specify a topic${forAll}`);
   }
-  const hint = near.length > 0 ? `: did you mean ${near.join(" or ")}?` : "";
-  const kind = owner === "topic" ? "topic" : "broker";
-  return failure("INVALID_CONFIG", `${key} is not the name of a ${kind} configuration${hint}`);
+  const hint = similar.length > 0 ? `. Did you mean ${similar.join(" or ")}?` : "";
+  const kind = resourceType === "topic" ? "topic" : "broker";
+  return failure("INVALID_CONFIG", `Unknown ${kind} config name: ${key}${hint}`);
 }

@@ -1,21 +1,21 @@
 import { parseDouble, parseInteger, parseList, trimValue } from "./java-syntax.ts";
 
-// The types of setting values. A check returns the value as the program uses it, or says what is
-// wrong as the end of a sentence that begins with the key and the value.
+// The types of setting values. `check` returns either the parsed value or a problem description,
+// which completes a sentence that starts with "key=value".
 
 export type Checked<T> = { readonly value: T } | { readonly wrong: string };
 
 export interface ConfigType<T> {
   /** The type that DescribeConfigs reports. */
   readonly type: "boolean" | "int" | "long" | "double" | "string" | "list";
-  /** The valid values, in words, for the manual. */
+  /** A description of the valid values, for the documentation. */
   readonly allowed: string;
   readonly check: (text: string) => Checked<T>;
 }
 
 /**
- * The plain notation of a valid value, as Kafka describes it: `+05` becomes `5`, `TRUE` becomes
- * `true`. Values are stored in this form, which older nodes and all tools can read.
+ * Returns the canonical notation of a valid value, as Kafka reports it: `+05` becomes `5`, and
+ * `TRUE` becomes `true`. Values are stored in this form, which older nodes and all tools can read.
  */
 export function canonicalText({ type }: ConfigType<unknown>, text: string): string {
   const trimmed = trimValue(text);
@@ -68,8 +68,8 @@ function describeRange(min: number | undefined, max: number | undefined): string
 }
 
 /**
- * Accepts every value of `accepted`, which is Kafka's range, but uses the nearest value within the
- * range that Sordini supports. This suits sizes and intervals, but no promise of safety.
+ * Accepts every value of `accepted`, which is Kafka's range, but clamps it to the range that
+ * Sordini supports. Use this for sizes and intervals, never for a setting that affects safety.
  */
 export function clamped(
   accepted: ConfigType<number>,
@@ -105,7 +105,7 @@ export function boundOrNone(bound: ConfigType<number>): ConfigType<number> {
   };
 }
 
-/** A double from `min` to `max`. A value beyond the safe integers becomes the largest of them. */
+/** A double from `min` to `max`. Values above Number.MAX_SAFE_INTEGER are clamped to it. */
 export function double({
   min,
   max,
@@ -140,7 +140,7 @@ export function boolean(): ConfigType<boolean> {
   };
 }
 
-/** The switch of a feature that Sordini lacks. Accepting `true` would be a false promise. */
+/** A flag for a feature that Sordini lacks. `true` is rejected rather than silently ignored. */
 export function alwaysFalse(): ConfigType<boolean> {
   const { check } = boolean();
   return {
@@ -149,7 +149,7 @@ export function alwaysFalse(): ConfigType<boolean> {
     check(text) {
       const checked = check(text);
       if ("wrong" in checked || !checked.value) return checked;
-      return { wrong: "is not supported yet: only false is" };
+      return { wrong: "is not supported yet: only false is allowed" };
     },
   };
 }

@@ -16,7 +16,9 @@ export const consumerGroupConfigs = {
     brokerKey: "group.consumer.session.timeout.ms",
     minKey: "group.consumer.min.session.timeout.ms",
     maxKey: "group.consumer.max.session.timeout.ms",
-    doc: "The coordinator removes a member of this group (KIP-848) that is silent for this long.",
+    doc:
+      "The session timeout for this group (KIP-848). The coordinator removes a member that sends " +
+      "no heartbeat for this long.",
   },
   "consumer.heartbeat.interval.ms": {
     brokerKey: "group.consumer.heartbeat.interval.ms",

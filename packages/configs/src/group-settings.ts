@@ -1,62 +1,64 @@
 import { clamped, type ConfigType, integer } from "./config-types.ts";
 
-// What a coordinator of consumer groups asks for each time that it needs it. `GroupSettings` of
-// packages/coordinators is made of these.
+// The broker settings of the group coordinator. All are dynamic, so the coordinator reads them on
+// each use, through `GroupSettings` in packages/coordinators.
 
 export const groupSettings = {
   "group.min.session.timeout.ms": define("6000", {
     type: clamped(integer("int"), { min: 1 }),
-    doc: "The shortest session that a member of a group may ask for.",
+    doc: "The minimum session timeout that a member of a classic group may request.",
   }),
   "group.max.session.timeout.ms": define("1800000", {
     type: integer("int", { min: 1 }),
-    doc: "The longest session that a member of a group may ask for.",
+    doc: "The maximum session timeout that a member of a classic group may request.",
   }),
   "group.initial.rebalance.delay.ms": define("3000", {
     type: integer("int", { min: 0 }),
-    doc: "How long a group that begins waits for more members before it shares out.",
+    doc: "How long the coordinator waits for more members to join a new group before the first rebalance.",
   }),
   "group.max.size": define("2147483647", {
     type: integer("int", { min: 1 }),
-    doc: "Members that a group of the classic protocol may have.",
+    doc: "The maximum number of members in a classic group.",
   }),
   "group.consumer.session.timeout.ms": define("45000", {
     type: integer("int", { min: 1 }),
-    doc: "A member of a consumer group (KIP-848) that is silent for this long is given up.",
+    doc:
+      "The session timeout for consumer groups (KIP-848). The coordinator removes a member that " +
+      "sends no heartbeat for this long.",
   }),
   "group.consumer.heartbeat.interval.ms": define("5000", {
     type: integer("int", { min: 1 }),
-    doc: "How often members of consumer groups are to be heard from.",
+    doc: "How often members of consumer groups (KIP-848) send heartbeats.",
   }),
   "group.consumer.min.session.timeout.ms": define("45000", {
     type: integer("int", { min: 1 }),
-    doc: "The lowest `consumer.session.timeout.ms` that a single group may be given.",
+    doc: "The minimum `consumer.session.timeout.ms` that can be set on a group.",
   }),
   "group.consumer.max.session.timeout.ms": define("60000", {
     type: integer("int", { min: 1 }),
-    doc: "The highest `consumer.session.timeout.ms` that a single group may be given.",
+    doc: "The maximum `consumer.session.timeout.ms` that can be set on a group.",
   }),
   "group.consumer.min.heartbeat.interval.ms": define("5000", {
     type: integer("int", { min: 1 }),
-    doc: "The lowest `consumer.heartbeat.interval.ms` that a single group may be given.",
+    doc: "The minimum `consumer.heartbeat.interval.ms` that can be set on a group.",
   }),
   "group.consumer.max.heartbeat.interval.ms": define("15000", {
     type: integer("int", { min: 1 }),
-    doc: "The highest `consumer.heartbeat.interval.ms` that a single group may be given.",
+    doc: "The maximum `consumer.heartbeat.interval.ms` that can be set on a group.",
   }),
   "group.consumer.max.size": define("2147483647", {
     type: integer("int", { min: 1 }),
-    doc: "Members that a consumer group may have.",
+    doc: "The maximum number of members in a consumer group (KIP-848).",
   }),
   "sordini.group.members.max.bytes": define("268435456", {
     type: integer("long", { min: 1024 * 1024 }),
     doc:
-      "Memory of one broker for the members of all groups that it coordinates, with their " +
-      "subscriptions. Beyond three quarters of it new members have to wait.",
+      "The maximum memory that a broker uses for the members and subscriptions of all groups " +
+      "that it coordinates. Once three quarters of it are in use, new members have to wait.",
   }),
   "offset.metadata.max.bytes": define("4096", {
     type: integer("int", { min: 0 }),
-    doc: "Characters that a consumer may keep with an offset.",
+    doc: "The maximum length, in characters, of the metadata committed with an offset.",
   }),
   "offsets.retention.minutes": define("10080", {
     type: integer("int", { min: 1 }),
@@ -64,21 +66,22 @@ export const groupSettings = {
   }),
   "offsets.retention.check.interval.ms": define("600000", {
     type: integer("long", { min: 1 }),
-    doc: "How often it is looked for offsets that are kept no longer.",
+    doc: "How often the coordinator checks for expired offsets.",
   }),
   "offsets.topic.num.partitions": define("50", {
     type: integer("int", { min: 1, max: 10_000 }),
-    doc: "Partitions of __consumer_offsets when it is created. More never come later.",
+    doc: "The number of partitions of __consumer_offsets. It cannot change after the topic is created.",
   }),
   "offsets.topic.replication.factor": define("3", {
     type: integer("int", { min: 1, max: 32_767 }),
     doc:
-      "Replicas of __consumer_offsets. Consumer groups have to wait until there are so many " +
-      "brokers. 1 by default where a broker is the only controller, too: give 3 if more will come.",
+      "The replication factor of __consumer_offsets. Consumer groups are unavailable until the " +
+      "cluster has this many brokers. The default is 1 on a broker that is also the only " +
+      "controller, so set it to 3 there if you plan to add brokers.",
   }),
   "offsets.topic.segment.bytes": define("104857600", {
     type: clamped(integer("int", { min: 1 }), { min: 1_048_576 }),
-    doc: "`segment.bytes` of __consumer_offsets when it is created.",
+    doc: "The `segment.bytes` with which __consumer_offsets is created.",
   }),
 } as const;
 

@@ -1,6 +1,6 @@
 import { type ConfigResourceType, topicConfigs } from "./topic-settings.ts";
 
-/** A broker's key where a topic's is wanted, and the other way round. */
+/** Maps a topic key to its broker key or vice versa, for users who have confused the two. */
 export function equivalentKeys(type: ConfigResourceType, key: string): readonly string[] | null {
   if (type !== "topic") {
     const brokerKey = topicConfigs.get(key)?.brokerKey;

@@ -13,129 +13,143 @@ import {
 } from "./config-types.ts";
 import { recordBatchBytesMax } from "./limits.ts";
 
-// Every topic configuration that we know: Kafka's names and defaults, and our own under `sordini.`.
-// The first argument is the broker setting that serves as the default of all topics.
+// All topic settings. They have Kafka's names and defaults, and Sordini's own start with
+// `sordini.`. The first argument of `define` is the broker setting that supplies the default for
+// all topics.
 
 export interface TopicConfigDefinition<T = unknown> {
   readonly brokerKey: string;
   readonly defaultValue: string;
   readonly type: ConfigType<T>;
-  /** What the broker's key may be, where Kafka asks something else of it. */
+  /** The type of the broker setting, if Kafka validates it differently from the topic setting. */
   readonly brokerType?: ConfigType<T>;
-  /** The controllers decide by it, so that the brokers' default is one for all of them. */
+  /** True if the controller uses the setting, so its default cannot differ between brokers. */
   readonly isForCluster?: boolean;
-  /** What it does here, for people. */
+  /** The description for the documentation and for DescribeConfigs. */
   readonly doc: string;
 }
 
-/** Who may have settings of their own; the cluster's are the defaults of all its brokers. */
+/** The kinds of resources that have configs. Cluster configs are the defaults for all brokers. */
 export type ConfigResourceType = "topic" | "broker" | "cluster" | "group";
 
 const hourMs = 3_600_000;
 const forever = "9223372036854775807";
-const notNeeded = "Accepted and stored; it has no effect.";
+const noEffectDoc = "Accepted and stored; it has no effect.";
 
-/** Those that change what Sordini does. `TopicConfig` in topic-configs.ts is made of these. */
+/**
+ * The topic settings that have an effect. `TopicConfig` in packages/metadata is built from them.
+ */
 export const effectiveConfigs = {
   "cleanup.policy": define("log.cleanup.policy", "delete", {
     type: cleanupPolicy(),
     doc:
-      "`delete` drops old segments, `compact` keeps the last record of each key, and with both " +
-      "that one is dropped too once it is old. An empty list keeps every record.",
+      "`delete` removes old segments according to the retention settings. `compact` keeps the " +
+      "latest record for each key. With both, the log is compacted and old segments are also " +
+      "removed. An empty list keeps all records.",
   }),
   "retention.ms": define("log.retention.ms", `${168 * hourMs}`, {
     type: integer("long", { min: -1 }),
     brokerType: boundOrNone(integer("long", { min: 1 })),
-    doc: "Milliseconds until a segment may be deleted, by its largest timestamp. -1: never.",
+    doc:
+      "How long records are retained. A segment can be deleted once its largest timestamp is " +
+      "older than this. -1 means no time limit.",
   }),
   "retention.bytes": define("log.retention.bytes", "-1", {
     type: boundOrNone(integer("long", { min: 0 })),
-    doc: "Bytes of a partition above which its oldest segments are deleted. -1: no limit.",
+    doc: "The size of a partition above which its oldest segments are deleted. -1 means no limit.",
   }),
   "segment.bytes": define("log.segment.bytes", "1073741824", {
     type: integer("int", { min: 1_048_576 }),
-    doc: "Bytes at which a new segment file begins.",
+    doc: "The size at which the log rolls to a new segment file.",
   }),
   "segment.ms": define("log.roll.ms", `${168 * hourMs}`, {
     type: integer("long", { min: 1 }),
-    doc: "Milliseconds after which a new segment file begins, so that retention can take hold.",
+    doc:
+      "The time after which the log rolls to a new segment even if the current one is not full, " +
+      "so that its records can be deleted or compacted.",
   }),
   "max.message.bytes": define("message.max.bytes", "1048588", {
     type: clamped(integer("int", { min: 0 }), { max: recordBatchBytesMax }),
-    doc: "Bytes of the largest record batch that is accepted, compressed as it is.",
+    doc: "The maximum size of a record batch, after compression.",
   }),
   "min.insync.replicas": define("min.insync.replicas", "1", {
     type: integer("int", { min: 1 }),
-    doc: "In-sync replicas that a write with acks=all needs; all, where there are fewer replicas.",
+    doc:
+      "The minimum number of in-sync replicas for a write with acks=all to succeed. A partition " +
+      "with fewer replicas than this needs all of them in sync.",
   }),
   "index.interval.bytes": define("log.index.interval.bytes", "4096", {
     type: integer("int", { min: 0 }),
-    doc: "Bytes of log between two entries of a segment's offset index.",
+    doc: "The number of log bytes between two entries of a segment's offset index.",
   }),
   "unclean.leader.election.enable": define("unclean.leader.election.enable", "false", {
     isForCluster: true,
     type: boolean(),
-    doc: "Elect a replica outside the ISR when no member lives. Acknowledged records get lost.",
+    doc:
+      "Whether a replica outside the ISR may become the leader when no ISR member is available. " +
+      "This can lose acknowledged records.",
   }),
   "compression.type": define("compression.type", "producer", {
     type: oneOf(["producer", "uncompressed", "gzip", "snappy", "lz4", "zstd"]),
     doc:
-      "How records are packed. `producer` keeps batches as they were sent; all others are packed " +
-      "anew by the partition's leader where they came in another way, which costs it time.",
+      "The compression codec for stored batches. `producer` keeps the producer's codec. With any " +
+      "other value, the leader recompresses batches that use a different codec, which costs CPU.",
   }),
   "compression.gzip.level": define("compression.gzip.level", "-1", {
     type: gzipLevel(),
-    doc: "With compression.type=gzip: how hard to try, from 1 to 9. -1: as zlib does by default.",
+    doc: "The level for compression.type=gzip, from 1 to 9. -1 selects zlib's default.",
   }),
   "compression.zstd.level": define("compression.zstd.level", "3", {
     type: integer("int", { min: -131_072, max: 22 }),
-    doc: "With compression.type=zstd: how hard to try. Above 3 it takes much longer.",
+    doc: "The level for compression.type=zstd. Levels above 3 are much slower.",
   }),
   "message.timestamp.type": define("log.message.timestamp.type", "CreateTime", {
     type: oneOf(["CreateTime", "LogAppendTime"]),
-    doc: "Whether a record has its producer's time, or that at which its leader appended it.",
+    doc: "Whether a record's timestamp is set by the producer, or by the leader on append.",
   }),
   "message.timestamp.before.max.ms": define("log.message.timestamp.before.max.ms", forever, {
     type: integer("long", { min: 0 }),
-    doc: "Milliseconds that a producer's timestamp may lie in the past when it comes in.",
+    doc: "How far a record's timestamp may be behind the broker's clock before it is rejected.",
   }),
   "message.timestamp.after.max.ms": define("log.message.timestamp.after.max.ms", `${hourMs}`, {
     type: integer("long", { min: 0 }),
-    doc: "Milliseconds that a producer's timestamp may lie in the future when it comes in.",
+    doc: "How far a record's timestamp may be ahead of the broker's clock before it is rejected.",
   }),
   "min.cleanable.dirty.ratio": define("log.cleaner.min.cleanable.ratio", "0.5", {
     type: double({ min: 0, max: 1 }),
-    doc: "With compact: share of a partition that was not cleaned yet, above which it is.",
+    doc: "The fraction of a compacted log that must be uncompacted before the cleaner runs.",
   }),
   "min.compaction.lag.ms": define("log.cleaner.min.compaction.lag.ms", "0", {
     type: integer("long", { min: 0 }),
-    doc: "With compact: milliseconds that every record stays, whatever follows with its key.",
+    doc: "The minimum time for which a record is not removed by compaction.",
   }),
   "max.compaction.lag.ms": define("log.cleaner.max.compaction.lag.ms", forever, {
     type: integer("long", { min: 1 }),
-    doc: "With compact: milliseconds after which a partition is cleaned, however little there is.",
+    doc: "The time after which a log is compacted even if it is below min.cleanable.dirty.ratio.",
   }),
   "delete.retention.ms": define("log.cleaner.delete.retention.ms", `${24 * hourMs}`, {
     type: integer("long", { min: 0 }),
     doc:
-      "With compact: the minimum time in milliseconds that a tombstone stays after every replica " +
-      "has compacted past it. A consumer that read the old value has this long to reach it.",
+      "The minimum time for which a tombstone is retained after every replica has compacted past " +
+      "it. A consumer that has read the old value must reach the tombstone within this time.",
   }),
   "flush.messages": define("log.flush.interval.messages", forever, {
     type: integer("long", { min: 1 }),
-    doc: "Any limit syncs every acknowledged batch, even with sordini.durability=page-cache.",
+    doc: "If set, every batch is synced before it is acknowledged, whatever sordini.durability is.",
   }),
   "flush.ms": define("log.flush.interval.ms", forever, {
     type: integer("long", { min: 0 }),
-    doc: "Any limit syncs every acknowledged batch, even with sordini.durability=page-cache.",
+    doc: "If set, every batch is synced before it is acknowledged, whatever sordini.durability is.",
   }),
   "sordini.durability": define("sordini.log.durability", "fsync", {
     type: oneOf<"fsync" | "page-cache">(["fsync", "page-cache"]),
-    doc: "What acks=all waits for: synced on every in-sync replica, or held by their systems.",
+    doc:
+      "When a write with acks=all is acknowledged. `fsync` waits until every in-sync replica has " +
+      "synced it to disk. `page-cache` only waits until each has written it to the page cache.",
   }),
 } as const;
 
-/** Kafka's other names: accepted, checked, described and kept, without an effect. */
+/** Kafka's other topic settings. They are validated, stored and described, but have no effect. */
 export const acceptedConfigs: Readonly<Record<string, TopicConfigDefinition>> = {
   "segment.jitter.ms": accept("log.roll.jitter.ms", "0", integer("long", { min: 0 })),
   "segment.index.bytes": accept("log.index.size.max.bytes", "10485760", integer("int", { min: 4 })),
@@ -168,13 +182,13 @@ export const acceptedConfigs: Readonly<Record<string, TopicConfigDefinition>> = 
   ),
 };
 
-/** By topic key, in order of name. */
-export const topicConfigs: ReadonlyMap<string, TopicConfigDefinition> = inOrderOfName({
+/** All topic settings by key, sorted by name. */
+export const topicConfigs: ReadonlyMap<string, TopicConfigDefinition> = sortedByName({
   ...effectiveConfigs,
   ...acceptedConfigs,
 });
 
-function inOrderOfName(
+function sortedByName(
   table: Readonly<Record<string, TopicConfigDefinition>>,
 ): ReadonlyMap<string, TopicConfigDefinition> {
   const names = Object.keys(table).sort();
@@ -194,5 +208,5 @@ function accept(
   defaultValue: string,
   type: ConfigType<unknown>,
 ): TopicConfigDefinition {
-  return { brokerKey, defaultValue, type, doc: notNeeded };
+  return { brokerKey, defaultValue, type, doc: noEffectDoc };
 }

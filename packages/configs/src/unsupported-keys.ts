@@ -1,6 +1,6 @@
-// Keys that Kafka or its images know and that are not in `serverConfigs`. A key that promises
-// safety is refused unless its value asks for nothing, because the user would otherwise rely on
-// protection that does not exist. The others are ignored with one log line.
+// Keys that Kafka or its Docker images accept but that are not in `serverConfigs`. A key that
+// enables a security or safety feature is refused, because the user would otherwise rely on
+// protection that does not exist. The other keys are ignored with one log line.
 
 /** Keys of older versions of Kafka, of its distributions, and of features that Sordini lacks. */
 export const ignoredKeys: readonly RegExp[] = [
@@ -13,12 +13,12 @@ export const ignoredKeys: readonly RegExp[] = [
   /^(config\.providers|early\.start\.listeners|leader\.imbalance\.per\.broker\.percentage)\b/,
 ];
 
-/** What to do instead of a setting that Sordini cannot honour; null if it is not such a setting. */
+/** Returns advice for a setting that Sordini must refuse, or null for any other setting. */
 export function adviceForRefusedKey(key: string, value: string): string | null {
   return refusedKeys.find((rule) => rule.key.test(key) && rule.when(value.trim()))?.advice ?? null;
 }
 
-/** Keys that ask for something that Sordini does not do, when their value satisfies `when`. */
+/** Keys that enable an unsupported feature when their value satisfies `when`. */
 export const refusedKeys: readonly {
   readonly key: RegExp;
   readonly when: (value: string) => boolean;
@@ -26,23 +26,23 @@ export const refusedKeys: readonly {
 }[] = [
   {
     key: /^(listener\.name\.[^.]+\.)?(.+\.)?(ssl|sasl)\..+/,
-    when: asksForSomething,
+    when: enablesFeature,
     advice:
       "TLS and SASL are not supported yet: remove the key, and keep the port on a private network",
   },
   {
     key: /^(security\.inter\.broker\.protocol|security\.providers|principal\.builder\.class)$/,
-    when: asksForSomething,
-    advice: "TLS and SASL are not supported yet: remove the key, PLAINTEXT is what there is",
+    when: enablesFeature,
+    advice: "TLS and SASL are not supported yet: remove the key, only PLAINTEXT is available",
   },
   {
     key: /^delegation\.token\.(master|secret)\.key$|^password\.encoder\.|^certificate\.password$/,
-    when: asksForSomething,
+    when: enablesFeature,
     advice: "passwords and delegation tokens are not supported yet: remove the key",
   },
   {
     key: /^(authorizer\.class\.name|super\.users)$/,
-    when: asksForSomething,
+    when: enablesFeature,
     advice: "ACLs are not supported yet and every client has full access: remove the key",
   },
   {
@@ -51,21 +51,21 @@ export const refusedKeys: readonly {
     advice: "ACLs are not supported yet and every client has full access: remove the key",
   },
   {
-    // What Bitnami's image makes of KAFKA_CLIENT_USERS, KAFKA_TLS_TYPE and the like.
+    // Bitnami's image derives these keys from KAFKA_CLIENT_USERS, KAFKA_TLS_TYPE and similar.
     key: /^(client|inter\.broker|controller)\.(client\.)?(users?|passwords?|secrets?)$|^tls\./,
-    when: asksForSomething,
+    when: enablesFeature,
     advice:
       "TLS and SASL are not supported yet: remove the key, and keep the port on a private network",
   },
   {
     key: /^(create\.topic|alter\.config)\.policy\.class\.name$/,
-    when: asksForSomething,
+    when: enablesFeature,
     advice: "policies are not supported: remove the key",
   },
   {
     key: /^max\.connections\.per\.ip\.overrides$/,
     when: (value) => value !== "",
-    advice: "limits for single addresses are not supported: use max.connections.per.ip",
+    advice: "per-address overrides are not supported: use max.connections.per.ip",
   },
   {
     key: /^cordoned\.log\.dirs$/,
@@ -79,7 +79,7 @@ export const refusedKeys: readonly {
   },
 ];
 
-/** Kafka's own words for "no protection". */
-function asksForSomething(value: string): boolean {
+/** In Kafka, an empty value, PLAINTEXT and NONE all disable the feature. */
+function enablesFeature(value: string): boolean {
   return !["", "PLAINTEXT", "NONE"].includes(value.toUpperCase());
 }

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { checkConfig } from "../src/index.ts";
 
-describe("checking a setting", () => {
-  test("an unknown group config is refused with the names that have an effect", () => {
+describe("checkConfig", () => {
+  test("rejects an unknown group config and lists the supported names", () => {
     const failed = checkConfig("group", { key: "session.timeout.ms", value: "50000" });
-    expect(failed?.message).toContain("a group can set consumer.session.timeout.ms and");
+    expect(failed?.message).toContain("A group can set consumer.session.timeout.ms and");
   });
 
   test.each([
@@ -18,9 +18,9 @@ describe("checking a setting", () => {
     ["compression.lz4.level", "18", "compression.lz4.level=18 is not an integer from 1 to 17"],
     ["cleanup.policy", "shred", "cleanup.policy=shred is not delete or compact or both"],
     ["remote.storage.enable", "true", "remote.storage.enable=true is not supported yet"],
-    ["retension.ms", "1", "did you mean retention.ms?"],
-    ["segment.by", "1", "did you mean segment.ms?"],
-    ["zookeeper", "1", "zookeeper is not the name of a topic configuration"],
+    ["retension.ms", "1", "Did you mean retention.ms?"],
+    ["segment.by", "1", "Did you mean segment.ms?"],
+    ["zookeeper", "1", "Unknown topic config name: zookeeper"],
   ])("%s=%s", (key, value, message) => {
     const failed = checkConfig("topic", { key, value });
     expect(failed?.error).toBe("INVALID_CONFIG");
@@ -47,7 +47,7 @@ describe("checking a setting", () => {
     ["leader.replication.throttled.replicas", "*"],
   ])("accepts %s=%s", (key, value) => expect(checkConfig("topic", { key, value })).toBeNull());
 
-  test("of a broker Kafka asks something else than of a topic", () => {
+  test("validates log.retention.ms by the broker's rule, which differs from the topic's", () => {
     expect(checkConfig("broker", { key: "log.retention.ms", value: "0" })?.message).toBe(
       "log.retention.ms=0 is not -1 (no limit) or an integer >= 1",
     );
@@ -55,7 +55,7 @@ describe("checking a setting", () => {
     expect(checkConfig("cluster", { key: "log.retention.ms", value: "-5" })).toBeNull();
   });
 
-  test("a broker setting that only tunes Kafka is accepted, and one for safety is refused", () => {
+  test("accepts broker settings that only tune Kafka, and rejects unsupported safety settings", () => {
     const messageOf = (key: string, value: string) =>
       checkConfig("broker", { key, value })?.message;
     expect(messageOf("num.io.threads", "16")).toBeUndefined();
@@ -68,13 +68,13 @@ describe("checking a setting", () => {
     expect(messageOf("max.connections.per.ip.overrides", "a:0")).toContain("not supported");
   });
 
-  test("giants are refused before anything is made of them, a message included (B23)", () => {
+  test("rejects huge keys and values with a short message (B23)", () => {
     const key = "leader.replication.throttled.replicas";
     expect(checkConfig("topic", { key, value: `0:${"1".repeat(32_765)}` })).toBeNull();
     expect(checkConfig("topic", { key, value: "€".repeat(11_000) })?.message).toContain(
-      "is given 33000 bytes",
+      "has 33000 bytes",
     );
-    const giant = "x".repeat(10_000_000); // to look for similar names would take minutes
+    const giant = "x".repeat(10_000_000); // Searching for similar names would take minutes.
     for (const pair of [
       { key: giant, value: "1" },
       { key: giant, value: null },
@@ -87,12 +87,12 @@ describe("checking a setting", () => {
   });
 });
 
-test("a ratio is read in one go, however long it is (B23)", () => {
+test("parses a ratio in linear time (B23)", () => {
   const check = (value: string) =>
     checkConfig("topic", { key: "min.cleanable.dirty.ratio", value })?.error;
   for (const value of ["0", "1", ".5", " 0.25 ", "001.0", "1.", "1e-1"])
     expect(check(value)).toBeUndefined();
   for (const value of ["", ".", "0..5", "1e1"]) expect(check(value)).toBe("INVALID_CONFIG");
-  const long = `${"1".repeat(32_000)}x`; // to try each place for its point would take minutes
+  const long = `${"1".repeat(32_000)}x`; // A backtracking parser would take minutes.
   for (let i = 0; i < 200; i++) expect(check(long)).toBe("INVALID_CONFIG");
 });

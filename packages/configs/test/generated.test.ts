@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { configurationPage } from "../../../scripts/generate-configuration.ts";
 
-test("docs/configuration.md is what `npm run gen` makes of the tables", () => {
+test("docs/configuration.md matches the output of `npm run gen`", () => {
   const page = join(import.meta.dirname, "../../../docs/configuration.md");
   expect(readFileSync(page, "utf8")).toBe(configurationPage());
 });

@@ -12,7 +12,8 @@ export interface ControllerConfig {
   /** `auto.leader.rebalance.enable`. */
   readonly rebalanceLeaders: boolean;
   /**
-   * Kafka looks every 5 minutes; a look costs little here, and nothing when nothing has changed.
+   * How often to check for preferred leaders. Kafka's default is 5 minutes, but the check is cheap
+   * here and is skipped if the metadata has not changed.
    */
   readonly rebalanceIntervalMs: Millis;
   readonly snapshotIntervalEntries: number;

@@ -2,16 +2,16 @@ import { AssertionError, type Offset } from "@sordini/base";
 import { type Image, type MetadataRecord, replayAll } from "@sordini/metadata";
 
 /**
- * An entry that was made for another beginning than the one that it stands behind. Voters that came
- * back from old copies decide anew what they had decided, in terms that they have forgotten: then
- * one (index, term) stands for two entries, and a log may go on with what follows the other one.
- * Every entry proves itself; only replay's invariants tell.
+ * A committed entry is inconsistent with the entries before it. This can happen after voters were
+ * restored from old backups: they reuse terms that they have forgotten, so one (index, term) pair
+ * identifies two different entries, and a log can mix both histories. Every checksum is still
+ * valid, so only the assertions in `replay` detect it.
  */
 export class ContradictionError extends Error {
   override readonly name = "ContradictionError";
 }
 
-/** As replayAll, but a broken invariant says which entry broke it. */
+/** Replays an entry's records. Throws ContradictionError, with the index, if an assertion fails. */
 export function applyEntry(
   image: Image,
   { index, records }: { readonly index: Offset; readonly records: readonly MetadataRecord[] },
@@ -20,7 +20,7 @@ export function applyEntry(
     return replayAll(image, records);
   } catch (error) {
     if (!(error instanceof AssertionError)) throw error;
-    const what = `entry ${index} contradicts what is before it (${error.message})`;
-    throw new ContradictionError(what, { cause: error });
+    const message = `entry ${index} contradicts the entries before it (${error.message})`;
+    throw new ContradictionError(message, { cause: error });
   }
 }

@@ -5,26 +5,19 @@ import {
   type DirectoryId,
   type Endpoint,
   failure,
-  isFailure,
   isSameEndpoint,
   type LogSink,
   type Millis,
   type NodeId,
   type Offset,
   type Rng,
-  type Timer,
   type Timers,
 } from "@sordini/base";
 import {
   type Command,
   type CommandReply,
-  decodeBatch,
-  decodeRecords,
-  emptyImage,
   type Image,
   metadataVersionOf,
-  serverConfigValue,
-  NewerRecordError,
   newestMetadataVersion,
   type PlanContext,
   type QuorumChange,
@@ -32,7 +25,6 @@ import {
   type QuorumVoters,
   type Redirect,
   type Registration,
-  replayAll,
   supportedLevelOf,
   voterEndpointsLevel,
 } from "@sordini/metadata";
@@ -43,27 +35,22 @@ import {
   isSame,
   type Peer,
   type RaftOptions,
-  type Term,
 } from "@sordini/raft";
 import type { BrokerProbe } from "./sessions/absent-brokers.ts";
 import type { SessionHandle, SessionSink } from "./sessions/broker-session.ts";
-import { BrokerSessions } from "./sessions/broker-sessions.ts";
+import { ActiveController } from "./active-controller.ts";
 import type { ControllerConfig } from "./config.ts";
-import { applyEntry } from "./contradiction.ts";
-import { encodeInSteps } from "./image-snapshot.ts";
-import { submitInParts } from "./plan/parts.ts";
+import { MetadataState } from "./metadata-state.ts";
 import { AddressBook } from "./quorum/address-book.ts";
 import { PeerLevels } from "./quorum/peer-levels.ts";
-import { redirectTo, throttled } from "./plan/replies.ts";
-import { Planner } from "./plan/planner.ts";
+import { redirectTo } from "./plan/replies.ts";
 import { describeQuorum } from "./quorum/quorum.ts";
 import { QuorumMonitor } from "./quorum/quorum-monitor.ts";
 import { RaftNode, type StateMachine } from "./raft-node/raft-node.ts";
 import type { OpenedRaftStore } from "./raft-store/open.ts";
 import { validateRegistration } from "./sessions/registration-checks.ts";
-import type { CommittedLog } from "./sessions/session-feed.ts";
 import { changeVoters } from "./quorum/voter-changes.ts";
-import { movedVoters, voterAddresses } from "./quorum/voter-endpoints.ts";
+import { movedVoters } from "./quorum/voter-endpoints.ts";
 import { noopHandle, WaitingSessions } from "./sessions/waiting-sessions.ts";
 
 /** Carries messages between controllers. It may lose and delay them, but never changes them. */
@@ -77,7 +64,7 @@ export interface ControllerOptions {
   readonly endpoint: Endpoint | undefined;
   /** `controller.quorum.voters`: the voters of a new cluster, and later where to look for them. */
   readonly configuredVoters: readonly ControllerAddress[];
-  /** From `openRaftStore`; the controller closes it. */
+  /** The result of `openRaftStore`. The controller closes the store when it stops. */
   readonly opened: OpenedRaftStore;
   readonly transport: RaftTransport;
   readonly probe: BrokerProbe;
@@ -88,41 +75,31 @@ export interface ControllerOptions {
   readonly raft: RaftOptions;
   readonly config: ControllerConfig;
   readonly planDefaults: Omit<PlanContext, "rng">;
-  /** The highest level of metadata.version that this node reads. Default: the newest. */
+  /** The highest metadata.version that this node supports. It defaults to the newest. */
   readonly supportedLevel?: number;
-  /** The controller has stopped because it cannot go on safely; the process must end. */
+  /** Called when the controller has stopped after a fatal error. The process must exit. */
   readonly onFailed: (error: unknown) => void;
 }
 
-/** What exists only while this controller is the active one. */
-interface Leadership {
-  readonly term: Term;
-  readonly planner: Planner;
-  readonly sessions: BrokerSessions;
-}
-
 /**
- * One controller: a Raft node whose log is the metadata. Every controller replays it; the active
- * one also plans changes and keeps the brokers' sessions. Needs no broker in its process.
+ * One controller of the quorum: a Raft node whose log holds the cluster metadata. Every controller
+ * replays the log. While it is the leader, it delegates commands and broker sessions to an
+ * ActiveController.
  */
 export class Controller {
   readonly #options: ControllerOptions;
   readonly #node: RaftNode;
-  readonly #watch: QuorumMonitor;
+  readonly #monitor: QuorumMonitor;
   readonly #addresses: AddressBook;
   readonly #waiting = new WaitingSessions();
-  readonly #supportedLevel: number;
   readonly #peerLevels = new PeerLevels();
-  #image: Image = emptyImage;
-  #applied: Offset = 0;
-  #leadership: Leadership | null = null;
-  #rebalance: Timer | null = null;
-  #balancedImage: Image | null = null;
+  readonly #metadata: MetadataState;
+  #active: ActiveController | null = null;
 
   constructor(options: ControllerOptions) {
     this.#options = options;
     const { config, supportedLevel = newestMetadataVersion } = options;
-    this.#supportedLevel = supportedLevel;
+    this.#metadata = new MetadataState(supportedLevel);
     const { configuredVoters: configured, transport, clock, log } = options;
     const voters = () => currentVoters(this.#node.core);
     const silenceMs = options.raft.electionTimeoutMs.min;
@@ -141,13 +118,13 @@ export class Controller {
         bytes: config.snapshotIntervalBytes,
       },
       onFailed: (error) => {
-        this.#watch.stop();
+        this.#monitor.stop();
         this.#follow(null);
         this.#redirectWaitingSessions();
         options.onFailed(error);
       },
     });
-    this.#watch = new QuorumMonitor({
+    this.#monitor = new QuorumMonitor({
       ...options,
       quorum: () => ({
         self: this.#node.self,
@@ -158,28 +135,28 @@ export class Controller {
   }
 
   start(): void {
-    this.#watch.start();
+    this.#monitor.start();
     this.#node.start();
   }
 
-  /** Hands leadership on where it can and stops. */
+  /** Hands over active if this node is the leader, and then stops. */
   async stop(): Promise<void> {
-    this.#watch.stop();
+    this.#monitor.stop();
     await this.#node.stop();
     this.#follow(null);
     this.#redirectWaitingSessions();
   }
 
-  /** The committed metadata, as far as this node knows it. */
+  /** The committed metadata that this node has applied. */
   get image(): Image {
-    return this.#image;
+    return this.#metadata.image;
   }
 
   get isActive(): boolean {
-    return this.#leadership !== null;
+    return this.#active !== null;
   }
 
-  /** This node as the other controllers know it. */
+  /** This node's id and directory id. */
   get self(): Peer {
     return this.#node.self;
   }
@@ -189,94 +166,68 @@ export class Controller {
     return this.#options.endpoint;
   }
 
-  /** The Raft node under this controller: to look at, for descriptions and checkers. */
+  /** The underlying Raft node, for inspection only. */
   get raft(): RaftNode {
     return this.#node;
   }
 
   /**
-   * Handles a message from another controller. `advertised` is where the sender says that it
-   * listens; older versions do not say. Throws MalformedError: then close the connection.
+   * Handles a message from another controller. `advertised` is the endpoint that the sender
+   * advertises, if any. Throws MalformedError, in which case the transport must close the
+   * connection.
    */
   receive(from: Peer, message: Uint8Array, advertised?: Endpoint): void {
     if (advertised !== undefined && !this.#addresses.noteAdvertised(from, advertised)) return;
     this.#node.receive(from, message);
-    this.#watch.heard(from);
+    this.#monitor.heard(from);
     this.#recordEndpoints();
   }
 
-  /** A connection to that address broke or was refused. */
+  /** Reports that a connection to `address` broke or was refused. */
   connectionFailed(address: ControllerAddress): void {
     const { leader } = this.#node;
-    // While several endpoints are tried, some must fail, which says nothing about the leader.
+    // If the leader has several candidate endpoints, one failure does not mean that it is down.
     const tried = leader === null ? [] : this.#addresses.endpointsOf(leader);
     this.#addresses.noteConnectionFailed(address);
     if (tried.every((endpoint) => isSameEndpoint(endpoint, address))) this.peerLost(address.nodeId);
   }
 
   /**
-   * A connection to or from that controller broke; a hint, which may be wrong. The directory is
-   * null where only we say who it was.
+   * Reports a broken connection to or from a controller, as a hint that it may be down.
+   * `directoryId` is null if the peer did not identify itself on that connection.
    */
   peerLost(nodeId: NodeId, directoryId: DirectoryId | null = null): void {
     this.#node.peerLost(nodeId, directoryId);
   }
 
-  /** A controller has connected, and says which level of metadata.version it reads. */
+  /** Records the metadata.version that a controller reported when it connected. */
   peerFound(nodeId: NodeId, supportedLevel: number): void {
     this.#peerLevels.heard(nodeId, supportedLevelOf({ supportedLevel }));
   }
 
   /**
-   * Plans, commits, then answers. NOT_CONTROLLER names the active controller where it is known; the
-   * command was not taken. After REQUEST_TIMED_OUT, as after a lost connection, it may or may not
-   * have taken effect, or may do so yet: this controller stopped leading meanwhile.
+   * Plans a command and replies once its records are committed. NOT_CONTROLLER means that the
+   * command was not accepted, and names the active controller if it is known. REQUEST_TIMED_OUT
+   * means that this controller lost active in the meantime, so the command may or may not take
+   * effect.
    */
   async submit(command: Command): Promise<CommandReply | Redirect> {
     const { nodeId } = this.#options;
-    if (isOfSession(command)) {
-      const message = `${command.kind} is a matter of the broker's session`;
+    if (isSessionCommand(command)) {
+      const message = `${command.kind} can only be sent through a broker session`;
       return { ...failure("INVALID_REQUEST", message), controllerId: nodeId };
     }
-    if (this.#leadership === null) return this.#notActive();
-    if (this.#leadership.planner.isFull) return throttled(nodeId);
-    const { planner } = this.#leadership;
-    if (command.kind !== "finalizeMetadataVersion") return this.#submitTo(planner, command);
-    const level = command.level === 0 ? this.#supportedLevel : command.level;
-    const why = this.#checkFinalizable(level);
-    if (why === null) return planner.submit({ ...command, level });
-    return { ...failure("INVALID_UPDATE_VERSION", why), controllerId: nodeId };
-  }
-
-  /** The controllers' part: which brokers are behind, the metadata tell. */
-  #checkFinalizable(level: number): string | null {
-    if (level <= metadataVersionOf(this.#image)) return null;
-    if (level > this.#supportedLevel) {
-      const { nodeId } = this.#options;
-      const most = this.#supportedLevel;
-      return `controller ${nodeId} reads metadata.version up to ${most}, not ${level}: upgrade it`;
-    }
-    const others = currentVoters(this.#node.core).filter(
-      (voter) => voter.nodeId !== this.#options.nodeId,
-    );
-    return this.#peerLevels.checkVoters(level, others);
-  }
-
-  #submitTo(planner: Planner, command: Command): Promise<CommandReply | Redirect> {
-    const image = this.#image;
-    const partitions = serverConfigValue(image, "num.partitions", this.#options.planDefaults);
-    const submit = (part: Command) => planner.submit(part);
-    return submitInParts(command, { defaultPartitions: partitions, image, submit });
+    return this.#active === null ? this.#notActive() : this.#active.submit(command);
   }
 
   /**
-   * Opens a broker's session. `sink` may be called before this returns. While nobody is known to
-   * lead, the broker waits here rather than ask around in vain.
+   * Opens a broker's session. `sink` may be called before this method returns. While no leader is
+   * known, the session waits here for the election, because no other controller could accept it.
    */
   openSession(registration: Registration, sink: SessionSink): SessionHandle {
     const refused = this.#checkSession(registration);
-    if (refused === null && this.#leadership !== null) {
-      return this.#leadership.sessions.open(registration, sink);
+    if (refused === null && this.#active !== null) {
+      return this.#active.sessions.open(registration, sink);
     }
     const leaderId = this.#node.leader?.nodeId ?? this.#options.nodeId;
     if (refused === null && leaderId === this.#options.nodeId && !this.#waiting.isFull) {
@@ -286,27 +237,28 @@ export class Controller {
     return noopHandle;
   }
 
-  /** Only the active controller knows, and it asks the quorum whether it still is. */
+  /** Describes the quorum. The active controller first confirms that it is still the leader. */
   async describeQuorum(): Promise<QuorumDescription | Redirect> {
-    if (this.#leadership === null) return this.#notActive();
+    if (this.#active === null) return this.#notActive();
     const read = await this.#node.readIndex();
     const described = describeQuorum(this.#node, (peer) => this.#endpointOf(peer));
     return read.outcome === "ready" && described !== null ? described : this.#notActive();
   }
 
   /**
-   * A node with exactly that directory becomes a voter, or stops being one (I10, I14). The node
-   * that joins must run and follow; the leader itself may be removed, and then hands over. Answers
-   * once the change is committed, and before `timeoutMs` is over; errors as in voter-changes.ts.
+   * Adds or removes one voter (I10, I14). A node to be added must already be replicating as an
+   * observer. A leader that removes itself hands over active. The promise resolves when the
+   * change is committed or refused, and retries end before `timeoutMs`. voter-changes.ts lists the
+   * errors.
    */
   async changeVoters(
     change: QuorumChange,
     timeoutMs: Millis = Number.POSITIVE_INFINITY,
   ): Promise<QuorumVoters | Redirect> {
-    if (this.#leadership === null) return this.#notActive();
+    if (this.#active === null) return this.#notActive();
     const { nodeId, clock, timers } = this.#options;
     const quorum = { nodeId, node: this.#node, addresses: this.#addresses };
-    const canRecordEndpoints = metadataVersionOf(this.#image) >= voterEndpointsLevel;
+    const canRecordEndpoints = metadataVersionOf(this.image) >= voterEndpointsLevel;
     return changeVoters({ ...quorum, canRecordEndpoints, clock, timers, timeoutMs }, change);
   }
 
@@ -322,20 +274,20 @@ export class Controller {
     const { opened, nodeId } = this.#options;
     const { clusterId } = registration;
     if (clusterId === opened.store.clusterId) {
-      const unsound = validateRegistration(registration);
-      if (unsound === null) return null;
-      return { ...failure("INVALID_REQUEST", unsound), controllerId: nodeId };
+      const problem = validateRegistration(registration);
+      if (problem === null) return null;
+      return { ...failure("INVALID_REQUEST", problem), controllerId: nodeId };
     }
-    const message = `this is cluster ${opened.store.clusterId}, not ${bounded(clusterId)}`;
+    const message = `This is cluster ${opened.store.clusterId}, not ${bounded(clusterId)}`;
     return { ...failure("INCONSISTENT_CLUSTER_ID", message), controllerId: nodeId };
   }
 
   #notActive(): Redirect {
     const { nodeId } = this.#options;
     const leaderId = this.#node.leader?.nodeId ?? null;
-    if (leaderId === nodeId) return redirectTo(nodeId, `controller ${nodeId} is taking over`);
-    const who = leaderId === null ? "none is known at present" : `controller ${leaderId} is`;
-    return redirectTo(leaderId, `controller ${nodeId} is not the active one: ${who}`);
+    if (leaderId === nodeId) return redirectTo(nodeId, `Controller ${nodeId} is becoming active`);
+    const hint = leaderId === null ? "no leader is known" : `the leader is controller ${leaderId}`;
+    return redirectTo(leaderId, `Controller ${nodeId} is not the active controller: ${hint}`);
   }
 
   /** A broker's settings may not list the active controller, so the response has its endpoint. */
@@ -354,108 +306,53 @@ export class Controller {
   /** Appends the endpoints of voters that have moved. After a refusal, the next message retries. */
   #recordEndpoints(): void {
     const { core } = this.#node;
-    if (this.#leadership === null || isChanging(core)) return;
-    if (metadataVersionOf(this.#image) < voterEndpointsLevel) return;
+    if (this.#active === null || isChanging(core)) return;
+    if (metadataVersionOf(this.image) < voterEndpointsLevel) return;
     const voters = movedVoters(core, { own: this.#options.endpoint, addresses: this.#addresses });
     if (voters.length === 0) return;
     this.#node.changeVoters({ kind: "updateEndpoints", voters }, () => undefined);
   }
 
-  // ------------------------------------------------------------------------------ the applied log
-
   #machine(): StateMachine {
     return {
       apply: (entries) => this.#apply(entries),
-      restore: (payload, { index }) => this.#restore(payload, index),
-      snapshot: () => encodeInSteps(this.#image),
+      restore: (payload, { index }) => this.#metadata.restore(payload, index),
+      snapshot: () => this.#metadata.snapshot(),
       onLeading: (term) => this.#lead(term),
       onFollowing: (leader) => this.#follow(leader),
     };
   }
 
   #apply(entries: readonly Entry[]): void {
-    for (const { index, body } of entries) {
-      this.#applied = index;
-      if (body.kind !== "records") continue;
-      const { records, unreadable } = decodeBatch(body.payload);
-      for (const what of unreadable) {
-        this.#options.log.error("passes over a record that no node can read", { index, what });
-      }
-      this.#image = applyEntry(this.#image, { index, records });
-      this.#checkLevel();
-    }
-    this.#leadership?.sessions.pump();
+    this.#metadata.apply(entries);
+    this.#active?.sessions.pump();
     this.#recordEndpoints();
   }
-
-  #restore(payload: Uint8Array, index: Offset): void {
-    this.#image = replayAll(emptyImage, decodeRecords(payload));
-    this.#checkLevel();
-    this.#applied = index;
-  }
-
-  /** Sooner or later there will be records that this node does not know: it says so at once. */
-  #checkLevel(): void {
-    const finalized = metadataVersionOf(this.#image);
-    if (finalized <= this.#supportedLevel) return;
-    throw new NewerRecordError(
-      `the cluster has finalized metadata.version ${finalized}, and this controller reads up to ` +
-        `${this.#supportedLevel}: run a newer Sordini here`,
-    );
-  }
-
-  // ------------------------------------------------------------------------------------ leadership
 
   #lead(term: Term): void {
-    const { nodeId, clock, timers, log, config, probe, planDefaults, rng } = this.#options;
-    const planner = new Planner({
-      nodeId,
-      context: { ...planDefaults, rng },
-      proposer: this.#node,
-      committed: () => this.#image,
-      timers,
+    const { nodeId, log } = this.#options;
+    const active = new ActiveController({
+      ...this.#options,
+      node: this.#node,
+      metadata: this.#metadata,
+      peerLevels: this.#peerLevels,
     });
-    const sessions = new BrokerSessions({
-      nodeId,
-      clock,
-      timers,
-      log,
-      config,
-      probe,
-      committed: () => this.#committed(),
-      voters: () => voterAddresses(this.#node.core),
-      submit: (command) => planner.submit(command),
-    });
-    this.#leadership = { term, planner, sessions };
-    log.info("this is the active controller", { nodeId, epoch: term });
-    if (this.#image === emptyImage) this.#finalizeNewestLevel(planner);
+    this.#active = active;
+    log.info("Became the active controller", { nodeId, epoch: term });
+    active.initializeNewCluster();
     this.#recordEndpoints();
-    sessions.start();
-    this.#waiting.releaseAll((registration, sink) => sessions.open(registration, sink));
-    if (config.rebalanceLeaders) this.#rebalanceAfter(config.rebalanceIntervalMs);
-  }
-
-  /** A new cluster has nobody to wait for: a controller that is older is told to be upgraded. */
-  #finalizeNewestLevel(planner: Planner): void {
-    const level = this.#supportedLevel;
-    if (level === metadataVersionOf(this.#image)) return;
-    void planner.submit({ kind: "finalizeMetadataVersion", level }).then((reply) => {
-      if (!isFailure(reply)) return;
-      this.#options.log.warn("metadata.version was not finalized", { reason: reply.message });
-    });
+    active.sessions.start();
+    this.#waiting.releaseAll((registration, sink) => active.sessions.open(registration, sink));
+    active.scheduleRebalance();
   }
 
   #follow(leader: Peer | null): void {
-    this.#rebalance?.cancel();
-    this.#rebalance = null;
     if (leader !== null) this.#redirectWaitingSessions();
-    if (this.#leadership === null) return;
-    const { planner, sessions } = this.#leadership;
-    this.#leadership = null;
-    planner.stop();
-    this.#options.log.info("this is no longer the active controller");
-    const message = `controller ${this.#options.nodeId} has stopped leading`;
-    sessions.stop(redirectTo(leader?.nodeId ?? null, message));
+    const active = this.#active;
+    if (active === null) return;
+    this.#active = null;
+    this.#options.log.info("No longer the active controller");
+    active.stop(leader?.nodeId ?? null);
   }
 
   #redirectWaitingSessions(): void {
@@ -464,25 +361,9 @@ export class Controller {
       return noopHandle;
     });
   }
-
-  #committed(): CommittedLog {
-    return { log: this.#node.entries, applied: this.#applied, image: this.#image };
-  }
-
-  /** Gives leaderships back to preferred leaders that are alive and in sync. */
-  #rebalanceAfter(delayMs: Millis): void {
-    this.#rebalance = this.#options.timers.after(delayMs, () => {
-      this.#rebalanceAfter(this.#options.config.rebalanceIntervalMs);
-      const { planner } = this.#leadership ?? {};
-      if (planner === undefined || planner.isFull || this.#image === this.#balancedImage) return;
-      this.#balancedImage = this.#image;
-      const command = { kind: "electLeaders", election: "preferred", partitions: null } as const;
-      void this.#submitTo(planner, command);
-    });
-  }
 }
 
-function isOfSession({ kind }: Command): boolean {
+function isSessionCommand({ kind }: Command): boolean {
   return (
     kind === "registerBroker" ||
     kind === "unfenceBroker" ||

@@ -1,72 +1,66 @@
-/** Bytes of one snapshot chunk on its way to a follower. */
+/** The size of one snapshot chunk sent to a follower. */
 export const snapshotChunkBytesMax = 256 * 1024;
-/** A larger snapshot file is refused: some 10 million partitions. */
+/** The maximum size of a received snapshot, which is enough for about 10 million partitions. */
 export const snapshotBytesMax = 1024 * 1024 * 1024;
-/** Payload bytes of one append; one entry may be larger. */
+/** The maximum payload of one append or one push to a broker. A single entry may exceed it. */
 export const appendBytesMax = 512 * 1024;
-/** A larger message between controllers is malformed. */
+/** The maximum size of a message between controllers. */
 export const raftMessageBytesMax = 64 * 1024 * 1024;
-/** Bytes of one synced slot: within one disk sector, so that a write is never torn. */
+/** The size of a state slot. It is one disk sector, so that a write is never torn. */
 export const slotBytesMax = 512;
-/** Commands planned and not yet committed, beyond which new ones are throttled. */
+/** The number of planned but uncommitted commands above which new ones are throttled. */
 export const commandsInFlightMax = 5_000;
 /**
- * Record bytes of one command. They are one entry, which travels whole to every controller and
- * broker: one that a message cannot hold would never be committed, by no controller (B23).
+ * The maximum size of one command's records. They form one entry, and an entry that does not fit
+ * into a message could never be replicated (B23). New commands are throttled while twice this
+ * size is uncommitted.
  */
 export const commandBytesMax = 8 * 1024 * 1024;
-/** Record bytes planned and not yet committed, beyond which new commands are throttled. */
-export const commandBytesInFlightMax = 16 * 1024 * 1024;
-/** A change of voters waits this long for what must come first, such as an earlier change. */
+/** How long a voter change waits for a temporary obstacle, such as an earlier change. */
 export const voterChangeWaitMs = 3_000;
-/** The same for a node that was just started, until it follows and has caught up ... */
+/** How long adding a voter waits for a newly started node to connect and catch up. */
 export const newVoterWaitMs = 10_000;
-/** ... and no longer than this share of what the caller waits, who is to hear why. */
+/** The fraction of the caller's timeout that those waits may use, so that it gets the reason. */
 export const callerWaitShare = 0.8;
-/** Between two looks at that. */
+/** The interval between attempts of a voter change. */
 export const voterChangeRetryMs = 20;
-/** Metadata record bytes in one push to a broker; one entry may be larger. */
-export const sessionPushBytesMax = 512 * 1024;
-/** Broker sessions of one controller. */
-export const sessionsMax = 1_000;
 /**
- * The image in a snapshot is encoded in parts, each in a turn of the event loop: normally about
- * 256 KiB in three milliseconds. Where records are large a part has fewer.
+ * The limits of one part of a snapshot. Each part is encoded in its own event-loop tick, and is
+ * typically 256 KiB and 3 ms of work.
  */
 export const snapshotParts = { recordsMax: 1_000, bytesMax: 4 * 1024 * 1024 } as const;
-/** A session timer later than this means that the controller itself was stalled (B40). */
+/** A timer that fires later than this indicates that the controller process was stalled (B40). */
 export const stallToleratedMs = 20;
-/** How often sessions are looked at, at least: the most that a stall can go unnoticed. */
+/** The maximum interval between lease checks, and so the longest stall that can go undetected. */
 export const sessionCheckMs = 250;
-/** Pause before a broker is fenced again whose fencing did not commit. */
-export const fenceRetryMs = 100;
-/** From a broken stream, or a takeover, to the first look at a broker's address. */
+/** The delay between a broken stream or a controller failover and the first probe of a broker. */
 export const absenceProbeDelayMs = 10;
-/** Between two looks, until the broker is back or fenced. */
-export const absenceProbeIntervalMs = 100;
-/** Node ids, as Kafka has them: int32. */
+/** The interval between probes of an absent broker, and between attempts to fence a broker. */
+export const sessionRetryMs = 100;
+/** Node ids are int32, as in Kafka. */
 export const nodeIdMax = 2 ** 31 - 1;
-/** Log directories and endpoints that a broker may register. */
+/** The maximum number of log directories that a broker may register. */
 export const registeredDirectoriesMax = 100;
+/** The maximum number of endpoints that a broker may register. */
 export const endpointsMax = 50;
-/** Characters of a host, a listener's name or a rack; DNS allows no more. */
+/** The maximum length of a host, listener or rack name. It is the limit of DNS. */
 export const nameLengthMax = 255;
-/** Refused Raft messages: one line of the log in this time, with how many there were. */
+/** The minimum interval between log lines about refused Raft messages. */
 export const refusalLogMsMin = 1_000;
-/** A voter that was not heard for so long is missing. */
+/** A voter that has sent nothing for this long is reported as unreachable. */
 export const voterSilentMs = 1_000;
-/** Topics, and their partitions, of a request that become one entry; one topic may have more. */
+/** The maximum number of topics in one part of a split request. */
 export const topicsPerPartMax = 250;
+/** The maximum number of partitions in one part of a split request. One topic may exceed it. */
 export const partitionsPerPartMax = 500;
-
 /**
- * How far the epochs of a recovered quorum are ahead of what is left of the old one: more than a
- * cluster gives away in the time between two states that are found on disks.
+ * How far a quorum recovery advances all epochs. It must exceed the number of epochs that the old
+ * quorum can have assigned after the last state that was salvaged.
  */
 export const recoveryEpochGap = 10_000;
-/** The same for producer ids. */
+/** How far a quorum recovery advances the next producer id, for the same reason. */
 export const recoveryProducerIdGap = 100_000_000;
-/** Advertised endpoints of other controllers that a controller remembers. */
+/** The maximum number of advertised controller endpoints that a controller remembers. */
 export const advertisedEndpointsMax = 256;
 /** After a connection to an advertised endpoint fails, the other endpoints are tried this long. */
 export const endpointFallbackMs = 10_000;

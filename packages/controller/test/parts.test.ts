@@ -2,7 +2,7 @@ import { failure } from "@sordini/base";
 import {
   type Command,
   type CommandReply,
-  electionsPerPlanMax,
+  changesPerPlanMax,
   emptyImage,
   type Image,
   type NewTopic,
@@ -135,7 +135,7 @@ describe("elections", () => {
         image: emptyImage,
         submit: async (part) => {
           if (part.kind !== "electLeaders") throw new Error(part.kind);
-          const count = Math.min(left, electionsPerPlanMax);
+          const count = Math.min(left, changesPerPlanMax);
           left -= count;
           const found = Array.from({ length: count }, (_, i) => ({ topic: "t", partition: i }));
           const results = (part.partitions ?? found).map((each) => ({ ...each, leader: 1 }));

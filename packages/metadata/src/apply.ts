@@ -2,11 +2,11 @@ import type { NodeId, TopicId } from "@sordini/base";
 import type { ConfigDelta, MetadataDelta, PartitionDelta, TopicDelta } from "./delta.ts";
 import { compareText, configResourceKey, configsOf, type Image, type TopicImage } from "./image.ts";
 import type { ConfigResource, MetadataRecord } from "./records.ts";
-import { replayRun, runsOf } from "./replay.ts";
+import { replayGroup, groupRecords } from "./replay.ts";
 
 /**
- * Replays one batch, and says what changed. It notes the names that the records mention and
- * compares those alone in the two images, so the cost follows the change and not the cluster.
+ * Replays one batch and returns the new image with its delta. Only the entities that the records
+ * mention are compared, so the cost depends on the size of the change and not of the cluster.
  */
 export function applyBatch(
   image: Image,
@@ -14,15 +14,16 @@ export function applyBatch(
 ): { readonly image: Image; readonly delta: MetadataDelta } {
   const touched = new Touched();
   let after = image;
-  for (const run of runsOf(records)) {
-    for (const record of run) touched.addRecord(after, record);
-    after = replayRun(after, run);
+  for (const group of groupRecords(records)) {
+    for (const record of group) touched.addRecord(after, record);
+    after = replayGroup(after, group);
   }
   return { image: after, delta: compare({ before: image, after }, touched) };
 }
 
 /**
- * What changed between any two images: for a broker that was given a snapshot. Compares everything.
+ * Returns the delta between any two images by comparing them in full. A broker uses this after it
+ * has loaded a snapshot.
  */
 export function deltaBetween(images: { before: Image; after: Image }): MetadataDelta {
   const touched = new Touched();
@@ -31,7 +32,7 @@ export function deltaBetween(images: { before: Image; after: Image }): MetadataD
   return compare(images, touched);
 }
 
-/** The names that may differ between two images. */
+/** The brokers, partitions and config keys that may differ between two images. */
 class Touched {
   readonly brokers = new Set<NodeId>();
   readonly topics = new Map<TopicId, Set<number>>();
@@ -61,7 +62,7 @@ class Touched {
       case "configSet":
         this.#keys(record.resource).add(record.key);
         break;
-      default: // what is left is no part of a delta
+      default: // Other record kinds do not appear in a delta.
     }
   }
 

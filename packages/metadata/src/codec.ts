@@ -1,17 +1,17 @@
 import { bounded, isUuid, MalformedError, quoted, utf8Decode, utf8Encode } from "@sordini/base";
-import { shownFieldsMax } from "./limits.ts";
 import type { MetadataRecord, RecordKind } from "./records.ts";
 
-// The form of records in the Raft log, in snapshots and on the stream to brokers: one batch is one
-// JSON array in UTF-8 (docs/adr/0011). Metadata changes are rare and small, so that being able to
-// read a log with any tool is worth more than the bytes. What comes from a disk or a peer is
-// checked field by field here; behind this door everything trusts the types.
+// Records have the same encoding in the Raft log, in snapshots and on the stream to brokers: a
+// batch is one JSON array in UTF-8 (docs/adr/0011). Metadata changes are rare and small, so a log
+// that any tool can read matters more than its size. This module validates every field that comes
+// from a disk or a peer, and the rest of the code trusts the types.
 
+/** Encodes the records as one batch. */
 export function encodeRecords(records: readonly MetadataRecord[]): Uint8Array {
   return utf8Encode(JSON.stringify(records));
 }
 
-/** One batch of the records of all, with the bytes that encoding them at once would have given. */
+/** Concatenates batches. The result equals the encoding of all their records as one batch. */
 export function joinBatches(batches: readonly Uint8Array[]): Uint8Array {
   const filled = batches.filter((batch) => batch.length > emptyBatch.length);
   if (filled.length === 0) return emptyBatch;
@@ -19,7 +19,7 @@ export function joinBatches(batches: readonly Uint8Array[]): Uint8Array {
   let position = 0;
   for (const batch of filled) {
     joined.set(batch, position);
-    // Its "[" has taken the place of the "]" before: there, one list goes on.
+    // This batch's "[" overwrote the previous batch's "]". A comma joins the two arrays.
     if (position > 0) joined[position] = comma;
     position += batch.length - 1;
   }
@@ -29,58 +29,40 @@ export function joinBatches(batches: readonly Uint8Array[]): Uint8Array {
 const emptyBatch = encodeRecords([]);
 const comma = 0x2c;
 
-/** A batch of the committed log as every node reads it. */
-export interface DecodedBatch {
-  readonly records: readonly MetadataRecord[];
-  /** Why records are passed over that no reader takes, each a sentence: to be told loudly. */
-  readonly unreadable: readonly string[];
-}
-
 /**
- * Reads a committed batch. Version 0.1 committed records that it could not read itself, such as a
- * setting of a resource of no known type: such a record never took effect anywhere, so it is passed
- * over. By its bytes alone, hence alike on every node (I7). Throws MalformedError for what is no
- * batch, and for kinds and versions that came later: to pass those over would be to lose them.
+ * Decodes and validates a batch. Throws NewerRecordError for a record kind or version that this
+ * release does not know, and MalformedError for any other invalid input. No record is ever skipped,
+ * because that would silently lose metadata.
  */
-export function decodeBatch(bytes: Uint8Array): DecodedBatch {
+export function decodeRecords(bytes: Uint8Array): readonly MetadataRecord[] {
   const batch = parse(utf8Decode(bytes));
-  if (!Array.isArray(batch))
-    throw new MalformedError("a batch of metadata records is a JSON array");
-  const records: MetadataRecord[] = [];
-  const unreadable: string[] = [];
+  if (!Array.isArray(batch)) throw new MalformedError("Metadata batch is not a JSON array");
   for (let index = 0; index < batch.length; index++) {
     const value: unknown = batch[index];
     const kind = kindOf(value, index);
-    const wrong = wrongField(layouts[kind], value as Fields);
-    if (wrong === null) records.push(value as MetadataRecord);
-    else unreadable.push(`metadata record ${index} (${kind}): ${wrong}`);
+    const problem = checkFields(layouts[kind], value as Fields);
+    if (problem !== null) {
+      throw new MalformedError(`Invalid metadata record ${index} (${kind}): ${problem}`);
+    }
   }
-  return { records, unreadable };
+  return batch as MetadataRecord[];
 }
 
-/** As decodeBatch, for snapshots, which hold what was read before: here any fault is damage. */
-export function decodeRecords(bytes: Uint8Array): readonly MetadataRecord[] {
-  const { records, unreadable } = decodeBatch(bytes);
-  const [fault] = unreadable;
-  if (fault !== undefined) throw new MalformedError(fault);
-  return records;
-}
-
-/** Why no reader would take `record`, by the reader's own rules; null for a good one. */
-export function whyUnreadable(record: MetadataRecord): string | null {
-  const wrong = wrongField(layouts[record.kind], record as unknown as Fields);
-  return wrong === null ? null : `${record.kind}: ${wrong}`;
+/** Returns the reason why `decodeRecords` would reject the record, or null if it is valid. */
+export function checkRecord(record: MetadataRecord): string | null {
+  const problem = checkFields(layouts[record.kind], record as unknown as Fields);
+  return problem === null ? null : `${record.kind}: ${problem}`;
 }
 
 function parse(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {
-    throw new MalformedError(`a batch of metadata records is not JSON: ${String(error)}`);
+    throw new MalformedError(`Metadata batch is not valid JSON: ${String(error)}`);
   }
 }
 
-/** A record of a kind or version that came later: no damage, and nothing to pass over. */
+/** The record was written by a newer release. It is not corrupt and must not be discarded. */
 export class NewerRecordError extends MalformedError {}
 
 const currentVersion = 1;
@@ -88,46 +70,41 @@ const currentVersion = 1;
 type Fields = Readonly<Record<string, unknown>>;
 
 function kindOf(value: unknown, index: number): RecordKind {
-  if (!isObject(value)) throw new MalformedError(`metadata record ${index} is not an object`);
+  if (!isObject(value)) throw new MalformedError(`Metadata record ${index} is not an object`);
   const { kind, v } = value;
   if (typeof kind !== "string" || !isInteger(v) || v < 1) {
-    throw new MalformedError(`metadata record ${index} has no kind and version`);
+    throw new MalformedError(`Metadata record ${index} has no kind and version`);
   }
   if (!Object.hasOwn(layouts, kind) || v > currentVersion) {
-    const what = `metadata record ${index} (${bounded(kind)}, version ${v})`;
-    throw new NewerRecordError(`${what} was written by a newer Sordini: upgrade this node`);
+    throw new NewerRecordError(
+      `Metadata record ${index} (${bounded(kind)}, version ${v}) was written by a newer Sordini: ` +
+        "upgrade this node",
+    );
   }
   return kind as RecordKind;
 }
 
-/** What is wrong with the first field that is; null when all are as they must be. */
-function wrongField(layout: Layout, fields: Fields): string | null {
+/** Describes the first invalid field, or returns null if all fields are valid. */
+function checkFields(layout: Layout, fields: Fields): string | null {
   for (const field in layout) {
     const check = layout[field] as Check;
-    if (!check.holds(fields[field]))
-      return `${field} is ${shown(fields[field])}, not ${check.expected}`;
+    if (!check.holds(fields[field])) {
+      return `${field} is ${describeValue(fields[field])}, expected ${check.expected}`;
+    }
   }
   return null;
 }
 
-/** Bounded, and safe for any depth: whoever wrote the value is not to be trusted. */
-function shown(value: unknown): string {
-  if (value === undefined) return "nothing";
+/** The value is untrusted, so the description is short and does not descend into it. */
+function describeValue(value: unknown): string {
+  if (value === undefined) return "missing";
   if (Array.isArray(value)) return `a list of ${value.length}`;
-  if (isObject(value)) {
-    const fields = Object.entries(value).slice(0, shownFieldsMax);
-    return `{ ${fields.map(([name, each]) => `${shown(name)}: ${shownLeaf(each)}`).join(", ")} }`;
-  }
-  return shownLeaf(value);
+  if (isObject(value)) return "an invalid object";
+  return typeof value === "string" ? quoted(value) : String(value);
 }
 
-function shownLeaf(value: unknown): string {
-  if (typeof value === "string") return quoted(value);
-  return typeof value === "object" && value !== null ? "..." : String(value);
-}
-
-// The rules of the reader. They are never tightened: what one release reads, has applied and keeps
-// in its snapshots must be readable to all later ones. What may be *written* is up to `plan`.
+// Never tighten these validation rules: every later release must be able to read what an earlier
+// one accepted and stored in its snapshots. Stricter rules for new records belong in `plan`.
 
 interface Check {
   readonly expected: string;
@@ -149,7 +126,7 @@ const endpoint: Check = {
   holds: (v) => isObject(v) && text.holds(v.listener) && text.holds(v.host) && count.holds(v.port),
 };
 const resource: Check = {
-  expected: "a resource: type topic, group, broker or cluster, and a name",
+  expected: "a resource with a name and the type topic, group, broker or cluster",
   holds: (v) =>
     isObject(v) &&
     ["topic", "group", "broker", "cluster"].includes(v.type as string) &&
@@ -165,7 +142,7 @@ const leaderFields = {
   partitionEpoch: count,
 };
 
-/** Every field of every kind: the compiler finds one that is missing. */
+/** The check for each field of each record kind. A missing field is a compile error. */
 const layouts: {
   readonly [K in RecordKind]: {
     readonly [F in Exclude<keyof Extract<MetadataRecord, { kind: K }>, "kind" | "v">]-?: Check;

@@ -3,14 +3,13 @@ import type { Image } from "./image.ts";
 import type { ConfigResource, MetadataRecord, PartitionState } from "./records.ts";
 import type { Registration } from "./session.ts";
 
-// Everything that can be asked of the active controller, and what it answers. `plan` takes a
-// command and returns records with the reply; the reply leaves only after the records have
-// committed. A reply has its command's kind. A command that fails as a whole is answered by a
-// Failure instead.
+// The commands that the active controller accepts, and their replies. `plan` turns a command into
+// records and a reply, and the controller sends the reply only after the records have committed. A
+// reply has the same `kind` as its command. A command that fails entirely returns a Failure.
 
 export type Command = AdminCommand | LeaderCommand | BrokerCommand;
 
-/** What an administrator asks of any broker, which forwards it. */
+/** Commands that an administrator sends to any broker, which forwards them to the controller. */
 export type AdminCommand =
   | CreateTopics
   | DeleteTopics
@@ -20,10 +19,10 @@ export type AdminCommand =
   | UnregisterBroker
   | FinalizeMetadataVersion;
 
-/** What a broker asks for itself. */
+/** Commands that a broker sends on its own behalf. */
 export type LeaderCommand = AlterPartition | AllocateProducerIds;
 
-/** What the controller asks of itself when a broker's session begins, speaks or ends. */
+/** Commands that the controller submits when a broker registers, sends a heartbeat or times out. */
 export type BrokerCommand = RegisterBroker | UnfenceBroker | FenceBroker | ShutDownBroker;
 
 export type CommandKind = Command["kind"];
@@ -46,19 +45,19 @@ export interface CommandReplies {
   readonly shutDownBroker: ShutDownBrokerReply;
 }
 
-/** A decision that changes nothing yet: append `records` as one batch, then send `reply`. */
+/** The result of planning. The caller commits `records` as one batch and then sends `reply`. */
 export interface Plan<R extends CommandReply = CommandReply> {
   readonly records: readonly MetadataRecord[];
   readonly reply: R;
-  /** What replaying the records leads to. */
+  /** The image after the records have been replayed. */
   readonly image: Image;
 }
 
-/** What a plan may use besides the image. */
+/** The inputs of planning other than the image. */
 export interface PlanContext {
-  /** For topic ids and placement. */
+  /** The source of randomness for topic ids and replica placement. */
   readonly rng: Rng;
-  /** Settings of server.properties, by key. */
+  /** The settings from server.properties, by key. */
   readonly staticConfigs: ReadonlyMap<string, string>;
 }
 
@@ -67,29 +66,29 @@ export interface PlanContext {
 export interface CreateTopics {
   readonly kind: "createTopics";
   readonly topics: readonly NewTopic[];
-  /** Check everything, change nothing. */
+  /** If true, the request is validated but nothing is changed. */
   readonly validateOnly: boolean;
 }
 
 export interface NewTopic {
   readonly name: string;
-  /** -1: the default. Must be -1 when assignments are given. */
+  /** -1 selects the default. It must be -1 if `assignments` is not empty. */
   readonly partitions: number;
   readonly replicationFactor: number;
-  /** Empty: placed by the controller. */
+  /** If empty, the controller places the replicas. */
   readonly assignments: readonly ReplicaAssignment[];
   readonly configs: readonly ConfigPair[];
 }
 
 export interface ReplicaAssignment {
   readonly partition: number;
-  /** The first is the preferred leader. */
+  /** The first replica is the preferred leader. */
   readonly replicas: readonly NodeId[];
 }
 
 export interface ConfigPair {
   readonly key: string;
-  /** Null: the default, as if the pair were absent. */
+  /** Null selects the default, as if the key were absent. */
   readonly value: string | null;
 }
 
@@ -101,13 +100,13 @@ export interface CreateTopicsReply {
 
 export interface CreatedTopic {
   readonly name: string;
-  /** Null when it was only validated. */
+  /** Null if the request had `validateOnly`. */
   readonly topicId: TopicId | null;
   readonly partitions: number;
   readonly replicationFactor: number;
 }
 
-/** A topic's failure, by the name that was asked for. */
+/** The failure of one topic, with the name from the request. */
 export interface NamedFailure extends Failure {
   readonly name: string;
 }
@@ -118,7 +117,7 @@ export interface DeleteTopics {
   readonly topicIds: readonly TopicId[];
 }
 
-/** First the names, then the ids, each in the order of the request. */
+/** The results for `names` come first, then those for `topicIds`, each in request order. */
 export interface DeleteTopicsReply {
   readonly kind: "deleteTopics";
   readonly topics: readonly (DeletedTopic | DeleteTopicFailure)[];
@@ -129,7 +128,7 @@ export interface DeletedTopic {
   readonly topicId: TopicId;
 }
 
-/** What was not asked for and is not known is null. */
+/** The identifier that the request did not use is null. */
 export interface DeleteTopicFailure extends Failure {
   readonly name: string | null;
   readonly topicId: TopicId | null;
@@ -143,9 +142,9 @@ export interface CreatePartitions {
 
 export interface NewPartitions {
   readonly name: string;
-  /** The new total. */
+  /** The total number of partitions after the change. */
   readonly count: number;
-  /** For the added partitions only; empty: placed by the controller. */
+  /** The assignments of the new partitions only. If empty, the controller places the replicas. */
   readonly assignments: readonly ReplicaAssignment[];
 }
 
@@ -157,17 +156,17 @@ export interface CreatePartitionsReply {
 
 export interface GrownTopic {
   readonly name: string;
-  /** The new total. */
+  /** The total number of partitions after the change. */
   readonly partitions: number;
 }
 
 // ----------------------------------------------------------------------------------------- configs
 
-/** Sets and removes single keys (KIP-339); the others of the resource stay. */
+/** Sets or deletes individual keys (KIP-339). Other keys of the resource are unchanged. */
 export interface AlterConfigs {
   readonly kind: "alterConfigs";
   readonly changes: readonly ConfigChange[];
-  /** Resources of which what `changes` does not name goes back to its default. */
+  /** For these resources, every key that `changes` omits is reset to its default. */
   readonly replaced?: readonly ConfigResource[];
   readonly validateOnly: boolean;
 }
@@ -175,15 +174,13 @@ export interface AlterConfigs {
 export interface ConfigChange {
   readonly resource: ConfigResource;
   readonly key: string;
-  /** Null: back to the default. */
+  /** Null resets the key to its default. */
   readonly value: string | null;
-  /** The items of `value` are added to those of the list in force, or taken from it. */
+  /** Appends the items of `value` to the effective list, or subtracts them from it. */
   readonly items?: "append" | "subtract";
 }
 
-/**
- * One result a resource, in order of first mention. A resource changes as a whole or not at all.
- */
+/** One result per resource, in order of first mention. The changes to one resource are atomic. */
 export interface AlterConfigsReply {
   readonly kind: "alterConfigs";
   readonly results: readonly (AlteredConfigs | ConfigFailure)[];
@@ -201,9 +198,9 @@ export interface ConfigFailure extends Failure {
 
 export interface ElectLeaders {
   readonly kind: "electLeaders";
-  /** `unclean` elects a live replica outside the ISR where no member lives: records may be lost. */
+  /** `unclean` elects a replica outside the ISR if no ISR member is live. This can lose records. */
   readonly election: "preferred" | "unclean";
-  /** Null: every partition that needs it; then the reply names only those that changed. */
+  /** Null selects all partitions. The reply then lists only those whose leader changed. */
   readonly partitions: readonly TopicPartition[] | null;
 }
 
@@ -225,12 +222,12 @@ export interface ElectionFailure extends Failure, TopicPartition {}
 
 // ---------------------------------------------------------------------------------------- upgrades
 
-/** Every node has been upgraded: from here on, records may be written that came with `level`. */
+/** Raises `metadata.version` after all nodes are upgraded, enabling the records of that level. */
 export interface FinalizeMetadataVersion {
   readonly kind: "finalizeMetadataVersion";
-  /** 0: the newest that the active controller knows; it says which one. */
+  /** 0 selects the newest level that the active controller supports. The reply reports it. */
   readonly level: number;
-  /** True: check everything and change nothing. */
+  /** If true, the request is validated but nothing is changed. */
   readonly validateOnly?: boolean;
 }
 
@@ -239,14 +236,14 @@ export interface FinalizeMetadataVersionReply {
   readonly level: number;
 }
 
-// --------------------------------------------------------------------------- what brokers ask for
+// --------------------------------------------------------------------------------- broker requests
 
 /** A leader proposes new in-sync replica sets (KIP-497). */
 export interface AlterPartition {
   readonly kind: "alterPartition";
   readonly brokerId: NodeId;
   readonly brokerEpoch: BrokerEpoch;
-  /** Shows that it is that broker who asks: only brokers and controllers know it. */
+  /** Authenticates the sender, because only brokers and controllers know this id. */
   readonly incarnationId: Uuid;
   readonly changes: readonly IsrChange[];
 }
@@ -261,8 +258,8 @@ export interface IsrChange {
 }
 
 /**
- * A proposed member, with the broker epoch that its log end was reported under (KIP-903); -1 for
- * a member of the present ISR that has not reported to this leader.
+ * A proposed ISR member, with the broker epoch under which it reported its log end offset
+ * (KIP-903). The epoch is -1 for a current member that has not yet reported to this leader.
  */
 export interface IsrMember {
   readonly brokerId: NodeId;
@@ -278,7 +275,7 @@ export interface AlterPartitionReply {
 export interface IsrChangeFailure extends Failure {
   readonly topicId: TopicId;
   readonly partition: number;
-  /** The committed state, from which the leader may go on; null when there is none. */
+  /** The committed state, on which the leader can base its next change. Null if unknown. */
   readonly current: PartitionState | null;
 }
 
@@ -286,11 +283,11 @@ export interface AllocateProducerIds {
   readonly kind: "allocateProducerIds";
   readonly brokerId: NodeId;
   readonly brokerEpoch: BrokerEpoch;
-  /** As of alterPartition. */
+  /** Authenticates the sender, as in AlterPartition. */
   readonly incarnationId: Uuid;
 }
 
-/** The ids from `firstProducerId` on, `count` of them, belong to the broker for ever (I29). */
+/** The `count` ids starting at `firstProducerId` are never allocated again (I29). */
 export interface AllocateProducerIdsReply {
   readonly kind: "allocateProducerIds";
   readonly firstProducerId: number;
@@ -300,15 +297,15 @@ export interface AllocateProducerIdsReply {
 // --------------------------------------------------------------------------------- broker sessions
 
 /**
- * `remaining` counts the partitions that a command did not reach, since one batch of records has a
- * limit (B23). While it is above 0 the command is not done: submit it again once this plan has
- * committed. Submitting a finished command again is harmless.
+ * One batch of records is limited in size (B23), and `remaining` counts the partitions that did not
+ * fit. While it is above 0, submit the command again after this plan has committed. Submitting a
+ * finished command again is harmless.
  */
 export interface Progress {
   readonly remaining: number;
 }
 
-/** A broker's process wants a session. The controller checks what is left out here. */
+/** Registers a broker process. The controller validates the omitted fields before planning. */
 export interface RegisterBroker
   extends Omit<
     Registration,
@@ -319,11 +316,11 @@ export interface RegisterBroker
 
 export interface RegisterBrokerReply extends Progress {
   readonly kind: "registerBroker";
-  /** -1 while `remaining` is above 0: not registered yet. */
+  /** -1 while `remaining` is above 0, because the broker is not registered yet. */
   readonly brokerEpoch: BrokerEpoch;
 }
 
-/** The broker has caught up with the metadata log: it may lead and may join ISRs. */
+/** Allows a broker that has caught up with the metadata log to lead partitions and join ISRs. */
 export interface UnfenceBroker {
   readonly kind: "unfenceBroker";
   readonly brokerId: NodeId;
@@ -334,7 +331,7 @@ export interface UnfenceBrokerReply extends Progress {
   readonly kind: "unfenceBroker";
 }
 
-/** The broker's session is over: others lead, and it leaves every ISR that has another member. */
+/** Moves leadership off a broker and removes it from every ISR that has another member. */
 export interface FenceBroker {
   readonly kind: "fenceBroker";
   readonly brokerId: NodeId;
@@ -345,7 +342,7 @@ export interface FenceBrokerReply extends Progress {
   readonly kind: "fenceBroker";
 }
 
-/** The broker asks to stop. Submit with each of its heartbeats until nothing is left. */
+/** Performs a controlled shutdown. Submit it on each heartbeat until `leadershipsLeft` is 0. */
 export interface ShutDownBroker {
   readonly kind: "shutDownBroker";
   readonly brokerId: NodeId;
@@ -355,13 +352,14 @@ export interface ShutDownBroker {
 export interface ShutDownBrokerReply extends Progress {
   readonly kind: "shutDownBroker";
   /**
-   * Leaderships that a live replica can take over once it is in sync. Those that nobody else could
-   * take are not counted: to wait for them would be in vain. 0: the broker may stop.
+   * The number of partitions that the broker still leads and that a live replica could take over
+   * once it is in sync. Partitions without another live replica are not counted, because waiting
+   * for them would not help. At 0, the broker may stop.
    */
   readonly leadershipsLeft: number;
 }
 
-/** A broker will not come back. It must be fenced; its replicas stay assigned to its id. */
+/** Removes a fenced broker permanently. Its replicas stay assigned to its id. */
 export interface UnregisterBroker {
   readonly kind: "unregisterBroker";
   readonly brokerId: NodeId;

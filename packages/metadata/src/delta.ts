@@ -2,8 +2,8 @@ import type { NodeId, TopicId } from "@sordini/base";
 import type { BrokerImage } from "./image.ts";
 import type { ConfigResource, PartitionState } from "./records.ts";
 
-// What changed from one image to a later one: the net effect, so a topic created and deleted in
-// between is absent. Lists are in order of topic id, partition, broker id, resource and key.
+// A delta is the net change between two images, so it omits a topic that was created and deleted in
+// between. Its lists are sorted by topic id, partition, broker id, resource and key.
 
 export interface MetadataDelta {
   readonly topics: readonly TopicDelta[];
@@ -33,7 +33,7 @@ export interface BrokerDelta {
   readonly after: BrokerImage | null;
 }
 
-/** Null: not set on the resource itself. A deleted topic's settings appear here too. */
+/** Null means that the key is not set on the resource. Deleting a topic unsets all its keys. */
 export interface ConfigDelta {
   readonly resource: ConfigResource;
   readonly key: string;

@@ -16,14 +16,14 @@ import {
 import { compareText, configsOf, type Image } from "./image.ts";
 import type { ConfigResource } from "./records.ts";
 
-// Which value of a setting is in force, and who set it. A topic's own value wins over its broker's,
-// that over the cluster's, that over server.properties', that over the default.
+// Resolves the effective value of a setting and its source. The order of precedence is: topic,
+// dynamic broker config, dynamic cluster default, server.properties, built-in default.
 
-/** What lies below a topic's own settings and the cluster's defaults in the image. */
+/** The broker-specific inputs for resolving a setting. */
 export interface ConfigDefaults {
-  /** Consult this broker's dynamic settings too; only for what may differ between replicas. */
+  /** If set, this broker's dynamic configs apply too. Omit it where replicas must agree. */
   readonly brokerId?: NodeId;
-  /** Settings of server.properties, by the key or alias that was used; already validated. */
+  /** The validated settings from server.properties, by the key or alias that was used. */
   readonly staticConfigs: ReadonlyMap<string, string>;
 }
 
@@ -38,18 +38,18 @@ export interface ConfigSynonym {
 
 export interface DescribedConfig {
   readonly key: string;
-  /** Null: it has none, which only settings of servers may. */
+  /** Null if the setting has no value, which is only possible for server settings. */
   readonly value: string | null;
   readonly source: ConfigSource;
   readonly type: ConfigType<unknown>["type"];
   readonly documentation: string;
-  /** To change it, a server must be started anew. */
+  /** True if changing the setting requires a restart. */
   readonly isReadOnly: boolean;
-  /** Every value that it was given; the first is in force. */
+  /** The values from all sources, in order of precedence. */
   readonly synonyms: readonly ConfigSynonym[];
 }
 
-interface Given extends ConfigSynonym {
+interface ConfigLayer extends ConfigSynonym {
   /** The value in the unit of the main key; `value` is in the unit of `key`. */
   readonly text: string;
   readonly typed: unknown;
@@ -59,24 +59,24 @@ export type TopicConfigKey = keyof typeof effectiveConfigs;
 type TopicValue<K extends TopicConfigKey> =
   (typeof effectiveConfigs)[K] extends TopicConfigDefinition<infer T> ? T : never;
 
-/** One of a topic's settings in force; of none that exists, as if it set nothing. */
+/** Returns the effective value of one topic setting. An unknown topic gets the defaults. */
 export function topicConfigValue<K extends TopicConfigKey>(
   image: Image,
   { topic, key }: { readonly topic: string; readonly key: K },
   defaults: ConfigDefaults,
 ): TopicValue<K> {
-  return inForce(topicLayers(image, { topic, key }, defaults)).typed as TopicValue<K>;
+  return effectiveLayer(topicLayers(image, { topic, key }, defaults)).typed as TopicValue<K>;
 }
 
 export type DynamicKey = keyof typeof dynamicSettings;
-/** Null where a setting may have no value, and has none. */
+/** The value type of a dynamic setting. It includes null if the setting has no default. */
 export type DynamicValue<K extends DynamicKey> = (typeof dynamicSettings)[K] extends ServerSetting<
   infer T
 > & { readonly fallback: infer F }
   ? T | (F extends null ? null : never)
   : never;
 
-/** A server's setting that may change at any time: to be asked for each time that it is needed. */
+/** Returns the effective value of a dynamic server setting. Callers must not cache it. */
 export function serverConfigValue<K extends DynamicKey>(
   image: Image,
   key: K,
@@ -95,9 +95,9 @@ export function groupConfigValue(
   return value === undefined ? null : Number(value);
 }
 
-function inForce(layers: Iterator<Given>): Given {
+function effectiveLayer(layers: Iterator<ConfigLayer>): ConfigLayer {
   const first = layers.next();
-  assert(first.done !== true, "the default of a setting is allowed");
+  assert(first.done !== true, "the default value of a setting must be valid");
   return first.value;
 }
 
@@ -105,11 +105,11 @@ function* topicLayers(
   image: Image,
   { topic, key }: { readonly topic: string; readonly key: string },
   defaults: ConfigDefaults,
-): Generator<Given> {
+): Generator<ConfigLayer> {
   const definition = topicConfigs.get(key);
   assert(definition !== undefined, `no definition of ${key}`);
   const own = configsOf(image, { type: "topic", name: topic }).get(key);
-  yield* allowed(definition.type, { key, value: own, source: "topic" });
+  yield* layerIfValid(definition.type, { key, value: own, source: "topic" });
   yield* serverLayers(image, definition.brokerKey, defaults);
 }
 
@@ -117,58 +117,59 @@ function* groupLayers(
   image: Image,
   { groupId, key }: { readonly groupId: string; readonly key: string },
   defaults: ConfigDefaults,
-): Generator<Given> {
+): Generator<ConfigLayer> {
   const definition = groupConfigs.get(key);
   assert(definition !== undefined, `no definition of ${key}`);
   const { type, inherits } = definition;
   const own = configsOf(image, { type: "group", name: groupId }).get(key);
-  yield* allowed(type, { key, value: own, source: "group" });
+  yield* layerIfValid(type, { key, value: own, source: "group" });
   if ("brokerKey" in inherits) yield* serverLayers(image, inherits.brokerKey, defaults);
-  else yield* allowed(type, { key, value: inherits.defaultValue, source: "default" });
+  else yield* layerIfValid(type, { key, value: inherits.defaultValue, source: "default" });
 }
 
 function* serverLayers(
   image: Image,
   key: string,
   { brokerId, staticConfigs }: ConfigDefaults,
-): Generator<Given> {
+): Generator<ConfigLayer> {
   const definition = serverConfigs.get(key);
   assert(definition !== undefined, `no definition of ${key}`);
   const { type, fallback, aliases = [] } = definition;
   if (brokerId !== undefined) {
     const value = configsOf(image, { type: "broker", name: String(brokerId) }).get(key);
-    yield* allowed(type, { key, value, source: "broker" });
+    yield* layerIfValid(type, { key, value, source: "broker" });
   }
   const value = configsOf(image, { type: "cluster", name: "" }).get(key);
-  yield* allowed(type, { key, value, source: "cluster" });
-  yield* allowed(type, { key, value: staticConfigs.get(key), source: "static" });
+  yield* layerIfValid(type, { key, value, source: "cluster" });
+  yield* layerIfValid(type, { key, value: staticConfigs.get(key), source: "static" });
   for (const alias of aliases) {
     const given = staticConfigs.get(alias.key);
     if (given === undefined) continue;
     const converted = { key: alias.key, value: inUnitOfKey(alias, given) };
-    for (const layer of allowed(type, { ...converted, source: "static" })) {
+    for (const layer of layerIfValid(type, { ...converted, source: "static" })) {
       yield { ...layer, value: given };
     }
   }
-  yield* allowed(type, { key, value: fallback ?? undefined, source: "default" });
+  yield* layerIfValid(type, { key, value: fallback ?? undefined, source: "default" });
 }
 
 /**
- * A value that an earlier version took and this one does not allow is passed over: a record that is
- * committed must not end whoever reads it.
+ * Yields the value if it is set and valid. A stored value that this release considers invalid is
+ * skipped, because a committed record must never crash the node that reads it.
  */
-function* allowed(
+function* layerIfValid(
   { check }: ConfigType<unknown>,
   { value, ...rest }: { key: string; value: string | undefined; source: ConfigSource },
-): Generator<Given> {
+): Generator<ConfigLayer> {
   const checked = value === undefined ? null : check(value);
   if (value === undefined || checked === null || "wrong" in checked) return;
   yield { ...rest, value, text: value, typed: checked.value };
 }
 
 /**
- * What DescribeConfigs shows, in order of name: every setting of a topic, a group or a broker, and
- * the settings that are set for the cluster. Only a broker itself knows its server.properties.
+ * Returns the entries for DescribeConfigs, sorted by name. For a topic, group or broker these are
+ * all settings, and for the cluster only those that are set. Only the broker itself can describe a
+ * broker resource, because no other node knows its server.properties.
  */
 export function describeConfigs(
   image: Image,
@@ -178,12 +179,12 @@ export function describeConfigs(
   const { type, name } = resource;
   if (type === "topic") {
     return [...topicConfigs].map(([key, definition]) =>
-      described({ ...definition, key }, topicLayers(image, { topic: name, key }, defaults)),
+      describeConfig({ ...definition, key }, topicLayers(image, { topic: name, key }, defaults)),
     );
   }
   if (type === "group") {
     return [...groupConfigs].map(([key, definition]) =>
-      described({ ...definition, key }, groupLayers(image, { groupId: name, key }, defaults)),
+      describeConfig({ ...definition, key }, groupLayers(image, { groupId: name, key }, defaults)),
     );
   }
   const set = configsOf(image, resource);
@@ -209,29 +210,29 @@ function describeServerConfig(
     const type = aliasTypeOf(definition, alias);
     const doc = `Another name for ${key}${alias.factor === undefined ? "" : ", in its own unit"}.`;
     const given = defaults.staticConfigs.get(alias.key);
-    return described({ key: alias.key, type, doc, isReadOnly: true }, [
-      ...allowed(type, { key: alias.key, value: given, source: "static" }),
-      ...allowed(type, { key: alias.key, value: alias.defaultValue, source: "default" }),
+    return describeConfig({ key: alias.key, type, doc, isReadOnly: true }, [
+      ...layerIfValid(type, { key: alias.key, value: given, source: "static" }),
+      ...layerIfValid(type, { key: alias.key, value: alias.defaultValue, source: "default" }),
     ]);
   });
-  return [described({ ...definition, isReadOnly: update === "read-only" }, own), ...ofAliases];
+  return [describeConfig({ ...definition, isReadOnly: update === "read-only" }, own), ...ofAliases];
 }
 
 /** Kafka does not list a default that belongs to an alias, such as that of log.retention.ms. */
-function isSynonym({ key, source }: Given): boolean {
+function isSynonym({ key, source }: ConfigLayer): boolean {
   if (source !== "default") return true;
   const aliases = serverConfigs.get(key)?.aliases ?? [];
   return aliases.every(({ defaultValue }) => defaultValue === undefined);
 }
 
-function described(
+function describeConfig(
   definition: {
     readonly key: string;
     readonly type: ConfigType<unknown>;
     readonly doc: string;
     readonly isReadOnly?: boolean;
   },
-  given: Iterable<Given>,
+  given: Iterable<ConfigLayer>,
 ): DescribedConfig {
   const { key, type, doc, isReadOnly = false } = definition;
   const layers = [...given];
@@ -242,7 +243,7 @@ function described(
   return { key, value, source, type: type.type, documentation: doc, isReadOnly, synonyms };
 }
 
-/** A list as it is in force, to add to its items or to take from them. */
+/** Returns the effective value of a list setting, as the base for an append or subtract. */
 export function effectiveListValue(
   image: Image,
   { resource, key }: { readonly resource: ConfigResource; readonly key: string },

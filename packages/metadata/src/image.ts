@@ -3,8 +3,8 @@ import type { PersistentList } from "./persistent-list.ts";
 import { PersistentMap } from "./persistent-map.ts";
 import type { BrokerEndpoint, ConfigResource, PartitionState } from "./records.ts";
 
-// The state that the metadata log describes at one offset: an immutable value. Two neighbouring
-// images share everything that did not change, so keeping one for a while costs nothing.
+// An image is the immutable state of the metadata log at one offset. Consecutive images share all
+// unchanged data, so holding on to an old image is cheap.
 
 export interface Image {
   readonly features: PersistentMap<string, number>;
@@ -12,15 +12,15 @@ export interface Image {
   readonly topics: PersistentMap<TopicId, TopicImage>;
   readonly topicIds: PersistentMap<string, TopicId>;
   /**
-   * Index: topics with "." or "_" in their names, by the name with "_" for both; in order. More
-   * than one where an earlier version created them.
+   * An index of the topic names that contain "." or "_", keyed by `collisionName`. Each list is
+   * sorted. Planning rejects collisions, but replay tolerates them.
    */
   readonly collidingNames: PersistentMap<string, readonly string[]>;
-  /** Index: every partition that has a replica on the broker; absent where there is none. */
+  /** An index of the replicas on each broker. Brokers without replicas have no entry. */
   readonly replicasByBroker: PersistentMap<NodeId, ReplicaIndex>;
-  /** By `configResourceKey`; resources without a setting are absent. */
+  /** The configs by `configResourceKey`. Resources without configs have no entry. */
   readonly configs: PersistentMap<string, ResourceConfigs>;
-  /** The newest broker epoch given to any broker; 0 before the first. */
+  /** The highest broker epoch assigned so far, or 0 if no broker has registered. */
   readonly lastBrokerEpoch: BrokerEpoch;
   readonly nextProducerId: number;
 }
@@ -45,8 +45,8 @@ export interface TopicImage {
 }
 
 /**
- * Partition numbers by topic, in order: a topic goes as a whole, however many partitions it has,
- * and to copy the numbers of thousands takes microseconds.
+ * The sorted partition numbers of each topic. Plain arrays make deleting a topic one operation, and
+ * copying even thousands of numbers takes only microseconds.
  */
 export type ReplicaIndex = PersistentMap<TopicId, readonly number[]>;
 
@@ -88,32 +88,32 @@ export function partitionOf(
   return image.topics.get(topicId)?.partitions.get(partition);
 }
 
-/** In order of partition number. */
+/** Returns the partitions of a topic, sorted by partition number. */
 export function partitionsOf(topic: TopicImage): readonly PartitionState[] {
   return topic.partitions.values();
 }
 
-/** In order of name. */
+/** Returns all topics, sorted by name. */
 export function topicsOf(image: Image): readonly TopicImage[] {
   return [...image.topics.values()].sort((a, b) => compareText(a.name, b.name));
 }
 
-/** In order of id. */
+/** Returns all registered brokers, sorted by id. */
 export function brokersOf(image: Image): readonly BrokerImage[] {
   return [...image.brokers.values()].sort((a, b) => a.brokerId - b.brokerId);
 }
 
-/** The brokers that may lead and may join an ISR (KIP-841), in order of id. */
+/** Returns the live brokers, sorted by id. */
 export function liveBrokersOf(image: Image): readonly BrokerImage[] {
   return brokersOf(image).filter(isLive);
 }
 
-/** Neither fenced nor about to shut down: may lead and may join an ISR (KIP-841). */
+/** A live broker is neither fenced nor shutting down. It may lead and join ISRs (KIP-841). */
 export function isLive(broker: BrokerImage | undefined): boolean {
   return broker !== undefined && !broker.fenced && !broker.inControlledShutdown;
 }
 
-/** Every partition with a replica on the broker, in order of topic id and partition. */
+/** Returns the partitions with a replica on the broker, sorted by topic id and partition. */
 export function replicasOn(image: Image, brokerId: NodeId): readonly PartitionState[] {
   const topics = [...(image.replicasByBroker.get(brokerId) ?? [])];
   const states: PartitionState[] = [];
@@ -124,12 +124,12 @@ export function replicasOn(image: Image, brokerId: NodeId): readonly PartitionSt
   return states;
 }
 
-/** The partitions that the broker leads, in order of topic id and partition. */
+/** Returns the partitions that the broker leads, sorted by topic id and partition. */
 export function leadershipsOf(image: Image, brokerId: NodeId): readonly PartitionState[] {
   return replicasOn(image, brokerId).filter((state) => state.leader === brokerId);
 }
 
-/** What is set on the resource itself, without the defaults below it. */
+/** Returns the configs that are set on the resource itself, without inherited defaults. */
 export function configsOf(image: Image, resource: ConfigResource): PersistentMap<string, string> {
   return image.configs.get(configResourceKey(resource))?.values ?? PersistentMap.empty();
 }
@@ -138,7 +138,7 @@ export function configResourceKey({ type, name }: ConfigResource): string {
   return `${type}:${name}`;
 }
 
-/** Order by UTF-16 code units, the same on every machine. */
+/** Compares by UTF-16 code units, so that the order does not depend on the locale. */
 export function compareText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }

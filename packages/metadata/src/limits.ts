@@ -1,38 +1,30 @@
 /**
- * Partitions that one plan creates or changes. One plan is one Raft entry, which every controller
- * and every broker must be able to hold and replay: a single request that goes beyond would crash
- * each active controller in turn (B23). About one megabyte.
+ * The maximum number of partitions that one plan creates or changes, which is about 1 MB of
+ * records. A plan is one Raft entry that every node must hold and replay, so an unbounded request
+ * would crash each active controller in turn (B23).
  */
 export const partitionsPerPlanMax = 10_000;
-/** Of those, what is planned before others may have their turn: some five milliseconds. */
+/** The number of partitions planned before yielding to the event loop (about 5 ms of work). */
 export const partitionsPerStepMax = 2_000;
 /**
- * Partitions that change in one plan where a broker comes or goes. The rest follows in plans of
- * their own, so that no node has to replay more in one turn of its event loop.
+ * The maximum number of leader and ISR changes in one plan when a broker joins or leaves, or when
+ * leaders are elected in bulk. The rest follows in further plans, which bounds what a node replays
+ * in one event-loop tick.
  */
 export const changesPerPlanMax = 1_000;
-/** Leaders that one plan elects wherever it is needed, as in Kafka; here, too, the rest follows. */
-export const electionsPerPlanMax = 1_000;
-/** Names in one request that changes topics: each costs a look and a line of the answer (B23). */
-export const topicsPerPlanMax = 10_000;
-/**
- * Brokers that may be registered, fenced ones too. Each is in the memory of every node, and may
- * bring a hundred directories and endpoints.
- */
+/** The maximum number of topics or config changes in one request (B23). */
+export const itemsPerRequestMax = 10_000;
+/** The maximum number of registered brokers, including fenced ones. Every node holds them all. */
 export const registeredBrokersMax = 1_000;
-/** Configuration changes in one request. */
-export const configChangesPerPlanMax = 10_000;
 /**
- * Characters of the lists that one request adds to or takes from, and of the items that it names:
- * each edit reads and writes a whole list, also one that thousands of topics only inherit (B23).
+ * The maximum total length, in characters, of the lists and items that one request appends to or
+ * subtracts from. Each edit rewrites a whole list, even one that the topic only inherits (B23).
  */
 export const editedLengthPerPlanMax = 1 << 20;
-/** As in Kafka: a partition's directory name must fit into a file name. */
+/** Kafka's limit, which keeps a partition's directory name within the file name limit. */
 export const topicNameLengthMax = 249;
-/** Ids that a broker is given at once (I29). What it has not used when it stops is never used. */
+/** The number of producer ids allocated at a time. Ids unused at shutdown are skipped (I29). */
 export const producerIdsPerBlock = 1_000;
-/** Fields of an unreadable value that an error message repeats. */
-export const shownFieldsMax = 4;
 
 /** Topics, partitions or configs that one forwarded command may list. */
 export const forwardedEntriesMax = 10_000;

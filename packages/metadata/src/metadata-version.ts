@@ -1,16 +1,16 @@
 import type { Image } from "./image.ts";
 import type { MetadataRecord, RecordKind } from "./records.ts";
 
-// A node stops at a record kind that it does not know: to pass it over would be to lose it. So a
-// cluster that is upgraded node by node must not see a new kind before all its nodes read it. Its
-// finalized level of `metadata.version` says which kinds may be written (KIP-584, KIP-778). Levels
-// only rise, since records of the newer kinds may be in the log.
+// A node stops when it reads an unknown record kind, because skipping the record would lose
+// metadata. During a rolling upgrade, a new kind must therefore not be written until all nodes can
+// read it. The finalized `metadata.version` determines which kinds may be written (KIP-584,
+// KIP-778). It can never be lowered, because the log may already contain newer records.
 
 const feature = "metadata.version";
 
 /**
- * From which level on a kind may be written. A new kind gets the level after the newest one here;
- * whoever plans it asks for the finalized level, and does as before while that is lower.
+ * The lowest level at which each record kind may be written. Give a new kind the next unused level.
+ * Its planner must check the finalized level and keep the old behaviour below that level.
  */
 export const levelOfKind: Readonly<Record<RecordKind, number>> = {
   brokerRegistered: 1,
@@ -39,17 +39,17 @@ export const newestMetadataVersion = Math.max(
   ...Object.values(levelOfKind),
 );
 
-/** The finalized level; 1 where none was, as in every log that 0.1 wrote. */
+/** Returns the finalized level, which is 1 until a level has been finalized. */
 export function metadataVersionOf({ features }: Image): number {
   return features.get(feature) ?? 1;
 }
 
-/** What a node reads that does not say so: 0.1 did not. */
+/** Returns the highest level that a node supports. A node that reports none supports level 1. */
 export function supportedLevelOf(node: { readonly supportedLevel?: number | undefined }): number {
   return node.supportedLevel || 1;
 }
 
-/** The record that finalizes `level`. */
+/** Returns the record that finalizes `level`. */
 export function metadataVersionRecord(level: number) {
   return { kind: "featureLevel", v: 1, feature, level } as const;
 }
@@ -70,12 +70,12 @@ export function checkConfigLevel(record: MetadataRecord, image: Image): string |
   );
 }
 
-/** Why a record of that kind may not be written yet, or null. */
+/** Returns why the finalized level does not allow this record kind, or null if it does. */
 export function checkRecordLevel(kind: RecordKind, image: Image): string | null {
   const finalized = metadataVersionOf(image);
   if (levelOfKind[kind] <= finalized) return null;
   return (
     `${kind} needs metadata.version ${levelOfKind[kind]}, and the cluster has finalized ` +
-    `${finalized}: once every node is upgraded, \`sordini cluster finalize\``
+    `${finalized}: upgrade every node, then run \`sordini cluster finalize\``
   );
 }

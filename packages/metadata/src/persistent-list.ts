@@ -1,10 +1,11 @@
-// A list that never changes and only grows at its end: `setAll` and `append` return a new list
-// that shares all pages but those that they touch. For what is numbered without gaps, as a topic's
-// partitions are: a PersistentMap of the same takes several times the memory and the time.
-
+/**
+ * An immutable list. `setAll` and `append` return a new list that shares all untouched pages with
+ * the old one. For densely numbered items such as a topic's partitions, it needs a fraction of the
+ * memory and time of a PersistentMap.
+ */
 export class PersistentList<V> {
   readonly size: number;
-  /** All full but the last, so that equal lists are equal in every part. */
+  /** Every page except the last is full, so equal lists have the same structure. */
   readonly pages: readonly (readonly V[])[];
 
   private constructor(size: number, pages: readonly (readonly V[])[]) {
@@ -16,7 +17,7 @@ export class PersistentList<V> {
     return new PersistentList<V>(0, []);
   }
 
-  /** Undefined where there is none, also for what is no index. */
+  /** Returns the value at `index`, or undefined if the index is invalid. */
   get(index: number): V | undefined {
     return this.pages[Math.floor(index / pageSize)]?.[index % pageSize];
   }
@@ -25,14 +26,15 @@ export class PersistentList<V> {
     return this.get(index) !== undefined;
   }
 
-  /** With other values at indexes that the list has; RangeError for any other index. */
+  /** Returns a list with the given values replaced. Throws RangeError for an invalid index. */
   setAll(changes: Iterable<readonly [number, V]>): PersistentList<V> {
     const pages = [...this.pages];
     for (const [index, value] of changes) {
       if (!this.has(index)) throw new RangeError(`index ${index} of ${this.size}`);
       const at = Math.floor(index / pageSize);
       const shared = this.pages[at] as readonly V[];
-      const page = pages[at] === shared ? [...shared] : (pages[at] as V[]); // copied once
+      // Each page is copied only once.
+      const page = pages[at] === shared ? [...shared] : (pages[at] as V[]);
       page[index % pageSize] = value;
       pages[at] = page;
     }
@@ -43,15 +45,15 @@ export class PersistentList<V> {
     if (values.length === 0) return this;
     const pages = [...this.pages];
     const open = this.size % pageSize === 0 ? [] : (pages.pop() ?? []);
-    const room = pageSize - open.length;
-    pages.push([...open, ...values.slice(0, room)]);
-    for (let from = room; from < values.length; from += pageSize) {
+    const freeSlots = pageSize - open.length;
+    pages.push([...open, ...values.slice(0, freeSlots)]);
+    for (let from = freeSlots; from < values.length; from += pageSize) {
       pages.push(values.slice(from, from + pageSize));
     }
     return new PersistentList<V>(this.size + values.length, pages);
   }
 
-  /** In order. */
+  /** Returns all values in order. */
   values(): V[] {
     const values: V[] = [];
     for (const page of this.pages) values.push(...page);
@@ -59,5 +61,5 @@ export class PersistentList<V> {
   }
 }
 
-/** What a change of one value copies, and the share of the pages that it copies as well. */
+/** Changing one value copies one page of this size, plus the array of pages. */
 const pageSize = 64;

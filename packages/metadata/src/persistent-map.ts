@@ -1,8 +1,8 @@
-// A hash map that never changes: `set` and `delete` return a new map that shares all but the
-// O(log32 n) nodes on the path to the key. It is Bagwell's hash array mapped trie: each node looks
-// at five bits of the key's hash, and a bitmap says which of the 32 slots are filled. Copying one
-// topic instead was the simpler alternative, but one topic may hold all of a cluster's partitions.
-
+/**
+ * An immutable hash map. `set` and `delete` return a new map that shares everything except the
+ * O(log32 n) nodes on the path to the key. It is a hash array mapped trie (Bagwell): each level
+ * consumes five bits of the hash, and a bitmap marks which of a node's 32 slots are filled.
+ */
 export class PersistentMap<K extends string | number, V> implements Iterable<Entry<K, V>> {
   readonly size: number;
   readonly root: Node<K, V>;
@@ -33,11 +33,11 @@ export class PersistentMap<K extends string | number, V> implements Iterable<Ent
   }
 
   /**
-   * As `set` of one entry after the other, but all go down together: each node on their paths is
-   * made once, whole, and a map of thousands takes a fraction of the time.
+   * Sets all entries. The result equals that of repeated `set` calls, but each affected node is
+   * built only once, which is much faster for thousands of entries.
    */
   setAll(entries: readonly Entry<K, V>[]): PersistentMap<K, V> {
-    if (entries.length < togetherMin) {
+    if (entries.length < bulkInsertMin) {
       return entries.reduce<PersistentMap<K, V>>((map, [key, value]) => map.set(key, value), this);
     }
     const { root } = this;
@@ -54,7 +54,7 @@ export class PersistentMap<K extends string | number, V> implements Iterable<Ent
     return new PersistentMap<K, V>(this.size - 1, root);
   }
 
-  /** In an order that depends on the keys' hashes: sort before it reaches a record or a message. */
+  /** Iterates in hash order. Sort the entries before they go into a record or a message. */
   [Symbol.iterator](): IterableIterator<Entry<K, V>> {
     return this.#entries().values();
   }
@@ -67,7 +67,7 @@ export class PersistentMap<K extends string | number, V> implements Iterable<Ent
     return this.#entries().map((entry) => entry[0]);
   }
 
-  /** An array, since a generator that delegates from level to level takes five times as long. */
+  /** Collects into an array, because nested generators are five times slower. */
   #entries(): Entry<K, V>[] {
     const entries: Entry<K, V>[] = [];
     collect(this.root, entries);
@@ -76,7 +76,7 @@ export class PersistentMap<K extends string | number, V> implements Iterable<Ent
 }
 
 type Entry<K, V> = readonly [K, V];
-/** All entries of one hash: nearly always one. */
+/** The entries that share one hash. There is almost always exactly one. */
 type Leaf<K, V> = readonly Entry<K, V>[];
 type Slot<K, V> = Node<K, V> | Leaf<K, V>;
 interface Node<K, V> {
@@ -91,8 +91,8 @@ interface Insertion<K, V> {
 }
 
 const bitsPerLevel = 5;
-/** A few entries are cheaper one after the other. */
-const togetherMin = 4;
+/** Below this number of entries, individual `set` calls are faster than a bulk insert. */
+const bulkInsertMin = 4;
 
 function find<K extends string | number, V>(
   root: Node<K, V>,
@@ -121,18 +121,18 @@ function insert<K extends string | number, V>(
   return { bitmap: node.bitmap, slots: node.slots.with(index, merge(present, deeper)) };
 }
 
-/** Two leaves of different keys go down together until their hashes part. */
+/** Inserts into an occupied slot. Two leaves are pushed down until their hashes differ. */
 function merge<K extends string | number, V>(
   present: Slot<K, V>,
   inserted: Insertion<K, V>,
 ): Slot<K, V> {
   if ("bitmap" in present) return insert(present, inserted);
-  if (hashOfLeaf(present) === inserted.hash) return joined(present, inserted.leaf);
+  if (hashOfLeaf(present) === inserted.hash) return addToLeaf(present, inserted.leaf);
   return insert(wrap(present, inserted.depth), inserted);
 }
 
-/** Both, and of two entries of one key the later. */
-function joined<K extends string | number, V>(
+/** Adds an entry to a leaf, replacing any entry with the same key. */
+function addToLeaf<K extends string | number, V>(
   present: Leaf<K, V>,
   [entry]: Leaf<K, V>,
 ): Leaf<K, V> {
@@ -172,7 +172,7 @@ function insertAll<K extends string | number, V>(
   return { bitmap, slots };
 }
 
-/** What stands in one slot: a leaf where all hashes are one, else a node. */
+/** Returns the new content of one slot: a leaf if all hashes are equal, otherwise a node. */
 function mergeAll<K extends string | number, V>(
   present: Slot<K, V> | undefined,
   insertions: Insertions<K, V>,
@@ -190,7 +190,7 @@ function mergeAll<K extends string | number, V>(
     return insertAll(wrap(present, depth), insertions, count);
   }
   let leaf: Leaf<K, V> = present ?? [];
-  for (const { entry } of items) leaf = joined(leaf, [entry]);
+  for (const { entry } of items) leaf = addToLeaf(leaf, [entry]);
   count.added += leaf.length - (present?.length ?? 0);
   return leaf;
 }
@@ -207,7 +207,7 @@ function wrap<K extends string | number, V>(
   return { bitmap: bitOf(hashOfLeaf(leaf) >>> depth), slots: [leaf] };
 }
 
-/** What is left of `slot` without the key. A node with one leaf becomes that leaf. */
+/** Returns `slot` without the key. A node that is left with one leaf collapses into that leaf. */
 function remove<K extends string | number, V>(
   slot: Slot<K, V>,
   { hash, key }: { hash: number; key: K },
@@ -235,7 +235,7 @@ function bitOf(hash: number): number {
   return 1 << (hash & 31);
 }
 
-/** How many slots before the one of `bit` are filled. */
+/** Returns the position of `bit` in `node.slots`, which is the number of filled slots below it. */
 function indexOf<K, V>(node: Node<K, V>, bit: number): number {
   return countBits(node.bitmap & (bit - 1));
 }
@@ -246,7 +246,9 @@ function countBits(word: number): number {
   return Math.imul((fours + (fours >>> 4)) & 0x0f0f_0f0f, 0x0101_0101) >>> 24;
 }
 
-/** FNV-1a with a final mix for text; a small integer is its own hash, so dense keys stay dense. */
+/**
+ * Hashes text with FNV-1a and a final mix. An integer is its own hash, so dense keys stay dense.
+ */
 function hashOf(key: string | number): number {
   if (typeof key === "number") return key >>> 0;
   let hash = 0x811c_9dc5;

@@ -1,28 +1,27 @@
 import { assert, type NodeId, type Rng, shuffled } from "@sordini/base";
 
-// Which brokers hold a partition's replicas. Each choice takes the best broker for that replica by
-// a list of rules, the first that tells two brokers apart decides, and chance decides last. Kafka
-// walks racks and brokers in stripes instead; that is as even while all racks have one size, and
-// less even when they do not.
+// Replica placement. For each replica, the brokers are ranked by a list of criteria in order of
+// priority, and ties are broken at random. Kafka instead assigns racks and brokers round-robin,
+// which is equally balanced if all racks have the same size, and less balanced otherwise.
 
 export interface PlacementBroker {
   readonly brokerId: NodeId;
   readonly rack: string | null;
-  /** May lead and join an ISR at once. Others are taken only when there are too few of these. */
+  /** True if the broker can lead and join an ISR now. Other brokers are only a last resort. */
   readonly live: boolean;
 }
 
 export interface PlacementRequest {
   readonly partitions: number;
-  /** At most the number of brokers, of which one at least is live. */
+  /** It must not exceed the number of brokers, and at least one broker must be live. */
   readonly replicationFactor: number;
   readonly rng: Rng;
 }
 
 /**
- * Replicas for each partition; the first leads. No broker twice in a partition, racks shared as
- * little as possible, leaders and replicas spread evenly over this request. Same seed, same
- * placement.
+ * Returns the replicas of each partition, with the leader first. The replicas of a partition are on
+ * different brokers and, as far as possible, in different racks. Leaders and replicas are balanced
+ * within this request. The result is deterministic for a given seed.
  */
 export function placeReplicas(
   brokers: readonly PlacementBroker[],
@@ -47,7 +46,7 @@ export function placeReplicas(
   });
 }
 
-/** How many replicas and leaders each broker got so far in this request. */
+/** The number of replicas and leaders that each broker has received in this request. */
 class Load {
   readonly #leaders = new Map<NodeId, number>();
   readonly #replicas = new Map<NodeId, number>();
@@ -69,7 +68,7 @@ class Load {
   }
 }
 
-/** Compared in order; less is better. Three numbers each: they are made for every choice. */
+/** Costs are compared in order, and lower is better. A fixed-size tuple is cheap to allocate. */
 type Costs = (broker: PlacementBroker) => readonly [number, number, number];
 
 function leaderCosts(load: Load): Costs {

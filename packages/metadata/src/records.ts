@@ -1,12 +1,12 @@
 import type { BrokerEpoch, DirectoryId, Epoch, NodeId, TopicId, Uuid } from "@sordini/base";
 import type { ConfigResourceType } from "@sordini/configs";
 
-// What the metadata log says. A Raft entry carries one atomic batch of these (codec.ts); `replay`
-// turns them into an image. A record states facts, never intentions: whoever replays the same
-// records reaches the same image, without a clock, a rule or a default of its own.
+// The records of the metadata log. Each Raft entry carries one atomic batch of them (codec.ts), and
+// `replay` turns them into an image. A record states the result of a decision, so every node that
+// replays the same records reaches the same image, regardless of its clock or its settings.
 //
-// `v` is the version of a kind's layout. A new field that old readers may ignore keeps the version;
-// a change in meaning raises it.
+// `v` is the version of a kind's layout. Adding a field that older nodes can ignore keeps the
+// version, and changing the meaning of a field increments it.
 
 export type MetadataRecord =
   | BrokerRegistered
@@ -34,21 +34,21 @@ export interface BrokerRegistered {
   readonly kind: "brokerRegistered";
   readonly v: 1;
   readonly brokerId: NodeId;
-  /** Larger than every broker epoch given before, to any broker. */
+  /** It is greater than every epoch previously assigned to any broker. */
   readonly brokerEpoch: BrokerEpoch;
-  /** Random for each start of the process. */
+  /** A random id for each start of the process. */
   readonly incarnationId: Uuid;
   readonly directoryIds: readonly DirectoryId[];
   readonly endpoints: readonly BrokerEndpoint[];
   readonly rack: string | null;
-  /** A fenced broker leads nothing and joins no ISR. Brokers register fenced. */
+  /** A fenced broker cannot lead partitions or join an ISR. Every broker registers as fenced. */
   readonly fenced: boolean;
   readonly inControlledShutdown: boolean;
-  /** The highest level of metadata.version that it reads; left out by 0.1, which reads 1. */
+  /** The highest metadata.version that the broker supports. It defaults to 1. */
   readonly supportedLevel?: number;
 }
 
-/** What is left out stays as it was. */
+/** Updates a broker's registration. Absent fields keep their values. */
 export interface BrokerChanged {
   readonly kind: "brokerChanged";
   readonly v: 1;
@@ -66,14 +66,14 @@ export interface BrokerUnregistered {
   readonly brokerEpoch: BrokerEpoch;
 }
 
-/** Only in snapshots: the newest broker epoch, whose owner may be unregistered by now. */
+/** Preserves the highest broker epoch in a snapshot, even if that broker was unregistered. */
 export interface BrokerEpochGiven {
   readonly kind: "brokerEpochGiven";
   readonly v: 1;
   readonly lastBrokerEpoch: BrokerEpoch;
 }
 
-/** Its partitions follow as records of their own. */
+/** Creates a topic. Its partitions follow as separate records. */
 export interface TopicRecord {
   readonly kind: "topic";
   readonly v: 1;
@@ -82,21 +82,19 @@ export interface TopicRecord {
   readonly internal: boolean;
 }
 
-/** What the controller decides about one partition. */
+/** The replicas, ISR and leader of one partition. */
 export interface PartitionState {
   readonly topicId: TopicId;
   readonly partition: number;
   /** In order of preference: the first is the preferred leader. */
   readonly replicas: readonly NodeId[];
-  /** Sorted. Invariant: a subset of `replicas`, never empty. */
+  /** The in-sync replicas, sorted. They are always a non-empty subset of `replicas`. */
   readonly isr: readonly NodeId[];
-  /** -1: none. Invariant: otherwise a member of `isr`. */
+  /** A member of `isr`, or -1 if the partition has no leader. */
   readonly leader: NodeId;
-  /** Grows by one with each change of `leader`, also to -1. */
+  /** Incremented on each change of `leader`, including a change to -1. */
   readonly leaderEpoch: Epoch;
-  /**
-   * Grows by one with each change of anything here: what AlterPartition compares (KIP-497, I19).
-   */
+  /** Incremented on every change. AlterPartition uses it for compare-and-set (KIP-497, I19). */
   readonly partitionEpoch: number;
 }
 
@@ -110,7 +108,7 @@ export interface PartitionChanged extends Omit<PartitionState, "replicas"> {
   readonly v: 1;
 }
 
-/** Takes the topic's partitions and configs along. */
+/** Deletes a topic together with its partitions and configs. */
 export interface TopicRemoved {
   readonly kind: "topicRemoved";
   readonly v: 1;
@@ -128,18 +126,18 @@ export interface ConfigSet {
   readonly v: 1;
   readonly resource: ConfigResource;
   readonly key: string;
-  /** Null: back to the default. */
+  /** Null resets the key to its default. */
   readonly value: string | null;
 }
 
-/** Every producer id below `nextProducerId` is given away (I29). */
+/** Marks all producer ids below `nextProducerId` as allocated (I29). */
 export interface ProducerIdsGiven {
   readonly kind: "producerIdsGiven";
   readonly v: 1;
   readonly nextProducerId: number;
 }
 
-/** The cluster has finalized `feature` at `level`; 0 removes it. */
+/** Finalizes `feature` at `level`. Level 0 removes the feature. */
 export interface FeatureLevel {
   readonly kind: "featureLevel";
   readonly v: 1;

@@ -23,8 +23,8 @@ import type {
 } from "./records.ts";
 
 /**
- * The image after `record`. It cannot refuse: a record that does not fit has been planned by a bug
- * or read from a damaged log, and stops the process before the damage spreads (B25).
+ * Returns the image after `record`. Replay cannot reject a record. An inconsistent record means a
+ * planning bug or a corrupt log, so an assertion stops the process before the error spreads (B25).
  */
 export function replay(image: Image, record: MetadataRecord): Image {
   switch (record.kind) {
@@ -36,7 +36,7 @@ export function replay(image: Image, record: MetadataRecord): Image {
       brokerWithEpoch(image, record);
       return { ...image, brokers: image.brokers.delete(record.brokerId) };
     case "brokerEpochGiven":
-      assert(record.lastBrokerEpoch >= image.lastBrokerEpoch, "broker epochs went back");
+      assert(record.lastBrokerEpoch >= image.lastBrokerEpoch, "the last broker epoch decreased");
       return { ...image, lastBrokerEpoch: record.lastBrokerEpoch };
     case "topic":
       return replayTopic(image, record);
@@ -49,7 +49,7 @@ export function replay(image: Image, record: MetadataRecord): Image {
     case "configSet":
       return replayConfigSet(image, record);
     case "producerIdsGiven":
-      assert(record.nextProducerId > image.nextProducerId, "producer ids were given twice (I29)");
+      assert(record.nextProducerId > image.nextProducerId, "producer ids were allocated twice (I29)");
       return { ...image, nextProducerId: record.nextProducerId };
     case "featureLevel":
       return { ...image, features: withFeature(image, record) };
@@ -58,23 +58,25 @@ export function replay(image: Image, record: MetadataRecord): Image {
   }
 }
 
-/** As `replay` of one record after the other. */
+/** Replays the records in order. It is faster than calling `replay` for each one. */
 export function replayAll(image: Image, records: readonly MetadataRecord[]): Image {
   let after = image;
-  for (const run of runsOf(records)) after = replayRun(after, run);
+  for (const group of groupRecords(records)) after = replayGroup(after, group);
   return after;
 }
 
-/** Replays one of `runsOf`. */
-export function replayRun(image: Image, run: readonly MetadataRecord[]): Image {
-  const first = run[0] as MetadataRecord;
-  if (first.kind === "partition") return replayPartitions(image, run as PartitionRecord[]);
+/** Replays one group returned by `groupRecords`. */
+export function replayGroup(image: Image, group: readonly MetadataRecord[]): Image {
+  const first = group[0] as MetadataRecord;
+  if (first.kind === "partition") return replayPartitions(image, group as PartitionRecord[]);
   if (first.kind !== "partitionChanged") return replay(image, first);
-  return replayPartitionChanges(image, run as PartitionChanged[]);
+  return replayPartitionChanges(image, group as PartitionChanged[]);
 }
 
-/** The records in order: new or changed partitions of one topic together, any other alone. */
-export function* runsOf(
+/**
+ * Groups consecutive partition records of one kind and topic. Any other record is its own group.
+ */
+export function* groupRecords(
   records: readonly MetadataRecord[],
 ): Generator<readonly MetadataRecord[], void> {
   for (let from = 0; from < records.length; ) {
@@ -122,13 +124,13 @@ function brokerWithEpoch(
 ): BrokerImage {
   const broker = image.brokers.get(brokerId);
   assert(broker !== undefined, `broker ${brokerId} is not registered`);
-  assert(broker.brokerEpoch === brokerEpoch, `broker ${brokerId} has another epoch`);
+  assert(broker.brokerEpoch === brokerEpoch, `broker ${brokerId} has a different epoch`);
   return broker;
 }
 
 function replayTopic(image: Image, { topicId, name, internal }: TopicRecord): Image {
-  assert(!image.topics.has(topicId), `topic id ${topicId} is taken (I46)`);
-  assert(!image.topicIds.has(name), `topic name ${name} is taken`);
+  assert(!image.topics.has(topicId), `topic id ${topicId} is already in use (I46)`);
+  assert(!image.topicIds.has(name), `topic name ${name} is already in use`);
   const topic: TopicImage = { topicId, name, internal, partitions: PersistentList.empty() };
   return {
     ...image,
@@ -149,7 +151,7 @@ function withColliding(
   return names.length > 0 ? collidingNames.set(key, names) : collidingNames.delete(key);
 }
 
-/** New partitions of one topic, which go in together: a topic may have thousands. */
+/** Adds new partitions of one topic in bulk, because a topic may have thousands. */
 function replayPartitions(image: Image, records: readonly PartitionRecord[]): Image {
   const { topicId } = records[0] as PartitionRecord;
   const topic = topicWithId(image, topicId);
@@ -183,13 +185,17 @@ function replayPartitions(image: Image, records: readonly PartitionRecord[]): Im
   };
 }
 
-/** Field by field, and with the topic's own id: a spread, and a text for each, cost far more. */
+/**
+ * Copies the fields explicitly, which is faster than a spread, and shares the topic's id string.
+ */
 function stateOf(record: PartitionRecord, topicId: TopicId): PartitionState {
   const { partition, replicas, isr, leader, leaderEpoch, partitionEpoch } = record;
   return { topicId, partition, replicas, isr, leader, leaderEpoch, partitionEpoch };
 }
 
-/** Changes within one topic, which is copied once: a broker that dies may change thousands. */
+/**
+ * Applies changes to one topic with a single copy, because a broker failure can cause thousands.
+ */
 function replayPartitionChanges(image: Image, records: readonly PartitionChanged[]): Image {
   const topic = topicWithId(image, (records[0] as PartitionChanged).topicId);
   const changed = new Map<number, PartitionState>();
@@ -224,16 +230,16 @@ function topicWithId(image: Image, topicId: TopicId): TopicImage {
 }
 
 function assertConsistent(state: PartitionState): void {
-  const wrong = findInconsistency(state);
-  assert(wrong === null, wrong ?? ""); // the sentence is made for the one that is wrong only
+  const problem = findInconsistency(state);
+  assert(problem === null, problem ?? "");
 }
 
 function findInconsistency({ replicas, isr, leader }: PartitionState): string | null {
-  if (!replicas.every(isFirstMention)) return `replicas ${replicas.join()} name a broker twice`;
+  if (!replicas.every(isFirstMention)) return `replicas ${replicas.join()} contain a duplicate`;
   if (isr.length === 0) return "the last in-sync replica was removed (I16)";
   let before = -1;
   for (const member of isr) {
-    if (!replicas.includes(member)) return `ISR member ${member} is no replica`;
+    if (!replicas.includes(member)) return `ISR member ${member} is not a replica`;
     if (before >= member) return `ISR ${isr.join()} is not sorted`;
     before = member;
   }

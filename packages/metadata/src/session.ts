@@ -10,11 +10,10 @@ import type {
   Uuid,
 } from "@sordini/base";
 
-// The values of a broker's session with the active controller: registration and heartbeats go up,
-// the committed metadata log comes down. Controller and broker both speak them; a transport carries
-// them.
+// The messages of a broker's session with the active controller. The broker sends its registration
+// and heartbeats, and the controller sends the committed metadata log.
 
-/** A failure that may know the active controller (-1: unknown). */
+/** A failure together with the id of the active controller, which is -1 if unknown. */
 export interface Redirect extends Failure {
   readonly controllerId: NodeId;
   /** Where that controller listens. Only a rejected session carries it. */
@@ -24,7 +23,7 @@ export interface Redirect extends Failure {
 export interface Registration {
   readonly clusterId: Uuid;
   readonly brokerId: NodeId;
-  /** Random for each start of the process. */
+  /** A random id for each start of the process. */
   readonly incarnationId: Uuid;
   readonly directoryIds: readonly DirectoryId[];
   readonly endpoints: readonly {
@@ -35,11 +34,11 @@ export interface Registration {
   readonly rack: string | null;
   readonly wasCleanShutdown: boolean;
   readonly metadataOffset: Offset;
-  /** Of this incarnation's earlier session; -1 for the first. */
+  /** The epoch of this incarnation's previous session, or -1 for its first session. */
   readonly previousBrokerEpoch: BrokerEpoch;
-  /** The newest under which any of the log directories was registered; 0 for new ones (B25). */
+  /** The highest broker epoch recorded in the log directories, or 0 if they are new (B25). */
   readonly recordedBrokerEpoch: BrokerEpoch;
-  /** The highest level of metadata.version that it reads; 0.1 leaves it out, and reads 1. */
+  /** The highest metadata.version that the broker supports. It defaults to 1. */
   readonly supportedLevel?: number;
 }
 
@@ -56,7 +55,7 @@ export interface SessionAccepted {
   readonly heartbeatIntervalMs: Millis;
 }
 
-/** One committed entry of the metadata log: an atomic batch of records in the codec's form. */
+/** One committed entry of the metadata log, which holds one encoded batch of records. */
 export interface CommittedEntry {
   readonly offset: Offset;
   readonly epoch: number;
@@ -66,7 +65,7 @@ export interface CommittedEntry {
 export interface HeartbeatReply {
   readonly fenced: boolean;
   readonly mayShutDown: boolean;
-  /** While it shuts down; otherwise 0: to count them at each heartbeat would cost their number. */
+  /** The partitions that the broker still leads. It is only computed during a shutdown, else 0. */
   readonly leadershipsLeft: number;
   /** The voters whose endpoints are in the Raft log; absent or empty before metadata.version 2. */
   readonly voters?: readonly ControllerAddress[];
@@ -78,33 +77,33 @@ export interface QuorumDescription {
   readonly highWatermark: Offset;
   readonly voters: readonly QuorumReplica[];
   readonly observers: readonly QuorumReplica[];
-  /** How many controllers the leader's `controller.quorum.voters` lists; 0 from older versions. */
+  /** The number of controllers in the leader's `controller.quorum.voters`, or 0 if unknown. */
   readonly configuredVoterCount: number;
 }
 
 export interface QuorumReplica {
   readonly nodeId: NodeId;
   readonly directoryId: DirectoryId;
-  /** Where it listens, as far as the leader knows. */
+  /** The replica's endpoint, or null if the leader does not know it. */
   readonly endpoint: Endpoint | null;
   readonly logEnd: Offset;
-  /** Milliseconds since the leader last heard of it; 0 for the leader itself, -1 for never. */
+  /** Milliseconds since its last response to the leader; 0 for the leader itself, -1 for never. */
   readonly lastContactMs: Millis;
-  /** Milliseconds since it last held the leader's whole log; -1 for never. */
+  /** Milliseconds since it was last fully caught up with the leader; -1 for never. */
   readonly lastCaughtUpMs: Millis;
 }
 
-/** One controller as a voter: the node, and the directory that it votes with (KIP-853). */
+/** The identity of a voter: its node id and the id of its metadata directory (KIP-853). */
 export interface QuorumVoter {
   readonly nodeId: NodeId;
   readonly directoryId: DirectoryId;
 }
 
-/** One change of the controllers' voters. No metadata record: it lives in the Raft log only. */
+/** A change to the voter set. It is stored as a Raft control entry, not as a metadata record. */
 export interface QuorumChange {
   readonly kind: "addVoter" | "removeVoter";
   readonly peer: QuorumVoter;
-  /** If there are any, a controller is added only if it advertises one of these endpoints. */
+  /** If this is not empty, a controller is added only if it advertises one of these endpoints. */
   readonly expectedEndpoints?: readonly Endpoint[];
 }
 

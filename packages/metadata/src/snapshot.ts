@@ -3,9 +3,9 @@ import { brokersOf, compareText, type Image, partitionsOf, topicsOf } from "./im
 import type { MetadataRecord } from "./records.ts";
 
 /**
- * The records that lead from `emptyImage` to `image`. Canonical: equal images give equal records in
- * the same order, whatever history led to them. Any prefix can be replayed, so a snapshot may be
- * cut into parts anywhere; only all parts together are the image (B25).
+ * Returns the records that lead from `emptyImage` to `image`. Equal images give the same records in
+ * the same order, regardless of their history. Every prefix can be replayed, so a snapshot can be
+ * split anywhere, but a node must not use the image until it has all parts (B25).
  */
 export function imageToRecords(image: Image): readonly MetadataRecord[] {
   return [...recordsOf(image)];
@@ -13,14 +13,14 @@ export function imageToRecords(image: Image): readonly MetadataRecord[] {
 
 export interface PartLimits {
   readonly recordsMax: number;
-  /** One record may be larger (B23). */
+  /** A part with a single record may exceed this size (B23). */
   readonly bytesMax: number;
 }
 
 /**
- * The same records in the codec's form, in parts, each made when it is asked for: an image never
- * changes, so it can be written down in many turns of an event loop while the log goes on. There is
- * at least one part; the last may be empty.
+ * Lazily encodes the records of `imageToRecords` in parts. The image is immutable, so encoding can
+ * span many event-loop ticks while the log grows. There is at least one part, and the last part may
+ * be empty.
  */
 export function* encodeImage(
   image: Image,

@@ -3,7 +3,7 @@ import type { CleanupPolicy } from "@sordini/configs";
 import { type ConfigDefaults, type TopicConfigKey, topicConfigValue } from "./effective-configs.ts";
 import type { Image } from "./image.ts";
 
-/** The settings of a topic that are in force, typed. -1 in a retention: no limit. */
+/** The effective settings of a topic. A retention value of -1 means no limit. */
 export interface TopicConfig {
   readonly cleanupPolicy: CleanupPolicy;
   readonly dirtyRatioMin: number;
@@ -15,9 +15,9 @@ export interface TopicConfig {
   readonly segmentBytes: number;
   readonly segmentMs: Millis;
   readonly maxMessageBytes: number;
-  /** How the leader packs what came in another way. */
+  /** The codec for stored batches. The leader recompresses batches that use another codec. */
   readonly compression: "producer" | "uncompressed" | "gzip" | "snappy" | "lz4" | "zstd";
-  /** Of that codec; null: it has none. */
+  /** The level for that codec, or null if the codec has no levels. */
   readonly compressionLevel: number | null;
   readonly timestampType: "CreateTime" | "LogAppendTime";
   readonly timestampBeforeMsMax: Millis;
@@ -28,14 +28,14 @@ export interface TopicConfig {
   readonly durability: "fsync" | "page-cache";
 }
 
-/** The settings in force for a topic, or for one that sets nothing when it does not exist. */
+/** Returns the effective settings of a topic. An unknown topic gets the defaults. */
 export function topicConfig(image: Image, topic: string, defaults: ConfigDefaults): TopicConfig {
   const value = <K extends TopicConfigKey>(key: K) =>
     topicConfigValue(image, { topic, key }, defaults);
   const compression = value("compression.type");
   const hasLevel = compression === "gzip" || compression === "zstd";
   // Syncing every batch satisfies any flush limit.
-  const asksForFlush =
+  const hasFlushLimit =
     Math.min(value("flush.messages"), value("flush.ms")) < Number.MAX_SAFE_INTEGER;
   return {
     cleanupPolicy: value("cleanup.policy"),
@@ -56,6 +56,6 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
     minInsyncReplicas: value("min.insync.replicas"),
     indexIntervalBytes: value("index.interval.bytes"),
     uncleanLeaderElection: value("unclean.leader.election.enable"),
-    durability: asksForFlush ? "fsync" : value("sordini.durability"),
+    durability: hasFlushLimit ? "fsync" : value("sordini.durability"),
   };
 }

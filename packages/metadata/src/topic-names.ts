@@ -4,35 +4,35 @@ import { topicNameLengthMax } from "./limits.ts";
 
 const internalTopics: ReadonlySet<string> = new Set(["__consumer_offsets", "__transaction_state"]);
 
-/** The metadata's own log, which is no topic of any cluster. */
+/** The name of the metadata log, which is reserved and is not a topic. */
 const metadataLog = "__cluster_metadata";
 
-/** Topics that the brokers write themselves; clients are told by a flag in the metadata. */
+/** Returns true for the topics that brokers write themselves. */
 export function isInternalTopic(name: string): boolean {
   return internalTopics.has(name);
 }
 
-/** INVALID_TOPIC_EXCEPTION unless `name` is one that Kafka allows; null when it is. */
+/** Returns INVALID_TOPIC_EXCEPTION if Kafka would reject the name, otherwise null. */
 export function checkTopicName(name: string): Failure | null {
-  if (name === "") return invalid("a topic name must not be empty");
-  if (name === "." || name === "..") return invalid(`a topic cannot be named "${name}"`);
-  if (name === metadataLog) return invalid(`"${metadataLog}" is the controllers' own log`);
+  if (name === "") return invalid("A topic name must not be empty");
+  if (name === "." || name === "..") return invalid(`A topic cannot be named "${name}"`);
+  if (name === metadataLog) return invalid(`"${metadataLog}" is reserved for the metadata log`);
   if (name.length > topicNameLengthMax) {
     return invalid(
-      `the topic name has ${name.length} characters, and may have ${topicNameLengthMax}`,
+      `The topic name has ${name.length} characters, but the maximum is ${topicNameLengthMax}`,
     );
   }
   const bad = /[^a-zA-Z0-9._-]/u.exec(name)?.[0];
   if (bad === undefined) return null;
   const shown = JSON.stringify(bad);
   return invalid(
-    `topic name ${quoted(name)} contains ${shown}: use letters, digits, ".", "_" and "-"`,
+    `Topic name ${quoted(name)} contains ${shown}: use letters, digits, ".", "_" and "-"`,
   );
 }
 
 /**
- * INVALID_TOPIC_EXCEPTION, in Kafka's words, when another topic has the same name in metrics, where
- * "." and "_" are one; null when none has.
+ * Returns INVALID_TOPIC_EXCEPTION if the name differs from an existing topic's only in "." and "_",
+ * otherwise null. Kafka rejects such names because they collide in metric names.
  */
 export function checkNameCollision(image: Image, name: string): Failure | null {
   const [other] = image.collidingNames.get(collisionName(name)) ?? [];
@@ -40,13 +40,23 @@ export function checkNameCollision(image: Image, name: string): Failure | null {
   return invalid(`Topic '${name}' collides with existing topic: ${other}`);
 }
 
-/** Whether a name may be the same as another one with "." and "_" as one character. */
+/** Returns true if the name contains "." or "_" and can therefore collide with another name. */
 export function hasCollisionCharacters(name: string): boolean {
   return /[._]/.test(name);
 }
 
 export function collisionName(name: string): string {
   return name.replaceAll(".", "_");
+}
+
+/** Formats a topic name from a request for a message, in single quotes as Kafka does. */
+export function quotedTopic(name: string): string {
+  return `'${quoted(name).slice(1, -1)}'`;
+}
+
+/** Returns the UNKNOWN_TOPIC_OR_PARTITION failure for a topic that does not exist. */
+export function unknownTopicName(name: string): Failure {
+  return failure("UNKNOWN_TOPIC_OR_PARTITION", `Topic ${quotedTopic(name)} does not exist.`);
 }
 
 function invalid(message: string): Failure {

@@ -3,16 +3,17 @@ import type { HardState, Index } from "./types.ts";
 
 interface Pending {
   readonly sequence: number;
-  /** The log's end when this unit was handed out, lowered by every later truncation. */
+  /** The last log index when the write was issued. A later truncation lowers it. */
   lastIndex: Index;
 }
 
 /**
- * What was handed to the disk and what it has confirmed.
+ * Tracks the writes that were issued to the disk and those that it has confirmed.
  *
- * Invariant B9: a confirmation claims only entries that were not truncated since. Suppose entries
- * 6 to 10 are on their way as unit 1, then 8 is truncated and a new 8 leaves as unit 2. When unit
- * 1 is confirmed, only 6 and 7 may count as synced, although the log again reaches 8.
+ * A confirmation covers only entries that have not been truncated since (B9). Suppose write 1 with
+ * entries 6 to 10 is in flight, the log is truncated from 8, and write 2 carries a new entry 8.
+ * When write 1 is confirmed, only entries 6 and 7 count as synced, although the log again reaches
+ * 8.
  */
 export class Disk {
   #hardState: HardState;
@@ -25,12 +26,12 @@ export class Disk {
     this.#hardState = recovered;
   }
 
-  /** The newest hard state, synced or on its way. */
+  /** The latest hard state, which may not be synced yet. */
   get hardState(): HardState {
     return this.#hardState;
   }
 
-  /** The unit that holds an unsynced hard state; 0 when it is synced. */
+  /** The sequence number of the write with an unsynced hard state, or 0 if there is none. */
   get hardStateGate(): number {
     return this.#hardStateSequence > this.#confirmed ? this.#hardStateSequence : 0;
   }
@@ -42,26 +43,26 @@ export class Disk {
     this.#hardState = next;
   }
 
-  /** A unit leaves for the disk; afterwards the log ends at `lastIndex`. Returns its sequence. */
-  handOut({ lastIndex, hardState }: { lastIndex: Index; hardState: boolean }): number {
+  /** Registers a write after which the log ends at `lastIndex`. Returns its sequence number. */
+  issueWrite({ lastIndex, hardState }: { lastIndex: Index; hardState: boolean }): number {
     this.#sequence += 1;
     this.#pending.push({ sequence: this.#sequence, lastIndex });
     if (hardState) this.#hardStateSequence = this.#sequence;
     return this.#sequence;
   }
 
-  /** The log was cut: whatever is on its way no longer covers entries beyond `lastIndex`. */
-  cutTo(lastIndex: Index): void {
-    for (const unit of this.#pending) unit.lastIndex = Math.min(unit.lastIndex, lastIndex);
+  /** Records a truncation: writes in flight no longer cover entries after `lastIndex`. */
+  truncateTo(lastIndex: Index): void {
+    for (const write of this.#pending) write.lastIndex = Math.min(write.lastIndex, lastIndex);
   }
 
-  /** The disk has all units up to `sequence`. Returns the log end that this proves, or null. */
+  /** Confirms all writes up to `sequence`. Returns the synced index, or null if nothing is new. */
   confirm(sequence: number): Index | null {
-    assert(sequence <= this.#sequence, `unit ${sequence} was never handed out`);
+    assert(sequence <= this.#sequence, `write ${sequence} was never issued`);
     if (sequence <= this.#confirmed) return null;
     this.#confirmed = sequence;
-    const covered = this.#pending.filter((unit) => unit.sequence <= sequence);
-    this.#pending = this.#pending.filter((unit) => unit.sequence > sequence);
-    return Math.max(...covered.map((unit) => unit.lastIndex));
+    const covered = this.#pending.filter((write) => write.sequence <= sequence);
+    this.#pending = this.#pending.filter((write) => write.sequence > sequence);
+    return Math.max(...covered.map((write) => write.lastIndex));
   }
 }

@@ -11,11 +11,12 @@ import type {
   Peer,
   SnapshotChunkReply,
 } from "./types.ts";
-import type { Work } from "./step-context.ts";
+import type { StepContext } from "./step-context.ts";
 
-// One follower in the eyes of its leader. It starts as a probe; the first append that fits makes it
-// replicate, where up to `appendsInFlightMax` appends travel at once; a rejection makes it a probe
-// again; and when the log no longer reaches back far enough, it gets the snapshot.
+// The leader's replication state for one follower. It starts in probe mode. The first accepted
+// append switches it to replicate mode, with up to `appendsInFlightMax` appends in flight, and a
+// rejection switches it back. If the follower needs compacted entries, it gets the snapshot
+// instead.
 
 export function createProgress(options: {
   readonly peer: Peer;
@@ -38,13 +39,13 @@ export function createProgress(options: {
   };
 }
 
-/** The follower holds our log up to `match`. */
-export function progressAccepted(work: Work, progress: Progress, reply: AppendAccepted): void {
+/** Records that the follower has the leader's log up to `reply.match`. */
+export function progressAccepted(context: StepContext, progress: Progress, reply: AppendAccepted): void {
   const { match } = reply;
-  assert(match <= work.state.log.last.index, `I8: ${match} acknowledged, beyond our log`);
+  assert(match <= context.state.log.last.index, `I8: ${match} acknowledged, beyond our log`);
   progress.match = Math.max(progress.match, match);
   progress.next = Math.max(progress.next, progress.match + 1);
-  noteCaughtUp(work, progress);
+  noteCaughtUp(context, progress);
   const { mode } = progress;
   switch (mode.kind) {
     case "probe":
@@ -59,10 +60,11 @@ export function progressAccepted(work: Work, progress: Progress, reply: AppendAc
 }
 
 /**
- * Catching up goes in rounds (thesis, 4.2.1): each ends when the follower holds what the log held
- * as the round began. Whoever ends rounds in less than an election timeout keeps up.
+ * Catch-up is measured in rounds (thesis, 4.2.1). A round ends when the follower has all entries
+ * that the leader had at its start. A follower keeps up if its rounds take less than an election
+ * timeout.
  */
-function noteCaughtUp({ state, now }: Work, progress: Progress): void {
+function noteCaughtUp({ state, now }: StepContext, progress: Progress): void {
   const { match, goal } = progress;
   if (match < goal.index) return;
   const { index } = state.log.last;
@@ -70,24 +72,24 @@ function noteCaughtUp({ state, now }: Work, progress: Progress): void {
   progress.goal = { index, setAt: now };
 }
 
-/** The follower does not hold what our append built on: go back by whole terms (5.3). */
-export function progressRejected(work: Work, progress: Progress, reply: AppendRejected): void {
-  const { log } = work.state;
+/** Handles a failed consistency check by moving `next` back, a whole term at a time (5.3). */
+export function progressRejected(context: StepContext, progress: Progress, reply: AppendRejected): void {
+  const { log } = context.state;
   const { prevIndex, hint } = reply;
-  // Before the first snapshot every log begins with nothing, which nobody can lack.
+  // Before the first snapshot, every log matches at index 0, so this rejection is meaningless.
   if (progress.mode.kind === "snapshot" || (prevIndex === 0 && log.snapshot.index === 0)) return;
   if (prevIndex <= progress.match) {
-    // It once acknowledged this. A late duplicate, or a log that lost its end: believing it costs a
-    // probe, not believing it would leave the follower stuck for ever (B22). What is committed
-    // stays so.
+    // The follower acknowledged this index earlier. Either the rejection is a late duplicate, or
+    // the follower has lost the end of its log. Trusting it costs one probe, while ignoring it
+    // could leave the follower stuck forever (B22). The commit index is not affected.
     progress.match = Math.min(progress.match, hint.index);
     progress.caughtUpAt = Number.NEGATIVE_INFINITY;
-    work.events.push({ kind: "followerRegressed", peer: progress.peer, match: progress.match });
+    context.events.push({ kind: "followerRegressed", peer: progress.peer, match: progress.match });
   } else if (progress.mode.kind === "probe" && prevIndex !== progress.next - 1) {
-    return; // The answer to an earlier probe.
+    return; // This is the response to an earlier probe.
   }
   if (prevIndex <= log.snapshot.index || hint.index < log.snapshot.index) {
-    startSnapshot(work, progress);
+    startSnapshot(context, progress);
     return;
   }
   progress.next = Math.max(progress.match, log.lastNotAbove(hint).index) + 1;
@@ -95,84 +97,83 @@ export function progressRejected(work: Work, progress: Progress, reply: AppendRe
 }
 
 export function progressChunkReply(
-  work: Work,
+  context: StepContext,
   progress: Progress,
   reply: SnapshotChunkReply,
 ): void {
   const { mode } = progress;
   if (mode.kind !== "snapshot" || reply.snapshot.index !== mode.snapshot.index) return;
   if (reply.position < 0) {
-    // It has all and loads. Should it forget (a crash, bytes that it cannot read), we start over.
+    // The follower is loading the snapshot. If it does not confirm in time, the transfer restarts.
     mode.position = -1;
     mode.waiting = true;
-    mode.retryAt = snapshotRetryAt(work);
+    mode.retryAt = snapshotRetryAt(context);
     return;
   }
-  // The position that we are waiting to get past: a late duplicate, whose answer would double the
-  // chunks in flight.
+  // This is a late duplicate. Responding to it would double the number of chunks in flight.
   if (mode.waiting && reply.position === mode.position) return;
   mode.position = reply.position;
   mode.waiting = false;
 }
 
-/** Sends whatever this follower may be sent now. */
-export function flushProgress(work: Work, progress: Progress, round: number): void {
-  const { state, now } = work;
+/** Sends the appends, snapshot chunk or heartbeat that are due for this follower. */
+export function flushProgress(context: StepContext, progress: Progress, round: number): void {
+  const { state, now } = context;
   if (progress.mode.kind !== "snapshot" && progress.next <= state.log.snapshot.index) {
-    startSnapshot(work, progress);
+    startSnapshot(context, progress);
   }
   if (
     progress.mode.kind === "snapshot" &&
     progress.mode.snapshot.index < state.log.snapshot.index
   ) {
-    startSnapshot(work, progress);
+    startSnapshot(context, progress);
   }
-  flushMode(work, progress, round);
+  flushMode(context, progress, round);
   const due = now >= progress.sentAt + state.options.heartbeatMs;
-  const commitIsNews = progress.mode.kind === "replicate" && progress.commitSent < state.commit;
-  if (due || commitIsNews || progress.roundSent < round) {
-    sendAppend(work, progress, { range: null, round });
+  const hasNewCommit = progress.mode.kind === "replicate" && progress.commitSent < state.commit;
+  if (due || hasNewCommit || progress.roundSent < round) {
+    sendAppend(context, progress, { range: null, round });
   }
 }
 
-function flushMode(work: Work, progress: Progress, round: number): void {
-  const { options, log } = work.state;
+function flushMode(context: StepContext, progress: Progress, round: number): void {
+  const { options, log } = context.state;
   const { mode } = progress;
   switch (mode.kind) {
     case "probe":
       if (mode.waiting) return;
       mode.waiting = true;
-      sendAppend(work, progress, { range: nextRange(work, progress), round });
+      sendAppend(context, progress, { range: nextRange(context, progress), round });
       return;
     case "replicate":
       while (mode.inFlight.length < options.appendsInFlightMax && progress.next <= log.last.index) {
-        const range = nextRange(work, progress) as IndexRange;
-        sendAppend(work, progress, { range, round });
+        const range = nextRange(context, progress) as IndexRange;
+        sendAppend(context, progress, { range, round });
         mode.inFlight.push(range.to);
         progress.next = range.to + 1;
       }
       return;
     case "snapshot":
-      flushSnapshot(work, progress, mode);
+      flushSnapshot(context, progress, mode);
   }
 }
 
-function nextRange(work: Work, { next }: Progress): IndexRange | null {
-  const { options, log } = work.state;
+function nextRange(context: StepContext, { next }: Progress): IndexRange | null {
+  const { options, log } = context.state;
   const to = Math.min(log.last.index, next + options.appendEntriesMax - 1);
   return to < next ? null : { from: next, to };
 }
 
 function sendAppend(
-  work: Work,
+  context: StepContext,
   progress: Progress,
   { range, round }: { readonly range: IndexRange | null; readonly round: number },
 ): void {
-  const { state, now } = work;
+  const { state, now } = context;
   const prev = previousOf(state, progress);
   const { commit } = state;
   const term = currentTerm(state);
-  work.send(progress.peer, { kind: "append", term, prev, commit, round, range });
+  context.send(progress.peer, { kind: "append", term, prev, commit, round, range });
   progress.sentAt = now;
   progress.commitSent = commit;
   progress.roundSent = round;
@@ -182,29 +183,29 @@ function previousOf(state: RaftState, { next, mode }: Progress): { index: Index;
   const { log } = state;
   const index = mode.kind === "snapshot" ? log.snapshot.index : next - 1;
   const term = log.termOf(index);
-  assert(term !== null, `the log does not reach back to ${index}`);
+  assert(term !== null, `index ${index} is not in the log`);
   return { index, term };
 }
 
-function startSnapshot(work: Work, progress: Progress): void {
-  const { snapshot } = work.state.log;
+function startSnapshot(context: StepContext, progress: Progress): void {
+  const { snapshot } = context.state.log;
   progress.next = snapshot.index + 1;
   progress.mode = { kind: "snapshot", snapshot, position: 0, waiting: false, retryAt: 0 };
 }
 
-function flushSnapshot(work: Work, progress: Progress, mode: SnapshotMode): void {
-  if (mode.waiting && work.now < mode.retryAt) return;
+function flushSnapshot(context: StepContext, progress: Progress, mode: SnapshotMode): void {
+  if (mode.waiting && context.now < mode.retryAt) return;
   mode.waiting = true;
-  mode.retryAt = snapshotRetryAt(work);
-  work.send(progress.peer, {
+  mode.retryAt = snapshotRetryAt(context);
+  context.send(progress.peer, {
     kind: "snapshotChunk",
-    term: currentTerm(work.state),
+    term: currentTerm(context.state),
     snapshot: mode.snapshot,
     position: Math.max(0, mode.position),
   });
 }
 
-// A chunk is larger than a heartbeat and is written before it is answered, so it gets more time.
-function snapshotRetryAt({ now, state }: Work): Millis {
+// A chunk is larger than a heartbeat and takes longer to process, so it gets a longer timeout.
+function snapshotRetryAt({ now, state }: StepContext): Millis {
   return now + state.options.electionTimeoutMs.max;
 }

@@ -4,7 +4,7 @@ import { currentTerm, isEligible, otherVoters } from "./state.ts";
 import { peerKey } from "./voters.ts";
 import type { Index, Term } from "./types.ts";
 
-/** What must not go back during a step. */
+/** The values that must not decrease during a step. */
 export interface Milestones {
   readonly term: Term;
   readonly commit: Index;
@@ -21,9 +21,7 @@ export function milestonesOf(state: RaftState): Milestones {
   };
 }
 
-/**
- * The cheap invariants of one node, after each step. Those of a cluster are the tests' business.
- */
+/** Checks the cheap invariants of one node after each step. Tests check those of the cluster. */
 export function checkInvariants(state: RaftState, before: Milestones): void {
   const { log, commit, deliveredIndex, role } = state;
   const term = currentTerm(state);
@@ -31,8 +29,8 @@ export function checkInvariants(state: RaftState, before: Milestones): void {
   assert(log.last.term <= term, `I2: the log is in term ${log.last.term}, the node in ${term}`);
   assert(commit >= before.commit, `I6: the commit index went back to ${commit}`);
   assert(commit <= log.last.index, `I5: commit ${commit} beyond the end ${log.last.index}`);
-  assert(deliveredIndex >= before.deliveredIndex, `B15: a page went back to ${deliveredIndex}`);
-  assert(deliveredIndex <= commit, `I7: handed out ${deliveredIndex}, committed is ${commit}`);
+  assert(deliveredIndex >= before.deliveredIndex, `B15: the delivered index went back to ${deliveredIndex}`);
+  assert(deliveredIndex <= commit, `I7: delivered ${deliveredIndex}, committed is ${commit}`);
   assert(log.snapshot.index >= before.snapshot, "I9: the log start went back");
   assert(log.snapshot.index <= deliveredIndex, "I9: a snapshot beyond what was applied");
   switch (role.kind) {
@@ -46,7 +44,7 @@ export function checkInvariants(state: RaftState, before: Milestones): void {
     case "leader":
       assert(role.ready === commit >= role.termStart, "I12: ready without an own-term commit");
       for (const voter of otherVoters(state)) {
-        assert(role.followers.has(peerKey(voter)), `I10: voter ${voter.nodeId} is not fed`);
+        assert(role.followers.has(peerKey(voter)), `I10: no progress for voter ${voter.nodeId}`);
       }
       assert(log.termOf(role.termStart) !== null || role.ready, "I3: a leader lost its own entry");
   }

@@ -10,22 +10,23 @@ import { currentTerm, currentVoters, otherVoters } from "./state.ts";
 import type { RaftState } from "./state.ts";
 import { isMember, isPinned, isSame, peerKey, pin } from "./voters.ts";
 import type { EntryBody, Peer, ProposalResult, Voter } from "./types.ts";
-import type { Work } from "./step-context.ts";
+import type { StepContext } from "./step-context.ts";
 
 /**
- * Starts to lead with an entry of its own term, since nothing older is committed by counting
- * (5.4.2, B1). The very first leader's entry pins the directory ids of its electors (voters.ts).
+ * Becomes the leader and appends an entry of its own term, because entries of earlier terms cannot
+ * be committed by counting replicas (5.4.2, B1). For the first leader of a cluster, that entry pins
+ * the directory ids of the voters (voters.ts).
  */
-export function becomeLeader(work: Work, electors: readonly Peer[]): void {
-  const { state, now } = work;
+export function becomeLeader(context: StepContext, electors: readonly Peer[]): void {
+  const { state, now } = context;
   assert(state.role.kind === "candidate", "I1: only a candidate can win");
-  assert(state.canVote, "I13: a node without proof of its log leads");
+  assert(state.canVote, "I13: a node with an unverified log leads");
   const term = currentTerm(state);
   const voters = currentVoters(state);
   const body: EntryBody = isPinned(voters)
     ? { kind: "noop" }
     : { kind: "voters", voters: pin(voters, electors) };
-  const termStart = work.create([body]);
+  const termStart = context.create([body]);
   assert(isPinned(currentVoters(state)), "I14: a leader with unknown voters");
   const followers = otherVoters(state).map((voter) =>
     createProgress({ peer: voter as Peer, next: termStart, now }),
@@ -40,7 +41,7 @@ export function becomeLeader(work: Work, electors: readonly Peer[]): void {
     transfer: null,
     ready: false,
   };
-  work.events.push({
+  context.events.push({
     kind: "role",
     role: "leader",
     term,
@@ -49,13 +50,13 @@ export function becomeLeader(work: Work, electors: readonly Peer[]): void {
   });
 }
 
-/** Appends the payloads as one entry each; they are committed together or in order. */
+/** Appends one entry per payload, or refuses the whole proposal. */
 export function leaderPropose(
-  work: Work,
+  context: StepContext,
   role: Leader,
   payloads: readonly Uint8Array[],
 ): ProposalResult {
-  const { log, options, commit, self } = work.state;
+  const { log, options, commit, self } = context.state;
   assert(payloads.length > 0, "a proposal has at least one entry");
   assert(payloads.length <= proposalEntriesMax, `a proposal has at most ${proposalEntriesMax}`);
   if (role.transfer !== null) {
@@ -64,21 +65,21 @@ export function leaderPropose(
   if (log.last.index - commit + payloads.length > options.uncommittedEntriesMax) {
     return { accepted: false, refusal: { reason: "busy", leader: self } };
   }
-  const from = work.create(payloads.map((payload) => ({ kind: "records", payload })));
+  const from = context.create(payloads.map((payload) => ({ kind: "records", payload })));
   const range = { from, to: from + payloads.length - 1 };
-  return { accepted: true, term: currentTerm(work.state), range };
+  return { accepted: true, term: currentTerm(context.state), range };
 }
 
-/** What follows from acks and from our own disk: commits, then the reads that waited for them. */
-export function leaderAdvance(work: Work, role: Leader): void {
-  leaderCommit(work, role);
-  startRound(work, role);
-  completeReads(work, role);
+/** Advances the commit index after an acknowledgement or a sync, and completes waiting reads. */
+export function leaderAdvance(context: StepContext, role: Leader): void {
+  leaderCommit(context, role);
+  startRound(context, role);
+  completeReads(context, role);
 }
 
-/** The commit rule (5.3, 5.4.2): a quorum holds it synced, and it is of our own term (I6, B1). */
-function leaderCommit(work: Work, role: Leader): void {
-  const { state } = work;
+/** Commits the highest index of the current term that a quorum has synced (5.4.2, I6, B1). */
+function leaderCommit(context: StepContext, role: Leader): void {
+  const { state } = context;
   const voters = currentVoters(state);
   const syncedOf = (voter: Voter): number =>
     isSame(voter, state.self)
@@ -94,32 +95,32 @@ function leaderCommit(work: Work, role: Leader): void {
   state.commit = index;
   if (role.ready) return;
   role.ready = true;
-  work.events.push({ kind: "leaderReady", term: currentTerm(state), index });
+  context.events.push({ kind: "leaderReady", term: currentTerm(state), index });
 }
 
 /**
- * Timers of a leader: its own removal, check-quorum, a transfer that takes too long, observers that
- * went away.
+ * Steps down after its own removal or a failed check-quorum, aborts a transfer that has timed out,
+ * and drops unresponsive observers.
  */
-export function leaderTick(work: Work, role: Leader): Transition | null {
-  const { state, now } = work;
+export function leaderTick(context: StepContext, role: Leader): Transition | null {
+  const { state, now } = context;
   const { electionTimeoutMs } = state.options;
-  if (hasLeft(state)) return leaderResign(work, role, "it is no voter any more");
+  if (hasLeft(state)) return leaderResign(context, role, "removed from the voter set");
   if (now >= quorumContactAt(state, role) + electionTimeoutMs.max) {
-    // I11, B19: a leader that a quorum does not answer may already have a successor. Not after the
-    // shortest timeout: when two busy processes are slow together, both still there, an election
-    // would only make it worse.
+    // A leader without contact to a quorum may already have a successor (I11, B19). It waits for
+    // the maximum election timeout, because if the nodes are merely overloaded, an election would
+    // make things worse.
     return {
       to: "follower",
       term: currentTerm(state),
       leader: null,
-      reason: "no quorum answers",
+      reason: "lost contact with the quorum",
     };
   }
   if (role.transfer !== null && now >= role.transfer.deadline) {
     const to = role.transfer.to.nodeId;
     role.transfer = null;
-    work.events.push({ kind: "transferFailed", to, reason: "it did not take over in time" });
+    context.events.push({ kind: "the transfer timed out", to, reason: "it did not take over in time" });
   }
   for (const [key, progress] of role.followers) {
     if (now >= expiresAt(state, progress)) role.followers.delete(key);
@@ -127,13 +128,13 @@ export function leaderTick(work: Work, role: Leader): Transition | null {
   return null;
 }
 
-/** An observer that says nothing until then is gone; a voter stays. */
+/** Returns when a silent observer is dropped. Voters are never dropped. */
 function expiresAt(state: RaftState, { peer, contactAt }: Progress): Millis {
   if (isMember(currentVoters(state), peer)) return Number.POSITIVE_INFINITY;
   return contactAt + state.options.electionTimeoutMs.max;
 }
 
-/** The last moment at which a quorum, voters only (B12), was in touch with this leader. */
+/** Returns the latest time at which a quorum of voters was in contact with this leader (B12). */
 function quorumContactAt(state: RaftState, role: Leader): Millis {
   return quorumValue(currentVoters(state), (voter) =>
     isSame(voter, state.self)
@@ -143,7 +144,7 @@ function quorumContactAt(state: RaftState, role: Leader): Millis {
 }
 
 export function leaderWakeAt(state: RaftState, role: Leader): Millis {
-  // Heartbeats alone would not do: whatever else happens sends them too, and puts the next off.
+  // Observer expiry needs its own wake-up, because other traffic keeps postponing the heartbeats.
   const followers = [...role.followers.values()].map((progress) =>
     Math.min(progress.sentAt + state.options.heartbeatMs, expiresAt(state, progress)),
   );
@@ -152,51 +153,57 @@ export function leaderWakeAt(state: RaftState, role: Leader): Millis {
   return Math.min(quorumCheck, deadline, ...followers);
 }
 
-/** The end of each step of a leader: everything that may be sent is sent. */
-export function leaderFlush(work: Work, role: Leader): void {
-  for (const progress of role.followers.values()) flushProgress(work, progress, role.round);
+/** Sends all messages that are due. It runs at the end of each of the leader's steps. */
+export function leaderFlush(context: StepContext, role: Leader): void {
+  for (const progress of role.followers.values()) flushProgress(context, progress, role.round);
   const { transfer } = role;
-  if (transfer === null || transfer.told) return;
+  if (transfer === null || transfer.timeoutNowSent) return;
   const { match } = role.followers.get(peerKey(transfer.to)) as Progress;
-  if (match < work.state.log.last.index) return;
-  transfer.told = true;
-  work.send(transfer.to, { kind: "timeoutNow", term: currentTerm(work.state) });
+  if (match < context.state.log.last.index) return;
+  transfer.timeoutNowSent = true;
+  context.send(transfer.to, { kind: "timeoutNow", term: currentTerm(context.state) });
 }
 
-/** Leader transfer (thesis, 3.10): no new proposals, catch up the heir, tell it to campaign. */
-export function leaderTransfer(work: Work, role: Leader, to: NodeId): void {
-  const { state, now } = work;
-  const heir = otherVoters(state).find((voter) => voter.nodeId === to);
-  const progress = heir === undefined ? undefined : role.followers.get(peerKey(heir));
+/**
+ * Starts a leadership transfer (thesis, 3.10). The leader refuses new proposals, brings the target
+ * up to date, and then sends it TimeoutNow.
+ */
+export function leaderTransfer(context: StepContext, role: Leader, to: NodeId): void {
+  const { state, now } = context;
+  const successor = otherVoters(state).find((voter) => voter.nodeId === to);
+  const progress = successor === undefined ? undefined : role.followers.get(peerKey(successor));
   if (progress === undefined) {
-    work.events.push({ kind: "transferFailed", to, reason: "it is not another voter" });
+    context.events.push({ kind: "the target is not another voter", to, reason: "it is not another voter" });
     return;
   }
   const deadline = now + state.options.electionTimeoutMs.min;
-  role.transfer = { to: progress.peer, deadline, told: false };
+  role.transfer = { to: progress.peer, deadline, timeoutNowSent: false };
 }
 
-/** Shutdown: tell the voter that holds most, and stop. A wrong guess costs one election timeout. */
-export function leaderResign(work: Work, role: Leader, reason: string): Transition {
-  const { state } = work;
-  const heirs = otherVoters(state)
+/**
+ * Steps down and sends TimeoutNow to the voter with the longest log. If that voter cannot win, the
+ * cost is one election timeout.
+ */
+export function leaderResign(context: StepContext, role: Leader, reason: string): Transition {
+  const { state } = context;
+  const successors = otherVoters(state)
     .map((voter) => role.followers.get(peerKey(voter)) as Progress)
     .toSorted((a, b) => b.match - a.match);
-  const [heir] = heirs;
+  const [successor] = successors;
   const term = currentTerm(state);
-  if (heir !== undefined) work.send(heir.peer, { kind: "timeoutNow", term });
+  if (successor !== undefined) context.send(successor.peer, { kind: "timeoutNow", term });
   return { to: "follower", term, leader: null, reason };
 }
 
-/** Somebody who is no voter wants the log: it gets it, and never counts (B12). */
-export function leaderObserve(work: Work, role: Leader, peer: Peer): void {
-  const { state, now } = work;
+/** Starts replicating to a non-voter, which never counts towards a quorum (B12). */
+export function leaderObserve(context: StepContext, role: Leader, peer: Peer): void {
+  const { state, now } = context;
   const key = peerKey(peer);
   const observers = role.followers.size - otherVoters(state).length;
   if (role.followers.has(key) || observers >= state.options.observersMax) return;
   const ofNode = [...role.followers.values()].filter((each) => each.peer.nodeId === peer.nodeId);
   if (ofNode.length >= directoriesPerNodeMax) {
-    // Directories can be made up, and must not keep out the one that the node has now.
+    // Directory ids can be forged, so unresponsive ones must not lock out the node's real one.
     const voters = currentVoters(state);
     const silent = ofNode.find((each) => !each.hasResponded && !isMember(voters, each.peer));
     if (silent === undefined) return;

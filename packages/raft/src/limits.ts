@@ -1,15 +1,15 @@
 import type { RaftOptions } from "./types.ts";
 
-/** Controllers in one cluster; beyond seven a quorum costs more than it protects. */
+/** The maximum number of voters. More than seven rarely add enough safety for their cost. */
 export const votersMax = 15;
-/** Terms and indexes beyond it come from no log: they leave room to count on in safe integers. */
+/** The maximum term or index that a message may carry. It leaves headroom below 2^53. */
 export const termMax = 2 ** 48;
-/** Directories of one node that a leader feeds: the one before, the one now, and a mistake. */
+/** The maximum number of directory ids per node that a leader tracks: old, new and one spare. */
 export const directoriesPerNodeMax = 3;
-/** Entries in one proposal. */
+/** The maximum number of entries in one proposal. */
 export const proposalEntriesMax = 1_000;
 
-/** For a local network; the controller takes the times from its configuration. */
+/** Defaults for a local network. The controller overrides the timings from its settings. */
 export const defaultRaftOptions: RaftOptions = {
   heartbeatMs: 50,
   campaignStaggerMs: 50,

@@ -3,19 +3,19 @@ import type { Entry, Index, LogId, Snapshot, Term } from "./types.ts";
 import { VoterHistory } from "./voters.ts";
 
 /**
- * The log as the core sees it: which term wrote which index (never a payload), how far it is
- * synced, and the voter sets in it. It starts behind the newest snapshot; the bootstrap state is
- * a snapshot of nothing at index 0, term 0.
+ * The core's view of the log: the term of each index, the synced index and the voter sets, but no
+ * payloads. It starts after the latest snapshot. A new node has an empty snapshot at index 0, term
+ * 0.
  */
 export class LogView {
   #snapshot: Snapshot;
-  /** Its first entry is the snapshot's own (index, term), so that `prev` can name it. */
+  /** It starts with the snapshot's own index and term, so that `prev` can refer to them. */
   #terms: EpochHistory;
   #lastIndex: Index;
   #syncedIndex: Index;
   #voters: VoterHistory;
 
-  /** An empty log behind `snapshot`, all of it synced. */
+  /** Creates an empty, fully synced log that starts after `snapshot`. */
   constructor(snapshot: Snapshot) {
     this.#snapshot = snapshot;
     this.#terms = new EpochHistory([{ epoch: snapshot.term, start: snapshot.index }]);
@@ -32,7 +32,7 @@ export class LogView {
     return { index: this.#lastIndex, term: this.#terms.lastEpoch };
   }
 
-  /** Everything up to here survives a crash. Never beyond the last entry. */
+  /** The highest index that survives a crash. It never exceeds the last index. */
   get syncedIndex(): Index {
     return this.#syncedIndex;
   }
@@ -41,7 +41,7 @@ export class LogView {
     return this.#voters;
   }
 
-  /** The term of the entry at `index`, or null when the log does not reach there. */
+  /** Returns the term of the entry at `index`, or null if the index is outside the log. */
   termOf(index: Index): Term | null {
     if (index < this.#snapshot.index || index > this.#lastIndex) return null;
     return this.#terms.epochOf(index);
@@ -52,9 +52,10 @@ export class LogView {
   }
 
   /**
-   * Our last entry whose index and term are both not above those of `id`; the snapshot when there
-   * is none. Both sides of a rejected append ask this of their own log, so that each round skips
-   * a whole term of divergence (5.3; KIP-595 calls it the diverging epoch).
+   * Returns the last entry whose index and term are both at most those of `id`, or the snapshot if
+   * there is none. After a rejected append, the leader and the follower each apply this to their
+   * own log, so every round trip skips a whole diverging term (5.3; the diverging epoch of
+   * KIP-595).
    */
   lastNotAbove(id: LogId): LogId {
     const { epoch, end } = this.#terms.endOf({ epoch: id.term, logEnd: this.#lastIndex + 1 });
@@ -63,7 +64,7 @@ export class LogView {
     return { index, term: this.#terms.epochOf(index) };
   }
 
-  /** The election rule's comparison (5.4.1): is a log that ends in `other` at least as good? */
+  /** Returns true if a log that ends in `other` is at least as up-to-date as this one (5.4.1). */
   isUpToDate(other: LogId): boolean {
     const { index, term } = this.last;
     return other.term > term || (other.term === term && other.index >= index);
@@ -91,7 +92,7 @@ export class LogView {
     this.#syncedIndex = Math.min(this.#syncedIndex, from - 1);
   }
 
-  /** A snapshot stands at `index`, an entry of this log: forget the entries up to there. */
+  /** Drops the entries up to `index`, which a snapshot now covers. */
   compactTo(index: Index): void {
     const term = this.termOf(index);
     assert(term !== null, `I9: a snapshot at ${index}, outside the log`);
@@ -101,7 +102,7 @@ export class LogView {
     this.#snapshot = { index, term, voters: this.#voters.at(index) };
   }
 
-  /** Replaces the whole log by a snapshot; of what was synced, only `synced` is still true. */
+  /** Replaces the whole log with a snapshot. At most the entries up to `synced` remain durable. */
   restartAfter(snapshot: Snapshot, synced: Index): void {
     const fresh = new LogView(snapshot);
     this.#snapshot = snapshot;
@@ -111,13 +112,13 @@ export class LogView {
     this.#syncedIndex = Math.min(this.#syncedIndex, synced);
   }
 
-  /** The disk holds everything up to `index` for good. */
+  /** Records that all entries up to `index` are durable. */
   syncTo(index: Index): void {
     assert(index <= this.#lastIndex, `I8: synced ${index} beyond the end ${this.#lastIndex}`);
     this.#syncedIndex = Math.max(this.#syncedIndex, index);
   }
 
-  /** The log that a node found at its start: all of it synced. */
+  /** Creates the view of a log that was read from disk at startup and is therefore synced. */
   static recover(options: {
     readonly snapshot: Snapshot;
     readonly terms: EpochHistory;

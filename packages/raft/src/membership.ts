@@ -12,26 +12,26 @@ import type {
   Voter,
   VoterChange,
 } from "./types.ts";
-import type { Work } from "./step-context.ts";
+import type { StepContext } from "./step-context.ts";
 
-// Changes of the voter set (thesis, chapter 4; KIP-853; I10). One voter at a time: then a majority
-// of the old set and one of the new have a voter in common, and no joint configuration is needed
-// (B16). That holds between neighbouring sets only, hence the two conditions of `checkChangeAllowed`.
+// Voter set changes (thesis, chapter 4; KIP-853; I10). Only one voter changes at a time, so any
+// majority of the old set overlaps any majority of the new set, and joint consensus is not needed
+// (B16). This holds only for consecutive sets, which `checkChangeAllowed` ensures.
 
-/** Appends the next voter set, which counts at once, or says why not. */
+/** Appends the new voter set, which takes effect immediately, or refuses the change. */
 export function leaderChangeVoters(
-  work: Work,
+  context: StepContext,
   role: Leader,
   change: VoterChange,
 ): VoterChangeResult {
-  const { state } = work;
+  const { state } = context;
   const voters = votersAfter(currentVoters(state), change);
   const reason =
     checkChangeAllowed(state, role) ??
-    refusalOf(work, role, change) ??
-    checkResultingQuorum(work, role, change);
+    checkMembership(context, role, change) ??
+    checkResultingQuorum(context, role, change);
   if (reason !== null) return { accepted: false, refusal: { reason, leader: state.self } };
-  const index = work.create([{ kind: "voters", voters }]);
+  const index = context.create([{ kind: "voters", voters }]);
   return { accepted: true, term: currentTerm(state), index };
 }
 
@@ -40,17 +40,17 @@ export function leaderChangeVoters(
  * voter set like any other, so it waits for the same conditions as a change of members.
  */
 export function leaderUpdateEndpoints(
-  work: Work,
+  context: StepContext,
   role: Leader,
   update: EndpointUpdate,
 ): VoterChangeResult {
-  const { state } = work;
+  const { state } = context;
   const reason = checkChangeAllowed(state, role);
   if (reason !== null) return { accepted: false, refusal: { reason, leader: state.self } };
   const voters = currentVoters(state).map(
     (voter) => update.voters.find((moved) => isSame(voter, moved)) ?? voter,
   );
-  const index = work.create([{ kind: "voters", voters }]);
+  const index = context.create([{ kind: "voters", voters }]);
   return { accepted: true, term: currentTerm(state), index };
 }
 
@@ -64,10 +64,10 @@ function votersAfter(voters: readonly Voter[], change: VoterChange): readonly Vo
   return [...others, added].toSorted((a, b) => a.nodeId - b.nodeId);
 }
 
-/** Whatever the change: is this the time for one? */
+/** Returns the reason why no change is possible at the moment, or null. */
 function checkChangeAllowed(state: RaftState, role: Leader): Reason | null {
-  // B2: a set that an earlier leader left behind may yet be truncated, or committed by a successor
-  // that has it. Until an entry of this term is committed, this leader does not know which.
+  // An uncommitted voter set from an earlier term may still be truncated, or be committed by a
+  // later leader. Committing an entry of the current term settles it (B2).
   if (!role.ready) return "notReady";
   if (isChanging(state)) return "changing";
   if (role.transfer !== null) return "transferring";
@@ -80,43 +80,43 @@ export function isChanging({ log, commit }: RaftState): boolean {
   return log.voters.since > commit;
 }
 
-function refusalOf(work: Work, role: Leader, { kind, peer }: VoterChange): Reason | null {
-  const voters = currentVoters(work.state);
+function checkMembership(context: StepContext, role: Leader, { kind, peer }: VoterChange): Reason | null {
+  const voters = currentVoters(context.state);
   if (kind === "removeVoter") return isMember(voters, peer) ? null : "notVoter";
-  // One directory a node: two of them would be two votes that fail together (I14).
+  // A node may vote with only one directory, because two would fail together (I14).
   if (voters.some(({ nodeId }) => nodeId === peer.nodeId)) return "alreadyVoter";
   if (voters.length >= votersMax) return "tooMany";
   const progress = role.followers.get(peerKey(peer));
   if (progress === undefined) return "notObserving";
-  // Else the entry that adds it might have to wait for all that it still lacks (thesis, 4.2.1).
-  return keepsUp(work, progress) ? null : "lagging";
+  // Otherwise commits could stall until the new voter has caught up (thesis, 4.2.1).
+  return keepsUp(context, progress) ? null : "lagging";
 }
 
-/** A set that could not commit its own entry would be the last one. */
-function checkResultingQuorum(work: Work, role: Leader, change: VoterChange): Reason | null {
-  const voters = votersAfter(currentVoters(work.state), change);
+/** Refuses a voter set that could not commit its own entry, which would halt the cluster. */
+function checkResultingQuorum(context: StepContext, role: Leader, change: VoterChange): Reason | null {
+  const voters = votersAfter(currentVoters(context.state), change);
   if (voters.length === 0) return "lastVoter";
-  const { askedAt = -Infinity } = change;
+  const { requestedAt = -Infinity } = change;
   const counts = (voter: Voter): boolean => {
-    if (isSame(voter, work.state.self)) return true;
+    if (isSame(voter, context.state.self)) return true;
     const progress = role.followers.get(peerKey(voter));
-    return progress !== undefined && progress.contactAt >= askedAt && keepsUp(work, progress);
+    return progress !== undefined && progress.contactAt >= requestedAt && keepsUp(context, progress);
   };
   return isQuorum(voters, counts) ? null : "losesQuorum";
 }
 
-/** It held all that this leader had at some moment within the last election timeout. */
-function keepsUp({ state, now }: Work, progress: Progress | undefined): boolean {
-  return progress !== undefined && now < progress.caughtUpAt + patience(state);
+/** Returns true if the follower was fully caught up at some time in the last election timeout. */
+function keepsUp({ state, now }: StepContext, progress: Progress | undefined): boolean {
+  return progress !== undefined && now < progress.caughtUpAt + catchUpWindowMs(state);
 }
 
-function patience({ options }: RaftState): Millis {
+function catchUpWindowMs({ options }: RaftState): Millis {
   return options.electionTimeoutMs.max;
 }
 
 /**
- * True for a leader whose removal is committed and handed out: its work is done. Until then it
- * leads without counting itself (thesis, 4.2.2).
+ * Returns true if this leader's removal is committed and delivered, so that it must step down.
+ * Until then it keeps leading without counting itself (thesis, 4.2.2).
  */
 export function hasLeft(state: RaftState): boolean {
   const isOut = !isMember(currentVoters(state), state.self);

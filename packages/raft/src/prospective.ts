@@ -3,41 +3,41 @@ import { requestToObserve } from "./observing.ts";
 import type { Prospective, Transition } from "./roles.ts";
 import { currentTerm, randomElectionTimeout } from "./state.ts";
 import type { Peer, PreVoteReply } from "./types.ts";
-import type { Work } from "./step-context.ts";
+import type { StepContext } from "./step-context.ts";
 
-/** Asks around before it campaigns, so that a node that cannot win disturbs nobody (I11). */
-export function becomeProspective(work: Work, reason: string): Transition | null {
-  const { state, now } = work;
+/** Starts a pre-vote, so that a node that cannot win does not disrupt the cluster (I11). */
+export function becomeProspective(context: StepContext, reason: string): Transition | null {
+  const { state, now } = context;
   const term = currentTerm(state);
-  const votes = requestVotes(work, { kind: "preVote", term: term + 1, last: state.log.last });
+  const votes = requestVotes(context, { kind: "preVote", term: term + 1, last: state.log.last });
   const electionAt = now + randomElectionTimeout(state);
   const role: Prospective = { kind: "prospective", votes, electionAt };
   state.role = role;
-  work.events.push({ kind: "role", role: "prospective", term, leader: null, reason });
-  return prospectiveOutcome(work, role);
+  context.events.push({ kind: "role", role: "prospective", term, leader: null, reason });
+  return prospectiveOutcome(context, role);
 }
 
 /**
- * Who is not answered in time may know the wrong voters: it was removed without hearing of it, and
- * those whom it asks follow a leader that it does not know. A leader feeds whoever asks.
+ * Retries a pre-vote that has timed out. This node may have been removed without knowing it, so it
+ * also asks to observe, which makes the current leader send it the log.
  */
-export function prospectiveTick(work: Work, role: Prospective): Transition | null {
-  if (work.now < role.electionAt) return null;
-  requestToObserve(work);
-  return { to: "prospective", reason: "no answer to the pre-vote" };
+export function prospectiveTick(context: StepContext, role: Prospective): Transition | null {
+  if (context.now < role.electionAt) return null;
+  requestToObserve(context);
+  return { to: "the pre-vote timed out", reason: "no answer to the pre-vote" };
 }
 
 export function prospectiveReply(
-  work: Work,
+  context: StepContext,
   role: Prospective,
   { from, reply }: { readonly from: Peer; readonly reply: PreVoteReply },
 ): Transition | null {
-  if (!reply.granted || reply.term !== currentTerm(work.state) + 1) return null;
-  countVote(work, role.votes, from);
-  return prospectiveOutcome(work, role);
+  if (!reply.granted || reply.term !== currentTerm(context.state) + 1) return null;
+  countVote(context, role.votes, from);
+  return prospectiveOutcome(context, role);
 }
 
-function prospectiveOutcome(work: Work, role: Prospective): Transition | null {
-  if (!hasWon(work, role.votes)) return null;
-  return { to: "candidate", transfer: false, reason: "a quorum would vote for it" };
+function prospectiveOutcome(context: StepContext, role: Prospective): Transition | null {
+  if (!hasWon(context, role.votes)) return null;
+  return { to: "won the pre-vote", transfer: false, reason: "a quorum would vote for it" };
 }

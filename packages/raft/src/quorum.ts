@@ -1,22 +1,21 @@
 import { isPinned } from "./voters.ts";
 import type { Voter } from "./types.ts";
 
-/** How many members must agree: a majority, or all while a directory is unknown (voters.ts). */
+/** Returns the size of a quorum: a majority, or all voters until the set is pinned (voters.ts). */
 export function quorumSize(voters: readonly Voter[]): number {
   return isPinned(voters) ? Math.floor(voters.length / 2) + 1 : voters.length;
 }
 
 /**
- * The largest value that a quorum has reached, where `valueOf` says how far each voter is. With
- * synced indexes it is the commit index, with times of contact the last time a quorum was in touch,
- * with echoed rounds the last confirmed one.
+ * Returns the highest value that a quorum has reached, given each voter's value. The leader uses it
+ * for the commit index, the time of the last quorum contact, and the last confirmed read round.
  */
 export function quorumValue(voters: readonly Voter[], valueOf: (voter: Voter) => number): number {
   const values = voters.map(valueOf).toSorted((a, b) => b - a);
   return values[quorumSize(voters) - 1] as number;
 }
 
-/** True when the voters for whom `holds` is true are a quorum. */
+/** Returns true if the voters that satisfy `holds` form a quorum. */
 export function isQuorum(voters: readonly Voter[], holds: (voter: Voter) => boolean): boolean {
   return voters.filter(holds).length >= quorumSize(voters);
 }

@@ -25,84 +25,85 @@ import type {
   VoteMessage,
   VoteReply,
 } from "./types.ts";
-import type { Work } from "./step-context.ts";
+import type { StepContext } from "./step-context.ts";
 
 type Received = Extract<Input, { kind: "message" }>;
 
-/** One message from a peer. The envelope is judged first, then the term, then the content. */
-export function receive(work: Work, received: Received): Transition | null {
+/** Handles a message from a peer. It checks the envelope, then the term, then the content. */
+export function receive(context: StepContext, received: Received): Transition | null {
   const { from, to, message } = received;
-  const { state } = work;
-  const why = checkEnvelope(state, received) ?? checkContent(message);
-  if (why !== null) return refuse(work, from, why);
+  const { state } = context;
+  const problem = checkEnvelope(state, received) ?? checkContent(message);
+  if (problem !== null) return refuse(context, from, problem);
   switch (message.kind) {
     case "append":
     case "snapshotChunk":
     case "timeoutNow":
-      return receiveFromLeader(work, from, message);
+      return receiveFromLeader(context, from, message);
     case "observe":
-      return receiveObserve(work, from);
+      return receiveObserve(context, from);
     case "observeReply":
-      noteLeaderHint(work, message);
+      noteLeaderHint(context, message);
       return null;
     case "preVote":
     case "vote":
-      if (isValidVoteTarget(state, to)) handleVoteRequest(work, from, message);
-      else rejectVoteRequest(work, from, message);
+      if (isValidVoteTarget(state, to)) handleVoteRequest(context, from, message);
+      else rejectVoteRequest(context, from, message);
       return null;
     case "preVoteReply":
     case "voteReply":
     case "appendAccepted":
     case "appendRejected":
     case "snapshotChunkReply":
-      return receiveReply(work, from, message);
+      return receiveReply(context, from, message);
     default:
       return unreachable(message);
   }
 }
 
-function refuse(work: Work, from: Peer, reason: string): null {
-  work.events.push({ kind: "refused", from, reason });
+function refuse(context: StepContext, from: Peer, reason: string): null {
+  context.events.push({ kind: "refused", from, reason });
   return null;
 }
 
 /**
- * Our voter set may be older than the leader's election, so it is not asked (envelope.ts). An old
- * leader is told the newer term, which also frees a node whose failed campaign ran ahead.
+ * The sender is not checked against the local voter set, which may be out of date (envelope.ts). A
+ * stale leader is sent the current term. Its stepping down also lets a node rejoin whose term ran
+ * ahead in a failed campaign.
  */
 function receiveFromLeader(
-  work: Work,
+  context: StepContext,
   from: Peer,
   message: AppendMessage | SnapshotChunkMessage | TimeoutNowMessage,
 ): Transition | null {
-  const { state } = work;
+  const { state } = context;
   const term = currentTerm(state);
   if (message.term < term) {
-    if (message.kind === "timeoutNow") return refuse(work, from, `of the old term ${message.term}`);
+    if (message.kind === "timeoutNow") return refuse(context, from, `stale term ${message.term}`);
     const { snapshot } = state.log;
     const prevIndex = message.kind === "append" ? message.prev.index : message.snapshot.index;
     const round = 0;
-    work.send(from, { kind: "appendRejected", term, round, prevIndex, hint: idOf(snapshot) });
+    context.send(from, { kind: "appendRejected", term, round, prevIndex, hint: idOf(snapshot) });
     return null;
   }
-  const rival = message.term > term ? null : knownLeader(state);
-  if (rival !== null && !isSame(rival, from)) {
-    return refuse(work, from, `I1: node ${rival.nodeId} leads term ${term}`);
+  const currentLeader = message.term > term ? null : knownLeader(state);
+  if (currentLeader !== null && !isSame(currentLeader, from)) {
+    return refuse(context, from, `I1: node ${currentLeader.nodeId} leads term ${term}`);
   }
   if (message.term > term) {
-    becomeFollower(work, { term: message.term, leader: from, reason: "a leader of a later term" });
+    becomeFollower(context, { term: message.term, leader: from, reason: "leader with a higher term" });
   }
-  const role = followLeader(work, from);
+  const role = followLeader(context, from);
   switch (message.kind) {
     case "append":
-      followerAppend(work, role, message);
+      followerAppend(context, role, message);
       return null;
     case "snapshotChunk":
-      followerChunk(work, role, message);
+      followerChunk(context, role, message);
       return null;
     case "timeoutNow":
-      if (!isEligible(state)) return refuse(work, from, "asks a node to campaign that must not");
-      return { to: "candidate", transfer: true, reason: `${from.nodeId} hands over` };
+      if (!isEligible(state)) return refuse(context, from, "TimeoutNow for a node that cannot campaign");
+      return { to: "candidate", transfer: true, reason: `leadership transfer from ${from.nodeId}` };
   }
 }
 
@@ -113,104 +114,104 @@ function idOf({ index, term }: { readonly index: number; readonly term: number }
   return { index, term };
 }
 
-function receiveObserve(work: Work, from: Peer): null {
-  const { role } = work.state;
-  if (role.kind === "leader") leaderObserve(work, role, from);
-  else redirectObserver(work, from);
+function receiveObserve(context: StepContext, from: Peer): null {
+  const { role } = context.state;
+  if (role.kind === "leader") leaderObserve(context, role, from);
+  else redirectObserver(context, from);
   return null;
 }
 
 /**
- * Who asks for a vote need not be a voter of ours. Our log may lack the entry that added it, or the
- * one that added us: were we to wait for it, and its leader gone, we might wait for ever. Nothing
- * is lost by answering: the asker counts its own set only, and names us in it by our directory
- * (thesis, 4.2.2; I14). The leader takes such an asker for a node that needs the log: it was
- * removed without hearing of it, or its disk is new.
+ * Handles a vote request even if the candidate or this node is not in the local voter set. The
+ * local log may lack the entry that added either of them, and without a leader that entry would
+ * never arrive. Responding is safe, because the candidate counts only the voters in its own set, by
+ * directory id (thesis, 4.2.2; I14). A leader also starts replicating to a requester that is not a
+ * voter: that node was removed without knowing it, or has a new disk.
  */
-function handleVoteRequest(work: Work, from: Peer, message: PreVoteMessage | VoteMessage): void {
+function handleVoteRequest(context: StepContext, from: Peer, message: PreVoteMessage | VoteMessage): void {
   if (message.kind === "vote") {
-    handleVote(work, from, message);
+    handleVote(context, from, message);
     return;
   }
-  handlePreVote(work, from, message);
-  replicateToNonVoter(work, from);
+  handlePreVote(context, from, message);
+  replicateToNonVoter(context, from);
 }
 
-/** The term stays as it is, whatever the one of the question. */
-function rejectVoteRequest(work: Work, from: Peer, { kind }: PreVoteMessage | VoteMessage): void {
-  const term = currentTerm(work.state);
-  work.send(from, { kind: kind === "vote" ? "voteReply" : "preVoteReply", term, granted: false });
-  replicateToNonVoter(work, from);
+/** Rejects the request without adopting its term. */
+function rejectVoteRequest(context: StepContext, from: Peer, { kind }: PreVoteMessage | VoteMessage): void {
+  const term = currentTerm(context.state);
+  context.send(from, { kind: kind === "vote" ? "voteReply" : "preVoteReply", term, granted: false });
+  replicateToNonVoter(context, from);
 }
 
-function replicateToNonVoter(work: Work, from: Peer): void {
-  const { role } = work.state;
-  if (role.kind !== "leader" || isMember(currentVoters(work.state), from)) return;
-  leaderObserve(work, role, from);
+function replicateToNonVoter(context: StepContext, from: Peer): void {
+  const { role } = context.state;
+  if (role.kind !== "leader" || isMember(currentVoters(context.state), from)) return;
+  leaderObserve(context, role, from);
 }
 
 type Reply = PreVoteReply | VoteReply | AppendAccepted | AppendRejected | SnapshotChunkReply;
 
-/** Votes and acks: only members of the voter set, and nodes that we feed, have a say (B12, I14). */
-function receiveReply(work: Work, from: Peer, message: Reply): Transition | null {
-  const { state } = work;
+/** Handles votes and acknowledgements, but only from voters and known observers (B12, I14). */
+function receiveReply(context: StepContext, from: Peer, message: Reply): Transition | null {
+  const { state } = context;
   const { role } = state;
-  const isFed = role.kind === "leader" && role.followers.has(peerKey(from));
-  if (!isFed && !isMember(currentVoters(state), from)) {
-    const who = `node ${from.nodeId} with directory ${from.directoryId}`;
-    return refuse(work, from, `${who} is not a voter`);
+  const isTracked = role.kind === "leader" && role.followers.has(peerKey(from));
+  if (!isTracked && !isMember(currentVoters(state), from)) {
+    const sender = `node ${from.nodeId} with directory ${from.directoryId}`;
+    return refuse(context, from, `${sender} is not a voter`);
   }
   const term = currentTerm(state);
-  const isPromise = message.kind === "preVoteReply" && message.granted;
-  if (message.term > term && !isPromise) {
-    const reason = "an answer in a later term";
+  const isGrantedPreVote = message.kind === "preVoteReply" && message.granted;
+  if (message.term > term && !isGrantedPreVote) {
+    const reason = "response with a higher term";
     return { to: "follower", term: message.term, leader: null, reason };
   }
   if (message.term < term) return null;
   switch (message.kind) {
     case "preVoteReply":
       return role.kind === "prospective"
-        ? prospectiveReply(work, role, { from, reply: message })
+        ? prospectiveReply(context, role, { from, reply: message })
         : null;
     case "voteReply":
       return role.kind === "candidate"
-        ? candidateReply(work, role, { from, reply: message })
+        ? candidateReply(context, role, { from, reply: message })
         : null;
     default:
-      receiveProgress(work, from, message);
+      receiveProgress(context, from, message);
       return null;
   }
 }
 
 function receiveProgress(
-  work: Work,
+  context: StepContext,
   from: Peer,
   message: AppendAccepted | AppendRejected | SnapshotChunkReply,
 ): void {
-  const { role } = work.state;
+  const { role } = context.state;
   const progress = role.kind === "leader" ? role.followers.get(peerKey(from)) : undefined;
   if (role.kind !== "leader" || progress === undefined) return;
-  if (message.kind === "appendAccepted" && message.match > work.state.log.last.index) {
-    refuse(work, from, `I8: it acknowledges ${message.match}, which is beyond our log`);
+  if (message.kind === "appendAccepted" && message.match > context.state.log.last.index) {
+    refuse(context, from, `I8: acknowledged index ${message.match} is beyond the log`);
     return;
   }
   if (message.kind === "appendRejected" && Math.min(message.prevIndex, message.hint.index) < 0) {
-    refuse(work, from, "I3: it rejects what is no index");
+    refuse(context, from, "I3: the rejection has a negative index");
     return;
   }
-  progress.contactAt = work.now;
+  progress.contactAt = context.now;
   progress.hasResponded = true;
   switch (message.kind) {
     case "appendAccepted":
       progress.roundAcked = Math.max(progress.roundAcked, message.round);
-      progressAccepted(work, progress, message);
+      progressAccepted(context, progress, message);
       break;
     case "appendRejected":
       progress.roundAcked = Math.max(progress.roundAcked, message.round);
-      progressRejected(work, progress, message);
+      progressRejected(context, progress, message);
       break;
     case "snapshotChunkReply":
-      progressChunkReply(work, progress, message);
+      progressChunkReply(context, progress, message);
   }
-  leaderAdvance(work, role);
+  leaderAdvance(context, role);
 }

@@ -1,68 +1,68 @@
 import type { Millis, NodeId } from "@sordini/base";
 import type { Index, LogId, Peer, Snapshot, Term } from "./types.ts";
 
-// The data of the four roles. What each does is in the file of its name.
+// The state of the four roles. The behaviour of each role is in the file with its name.
 
-/** Follows whoever leads, or waits for somebody to. */
+/** Replicates the leader's log, or waits for a leader to be elected. */
 export interface Follower {
   readonly kind: "follower";
   leader: Peer | null;
-  /** Campaign then, unless a leader speaks first. */
+  /** When to campaign, unless a message from a leader arrives first. */
   electionAt: Millis;
-  /** When the leader last spoke. Until that is long ago, others' campaigns are refused (B18). */
+  /** When the leader's last message arrived. While it is recent, votes are refused (B18). */
   heardAt: Millis;
-  /** Our log equals this leader's up to here. Invariant I8: acks never go beyond it. */
+  /** The log is known to match the leader's up to this index. Acks never exceed it (I8). */
   verified: Index;
   /** The highest match sent to this leader. */
   acked: Index;
-  /** The newest quorum round of this leader, for acks that the disk releases later. */
+  /** The leader's latest read round, to echo in acknowledgements that wait for a sync. */
   round: number;
   receiving: Receiving | null;
 }
 
-/** A snapshot on its way in. */
+/** A snapshot that is being received. */
 export interface Receiving {
   readonly snapshot: LogId;
-  /** The next byte wanted; -1 once the shell is loading it. */
+  /** The position of the next expected byte, or -1 once the driver is loading the snapshot. */
   position: number;
 }
 
-/** Asks whether it could win, without touching its term (thesis, 9.6). */
+/** Runs a pre-vote, which does not increment the term (thesis, 9.6). */
 export interface Prospective {
   readonly kind: "prospective";
   readonly votes: Votes;
-  /** Ask again then. */
+  /** When to retry the pre-vote. */
   readonly electionAt: Millis;
 }
 
-/** Asks for votes in its term (5.2). */
+/** Requests votes in its own term (5.2). */
 export interface Candidate {
   readonly kind: "candidate";
   readonly votes: Votes;
-  /** Without a winner by then it becomes prospective again. */
+  /** When to become prospective again if the election has no winner. */
   electionAt: Millis;
 }
 
-/** Who granted, by node id, with the directory that it spoke from. */
+/** The peers that granted their vote, by node id. */
 export type Votes = Map<NodeId, Peer>;
 
-/** Appends, replicates, commits (5.3, 5.4). */
+/** Appends, replicates and commits entries (5.3, 5.4). */
 export interface Leader {
   readonly kind: "leader";
-  /** The first entry of its own term. Nothing is committed by counting below it (5.4.2, B1). */
+  /** The first index of this term. Earlier entries are never committed by counting (5.4.2, B1). */
   readonly termStart: Index;
   readonly electedAt: Millis;
-  /** By peerKey: the voters that are not this node, and observers. */
+  /** The other voters and the observers, by `peerKey`. */
   readonly followers: Map<string, Progress>;
-  /** The newest quorum round that was started. */
+  /** The latest read round that was started. */
   round: number;
   readonly reads: PendingRead[];
   transfer: Transfer | null;
-  /** An entry of its own term is committed, so it knows all that is (I12). */
+  /** True once an entry of this term is committed, so the commit index is current (I12). */
   ready: boolean;
 }
 
-/** A read that waits until a quorum has answered `round`. */
+/** A read that waits until a quorum has acknowledged `round`. */
 export interface PendingRead {
   readonly id: number;
   readonly round: number;
@@ -71,39 +71,39 @@ export interface PendingRead {
 export interface Transfer {
   readonly to: Peer;
   readonly deadline: Millis;
-  told: boolean;
+  timeoutNowSent: boolean;
 }
 
 /** What a leader knows about one follower. */
 export interface Progress {
   readonly peer: Peer;
-  /** The follower holds our log synced up to here. Lowered only when it says so itself (B22). */
+  /** The highest index that the follower has synced. Only its own rejection lowers it (B22). */
   match: Index;
-  /** The next entry to send. Invariant: above `match`. */
+  /** The next index to send. It is always above `match`. */
   next: Index;
   mode: ProgressMode;
-  /** The commit index that it was last told. */
+  /** The commit index last sent to the follower. */
   commitSent: Index;
-  /** When something was last sent. */
+  /** When the last append was sent. */
   sentAt: Millis;
-  /** When it last answered in this term, or else when we began to feed it. */
+  /** When the follower last responded in this term, or else when replication to it started. */
   contactAt: Millis;
   hasResponded: boolean;
-  /** It held all that this leader had at that time; -Infinity until it ever did. */
+  /** The last time as of which the follower had the leader's whole log, or -Infinity. */
   caughtUpAt: Millis;
-  /** Once it holds everything up to `index`, it has caught up with the log as of `setAt`. */
+  /** The current catch-up round. `index` was the leader's last index at the time `setAt`. */
   goal: { readonly index: Index; readonly setAt: Millis };
-  /** The newest quorum round that it was told of, and that it answered. */
+  /** The latest read rounds that were sent to the follower and that it has acknowledged. */
   roundSent: number;
   roundAcked: number;
 }
 
 export type ProgressMode =
-  /** Where the logs meet is unknown: one append at a time. */
+  /** The match point is unknown, so the leader sends one append at a time. */
   | { readonly kind: "probe"; waiting: boolean }
-  /** They meet: appends flow, each one's last index stays here until it is acknowledged. */
+  /** Appends are pipelined. `inFlight` holds the last index of each unacknowledged append. */
   | { readonly kind: "replicate"; readonly inFlight: Index[] }
-  /** It needs entries that we no longer have. */
+  /** The follower needs entries that have been compacted. */
   | SnapshotMode;
 
 export interface SnapshotMode {
@@ -111,13 +111,13 @@ export interface SnapshotMode {
   readonly snapshot: Snapshot;
   /** The next byte to send; -1 while the follower is loading. */
   position: number;
-  /** A chunk is on its way, or the follower is loading. */
+  /** True while a chunk is in flight or the follower is loading. */
   waiting: boolean;
-  /** Send the chunk again if nothing was heard by then. */
+  /** When to resend the chunk if there is no response. */
   retryAt: Millis;
 }
 
-/** Where a handler wants to go next; step.ts enters it, which may lead further. */
+/** A role change that a handler requests. step.ts performs it, which may cause another one. */
 export type Transition =
   | {
       readonly to: "follower";

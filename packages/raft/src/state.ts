@@ -6,12 +6,12 @@ import type { Role } from "./roles.ts";
 import { isMember, isPinned, VoterHistory } from "./voters.ts";
 import type { Index, Peer, RaftOptions, RaftStart, Snapshot, Term, Voter } from "./types.ts";
 
-/** Everything that one node's Raft remembers. The caller owns it; `step` changes it in place. */
+/** The Raft state of one node. The driver owns it, and `step` mutates it. */
 export interface RaftState {
   readonly self: Peer;
-  /** False until the log is proven or repaired (I13). */
+  /** False if the log could not be verified at startup and has not been repaired yet (I13). */
   canVote: boolean;
-  /** Where a node that is no voter asks for the log, besides the voters that it knows. */
+  /** The configured controllers. A non-voter sends observe requests to them too. */
   readonly bootstrapVoters: readonly Voter[];
   /** The leader that a follower has named since this node last asked to observe. */
   leaderHint: Voter | null;
@@ -19,19 +19,20 @@ export interface RaftState {
   readonly random: Rng;
   readonly log: LogView;
   readonly disk: Disk;
-  /** Everything up to here is committed. Invariant I6: never goes back. */
+  /** The commit index. It never decreases (I6). */
   commit: Index;
-  /** Everything up to here was handed out as committed, or is in a loaded snapshot (B15). */
+  /** The last index that was output as committed or is covered by a loaded snapshot (B15). */
   deliveredIndex: Index;
   role: Role;
 }
 
 /**
- * The state of a node that starts. Its first step should be a tick: a single voter leads at once.
+ * Creates the state of a starting node. The first input should be a tick, so that a single voter
+ * starts its election immediately.
  */
 export function createRaft(start: RaftStart): RaftState {
   const { recovered, options } = start;
-  assert(options.heartbeatMs < options.electionTimeoutMs.min, "heartbeats outpace elections");
+  assert(options.heartbeatMs < options.electionTimeoutMs.min, "the heartbeat interval must be below the election timeout");
   assert(options.electionTimeoutMs.min < options.electionTimeoutMs.max, "elections need jitter");
   const log = createRaftLog(start);
   assert(recovered.hardState.term >= log.last.term, "I2: the log is ahead of the stored term");
@@ -49,8 +50,8 @@ export function createRaft(start: RaftStart): RaftState {
     role: {
       kind: "follower",
       leader: null,
-      // There may be no leader at all: whoever starts asks around soon. That disturbs nobody, since
-      // it is a pre-vote (I11). A single voter has nobody to wait for.
+      // There may be no leader, so a starting node campaigns soon. This cannot disrupt an existing
+      // leader, because it starts with a pre-vote (I11). A single voter does not wait at all.
       electionAt: log.voters.current.length === 1 ? start.now : start.now + startJitter(start),
       heardAt: Number.NEGATIVE_INFINITY,
       verified: 0,
@@ -61,7 +62,7 @@ export function createRaft(start: RaftStart): RaftState {
   };
 }
 
-/** The nodes of a cluster start together: they should not campaign together. */
+/** Nodes often start at the same time, and the jitter keeps them from campaigning together. */
 function startJitter({ random, options }: RaftStart): Millis {
   return randomBelow(random, Math.ceil(options.campaignStaggerMs));
 }
@@ -84,7 +85,7 @@ function createRaftLog({ recovered, bootstrapVoters }: RaftStart): LogView {
   });
 }
 
-/** A time in [min, max), drawn anew for each wait so that ties break (5.2). */
+/** Returns a new random timeout in [min, max), so that repeated split votes are unlikely (5.2). */
 export function randomElectionTimeout(state: {
   readonly random: Rng;
   readonly options: RaftOptions;
@@ -93,17 +94,17 @@ export function randomElectionTimeout(state: {
   return min + randomBelow(state.random, Math.ceil(max - min));
 }
 
-/** A short time after a hint, for those who got it a moment later. */
+/** Returns a short delay that lets a lost-leader hint reach the other followers too. */
 export function hintJitter({ random, options }: RaftState): Millis {
   return randomBelow(random, Math.ceil(options.campaignStaggerMs / 5));
 }
 
-/** A turn, in which who goes first becomes a leader and speaks, and jitter as long. */
+/** Returns enough time for another candidate to win and announce itself, plus jitter. */
 export function randomRetryDelay({ random, options }: RaftState): Millis {
   return options.campaignStaggerMs + randomBelow(random, Math.ceil(options.campaignStaggerMs));
 }
 
-/** The voter set in force: the last one in the log, committed or not. */
+/** Returns the effective voter set, which is the last one in the log, committed or not. */
 export function currentVoters(state: RaftState): readonly Voter[] {
   return state.log.voters.current;
 }
@@ -114,12 +115,15 @@ export function otherVoters(state: RaftState): readonly Voter[] {
 }
 
 /**
- * May this node campaign? Not without proof of its log (I13), nor as a non-voter (I14). Who was
- * removed is a voter until it knows that to be committed. Suppose 1 removes itself from voters 1
- * and 2, and crashes with the only copy of that entry: 2 needs the vote of 1, whose log is longer,
- * so only 1 can win, with the vote of 2 alone (thesis, 4.2.2). Only the last two sets can be in
- * doubt: the last one was proposed once the one before it was committed (I10). So who is in neither
- * knows that its removal is, also after a restart that forgot how far the log is committed.
+ * Returns true if this node may campaign. It needs a verified log (I13) and must be a voter (I14).
+ *
+ * A removed node stays eligible until it knows that its removal is committed. Suppose node 1
+ * removes itself from the voters {1, 2} and crashes with the only copy of that entry. Node 2 needs
+ * node 1's vote but has the shorter log, so only node 1 can win (thesis, 4.2.2).
+ *
+ * Only the last two voter sets matter, because a set is proposed only after its predecessor is
+ * committed (I10). A node in neither set knows that its removal is committed, even after a restart
+ * has reset its commit index.
  */
 export function isEligible({ canVote, log, commit, self }: RaftState): boolean {
   if (!canVote) return false;
@@ -132,7 +136,7 @@ export function currentTerm(state: RaftState): Term {
   return state.disk.hardState.term;
 }
 
-/** Whom this node believes to lead, itself included. */
+/** Returns the leader known to this node, which may be the node itself, or null. */
 export function knownLeader(state: RaftState): Peer | null {
   if (state.role.kind === "leader") return state.self;
   return state.role.kind === "follower" ? state.role.leader : null;

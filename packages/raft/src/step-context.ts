@@ -21,8 +21,8 @@ import type {
   Voter,
 } from "./types.ts";
 
-/** One call of `step`: the state it works on, and the output as it gathers. */
-export class Work {
+/** The context of one `step` call: the state, the time, and the output collected so far. */
+export class StepContext {
   readonly state: RaftState;
   readonly now: Millis;
   proposed: ProposalResult | null = null;
@@ -51,10 +51,10 @@ export class Work {
     this.#hardStateChanged = true;
   }
 
-  /** Appends what a leader sent. */
+  /** Appends entries to the log and to this step's write. */
   append(entries: readonly Entry[]): void {
     this.#changingVoters(() => this.state.log.append(entries));
-    // One by one: a leader may send more of them than a call has room for as arguments.
+    // A spread could exceed the engine's limit on the number of arguments.
     for (const entry of entries) this.#entries.push(entry);
   }
 
@@ -71,17 +71,17 @@ export class Work {
     assert(from > commit, `I5: truncation at ${from}, at or below the commit index ${commit}`);
     assert(this.#entries.length === 0, "one step truncates before it appends");
     this.#changingVoters(() => log.truncateFrom(from));
-    disk.cutTo(from - 1);
+    disk.truncateTo(from - 1);
     this.#truncateFrom = from;
     this.events.push({ kind: "truncated", from, term: disk.hardState.term });
   }
 
-  /** Replaces the log by a loaded snapshot. Of the old log only the committed part is true. */
+  /** Replaces the log with a loaded snapshot. Only the committed prefix remains valid. */
   restartAfter(snapshot: Snapshot): void {
     const { commit, log, disk } = this.state;
     assert(snapshot.index > commit, `I5: a snapshot at ${snapshot.index} undoes ${commit}`);
     this.#changingVoters(() => log.restartAfter(snapshot, commit));
-    disk.cutTo(commit);
+    disk.truncateTo(commit);
     this.#restartAfter = { index: snapshot.index, term: snapshot.term };
   }
 
@@ -94,7 +94,7 @@ export class Work {
     }
   }
 
-  /** The gathered output. The persist gets its number here, so that messages can wait for it. */
+  /** Builds the output. The write gets its sequence number first, so messages can wait for it. */
   finish({ wakeAt, committed }: Pick<Output, "wakeAt" | "committed">): Output {
     const persist = this.#persist();
     const after = this.state.disk.hardStateGate;
@@ -117,7 +117,7 @@ export class Work {
     const changedLog =
       this.#entries.length > 0 || this.#truncateFrom !== null || this.#restartAfter !== null;
     if (!changedLog && !this.#hardStateChanged) return null;
-    const sequence = disk.handOut({
+    const sequence = disk.issueWrite({
       lastIndex: log.last.index,
       hardState: this.#hardStateChanged,
     });

@@ -29,137 +29,137 @@ import type {
   Output,
   VoterChange,
 } from "./types.ts";
-import { Work } from "./step-context.ts";
+import { StepContext } from "./step-context.ts";
 
 /**
- * The whole of Raft: one input, one output. `state` is changed in place; the caller persists, sends
- * and sleeps as the output says. `now` (monotonic milliseconds) must not go back between calls.
- * Throws AssertionError when an invariant is broken: then stop, and do not persist the output.
+ * Processes one input and mutates `state`. The driver must then persist, send and wait as the
+ * output says. `now` is in monotonic milliseconds and must not decrease between calls. Throws
+ * AssertionError if an invariant is violated, in which case the driver must stop the node.
  */
 export function step(state: RaftState, input: Input, now: Millis): Output {
   const before = milestonesOf(state);
-  const work = new Work(state, now);
-  let transition = handle(work, input);
-  while (transition !== null) transition = enter(work, transition);
-  if (state.role.kind === "leader") leaderFlush(work, state.role);
+  const context = new StepContext(state, now);
+  let transition = handle(context, input);
+  while (transition !== null) transition = enter(context, transition);
+  if (state.role.kind === "leader") leaderFlush(context, state.role);
   const committed = nextPage(state);
   checkInvariants(state, before);
-  return work.finish({ committed, wakeAt: wakeAt(work) });
+  return context.finish({ committed, wakeAt: wakeAt(context) });
 }
 
-function handle(work: Work, input: Input): Transition | null {
-  const { role } = work.state;
+function handle(context: StepContext, input: Input): Transition | null {
+  const { role } = context.state;
   switch (input.kind) {
     case "tick":
-      return tick(work);
+      return tick(context);
     case "message":
-      return receive(work, input);
+      return receive(context, input);
     case "propose":
-      work.proposed =
+      context.proposed =
         role.kind === "leader"
-          ? leaderPropose(work, role, input.payloads)
+          ? leaderPropose(context, role, input.payloads)
           : {
               accepted: false,
-              refusal: { reason: "notLeader", leader: knownLeader(work.state) },
+              refusal: { reason: "notLeader", leader: knownLeader(context.state) },
             };
       return null;
     case "persisted":
-      return persisted(work, input.sequence);
+      return persisted(context, input.sequence);
     case "snapshotWritten":
-      snapshotWritten(work, input.index);
+      snapshotWritten(context, input.index);
       return null;
     case "snapshotLoaded":
-      snapshotLoaded(work, input.snapshot);
+      snapshotLoaded(context, input.snapshot);
       return null;
     case "snapshotFailed":
-      snapshotFailed(work, input.snapshot);
+      snapshotFailed(context, input.snapshot);
       return null;
     case "repaired":
-      work.state.canVote = true;
+      context.state.canVote = true;
       return null;
     case "peerLost":
-      if (role.kind === "follower") followerLostPeer(work, role, input.nodeId);
+      if (role.kind === "follower") followerLostPeer(context, role, input.nodeId);
       return null;
     case "readIndex":
-      requestRead(work, input.id);
-      if (role.kind === "leader") leaderAdvance(work, role);
+      requestRead(context, input.id);
+      if (role.kind === "leader") leaderAdvance(context, role);
       return null;
     case "transferLeadership":
-      return transfer(work, input.to);
+      return transfer(context, input.to);
     case "resign":
-      return role.kind === "leader" ? leaderResign(work, role, "it resigned") : null;
+      return role.kind === "leader" ? leaderResign(context, role, "resigned") : null;
     case "addVoter":
     case "removeVoter":
     case "updateEndpoints":
-      work.changed = changeVoters(work, input);
+      context.changed = changeVoters(context, input);
       return null;
     default:
       return unreachable(input);
   }
 }
 
-function changeVoters(work: Work, change: VoterChange | EndpointUpdate): VoterChangeResult {
-  const { role } = work.state;
+function changeVoters(context: StepContext, change: VoterChange | EndpointUpdate): VoterChangeResult {
+  const { role } = context.state;
   if (role.kind !== "leader") {
-    return { accepted: false, refusal: { reason: "notLeader", leader: knownLeader(work.state) } };
+    return { accepted: false, refusal: { reason: "notLeader", leader: knownLeader(context.state) } };
   }
-  if (change.kind === "updateEndpoints") return leaderUpdateEndpoints(work, role, change);
-  return leaderChangeVoters(work, role, change);
+  if (change.kind === "updateEndpoints") return leaderUpdateEndpoints(context, role, change);
+  return leaderChangeVoters(context, role, change);
 }
 
-function tick(work: Work): Transition | null {
-  const { role } = work.state;
+function tick(context: StepContext): Transition | null {
+  const { role } = context.state;
   switch (role.kind) {
     case "follower":
-      return followerTick(work, role);
+      return followerTick(context, role);
     case "prospective":
-      return prospectiveTick(work, role);
+      return prospectiveTick(context, role);
     case "candidate":
-      return candidateTick(work, role);
+      return candidateTick(context, role);
     case "leader":
-      return leaderTick(work, role);
+      return leaderTick(context, role);
     default:
       return unreachable(role);
   }
 }
 
-function persisted(work: Work, sequence: number): Transition | null {
-  const { state } = work;
+function persisted(context: StepContext, sequence: number): Transition | null {
+  const { state } = context;
   const synced = state.disk.confirm(sequence);
   if (synced === null) return null;
   state.log.syncTo(synced);
-  if (state.role.kind === "leader") leaderAdvance(work, state.role);
-  if (state.role.kind === "follower") followerPersisted(work, state.role);
-  return state.role.kind === "candidate" ? candidateOutcome(work, state.role) : null;
+  if (state.role.kind === "leader") leaderAdvance(context, state.role);
+  if (state.role.kind === "follower") followerPersisted(context, state.role);
+  return state.role.kind === "candidate" ? candidateOutcome(context, state.role) : null;
 }
 
-function transfer(work: Work, to: NodeId): null {
-  const { role } = work.state;
-  if (role.kind === "leader") leaderTransfer(work, role, to);
-  else work.events.push({ kind: "transferFailed", to, reason: "this node does not lead" });
+function transfer(context: StepContext, to: NodeId): null {
+  const { role } = context.state;
+  if (role.kind === "leader") leaderTransfer(context, role, to);
+  else context.events.push({ kind: "transferFailed", to, reason: "this node is not the leader" });
   return null;
 }
 
-/** The transition table of the roles: who asks around wins at once when nobody else votes. */
-function enter(work: Work, transition: Transition): Transition | null {
+/** Performs a role change. It can return another: a single voter wins its pre-vote immediately. */
+function enter(context: StepContext, transition: Transition): Transition | null {
   switch (transition.to) {
     case "follower":
-      becomeFollower(work, transition);
+      becomeFollower(context, transition);
       return null;
     case "prospective":
-      return becomeProspective(work, transition.reason);
+      return becomeProspective(context, transition.reason);
     case "candidate":
-      becomeCandidate(work, transition);
+      becomeCandidate(context, transition);
       return null;
     case "leader":
-      becomeLeader(work, transition.electors);
+      becomeLeader(context, transition.electors);
       return null;
     default:
       return unreachable(transition);
   }
 }
 
-/** The next page of committed entries: contiguous, bounded, never the same twice (B15). */
+/** Returns the next page of committed entries. Pages are contiguous and never overlap (B15). */
 function nextPage(state: RaftState): IndexRange | null {
   const from = state.deliveredIndex + 1;
   const to = Math.min(state.commit, state.deliveredIndex + state.options.committedEntriesMax);
@@ -168,7 +168,7 @@ function nextPage(state: RaftState): IndexRange | null {
   return { from, to };
 }
 
-function wakeAt({ state, now }: Work): Millis {
+function wakeAt({ state, now }: StepContext): Millis {
   if (state.deliveredIndex < state.commit) return now;
   if (state.role.kind === "leader" && hasLeft(state)) return now;
   return state.role.kind === "leader" ? leaderWakeAt(state, state.role) : state.role.electionAt;

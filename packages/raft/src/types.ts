@@ -1,24 +1,25 @@
 import type { DirectoryId, Endpoint, EpochStart, Millis, NodeId, Rng } from "@sordini/base";
 
-// What goes into `step` and what comes out. The core knows the log only as (index, term) pairs and
-// voter sets; payloads and snapshot bytes pass through it unread. Section numbers are those of the
-// Raft paper (Ongaro and Ousterhout, extended version) unless a line says otherwise.
+// The inputs and outputs of `step`. The driver is the code that calls `step` and performs the I/O.
+// The core knows the log only as (index, term) pairs and voter sets, and never reads payloads or
+// snapshot bytes. Section numbers refer to the extended Raft paper (Ongaro and Ousterhout), and
+// "thesis" to Ongaro's dissertation.
 
 /** Raft's term. Outside this package it is called an epoch. */
 export type Term = number;
-/** Position of an entry in the Raft log. The first entry is 1; 0 is the empty log's snapshot. */
+/** The position of an entry in the Raft log. The first entry has index 1. */
 export type Index = number;
 
-/** One node as it is: its id and the log directory that it opened (KIP-853, I14). */
+/** The identity of a running node: its node id and its directory id (KIP-853, I14). */
 export interface Peer {
   readonly nodeId: NodeId;
   readonly directoryId: DirectoryId;
 }
 
 /**
- * One member of a voter set, also the address of a message. `directoryId` is null only in the
- * bootstrap set, where it stands for "whichever directory that node has"; while a set holds a null,
- * an election needs the vote of every member (see voters.ts for why).
+ * A member of a voter set, or the addressee of a message. A null `directoryId` matches any
+ * directory of that node. Only the bootstrap voter set can contain one, and an election then needs
+ * the vote of every member (see voters.ts).
  */
 export interface Voter {
   readonly nodeId: NodeId;
@@ -30,13 +31,13 @@ export interface Voter {
   readonly endpoint?: Endpoint;
 }
 
-/** A position in a log and the term that wrote it. Equal pairs mean equal prefixes (I3). */
+/** Identifies an entry. Two logs that share an entry are identical up to that entry (I3). */
 export interface LogId {
   readonly index: Index;
   readonly term: Term;
 }
 
-/** What an entry carries. One `records` entry is one atomic batch; the core never reads it. */
+/** The content of an entry. A `records` entry holds one atomic batch, opaque to the core. */
 export type EntryBody =
   | { readonly kind: "noop" }
   | { readonly kind: "records"; readonly payload: Uint8Array }
@@ -53,14 +54,14 @@ export interface IndexRange {
   readonly to: Index;
 }
 
-/** What a voter must not forget: it is synced before any message that follows from it leaves. */
+/** Raft's persistent state. It is synced before any message that depends on it is sent. */
 export interface HardState {
   readonly term: Term;
   readonly vote: Peer | null;
 }
 
 /**
- * A snapshot: the state after `index`, and the voter set in force there. Committed data only (I9).
+ * Describes a snapshot: its last entry and the voter set there. It covers only committed data (I9).
  */
 export interface Snapshot extends LogId {
   readonly voters: readonly Voter[];
@@ -68,7 +69,7 @@ export interface Snapshot extends LogId {
 
 // ---------------------------------------------------------------------------------------- messages
 
-/** Would you vote for me in `term`? Changes nothing at the receiver (thesis, 9.6). */
+/** Asks whether the receiver would vote for the sender in `term` (thesis, 9.6). */
 export interface PreVoteMessage {
   readonly kind: "preVote";
   /** The term that the sender would campaign in, its own plus one. */
@@ -78,7 +79,7 @@ export interface PreVoteMessage {
 
 export interface PreVoteReply {
   readonly kind: "preVoteReply";
-  /** The asked term when granted, the receiver's own term when not. */
+  /** The requested term if granted, otherwise the receiver's own term. */
   readonly term: Term;
   readonly granted: boolean;
 }
@@ -88,7 +89,7 @@ export interface VoteMessage {
   readonly kind: "vote";
   readonly term: Term;
   readonly last: LogId;
-  /** The leader asked for this election, so voters need not protect that leader (thesis, 3.10). */
+  /** True in a leadership transfer, when voters grant even with a live leader (thesis, 3.10). */
   readonly transfer: boolean;
 }
 
@@ -98,24 +99,24 @@ export interface VoteReply {
   readonly granted: boolean;
 }
 
-/** What an append says besides its entries. Without entries it is a heartbeat. */
+/** The fields of an append other than its entries. An append without entries is a heartbeat. */
 export interface AppendHeader {
   readonly kind: "append";
   readonly term: Term;
   readonly prev: LogId;
   /** The leader's commit index. */
   readonly commit: Index;
-  /** Number of the leader's newest quorum round, echoed in the reply (ReadIndex, I12). */
+  /** The leader's latest read round, which the follower echoes (ReadIndex, I12). */
   readonly round: number;
 }
 
 /** AppendEntries (figure 2). */
 export interface AppendMessage extends AppendHeader {
-  /** Follow `prev` without a gap. */
+  /** The consecutive entries after `prev`. */
   readonly entries: readonly Entry[];
 }
 
-/** The follower's log equals the leader's up to `match`, and holds it synced (I8). */
+/** The follower's log matches the leader's up to `match` and is synced that far (I8). */
 export interface AppendAccepted {
   readonly kind: "appendAccepted";
   readonly term: Term;
@@ -123,18 +124,18 @@ export interface AppendAccepted {
   readonly match: Index;
 }
 
-/** The follower does not hold `prev`, or is in a later term. */
+/** The follower does not have the entry `prev`, or has a higher term. */
 export interface AppendRejected {
   readonly kind: "appendRejected";
   readonly term: Term;
   readonly round: number;
   /** `prev.index` of the refused append. */
   readonly prevIndex: Index;
-  /** The follower's last entry whose index and term are both not above those of `prev`. */
+  /** The follower's last entry whose index and term are both at most those of `prev`. */
   readonly hint: LogId;
 }
 
-/** What a snapshot chunk says besides its bytes. */
+/** The fields of a snapshot chunk other than its bytes. */
 export interface SnapshotChunkHeader {
   readonly kind: "snapshotChunk";
   readonly term: Term;
@@ -154,17 +155,17 @@ export interface SnapshotChunkReply {
   readonly kind: "snapshotChunkReply";
   readonly term: Term;
   readonly snapshot: LogId;
-  /** The byte position that the follower wants next; -1 when it has all and is loading it. */
+  /** The byte position that the follower expects next, or -1 if it is loading the snapshot. */
   readonly position: number;
 }
 
-/** Campaign at once, without pre-vote (thesis, 3.10). */
+/** Tells the receiver to campaign immediately, without a pre-vote (thesis, 3.10). */
 export interface TimeoutNowMessage {
   readonly kind: "timeoutNow";
   readonly term: Term;
 }
 
-/** A non-voter asks whoever leads to send it the log. */
+/** A non-voter asks the leader to replicate the log to it. */
 export interface ObserveMessage {
   readonly kind: "observe";
   readonly term: Term;
@@ -178,7 +179,7 @@ export interface ObserveReply {
   readonly leaderEndpoint: Endpoint;
 }
 
-/** A message as it travels and arrives. */
+/** A message as it is sent between nodes. */
 export type Message =
   | PreVoteMessage
   | PreVoteReply
@@ -196,54 +197,55 @@ export type Message =
 // ------------------------------------------------------------------------------------------ inputs
 
 export type Input =
-  /** Time passed. Any input carries `now`; a tick is what the shell sends at `wakeAt`. */
+  /** The driver sends a tick at `wakeAt`. */
   | { readonly kind: "tick" }
-  /** `to` is the address on the envelope; one that names another directory is refused (I14). */
+  /** `to` is the addressee. A message for another directory is refused (I14). */
   | {
       readonly kind: "message";
       readonly from: Peer;
       readonly to: Voter;
       readonly message: Message;
     }
-  /** Appends one `records` entry per payload. Answered in `output.proposed`. */
+  /** Appends one `records` entry per payload. The result is in `output.proposed`. */
   | { readonly kind: "propose"; readonly payloads: readonly Uint8Array[] }
-  /** Everything handed out in `output.persist` up to and including `sequence` is synced. */
+  /** All writes from `output.persist` up to and including `sequence` are synced. */
   | { readonly kind: "persisted"; readonly sequence: number }
   /**
-   * A snapshot of the state after `index` is synced and verified on this node, so the log up to
-   * there may go. `index` must have been handed out as committed. To keep some entries for slow
-   * followers, report a snapshot only when the next one is written; the core sends the newest one
-   * that was reported, so keep that.
+   * A local snapshot at `index` is synced and verified, so the log can be compacted up to there.
+   * `index` must have been delivered as committed. To retain entries for slow followers, the driver
+   * can report a snapshot only when the next one is written. It must keep the last reported
+   * snapshot, because that is the one that the core sends to followers.
    */
   | { readonly kind: "snapshotWritten"; readonly index: Index }
   /**
-   * The snapshot whose last chunk was handed out is synced, verified and loaded: the state
-   * machine now stands at its index, unless the committed pages had reached that already. Should
-   * the node crash before the `restartAfter` that may follow is synced, either is a sound start:
-   * the old log, or this snapshot with what of the log fits behind it.
+   * A received snapshot is synced, verified and loaded into the state machine, unless the state
+   * machine was already past it. If the node crashes before the resulting `restartAfter` is synced,
+   * it can safely restart either from the old log, or from this snapshot and the entries that
+   * follow it.
    */
   | { readonly kind: "snapshotLoaded"; readonly snapshot: Snapshot }
-  /** That snapshot was unreadable: ask for it again from the start. */
+  /** A received snapshot was unreadable, so it must be requested again from the start. */
   | { readonly kind: "snapshotFailed"; readonly snapshot: LogId }
   /**
-   * A node that started with `canVote: false` again holds all that it may ever have acknowledged,
-   * and its vote was never in doubt: from now on it votes (I13). The shell knows what was lost,
-   * so it decides.
+   * A node that started with `canVote: false` has recovered every entry that it may have
+   * acknowledged, and its vote is intact, so it may vote again (I13). The driver decides this,
+   * because it knows what was lost.
    */
   | { readonly kind: "repaired" }
   /**
-   * A connection to or from that node broke or was refused: its process has probably ended. Only a
-   * hint, which makes a follower of that node look for another leader sooner; when it is wrong, the
-   * node's next message takes it back, and whoever still hears it refuses the pre-vote (I11).
+   * A connection to or from that node broke or was refused, so its process has probably exited.
+   * This is only a hint that makes its followers campaign sooner. A wrong hint is harmless: the
+   * leader's next message cancels it, and voters that still hear from the leader reject the
+   * pre-vote (I11).
    */
   | { readonly kind: "peerLost"; readonly nodeId: NodeId }
-  /** Which index must be applied before a linearizable read? Answered in `output.reads` (I12). */
+  /** Requests the index to apply before a linearizable read. See `output.reads` (I12). */
   | { readonly kind: "readIndex"; readonly id: number }
-  /** Hand leadership to that voter. The outcome shows as a role change. */
+  /** Transfers leadership to that voter. Success appears as a role change. */
   | { readonly kind: "transferLeadership"; readonly to: NodeId }
-  /** Stop leading (shutdown): the most advanced voter is told to campaign. */
+  /** Steps down before a shutdown and tells the most up-to-date voter to campaign. */
   | { readonly kind: "resign" }
-  /** Answered in `output.changed`. */
+  /** The result of these two inputs is in `output.changed`. */
   | VoterChange
   | EndpointUpdate;
 
@@ -254,44 +256,44 @@ export interface EndpointUpdate {
   readonly voters: readonly Voter[];
 }
 
-/** One change of the voter set: a node with exactly that directory joins or leaves (I10, I14). */
+/** Adds or removes the voter with exactly this node id and directory id (I10, I14). */
 export interface VoterChange {
   readonly kind: "addVoter" | "removeVoter";
   readonly peer: Peer;
   /** The endpoint to record for a voter that is added. */
   readonly endpoint?: Endpoint | undefined;
   /**
-   * Only voters that have answered since then count for the next set's majority: one that has just
-   * died seems to keep up for an election timeout.
+   * Only voters that have responded since this time count towards the new set's quorum. Otherwise a
+   * voter that has just crashed would appear caught up for one more election timeout.
    */
-  readonly askedAt?: Millis;
+  readonly requestedAt?: Millis;
 }
 
 // ----------------------------------------------------------------------------------------- outputs
 
 /**
- * One unit of disk work. Units are executed in order of `sequence`, within one in order of the
- * fields: hard state, restart, truncation, entries. Several may share one sync. When all up to n
- * are synced, the shell answers `persisted` with sequence n.
+ * One disk write. The driver executes writes in order of `sequence`, and the parts of a write in
+ * the order of these fields. Several writes may share one sync. When all writes up to n are synced,
+ * the driver passes `persisted` with sequence n.
  */
 export interface Persist {
   readonly sequence: number;
   readonly hardState: HardState | null;
-  /** Drop the whole log; it starts again behind this (already synced) snapshot. */
+  /** Drops the whole log. It restarts after this snapshot, which is already synced. */
   readonly restartAfter: LogId | null;
   /** Drop this entry and all that follow. */
   readonly truncateFrom: Index | null;
-  /** Contiguous, and contiguous with what the log then holds. */
+  /** Consecutive entries to append at the end of the log. */
   readonly entries: readonly Entry[];
 }
 
-/** `range` (null for a heartbeat) is to be read from the shell's log, synced or not. */
+/** An append whose entries the driver reads from its log, whether or not they are synced. */
 export interface AppendSend extends AppendHeader {
-  /** The shell may split it into several appends, each with the `prev` that fits, but not skip. */
+  /** Null for a heartbeat. The driver may split the range into several consecutive appends. */
   readonly range: IndexRange | null;
 }
 
-/** A message as `step` describes it: the shell adds entries and snapshot bytes. */
+/** A message as `step` outputs it. The driver adds the entries or snapshot bytes. */
 export type Outgoing =
   | Exclude<Message, AppendMessage | SnapshotChunkMessage>
   | AppendSend
@@ -300,27 +302,27 @@ export type Outgoing =
 export interface Send {
   readonly to: Voter;
   /**
-   * The message may leave once the persist with this sequence is synced; 0 = at once. Set while a
-   * hard state is on its way to the disk (I1, I2). A leader's appends therefore leave while its own
-   * sync runs, and a follower's acks need no gate since the core only acks what is synced.
+   * The message may be sent once the write with this sequence number is synced, or immediately if
+   * it is 0. Only an unsynced hard state delays messages (I1, I2). A leader's appends are sent in
+   * parallel with its own sync, and a follower acknowledges only entries that are already synced.
    */
   readonly after: number;
   readonly message: Outgoing;
 }
 
 /**
- * Bytes of a snapshot that a leader sends, in order and without gaps. Position 0 starts over:
- * forget whatever was received before, unless its loading has begun.
+ * A chunk of the leader's snapshot. Chunks are delivered in order and without gaps. Position 0
+ * starts a new transfer and discards earlier chunks, unless their snapshot is already being loaded.
  */
 export interface ReceivedChunk {
   readonly snapshot: Snapshot;
   readonly position: number;
   readonly bytes: Uint8Array;
-  /** Verify and load the snapshot, then answer `snapshotLoaded` or `snapshotFailed`. */
+  /** If true, the driver loads the snapshot and passes `snapshotLoaded` or `snapshotFailed`. */
   readonly done: boolean;
 }
 
-/** Why a proposal or a read was not taken; `leader` is where to go instead, when known. */
+/** The reason why a proposal or a read was refused, with the leader if it is known. */
 export interface Refusal {
   readonly reason: "notLeader" | "transferring" | "busy";
   readonly leader: Peer | null;
@@ -330,7 +332,7 @@ export type ProposalResult =
   | { readonly accepted: true; readonly term: Term; readonly range: IndexRange }
   | { readonly accepted: false; readonly refusal: Refusal };
 
-/** Why the voter set stays as it is; of these, only `lastVoter` and `tooMany` are for ever. */
+/** The reason why a voter change was refused. */
 export interface ChangeRefusal {
   readonly reason:
     | Refusal["reason"]
@@ -338,118 +340,118 @@ export interface ChangeRefusal {
     | "notReady"
     /** An earlier change is not committed yet (I10). */
     | "changing"
-    /** A voter of that node id is in the set, with this directory or with another. */
+    /** The set already has a voter with that node id, under any directory id. */
     | "alreadyVoter"
     /** No voter of that node id and directory is in the set. */
     | "notVoter"
-    /** That node and directory is not following this leader. */
+    /** The node is not replicating from this leader with that directory id. */
     | "notObserving"
-    /** It follows, but does not yet keep up with the log. */
+    /** The node is replicating but has not caught up yet. */
     | "lagging"
-    /** No quorum of the new set keeps up with the log, so that the change might never commit. */
+    /** No quorum of the new set is caught up, so the change might never commit. */
     | "losesQuorum"
-    /** Nobody would be left. */
+    /** The change would leave no voters. */
     | "lastVoter"
-    /** The set is as large as it may get, `votersMax`. */
+    /** The set already has `votersMax` members. */
     | "tooMany";
   readonly leader: Peer | null;
 }
 
-/** `index` is the entry of the new set: in force from now on, decided once that is committed. */
+/** `index` is the entry with the new set. It takes effect now and is final once committed. */
 export type VoterChangeResult =
   | { readonly accepted: true; readonly term: Term; readonly index: Index }
   | { readonly accepted: false; readonly refusal: ChangeRefusal };
 
-/** `index` was the commit index at some moment after the request: apply up to it, then read. */
+/** `index` was the commit index at some time after the request. Apply up to it, then read. */
 export type ReadIndexResult =
   | { readonly id: number; readonly accepted: true; readonly index: Index }
   | { readonly id: number; readonly accepted: false; readonly refusal: Refusal };
 
 export type RoleName = "follower" | "prospective" | "candidate" | "leader";
 
-/** Facts worth a log line or a metric; nothing depends on them but `role` and `voters`. */
+/** Events for logging and metrics. The driver also acts on `role` and `leaderReady`. */
 export type RaftEvent =
   | {
       readonly kind: "role";
       readonly role: RoleName;
       readonly term: Term;
       readonly leader: Peer | null;
-      /** Why it changed, in a few words. */
+      /** A short description of the cause. */
       readonly reason: string;
     }
-  /** This leader committed an entry of its own term: it now knows all that is committed. */
+  /** The leader has committed an entry of its own term, so its commit index is current. */
   | { readonly kind: "leaderReady"; readonly term: Term; readonly index: Index }
   | { readonly kind: "voters"; readonly index: Index; readonly voters: readonly Voter[] }
   | { readonly kind: "truncated"; readonly from: Index; readonly term: Term }
-  /** A message that must not be acted on. */
+  /** A message was ignored because it is invalid or untrusted. */
   | { readonly kind: "refused"; readonly from: Peer; readonly reason: string }
   | { readonly kind: "transferFailed"; readonly to: NodeId; readonly reason: string }
-  /** A follower no longer holds what it once acknowledged (B22). */
+  /** A follower has lost entries that it had acknowledged (B22). */
   | { readonly kind: "followerRegressed"; readonly peer: Voter; readonly match: Index };
 
 export interface Output {
   readonly persist: Persist | null;
   readonly sends: readonly Send[];
   /**
-   * The next page of committed entries: pages are contiguous and never repeat within one state
-   * (B15). When more are waiting, `wakeAt` is `now`.
+   * The next page of committed entries. Pages are contiguous and never overlap (B15). If more
+   * entries are waiting, `wakeAt` is `now`.
    */
   readonly committed: IndexRange | null;
-  /** Answer to the `propose` of the same step. */
+  /** The result of this step's `propose` input. */
   readonly proposed: ProposalResult | null;
-  /** Answer to the `addVoter`, `removeVoter` or `updateEndpoints` of the same step. */
+  /** The result of this step's `addVoter`, `removeVoter` or `updateEndpoints` input. */
   readonly changed: VoterChangeResult | null;
   readonly reads: readonly ReadIndexResult[];
   readonly received: ReceivedChunk | null;
-  /** The log up to and including this index may be deleted: a snapshot stands there (I9). */
+  /** The log up to and including this index may be deleted, because a snapshot covers it (I9). */
   readonly compactTo: Index | null;
   readonly events: readonly RaftEvent[];
-  /** Call `step` with a tick no later than this. Infinity: only an input can change anything. */
+  /** The latest time for the next tick, or Infinity if none is needed. */
   readonly wakeAt: Millis;
 }
 
 // ------------------------------------------------------------------------------------------- start
 
 export interface RaftOptions {
-  /** A leader says something to each peer at least this often. */
+  /** The maximum time between two messages from the leader to each peer. */
   readonly heartbeatMs: Millis;
-  /** Who would campaign at the same moment takes turns of this length: several round trips. */
+  /** The delay between nodes that would otherwise campaign together. Allow several round trips. */
   readonly campaignStaggerMs: Millis;
   /**
-   * A follower that hears nothing for a random time in [min, max) campaigns; a leader that a quorum
-   * does not answer for `max` resigns (check-quorum, I11).
+   * A follower campaigns after a random time in [min, max) without a message from the leader. A
+   * leader steps down after `max` without responses from a quorum (check-quorum, I11).
    */
   readonly electionTimeoutMs: { readonly min: Millis; readonly max: Millis };
-  /** Entries in one append. */
+  /** The maximum number of entries in one append. */
   readonly appendEntriesMax: number;
-  /** Appends on the way to one follower. */
+  /** The maximum number of appends in flight to one follower. */
   readonly appendsInFlightMax: number;
-  /** Entries in one page of `output.committed`. */
+  /** The maximum number of entries in one page of `output.committed`. */
   readonly committedEntriesMax: number;
-  /** Entries beyond the commit index at which proposals are refused as busy. */
+  /** The number of uncommitted entries above which proposals are refused as busy. */
   readonly uncommittedEntriesMax: number;
-  /** Reads waiting for their quorum round. */
+  /** The maximum number of reads waiting for quorum confirmation. */
   readonly readsMax: number;
-  /** Non-voters that a leader sends its log to. */
+  /** The maximum number of observers that a leader replicates to. */
   readonly observersMax: number;
 }
 
-/** What a node found on its disk, all of it synced. */
+/** The state that a node read from its disk at startup. */
 export interface Recovered {
   readonly hardState: HardState;
   /**
    * The newest snapshot reported by `snapshotWritten` or `snapshotLoaded`; null before the first.
    */
   readonly snapshot: Snapshot | null;
-  /** Where each term starts among the entries behind the snapshot. */
+  /** The first index of each term among the entries after the snapshot. */
   readonly terms: readonly EpochStart[];
-  /** The last entry's index; the snapshot's (or 0) when there is none. Never below the snapshot. */
+  /** The index of the last entry. Without entries it is the snapshot's index, or 0. */
   readonly lastIndex: Index;
-  /** The `voters` entries behind the snapshot, in order. */
+  /** The `voters` entries after the snapshot, in order. */
   readonly voters: readonly VotersAt[];
 }
 
-/** The voter set that entry `index` (or the snapshot at `index`) brings into force. */
+/** A voter set and the index of the entry or snapshot that introduced it. */
 export interface VotersAt {
   readonly index: Index;
   readonly voters: readonly Voter[];
@@ -464,7 +466,9 @@ export interface RaftStart {
    */
   readonly bootstrapVoters: readonly Voter[];
   readonly recovered: Recovered;
-  /** False when the log or the vote could not be proven intact (I13): follow, never vote. */
+  /**
+   * False if the log or the vote failed verification. The node then follows without voting (I13).
+   */
   readonly canVote: boolean;
   /** For election jitter only. */
   readonly random: Rng;

@@ -2,18 +2,19 @@ import { assert } from "@sordini/base";
 import { votersMax } from "./limits.ts";
 import type { Index, Peer, Voter, VotersAt } from "./types.ts";
 
-// The voter set is data in the log: the last `voters` entry counts from the moment it is appended,
-// committed or not (thesis, 4.1), and stops counting when it is truncated.
+// The voter set is stored in the log. The last `voters` entry takes effect as soon as it is
+// appended, committed or not (thesis, 4.1), and is rolled back if it is truncated.
 //
-// The first set comes from the configuration, where the directory ids are usually unknown (null).
-// Such a set would be dangerous with majorities: a voter that lost its disk comes back as if new,
-// and together with a voter that lags behind could elect a leader without committed entries. So
-// while a set holds a null, an election needs *every* member. The first leader therefore knows all
-// directory ids and writes them down as its first entry; from then on majorities count, and a node
-// with another directory is nobody's voter (I14). A replaced disk cannot undo this: its node still
-// believes in the bootstrap set, but needs every vote, and whoever holds the pinned set refuses.
+// The first set comes from the configuration, which usually has no directory ids. Majorities would
+// be unsafe with such a set: a voter that lost its disk looks like a new node, and together with a
+// lagging voter it could elect a leader that lacks committed entries. An election therefore needs
+// every voter until the set is pinned, which means that all directory ids are known. The first
+// leader learns them from the votes and pins them in its first entry. From then on a majority is
+// enough, and a node with a different directory id is not a voter (I14). A node with a replaced
+// disk falls back to the bootstrap set, but cannot win: it needs every vote, and nodes with the
+// pinned set refuse.
 
-/** Voter sets by the index that brought them, oldest first. An immutable value. */
+/** An immutable list of the voter sets in the log, oldest first. */
 export class VoterHistory {
   readonly entries: readonly VotersAt[];
 
@@ -22,24 +23,24 @@ export class VoterHistory {
     this.entries = entries;
   }
 
-  /** The set in force: the last one in the log. */
+  /** The effective voter set, which is the last one in the log. */
   get current(): readonly Voter[] {
     return (this.entries.at(-1) as VotersAt).voters;
   }
 
-  /** The index that brought the set in force. */
+  /** The index at which the effective voter set was introduced. */
   get since(): Index {
     return (this.entries.at(-1) as VotersAt).index;
   }
 
-  /** The set in force after `index`, which must not lie before the first one. */
+  /** Returns the voter set that is effective at `index`, which must not precede the history. */
   at(index: Index): readonly Voter[] {
     const found = this.entries.findLast((entry) => entry.index <= index);
     assert(found !== undefined, `no voter set is known at ${index}`);
     return found.voters;
   }
 
-  /** The sets in force at `index` or brought later. */
+  /** Returns the voter set that is effective at `index`, and all later ones. */
   from(index: Index): readonly (readonly Voter[])[] {
     const isReplaced = (i: number): boolean =>
       (this.entries[i + 1]?.index ?? Number.POSITIVE_INFINITY) <= index;
@@ -52,13 +53,13 @@ export class VoterHistory {
     return new VoterHistory([...this.entries, added]);
   }
 
-  /** Forgets the sets that entries from `from` on brought: all of them, not just one (B14). */
+  /** Drops the sets introduced at or after `from`. There may be more than one (B14). */
   truncateFrom(from: Index): VoterHistory {
     if ((this.entries.at(-1) as VotersAt).index < from) return this;
     return new VoterHistory(this.entries.filter((entry) => entry.index < from));
   }
 
-  /** Forgets the sets that were replaced before `index`. */
+  /** Drops the sets that were replaced at or before `index`. */
   compactTo(index: Index): VoterHistory {
     const voters = this.at(index);
     return new VoterHistory([
@@ -68,7 +69,7 @@ export class VoterHistory {
   }
 }
 
-/** True when `peer` is that voter: same node and, once pinned, same directory (I14). */
+/** Returns true if `peer` has the voter's node id and, if it is pinned, its directory id (I14). */
 export function isSame(voter: Voter, peer: Voter): boolean {
   return (
     voter.nodeId === peer.nodeId &&
@@ -86,7 +87,8 @@ export function isPinned(voters: readonly Voter[]): boolean {
 }
 
 /**
- * The set with the directory ids of `peers`, in order of node id. Every member must be among them.
+ * Returns the voter set with the directory ids of `peers`, sorted by node id. `peers` must include
+ * every voter.
  */
 export function pin(voters: readonly Voter[], peers: readonly Peer[]): readonly Peer[] {
   const pinned = voters.map((voter) => {
@@ -97,7 +99,7 @@ export function pin(voters: readonly Voter[], peers: readonly Peer[]): readonly 
   return pinned.toSorted((a, b) => a.nodeId - b.nodeId);
 }
 
-/** Key of a node and its directory in maps. */
+/** Returns the map key for a node id and directory id. */
 export function peerKey(peer: Voter): string {
   return `${peer.nodeId}:${peer.directoryId}`;
 }

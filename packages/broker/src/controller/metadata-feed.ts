@@ -2,7 +2,6 @@ import { MalformedError, type Offset } from "@sordini/base";
 import {
   applyBatch,
   type CommittedEntry,
-  decodeBatch,
   decodeRecords,
   deltaBetween,
   emptyImage,
@@ -20,12 +19,6 @@ export interface MetadataChange {
   readonly nextOffset: Offset;
 }
 
-/** A committed record that cannot be decoded. Every node skips it. */
-export interface UnreadableRecord {
-  readonly offset: Offset;
-  readonly what: string;
-}
-
 /**
  * Builds the metadata image from the snapshots and entries that controller sessions deliver, and
  * publishes each change. Entries that were already applied are skipped, so `nextOffset` never
@@ -33,7 +26,6 @@ export interface UnreadableRecord {
  */
 export class MetadataFeed {
   readonly #onChange: (change: MetadataChange) => void;
-  readonly #onUnreadable: (record: UnreadableRecord) => void;
   readonly #onReplayed: (nextOffset: Offset) => void;
   #image: Image = emptyImage;
   #nextOffset: Offset = 0;
@@ -41,13 +33,11 @@ export class MetadataFeed {
 
   constructor(
     onChange: (change: MetadataChange) => void,
-    onUnreadable: (record: UnreadableRecord) => void,
     /** Called after each replayed batch or snapshot, even if the image is unchanged. */
     onReplayed: (nextOffset: Offset) => void = () => undefined,
   ) {
     this.#onReplayed = onReplayed;
     this.#onChange = onChange;
-    this.#onUnreadable = onUnreadable;
   }
 
   /** The offset of the first entry that has not been applied. */
@@ -95,9 +85,7 @@ export class MetadataFeed {
       if (entry.offset !== nextOffset && nextOffset + entry.offset !== 1) {
         throw new MalformedError(`Expected metadata entry ${nextOffset}, but got ${entry.offset}`);
       }
-      const batch = decodeBatch(entry.records);
-      for (const record of batch.records) records.push(record);
-      for (const what of batch.unreadable) this.#onUnreadable({ offset: entry.offset, what });
+      for (const record of decodeRecords(entry.records)) records.push(record);
       nextOffset = entry.offset + 1;
     }
     this.#nextOffset = nextOffset;

@@ -5,28 +5,29 @@ import {
   type CreateTopics,
   type DeleteTopics,
   type ElectLeaders,
-  electionsPerPlanMax,
+  changesPerPlanMax,
   type Image,
   type NewTopic,
   partitionsPerPlanMax,
   type Redirect,
   topicById,
   topicByName,
-  topicsPerPlanMax,
+  itemsPerRequestMax,
 } from "@sordini/metadata";
 import { partitionsPerPartMax, topicsPerPartMax } from "../limits.ts";
 
-// A request that names many topics promises nothing about all of them together, so it need not be
-// one entry, which every node would have to replay in one turn of its event loop. It is planned and
-// committed in parts, one after the other, and answered as one.
+// A request for many topics is not atomic, so it does not have to be one entry that every node
+// replays in a single event-loop tick. It is split into parts, which are committed one after
+// another, and their replies are merged.
 
 export interface PartsOptions {
   readonly defaultPartitions: number;
-  /** How wide the topics are that a request deletes. */
+  /** The current metadata, for the partition counts of topics to delete. */
   readonly image: Image;
   readonly submit: (part: Command) => Promise<CommandReply | Redirect>;
 }
 
+/** Submits a command in parts and returns the merged reply. It stops at the first failed part. */
 export async function submitInParts(
   command: Command,
   { submit, ...options }: PartsOptions,
@@ -37,31 +38,31 @@ export async function submitInParts(
     for (let isDone = false; !isDone; ) {
       const reply = await submit(part);
       if (isFailure<CommandReply>(reply)) {
-        // What the parts before did is done: to say "not taken" would be asking for it again.
+        // Earlier parts are committed, so the error must not suggest that nothing was applied.
         return replies.length === 0 ? reply : partiallyApplied(replies.length, reply);
       }
       replies.push(reply);
       isDone = !leavesMore(part, reply);
     }
   }
-  return replies.reduce(joined);
+  return replies.reduce(mergeReplies);
 }
 
-/** Where only the image tells how much there is to do, a plan does what it has room for. */
+/** Returns true if the plan reached its size limit, so the same part must be submitted again. */
 function leavesMore(part: Command, reply: CommandReply): boolean {
   if (part.kind === "electLeaders" && reply.kind === "electLeaders") {
-    return part.partitions === null && reply.results.length >= electionsPerPlanMax;
+    return part.partitions === null && reply.results.length >= changesPerPlanMax;
   }
   return "remaining" in reply && reply.remaining > 0;
 }
 
 function partiallyApplied(count: number, { message, controllerId }: Redirect): Redirect {
   const done = count === 1 ? "the first part" : `the first ${count} parts`;
-  const what = `${done} of the request took effect, of the next one is known: ${message}`;
-  return { ...failure("REQUEST_TIMED_OUT", what), controllerId };
+  const summary = `Only ${done} of the request took effect. The next part failed: ${message}`;
+  return { ...failure("REQUEST_TIMED_OUT", summary), controllerId };
 }
 
-/** `command` alone where it is small, or where only the whole tells what is wrong with it. */
+/** Splits a command, unless it is small or has an error that is only visible in the whole. */
 function partsOf(
   command: Command,
   { defaultPartitions, image }: Omit<PartsOptions, "submit">,
@@ -77,13 +78,13 @@ function partsOfCreate(command: CreateTopics, defaultPartitions: number): readon
   const sizeOf = ({ partitions, assignments }: NewTopic) =>
     assignments.length || (partitions === -1 ? defaultPartitions : partitions);
   const partitions = topics.reduce((sum, topic) => sum + sizeOf(topic), 0);
-  if (topics.length <= 1 || topics.length > topicsPerPlanMax) return [command];
+  if (topics.length <= 1 || topics.length > itemsPerRequestMax) return [command];
   if (!(partitions <= partitionsPerPlanMax)) return [command];
   if (new Set(topics.map(({ name }) => name)).size < topics.length) return [command];
-  return packed(topics, sizeOf).map((part) => ({ ...command, topics: part }));
+  return groupIntoParts(topics, sizeOf).map((part) => ({ ...command, topics: part }));
 }
 
-/** A topic that is named twice is refused, and only who sees all mentions finds it. */
+/** A request that lists a topic twice is not split, so that the planner detects the duplicate. */
 function partsOfDelete(command: DeleteTopics, image: Image): readonly DeleteTopics[] {
   const { names, topicIds } = command;
   const mentions = [
@@ -91,19 +92,19 @@ function partsOfDelete(command: DeleteTopics, image: Image): readonly DeleteTopi
     ...topicIds.map((topicId) => ({ topicId, topic: topicById(image, topicId) })),
   ];
   const count = mentions.length;
-  if (count <= 1 || count > topicsPerPlanMax) return [command];
+  if (count <= 1 || count > itemsPerRequestMax) return [command];
   if (new Set(names).size + new Set(topicIds).size < count) return [command];
   const known = mentions.flatMap(({ topic }) => topic ?? []);
   if (new Set(known).size < known.length) return [command];
-  return packed(mentions, ({ topic }) => topic?.partitions.size ?? 0).map((part) => ({
+  return groupIntoParts(mentions, ({ topic }) => topic?.partitions.size ?? 0).map((part) => ({
     ...command,
     names: part.flatMap((mention) => ("name" in mention ? mention.name : [])),
     topicIds: part.flatMap((mention) => ("topicId" in mention ? mention.topicId : [])),
   }));
 }
 
-/** In order, each part small enough for one entry; one topic is never cut. */
-function packed<T>(topics: readonly T[], partitionsOf: (topic: T) => number): readonly T[][] {
+/** Groups topics in order into parts that each fit one entry. A topic is never split. */
+function groupIntoParts<T>(topics: readonly T[], partitionsOf: (topic: T) => number): readonly T[][] {
   const parts: T[][] = [[]];
   let size = 0;
   for (const topic of topics) {
@@ -123,13 +124,13 @@ function partsOfElect(command: ElectLeaders): readonly ElectLeaders[] {
   const { partitions } = command;
   if (partitions === null || partitions.length > partitionsPerPlanMax) return [command];
   const parts: ElectLeaders[] = [];
-  for (let from = 0; from === 0 || from < partitions.length; from += electionsPerPlanMax) {
-    parts.push({ ...command, partitions: partitions.slice(from, from + electionsPerPlanMax) });
+  for (let from = 0; from === 0 || from < partitions.length; from += changesPerPlanMax) {
+    parts.push({ ...command, partitions: partitions.slice(from, from + changesPerPlanMax) });
   }
   return parts;
 }
 
-function joined(before: CommandReply, after: CommandReply): CommandReply {
+function mergeReplies(before: CommandReply, after: CommandReply): CommandReply {
   if (before.kind === "createTopics" && after.kind === "createTopics") {
     return { kind: "createTopics", topics: [...before.topics, ...after.topics] };
   }

@@ -18,11 +18,11 @@ import {
   type ReplicatedLog,
 } from "@sordini/pipeline";
 import type { Refusal } from "@sordini/raft";
-import { commandBytesInFlightMax, commandBytesMax, commandsInFlightMax } from "../limits.ts";
+import { commandBytesMax, commandsInFlightMax } from "../limits.ts";
 import type { ProposeResult, ReadResult } from "../raft-node/pending-requests.ts";
 import { toReply } from "./replies.ts";
 
-/** What the planner needs of the Raft node. */
+/** The methods of the Raft node that the planner uses. */
 export interface Proposer {
   propose(payload: Uint8Array, done: (result: ProposeResult) => void): void;
   readIndex(): Promise<ReadResult>;
@@ -37,7 +37,7 @@ export interface PlannerOptions {
   readonly timers: Pick<Timers, "soon">;
 }
 
-/** The pipeline of the metadata: one term's commands, planned upon each other, through Raft. */
+/** Plans the commands of one term, each on top of the previous ones, and commits them via Raft. */
 export class Planner {
   readonly #nodeId: NodeId;
   readonly #pipeline: Pipeline<Image, Command, MetadataRecord, CommandReply>;
@@ -50,18 +50,18 @@ export class Planner {
       limits: {
         entryBytesMax: commandBytesMax,
         commandsInFlightMax,
-        bytesInFlightMax: commandBytesInFlightMax,
+        bytesInFlightMax: 2 * commandBytesMax,
       },
       timers,
     });
   }
 
-  /** True: too much is in flight for commands that can wait. */
+  /** True if so much is uncommitted that commands from clients must be throttled. */
   get isFull(): boolean {
     return this.#pipeline.isFull;
   }
 
-  /** The term has ended: nothing is proposed any more. */
+  /** Stops proposing, because the term has ended. */
   stop(): void {
     this.#pipeline.stop();
   }
@@ -83,7 +83,7 @@ function metadataCore(context: PlanContext): Core<Image, Command, MetadataRecord
   };
 }
 
-/** The Raft log as that of a pipeline. */
+/** Adapts the Raft node to the ReplicatedLog interface. */
 function metadataLog(proposer: Proposer, committed: () => Image): ReplicatedLog<Image> {
   return {
     committed,

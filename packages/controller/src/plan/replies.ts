@@ -3,7 +3,7 @@ import type { CommandReply, Redirect } from "@sordini/metadata";
 import type { Answer } from "@sordini/pipeline";
 import { commandBytesMax } from "../limits.ts";
 
-/** What became of a command, as controller `nodeId` tells its sender. */
+/** Converts the outcome of a command to the reply of controller `nodeId`. */
 export function toReply(answer: Answer<CommandReply>, nodeId: NodeId): CommandReply | Redirect {
   switch (answer.outcome) {
     case "done":
@@ -21,35 +21,35 @@ export function toReply(answer: Answer<CommandReply>, nodeId: NodeId): CommandRe
   }
 }
 
-/** NOT_CONTROLLER with the active controller, as far as it is known. */
+/** Returns NOT_CONTROLLER with the id of the active controller, or -1 if it is unknown. */
 export function redirectTo(leaderId: NodeId | null, message: string): Redirect {
   return { ...failure("NOT_CONTROLLER", message), controllerId: leaderId ?? -1 };
 }
 
 export function notLeading(leaderId: NodeId | null, nodeId: NodeId): Redirect {
-  return redirectTo(leaderId, `controller ${nodeId} does not lead`);
+  return redirectTo(leaderId, `Controller ${nodeId} is not the active controller`);
 }
 
 /**
- * Not NOT_CONTROLLER, which says that the command was not taken: whoever sent an ISR change once
- * more would take the second answer for that of the first (I19), and a topic would be created
- * twice.
+ * Returns REQUEST_TIMED_OUT for a command whose outcome is unknown. NOT_CONTROLLER would promise
+ * that it was not applied. The sender would then retry, and mistake the result of the retry for
+ * that of its first attempt (I19).
  */
 export function inDoubt(leaderId: NodeId | null, nodeId: NodeId): Redirect {
   const message =
-    `controller ${nodeId} stopped leading before the change committed: ` +
+    `Controller ${nodeId} lost leadership before the change was committed: ` +
     "it may have taken effect";
   return { ...failure("REQUEST_TIMED_OUT", message), controllerId: leaderId ?? -1 };
 }
 
 export function throttled(nodeId: NodeId): Redirect {
-  const message = "too many metadata changes are in flight: try again in a moment";
+  const message = "Too many metadata changes are in flight; retry later";
   return { ...failure("THROTTLING_QUOTA_EXCEEDED", message), controllerId: nodeId };
 }
 
 function tooLarge(sizeBytes: number, nodeId: NodeId): Redirect {
   const message =
-    `the change would take ${sizeBytes} bytes of the metadata log, and one may take ` +
-    `${commandBytesMax}: make several of it`;
+    `The change needs ${sizeBytes} bytes in the metadata log, but the maximum is ` +
+    `${commandBytesMax}: split it into several requests`;
   return { ...failure("POLICY_VIOLATION", message), controllerId: nodeId };
 }

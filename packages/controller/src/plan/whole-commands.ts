@@ -1,12 +1,12 @@
 import { isFailure } from "@sordini/base";
 import type { Command, CommandReply, Redirect, ReplyTo } from "@sordini/metadata";
 
-/** The reply of a command that was done to the end. */
+/** The reply of a command that has run to completion. */
 export type WholeReply<C extends Command> = ReplyTo<C>;
 
 /**
- * Submits a command again until nothing remains: one batch of records has a limit, so a broker with
- * very many partitions is fenced, say, in several steps (B23). Stops at the first failure.
+ * Resubmits a command until its reply has no `remaining` work, or until it fails. A batch of
+ * records is limited in size, so fencing a broker with many partitions takes several batches (B23).
  */
 export async function submitWhole<C extends Command>(
   submit: (command: Command) => Promise<CommandReply | Redirect>,

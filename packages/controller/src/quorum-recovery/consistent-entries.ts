@@ -1,19 +1,18 @@
 import { MalformedError } from "@sordini/base";
-import { decodeBatch, emptyImage, type Image, replay } from "@sordini/metadata";
+import { decodeRecords, emptyImage, type Image, replay } from "@sordini/metadata";
 import type { Entry } from "@sordini/raft";
 import { applyEntry, ContradictionError } from "../contradiction.ts";
 
-/** The entries before the first that contradicts what is before it. */
+/** The prefix of a log that can be replayed without a contradiction. */
 export interface ConsistentEntries {
   readonly entries: readonly Entry[];
-  /** Which one does, and how; null when none does. */
+  /** A description of the first contradicting entry, or null if there is none. */
   readonly contradiction: string | null;
 }
 
 /**
- * A controller ends at an entry that contradicts those before it, at each start again; a recovery
- * keeps what is before it. What cannot be decoded is passed over here: who reads the metadata says
- * so.
+ * Returns the entries before the first contradiction, which would crash a controller at every
+ * start. Entries that cannot be decoded are skipped here, and `readMetadata` reports them.
  */
 export function consistentEntries(
   snapshotPayload: Uint8Array | null,
@@ -24,8 +23,7 @@ export function consistentEntries(
   for (const [position, { index, body }] of entries.entries()) {
     if (body.kind !== "records") continue;
     try {
-      const { records } = decodeBatch(body.payload);
-      image = applyEntry(image, { index, records });
+      image = applyEntry(image, { index, records: decodeRecords(body.payload) });
     } catch (error) {
       if (error instanceof ContradictionError) {
         return { entries: entries.slice(0, position), contradiction: error.message };
@@ -38,7 +36,7 @@ export function consistentEntries(
 
 function imageOf(snapshotPayload: Uint8Array): Image | null {
   try {
-    return decodeBatch(snapshotPayload).records.reduce(replay, emptyImage);
+    return decodeRecords(snapshotPayload).reduce(replay, emptyImage);
   } catch (error) {
     if (!(error instanceof MalformedError)) throw error;
     return null;

@@ -1,6 +1,6 @@
 import { MalformedError, type NodeId, type TopicId } from "@sordini/base";
 import {
-  decodeBatch,
+  decodeRecords,
   emptyImage,
   type Image,
   imageToRecords,
@@ -12,31 +12,26 @@ import {
 import { recoveryEpochGap, recoveryProducerIdGap } from "../limits.ts";
 import type { Remains } from "./salvaged-state.ts";
 
-/** The metadata in what remains of a controller, and what of it no node can read. */
+/** The metadata salvaged from a controller's directory. */
 export interface ReadMetadata {
   readonly image: Image;
-  /** One sentence each. */
+  /** A description of each entry that was dropped because it could not be decoded. */
   readonly dropped: readonly string[];
 }
 
 /**
- * Throws NewerRecordError for what a later version wrote: it must not be given up. Throws
- * MalformedError for a snapshot that is no batch: all that it holds would be.
+ * Replays the salvaged snapshot and entries, and drops entries that cannot be decoded. Throws
+ * NewerRecordError for records from a newer release and MalformedError for an undecodable snapshot,
+ * because dropping either would lose valid metadata.
  */
 export function readMetadata({ snapshotPayload, entries }: Remains): ReadMetadata {
   const dropped: string[] = [];
   let image = emptyImage;
-  if (snapshotPayload !== null) {
-    const { records, unreadable } = decodeBatch(snapshotPayload);
-    dropped.push(...unreadable.map((what) => `the snapshot: ${what}`));
-    image = replayAll(image, records);
-  }
+  if (snapshotPayload !== null) image = replayAll(image, decodeRecords(snapshotPayload));
   for (const { index, body } of entries) {
     if (body.kind !== "records") continue;
     try {
-      const { records, unreadable } = decodeBatch(body.payload);
-      dropped.push(...unreadable.map((what) => `entry ${index}: ${what}`));
-      image = replayAll(image, records);
+      image = replayAll(image, decodeRecords(body.payload));
     } catch (error) {
       if (!(error instanceof MalformedError) || error instanceof NewerRecordError) throw error;
       dropped.push(`entry ${index}: ${error.message}`);
@@ -45,7 +40,7 @@ export function readMetadata({ snapshotPayload, entries }: Remains): ReadMetadat
   return { image, dropped };
 }
 
-/** A topic that lies in log directories, though no metadata name it. */
+/** A topic that exists in the brokers' log directories but not in the metadata. */
 export interface FoundTopic {
   readonly topicId: TopicId;
   readonly name: string;
@@ -54,19 +49,18 @@ export interface FoundTopic {
 
 export interface FoundPartition {
   readonly partition: number;
-  /** Brokers that have a log of it. */
+  /** The brokers that have a log for this partition. */
   readonly replicas: readonly NodeId[];
-  /** The one of them whose log goes furthest: the others follow it. */
+  /** The replica with the longest log, which becomes the leader. */
   readonly best: NodeId;
-  /** The leader epoch of the newest batch in it. */
+  /** The leader epoch of the last batch in that log. */
   readonly leaderEpoch: number;
 }
 
 /**
- * The records that a recovered quorum begins with. What was decided behind the last entry that is
- * left is not known, so that everything that must never be given twice goes on behind a gap: broker
- * epochs, producer ids, and the epochs of partitions, which also fences whoever still leads by
- * metadata that are lost.
+ * Returns the initial records of a recovered quorum. The old quorum may have committed more than
+ * was salvaged, so broker epochs, producer ids and partition epochs all skip a gap to stay unique.
+ * This also fences any broker that still leads on the basis of the lost metadata.
  */
 export function recoveredRecords(
   image: Image,
@@ -93,9 +87,10 @@ function withEpochGap(record: MetadataRecord): MetadataRecord {
 }
 
 /**
- * Nobody leads until the broker with the longest log is back. A log may have begun later epochs
- * than its last batch tells, a whole gap later for each earlier recovery, and would take a smaller
- * one for the past. Broker epochs have gone through all those gaps too: `gap` is the last one.
+ * Returns the records for a rebuilt topic. Its partitions have no leader until the broker with the
+ * longest log returns. A log may know higher leader epochs than its last batch shows, by one gap
+ * for each earlier recovery, and would reject a lower epoch as stale. The last broker epoch
+ * includes all those gaps, so it serves as `gap`.
  */
 function topicRecords({ topicId, name, partitions }: FoundTopic, gap: number): MetadataRecord[] {
   return [

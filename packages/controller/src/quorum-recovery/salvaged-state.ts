@@ -11,50 +11,52 @@ import { readSlots } from "../raft-store/slots.ts";
 import { decodeState, type StoreState } from "../raft-store/store-state.ts";
 import { consistentEntries } from "./consistent-entries.ts";
 
-/** What can be read of one controller's metadata folder, whatever happened to it. */
+/** Everything that can still be read from one controller's metadata directory. */
 export interface Remains {
-  /** Null: nothing says so any more. */
+  /** Null if the identity of the directory is lost. */
   readonly clusterId: Uuid | null;
   readonly directoryId: DirectoryId | null;
-  /** The newest term that it knew. */
+  /** The highest term that the controller is known to have seen. */
   readonly term: Term;
-  /** The last entry that can be read, or the snapshot's; 0 and 0 when nothing is left. */
+  /** The last readable entry, or else the snapshot. It is (0, 0) if nothing is left. */
   readonly last: LogId;
-  /** The last entry that it is known to have held: what is between `last` and it is lost here. */
+  /** The highest index that the controller is known to have held. Entries after `last` are lost. */
   readonly heldUpTo: Index;
   /** The state machine at the snapshot; null when there is none. */
   readonly snapshotPayload: Uint8Array | null;
-  /** Behind the snapshot, in order, each proven, none in contradiction to those before it. */
+  /** The verified, mutually consistent entries after the snapshot, in order. */
   readonly entries: readonly Entry[];
-  /** What is wrong, one sentence each. */
+  /** A description of each problem that was found. */
   readonly damage: readonly string[];
 }
 
 export interface SalvageOptions {
-  /** Of a copy, since opening a store writes into it. Null: there is none. */
+  /**
+   * The location of a copy of the store, because opening it writes to it. Null if it is missing.
+   */
   readonly place: KeyValueStoreLocation | null;
-  /** Is only read. */
+  /** The slot and snapshot files. They are only read. */
   readonly files: RaftFiles;
   readonly crc32c: Crc32c;
 }
 
-/** Reads as much as proves itself. Throws what the disk throws, but for proof of damage. */
+/** Reads all data that passes verification. Corruption is reported; other I/O errors are thrown. */
 export async function salvageState({ place, files, crc32c }: SalvageOptions): Promise<Remains> {
   const slots = await readSlots(files, crc32c);
   const damage = [...slots.problems];
   const keyValues = place === null ? null : await openStore(place, damage);
   try {
-    const inside = keyValues === null ? null : await readState(keyValues, crc32c, damage);
-    const known = [inside, slots.newest].filter((state) => state !== null);
-    const state = inside ?? slots.newest ?? unknownState;
+    const stored = keyValues === null ? null : await readState(keyValues, crc32c, damage);
+    const known = [stored, slots.newest].filter((state) => state !== null);
+    const state = stored ?? slots.newest ?? unknownState;
     const log = keyValues === null ? emptyLog(state) : await verifyLog(keyValues, state, crc32c);
-    const proven = await verifySnapshot(readOnly(files), { state, log, crc32c });
-    if (proven.damage !== null) damage.push(proven.damage);
-    const snapshotPayload = proven.snapshot?.payload ?? null;
-    const { entries, contradiction } = consistentEntries(snapshotPayload, proven.entries);
+    const verified = await verifySnapshot(readOnly(files), { state, log, crc32c });
+    if (verified.damage !== null) damage.push(verified.damage);
+    const snapshotPayload = verified.snapshot?.payload ?? null;
+    const { entries, contradiction } = consistentEntries(snapshotPayload, verified.entries);
     if (contradiction !== null) damage.push(contradiction);
-    const { index, term } = entries.at(-1) ?? proven.snapshot?.snapshot ?? nothing;
-    const heldUpTo = proven.entries.at(-1)?.index ?? index;
+    const { index, term } = entries.at(-1) ?? verified.snapshot?.snapshot ?? nothing;
+    const heldUpTo = verified.entries.at(-1)?.index ?? index;
     const held = known.flatMap(({ last, unproven }) => [last.index, unproven?.index ?? 0]);
     return {
       clusterId: known[0]?.clusterId ?? null,
@@ -71,14 +73,14 @@ export async function salvageState({ place, files, crc32c }: SalvageOptions): Pr
   }
 }
 
-/** As in an election: the later term, and in one term the longer log. */
+/** Compares two logs as an election does: by last term, and then by length. */
 export function compareLast(a: Remains, b: Remains): number {
   return a.last.term - b.last.term || a.last.index - b.last.index;
 }
 
 const nothing: LogId = { index: 0, term: 0 };
 
-/** Nothing is known but what an entry says of itself. */
+/** The state to assume if none can be read. It accepts entries of any term. */
 const unknownState: StoreState = {
   generation: 0,
   clusterId: "",
@@ -102,7 +104,7 @@ async function openStore(
 ): Promise<KeyValueStore | null> {
   try {
     const keyValues = await place.open({ createIfMissing: false });
-    if (keyValues === null) damage.push("the store is gone");
+    if (keyValues === null) damage.push("the store is missing");
     return keyValues;
   } catch (error) {
     damage.push(asCorruption(error).message);
@@ -118,15 +120,15 @@ async function readState(
   try {
     const bytes = await keyValues.get(stateKey);
     if (bytes !== undefined) return decodeState(bytes, crc32c);
-    damage.push("the store has lost its state");
+    damage.push("the store's state record is missing");
   } catch (error) {
     const { message } = error instanceof MalformedError ? error : asCorruption(error);
-    damage.push(`the store's state is damaged: ${message}`);
+    damage.push(`the store's state record is corrupt: ${message}`);
   }
   return null;
 }
 
-/** Proving a snapshot makes it durable where a crash may have left it in memory: not here. */
+/** `verifySnapshot` rewrites the snapshot to make it durable, but salvaging must not write. */
 function readOnly(files: RaftFiles): RaftFiles {
   return {
     list: () => files.list(),

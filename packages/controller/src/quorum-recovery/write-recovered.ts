@@ -4,23 +4,23 @@ import type { LogId } from "@sordini/raft";
 import { openRaftStore, type RaftStoreOptions } from "../raft-store/open.ts";
 
 export interface RecoveredQuorum {
-  /** Its only voter. */
+  /** The only voter of the recovered quorum. */
   readonly nodeId: NodeId;
-  /** Beyond everything that any controller is known to have held. */
+  /** The position of the new snapshot, beyond any entry that a controller is known to have held. */
   readonly at: LogId;
   readonly records: readonly MetadataRecord[];
 }
 
 /**
- * Makes an empty folder that of a controller which leads alone, from a snapshot on, under a
- * directory id of its own: no vote or acknowledgement that an old folder gave counts for it (I14).
+ * Writes a single-voter quorum with one snapshot into an empty directory. The directory gets a new
+ * id, so votes and acknowledgements of the old directories do not count for it (I14).
  */
 export async function writeRecovered(
   options: RaftStoreOptions,
   { nodeId, at, records }: RecoveredQuorum,
 ): Promise<void> {
   const opened = await openRaftStore(options);
-  assert(!isFailure(opened) && opened.formatted, "a quorum is recovered into an empty folder");
+  assert(!isFailure(opened) && opened.formatted, "quorum recovery needs an empty directory");
   const { store } = opened;
   const voters = [{ nodeId, directoryId: store.directoryId }];
   const unit = {

@@ -14,7 +14,7 @@ import { advertisedEndpointsMax, endpointFallbackMs } from "../limits.ts";
 export interface AddressBookOptions {
   /** `controller.quorum.voters`. */
   readonly configured: readonly ControllerAddress[];
-  /** The voter set in force. */
+  /** Returns the effective voter set. */
   readonly voters: () => readonly Voter[];
   /** An endpoint from which no message has come for this long can be replaced by another. */
   readonly silenceMs: Millis;

@@ -7,20 +7,20 @@ import {
   type VoterChange,
 } from "@sordini/raft";
 
-// To name a directory is how a controller shows that it has the log (docs/adr/0021), so that the
-// ids stay among the nodes. People see, and give, the first characters: enough to tell a node's new
-// disk from its old one, and too few to write to it.
+// Knowing a directory id authenticates a controller (docs/adr/0021), so full ids never leave the
+// cluster. Operators see and enter only a prefix, which is enough to tell a node's new disk from
+// its old one, but not enough to forge a message.
 
-/** The peer that the change means, which may name its directory by any first characters of it. */
+/** Resolves the directory id prefix in a voter change. Returns "several" if it is ambiguous. */
 export function resolvePeer(core: RaftState, { kind, peer }: VoterChange): Peer | "several" {
   const { nodeId, directoryId } = peer;
   const candidates = kind === "addVoter" ? followersOf(core, nodeId) : votersOf(core, nodeId);
-  const meant = candidates.filter((each) => each.directoryId.startsWith(directoryId));
+  const matching = candidates.filter((each) => each.directoryId.startsWith(directoryId));
   // While a dead voter has not been removed yet, the one to add is its replacement.
-  const observers = meant.filter((each) => !isMember(currentVoters(core), each));
+  const observers = matching.filter((each) => !isMember(currentVoters(core), each));
   if (observers.length === 1) return observers[0] as Peer;
-  if (meant.length > 1) return "several";
-  return meant[0] ?? peer;
+  if (matching.length > 1) return "several";
+  return matching[0] ?? peer;
 }
 
 function votersOf(core: RaftState, nodeId: NodeId): readonly Peer[] {

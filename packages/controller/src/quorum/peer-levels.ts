@@ -1,7 +1,7 @@
 import type { NodeId } from "@sordini/base";
 import type { Voter } from "@sordini/raft";
 
-/** Which levels of metadata.version other controllers read, as each said when it connected. */
+/** The highest metadata.version that each other controller reported when it connected. */
 export class PeerLevels {
   readonly #levels = new Map<NodeId, number>();
 
@@ -10,17 +10,17 @@ export class PeerLevels {
   }
 
   /**
-   * Why a quorum of `voters` cannot follow a log with records of `level`, or null. Who was not
-   * heard of may be as old as it was: it would stop at the first of them.
+   * Returns why `level` cannot be finalized, or null if all `voters` support it. A voter that has
+   * not reported its level may still run an older release, so it blocks the change.
    */
   checkVoters(level: number, voters: readonly Voter[]): string | null {
     for (const { nodeId } of voters) {
       const known = this.#levels.get(nodeId);
       if (known === undefined) {
-        return `controller ${nodeId} does not say which metadata.version it reads: start it first`;
+        return `Controller ${nodeId} has not reported its metadata.version: start it first`;
       }
       if (known >= level) continue;
-      return `controller ${nodeId} reads metadata.version up to ${known}, not ${level}: upgrade it`;
+      return `Controller ${nodeId} supports metadata.version up to ${known}, not ${level}: upgrade it`;
     }
     return null;
   }

@@ -13,15 +13,15 @@ import {
 import type { Peer, Voter } from "@sordini/raft";
 import { voterSilentMs } from "../limits.ts";
 
-const noLeader = "waits for a quorum: no controller leads";
-const missesSome = "the quorum misses controllers: it hears nothing of them";
-const missesVotes = "the quorum misses votes: controllers came back with other directories";
+const noLeader = "Waiting for a quorum: no controller is the leader";
+const someUnreachable = "Some controllers are unreachable";
+const someCannotVote = "Some controllers cannot vote because their directory id has changed";
 
 export interface QuorumMonitorOptions {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly log: LogSink;
-  /** How this node sees the quorum. */
+  /** Returns this node's view of the quorum. */
   readonly quorum: () => {
     readonly self: Peer;
     readonly leaderId: NodeId | null;
@@ -29,36 +29,33 @@ export interface QuorumMonitorOptions {
   };
 }
 
-/** Who was heard under a voter's node id, and when last. */
-interface Heard {
+/** The directory id and the time of the last message from a voter's node id. */
+interface LastContact {
   readonly directoryId: DirectoryId;
   readonly atMs: Millis;
 }
 
 /**
- * Tells of a quorum that misses somebody: whom, within seconds and at most so often. A leader hears
- * all voters, and while there is none everybody asks everybody; a follower with a leader hears that
- * one alone, and leaves the telling to it. Who came back with another directory, since its disk was
- * lost, is there but has no vote: it says so itself, and the others say it of it.
+ * Logs rate-limited warnings about voters that are unreachable or cannot vote. The leader hears
+ * from all voters, and so does every node during an election. A follower hears only from its
+ * leader, so it leaves the reporting to the leader. A controller that lost its disk returns with a
+ * new directory id and cannot vote, which both it and the other controllers report.
  */
 export class QuorumMonitor {
   readonly #options: QuorumMonitorOptions;
-  readonly #trouble: PersistentProblemLogger;
-  readonly #heard = new Map<NodeId, Heard>();
+  readonly #problems: PersistentProblemLogger;
+  readonly #heard = new Map<NodeId, LastContact>();
   #timer: Timer | null = null;
 
   constructor(options: QuorumMonitorOptions) {
     this.#options = options;
-    this.#trouble = new PersistentProblemLogger({
-      ...options,
-      resolvedMessage: "all is well with the quorum again",
-    });
+    this.#problems = new PersistentProblemLogger({ ...options, resolvedMessage: "The quorum is healthy again" });
   }
 
   start(): void {
     this.#timer = this.#options.timers.after(problemCheckIntervalMs, () => {
       this.start();
-      this.#trouble.update(this.#find());
+      this.#problems.update(this.#find());
     });
   }
 
@@ -67,7 +64,7 @@ export class QuorumMonitor {
     this.#timer = null;
   }
 
-  /** A message came from that controller. Others than voters are not remembered. */
+  /** Records a message from a controller. Messages from non-voters are ignored. */
   heard({ nodeId, directoryId }: Peer): void {
     const { clock, quorum } = this.#options;
     const isKnown = this.#heard.has(nodeId);
@@ -78,28 +75,28 @@ export class QuorumMonitor {
   #find(): Problem | null {
     const { self, leaderId, voters } = this.#options.quorum();
     const ids = (of: readonly Voter[]) => of.map(({ nodeId }) => nodeId).sort((a, b) => a - b);
-    const emptied = ids(voters.filter((voter) => this.#hasOtherDirectory(voter)));
+    const replaced = ids(voters.filter((voter) => this.#hasOtherDirectory(voter)));
     if (leaderId !== null && leaderId !== self.nodeId) {
-      if (!emptied.includes(self.nodeId)) return null;
-      const logMessage = "this controller has no vote: the voter of its id has another directory";
+      if (!replaced.includes(self.nodeId)) return null;
+      const logMessage = "This controller cannot vote: its directory id differs from the one in the voter set";
       return { logMessage, fields: { voters: ids(voters), advice: replaceAdvice(self.nodeId) } };
     }
     const silent = ids(voters.filter((voter) => this.#isSilent(voter)));
-    const [first] = emptied;
-    // Whoever knows no directories has not heard of a quorum: at the first start, or since its disk
-    // was replaced or emptied by a recovery (docs/adr/0014).
+    const [first] = replaced;
+    // A node without directory ids has never joined a quorum. Either this is its first start, or
+    // its disk was replaced or emptied by a recovery (docs/adr/0014).
     const isNew = leaderId === null && voters.some(({ directoryId }) => directoryId === null);
     const advice = isNew ? { advice: newDirectoryAdvice } : {};
     const fields = { missing: silent, voters: ids(voters), ...advice };
     if (first === undefined) {
       if (leaderId === null) return { logMessage: noLeader, fields };
-      return silent.length === 0 ? null : { logMessage: missesSome, fields };
+      return silent.length === 0 ? null : { logMessage: someUnreachable, fields };
     }
-    const all = { ...fields, withOtherDirectory: emptied };
+    const all = { ...fields, withOtherDirectory: replaced };
     if (leaderId === null) {
       return { logMessage: noLeader, fields: { ...all, advice: "see docs/recover-a-quorum.md" } };
     }
-    return { logMessage: missesVotes, fields: { ...all, advice: replaceAdvice(first) } };
+    return { logMessage: someCannotVote, fields: { ...all, advice: replaceAdvice(first) } };
   }
 
   #isSilent({ nodeId }: Voter): boolean {
@@ -117,10 +114,10 @@ export class QuorumMonitor {
 }
 
 const newDirectoryAdvice =
-  "this controller's folder is new: the first start of a cluster needs all controllers, a later " +
-  "one those that hold its metadata: start those that are missing";
+  "This controller's directory is new. The first start of a cluster needs all controllers, and " +
+  "a later start needs those that hold the metadata. Start the missing controllers";
 
 function replaceAdvice(nodeId: NodeId): string {
   const commands = `sordini quorum remove ${nodeId}, then sordini quorum add ${nodeId}`;
-  return `if the disk with that directory is lost for good: ${commands}`;
+  return `If the old disk is permanently lost, run: ${commands}`;
 }

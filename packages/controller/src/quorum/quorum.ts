@@ -10,7 +10,7 @@ import {
 } from "@sordini/raft";
 import type { RaftNode } from "../raft-node/raft-node.ts";
 
-/** The quorum as its leader sees it; null on any other node. */
+/** Returns the leader's view of the quorum, or null if this node is not the leader. */
 export function describeQuorum(
   node: RaftNode,
   endpointOf: (peer: Peer) => Endpoint | undefined,

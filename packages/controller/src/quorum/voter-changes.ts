@@ -39,7 +39,7 @@ export interface VoterChangeOptions {
   readonly nodeId: NodeId;
   readonly node: {
     readonly core: RaftState;
-    /** The time of `core`. */
+    /** The current time on the Raft core's clock. */
     readonly now: Millis;
     changeVoters(change: VoterChange, done: (result: ChangeResult) => void): void;
   };
@@ -48,18 +48,21 @@ export interface VoterChangeOptions {
   readonly canRecordEndpoints: boolean;
   readonly clock: Clock;
   readonly timers: Timers;
-  /** How long the caller waits for the answer. */
+  /** How long the caller waits for the response. */
   readonly timeoutMs: Millis;
 }
 
 /**
- * Adds or removes one voter and answers once that is committed (I10). What may pass, such as a
- * change in flight or a node that was just started, is waited for, for some seconds. Errors are
- * those of Kafka's AddRaftVoter and RemoveRaftVoter (KIP-853): DUPLICATE_VOTER,
- * VOTER_NOT_FOUND, NOT_CONTROLLER, REQUEST_TIMED_OUT when the wait was in vain (its message says
- * whether anything may have changed); and INVALID_REQUEST for a set that could not commit its own
- * entry, a check that Kafka does not make, or for an endpoint other than the expected one.
- * UNSUPPORTED_VERSION means that the new voter's endpoint cannot be recorded yet.
+ * Adds or removes one voter and resolves once the change is committed (I10). Temporary obstacles,
+ * such as another change in flight or a node that is still starting, are retried for a few seconds.
+ *
+ * The errors follow Kafka's AddRaftVoter and RemoveRaftVoter (KIP-853):
+ * - DUPLICATE_VOTER, VOTER_NOT_FOUND and NOT_CONTROLLER.
+ * - REQUEST_TIMED_OUT if the retries ran out or leadership was lost. The message says whether the
+ *   change may have taken effect.
+ * - INVALID_REQUEST for an unexpected endpoint, or for a voter set that could not commit its own
+ *   entry. Kafka does not check the latter.
+ * - UNSUPPORTED_VERSION if the new voter's endpoint cannot be recorded yet.
  */
 export async function changeVoters(
   options: VoterChangeOptions,
@@ -67,14 +70,14 @@ export async function changeVoters(
 ): Promise<QuorumVoters | Redirect> {
   const { nodeId, node, clock, timers } = options;
   const since = clock.monotonicMs();
-  const askedAt = node.now;
+  const requestedAt = node.now;
   for (;;) {
     const peer = resolvePeer(node.core, change);
     if (peer === "several") return ambiguous(change, nodeId);
     const refused = checkEndpoint(options, { ...change, peer });
     if (refused !== null) return { ...refused, controllerId: nodeId };
     const endpoint = options.canRecordEndpoints ? options.addresses.advertisedBy(peer) : undefined;
-    const result = await attempt(options, { kind: change.kind, peer, endpoint, askedAt });
+    const result = await attempt(options, { kind: change.kind, peer, endpoint, requestedAt });
     if (result.outcome === "committed") return { voters: currentVoters(node.core).map(toPeer) };
     if (result.outcome === "unknown") return inDoubt(result.leader?.nodeId ?? null, nodeId);
     const { refusal } = result;
@@ -121,7 +124,7 @@ function matches(expected: Endpoint, advertised: Endpoint): boolean {
   return expected.port === advertised.port && (isAnyHost || expected.host === advertised.host);
 }
 
-/** How long to wait for that to pass. */
+/** Returns how long to keep retrying after this refusal. */
 function retryLimitMsOf({ reason }: ChangeRefusal, { timeoutMs }: VoterChangeOptions): Millis {
   const longest = timeoutMs * callerWaitShare;
   switch (reason) {
@@ -160,7 +163,7 @@ function explain(
     ...failure(error, message),
     controllerId: nodeId,
   });
-  const unchanged = "the voters stay as they are";
+  const unchanged = "the voter set is unchanged";
   switch (reason) {
     case "busy":
       return throttled(nodeId);
@@ -169,7 +172,7 @@ function explain(
       return notLeading(leader?.nodeId ?? null, nodeId);
     case "notReady":
     case "changing":
-      return fail("REQUEST_TIMED_OUT", `an earlier change is not committed yet: ${unchanged}`);
+      return fail("REQUEST_TIMED_OUT", `An earlier change is not committed yet; ${unchanged}`);
     case "notObserving":
     case "lagging":
       return fail(
@@ -187,7 +190,7 @@ function explain(
     case "tooMany":
       return fail(
         "INVALID_REQUEST",
-        `there are ${votersMax} voters, which is the most there may be`,
+        `The quorum already has the maximum of ${votersMax} voters`,
       );
     default:
       return unreachable(reason);
@@ -195,13 +198,13 @@ function explain(
 }
 
 function ambiguous({ peer }: VoterChange, nodeId: NodeId): Redirect {
-  const message = `${name(peer)} may be any of several: name more of its directory`;
+  const message = `${name(peer)} is ambiguous: specify more characters of its directory id`;
   return { ...failure("INVALID_REQUEST", message), controllerId: nodeId };
 }
 
 function name({ nodeId, directoryId }: Voter): string {
-  if (directoryId === null || directoryId === "") return `controller ${nodeId}`;
-  return `controller ${nodeId} with directory ${abbreviateDirectoryId(directoryId)}`;
+  if (directoryId === null || directoryId === "Controller ${nodeId}") return `controller ${nodeId}`;
+  return `Controller ${nodeId} with directory ${abbreviateDirectoryId(directoryId)}`;
 }
 
 function list(voters: readonly Voter[]): string {
@@ -213,8 +216,8 @@ function list(voters: readonly Voter[]): string {
 function alreadyVoter(peer: Peer, voters: readonly Voter[]): string {
   const voter = voters.find(({ nodeId }) => nodeId === peer.nodeId) as Voter;
   return voter.directoryId === peer.directoryId
-    ? `${name(voter)} is a voter already`
-    : `${name(voter)} is a voter: remove it before another directory of that node takes its place`;
+    ? `${name(voter)} is already a voter`
+    : `${name(voter)} is already a voter: remove it before adding another directory of that node`;
 }
 
 function notObserving(core: RaftState, peer: Peer, waitedMs: Millis): string {
@@ -224,7 +227,7 @@ function notObserving(core: RaftState, peer: Peer, waitedMs: Millis): string {
   const known = ids.length === 0 ? "none" : ids.join(", ");
   const waited = `${Math.round(waitedMs / 1000)} s`;
   return (
-    `${name(peer)} is not among the observers (${known}), and did not come within ${waited}. ` +
+    `${name(peer)} is not among the observers (${known}) and did not connect within ${waited}. ` +
     "Start it first, with a controller.quorum.voters that lists itself and the running controllers"
   );
 }
@@ -249,7 +252,7 @@ function describeNotReady(options: VoterChangeOptions, peer: Peer, waitedMs: Mil
 
 function losesQuorum(voters: readonly Voter[]): string {
   return (
-    "too few voters would be left that keep up with the metadata log, so that the change might " +
-    `never commit. Start those that are down among ${list(voters)}, or remove them first`
+    "Too few of the remaining voters are caught up with the metadata log, so the change might " +
+    `never commit. Start or remove the voters that are down among ${list(voters)}`
   );
 }

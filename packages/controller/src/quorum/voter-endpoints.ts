@@ -22,7 +22,7 @@ export function movedVoters(
   });
 }
 
-/** The voters whose endpoints are in the log, as brokers are told of them. */
+/** Returns the voters that have an endpoint in the log, in the form that is sent to brokers. */
 export function voterAddresses(core: RaftState): ControllerAddress[] {
   return currentVoters(core).flatMap(({ nodeId, endpoint }) =>
     endpoint === undefined ? [] : [{ nodeId, ...endpoint }],

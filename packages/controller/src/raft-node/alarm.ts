@@ -4,20 +4,20 @@ import { stallToleratedMs } from "../limits.ts";
 export interface AlarmOptions {
   readonly clock: Clock;
   readonly timers: Timers;
-  /** It looks at the clock this often, so that a stall is known to have begun no earlier. */
+  /** The maximum interval between clock checks, which bounds when a stall can have started. */
   readonly intervalMs: Millis;
   readonly ring: () => void;
 }
 
 /**
- * The Raft node's clock and its one timer. Time in which the process stood still does not count:
- * nothing was heard then, whoever spoke, so a leader must not conclude that no quorum answers, nor
- * a follower that its leader is silent. What came meanwhile is heard first. Safety rests on no
- * clock (docs/adr/0013), and the others elect by clocks of their own.
+ * The Raft node's clock and its only timer. The clock does not count time during which the process
+ * was stalled, because no messages could be read then. Otherwise a stalled leader would conclude
+ * that it had lost its quorum, and a stalled follower that its leader was down. Safety does not
+ * depend on this clock (docs/adr/0013), and the other nodes still time out by their own.
  */
 export class Alarm {
   readonly #options: AlarmOptions;
-  /** The next look at the clock. */
+  /** The timer for the next clock check. */
   #pending: { readonly at: Millis; readonly timer: Timer } | null = null;
   #ringAt: Millis = Number.POSITIVE_INFINITY;
   #stalledMs: Millis = 0;
@@ -26,7 +26,7 @@ export class Alarm {
     this.#options = options;
   }
 
-  /** The time of this turn. Never goes back. */
+  /** Returns the current time, excluding stalls. It never decreases. */
   now(): Millis {
     const now = this.#awakeMs();
     const late = this.#pending === null ? 0 : now - this.#pending.at;
@@ -35,27 +35,29 @@ export class Alarm {
     return now - late;
   }
 
-  /** Rings at `at`, once, and not at the time that was asked for before. */
+  /** Schedules one call of `ring` at `at`, replacing the previous schedule. */
   ringAt(at: Millis): void {
     this.#ringAt = at;
-    this.#lookSoon();
+    this.#scheduleCheck();
   }
 
-  /** Whoever is told something once in an interval never wakes up only to look. */
-  #lookSoon(): void {
+  /**
+   * Each call postpones the check, so a node that receives regular heartbeats never wakes for it.
+   */
+  #scheduleCheck(): void {
     const { timers, intervalMs } = this.#options;
     const now = this.#awakeMs();
     const soonest = Math.max(now, Math.min(this.#ringAt, now + intervalMs));
     if (this.#pending?.at === soonest) return;
     this.#pending?.timer.cancel();
-    const timer = timers.after(soonest - now, () => this.#look());
+    const timer = timers.after(soonest - now, () => this.#check());
     this.#pending = { at: soonest, timer };
   }
 
-  #look(): void {
-    const now = this.now(); // before the timer is forgotten, which tells whether it is late
+  #check(): void {
+    const now = this.now(); // This must run first, because it uses `#pending` to detect a stall.
     this.#pending = null;
-    if (now < this.#ringAt) return this.#lookSoon();
+    if (now < this.#ringAt) return this.#scheduleCheck();
     this.#ringAt = Number.POSITIVE_INFINITY;
     this.#options.ring();
   }

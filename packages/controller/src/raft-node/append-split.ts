@@ -1,7 +1,7 @@
 import type { AppendMessage, AppendSend, Entry } from "@sordini/raft";
 import { appendBytesMax } from "../limits.ts";
 
-/** Adds the entries to an append; several messages when one would carry too many bytes. */
+/** Adds the entries to an append, and splits it into several if it exceeds `appendBytesMax`. */
 export function fillAppend(
   { kind, term, commit, round, prev: first }: AppendSend,
   entries: readonly Entry[],
@@ -20,7 +20,7 @@ export function fillAppend(
   return messages;
 }
 
-/** How many of the first entries fit; at least one. */
+/** Returns how many leading entries fit into `bytesMax`. The first entry always fits. */
 function countWithin(entries: readonly Entry[], bytesMax: number): number {
   let bytes = 0;
   let count = 0;

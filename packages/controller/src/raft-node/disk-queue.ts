@@ -2,8 +2,8 @@ import type { Index, Persist } from "@sordini/raft";
 import type { RaftStore } from "../raft-store/raft-store.ts";
 
 /**
- * One synced write at a time; what is handed in meanwhile gathers and leaves as the next one (group
- * commit). The first error ends it: `onFailure` is called once and nothing is written any more.
+ * Runs one synced write at a time, and merges everything queued in the meantime into the next write
+ * (group commit). After the first error, it calls `onFailure` once and writes nothing more.
  */
 export class DiskQueue {
   readonly #store: RaftStore;
@@ -25,7 +25,7 @@ export class DiskQueue {
     this.#start();
   }
 
-  /** After all units that were handed in before. */
+  /** Queues a compaction, which runs after all writes that were queued before it. */
   compactTo(index: Index): void {
     this.#compactTo = Math.max(this.#compactTo, index);
     this.#start();
@@ -36,7 +36,7 @@ export class DiskQueue {
     this.#start();
   }
 
-  /** Nothing new is written; resolves when the write in progress is over. */
+  /** Stops writing. Resolves when the write in progress has finished. */
   async stop(): Promise<void> {
     this.#stopped = true;
     if (this.#writing) await new Promise<void>((resolve) => this.#idle.push(resolve));
@@ -83,7 +83,7 @@ export class DiskQueue {
 }
 
 export interface DiskQueueEvents {
-  /** All units up to `sequence` are synced. */
+  /** All writes up to `sequence` are synced. */
   onPersisted(sequence: number): void;
   onRepaired(): void;
   onFailure(error: unknown): void;

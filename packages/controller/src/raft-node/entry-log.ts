@@ -2,11 +2,11 @@ import { assert } from "@sordini/base";
 import type { Entry, Index, IndexRange, Persist } from "@sordini/raft";
 
 /**
- * The Raft log in memory, synced or not: what followers and brokers are sent, so that sending
- * reads no disk. Bounded by the snapshots, which cut it at both of its limits (limits.ts).
+ * The in-memory copy of the Raft log, including unsynced entries. Followers and brokers are served
+ * from it without disk reads. Snapshots bound its size in both entries and bytes.
  */
 export class EntryLog {
-  /** Everything up to here is in a snapshot. */
+  /** The last index that is covered by a snapshot. */
   #base: Index;
   #entries: Entry[];
 
@@ -24,11 +24,11 @@ export class EntryLog {
     return this.#base + this.#entries.length;
   }
 
-  /** The entries of `range`, all of which must be here. */
+  /** Returns the entries in the range, all of which must be present. */
   range({ from, to }: IndexRange): readonly Entry[] {
     assert(
       from > this.#base,
-      `entry ${from} is compacted away, the log starts behind ${this.#base}`,
+      `entry ${from} has been compacted, the log starts after ${this.#base}`,
     );
     assert(to <= this.last, `entry ${to} is beyond the end of the log, ${this.last}`);
     return this.#entries.slice(from - this.#base - 1, to - this.#base);

@@ -2,7 +2,7 @@ import type { Clock, LogSink } from "@sordini/base";
 import type { RaftEvent } from "@sordini/raft";
 import { refusalLogMsMin } from "../limits.ts";
 
-/** Logs the events of the Raft core. A refusal that repeats itself is logged once. */
+/** Logs the events of the Raft core. Refusals are deduplicated and rate-limited. */
 export class RaftEventLog {
   readonly #log: LogSink;
   readonly #clock: Clock;

@@ -1,13 +1,15 @@
 import type { LogId, ReceivedChunk } from "@sordini/raft";
 import { snapshotBytesMax } from "../limits.ts";
 
-/** A snapshot file as it arrives from the leader, in order and without gaps. */
+/** Assembles a snapshot file from the leader's chunks. */
 export class IncomingSnapshot {
   #id: LogId | null = null;
   #chunks: Uint8Array[] = [];
   #length = 0;
 
-  /** The whole file after its last chunk, null before. "tooLarge" ends the transfer. */
+  /**
+   * Returns the whole file after the last chunk, and null before. "tooLarge" aborts the transfer.
+   */
   add({ snapshot, position, bytes, done }: ReceivedChunk): Uint8Array | null | "tooLarge" {
     if (position === 0) this.#begin(snapshot);
     if (this.#id?.index !== snapshot.index || this.#length !== position) return null;

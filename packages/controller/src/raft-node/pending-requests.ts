@@ -12,12 +12,12 @@ import type {
 
 export type ProposeResult =
   | { readonly outcome: "committed"; readonly index: Index }
-  /** Not in the log, and never will be. */
+  /** The entry was not appended. */
   | { readonly outcome: "refused"; readonly refusal: Refusal }
-  /** Leadership was lost on the way: it may have been committed, or may be yet. */
+  /** Leadership was lost after the append, so the entry may or may not be committed. */
   | { readonly outcome: "unknown"; readonly leader: Peer | null };
 
-/** As for proposals: a change of voters is an entry, too. */
+/** The result of a voter change, which is committed like any other entry. */
 export type ChangeResult =
   | Exclude<ProposeResult, { outcome: "refused" }>
   | { readonly outcome: "refused"; readonly refusal: ChangeRefusal };
@@ -36,47 +36,47 @@ export type ReadResult =
 type Done = Proposal["done"];
 type ReadResolve = (result: ReadResult) => void;
 
-/** Who waits for what: proposals for their commit, reads for their index to be applied. */
+/** Tracks proposals until they are committed, and reads until their index is applied. */
 export class PendingRequests {
   readonly #proposals = new Map<Index, { readonly term: Term; readonly done: Done }>();
-  readonly #asked = new Map<number, ReadResolve>();
+  readonly #unconfirmedReads = new Map<number, ReadResolve>();
   #applying: { readonly index: Index; readonly resolve: ReadResolve }[] = [];
   #nextReadId = 1;
 
-  /** The core's answer to the `propose` of `proposals`. */
-  onProposed(proposals: readonly Proposal[], answer: ProposalResult): void {
-    if (!answer.accepted) {
-      for (const { done } of proposals) done({ outcome: "refused", refusal: answer.refusal });
+  /** Handles the core's result for a batch of proposals. */
+  onProposed(proposals: readonly Proposal[], result: ProposalResult): void {
+    if (!result.accepted) {
+      for (const { done } of proposals) done({ outcome: "refused", refusal: result.refusal });
       return;
     }
     for (const [i, { done }] of proposals.entries()) {
-      this.#proposals.set(answer.range.from + i, { term: answer.term, done });
+      this.#proposals.set(result.range.from + i, { term: result.term, done });
     }
   }
 
-  /** The core's answer to a change of voters. */
-  onChanged(done: ChangeDone, answer: VoterChangeResult): void {
-    if (answer.accepted) this.#proposals.set(answer.index, { term: answer.term, done });
-    else done({ outcome: "refused", refusal: answer.refusal });
+  /** Handles the core's result for a voter change. */
+  onChanged(done: ChangeDone, result: VoterChangeResult): void {
+    if (result.accepted) this.#proposals.set(result.index, { term: result.term, done });
+    else done({ outcome: "refused", refusal: result.refusal });
   }
 
   addRead(resolve: ReadResolve): number {
     const id = this.#nextReadId;
     this.#nextReadId += 1;
-    this.#asked.set(id, resolve);
+    this.#unconfirmedReads.set(id, resolve);
     return id;
   }
 
-  onReadResult(answer: ReadIndexResult, applied: Index): void {
-    const resolve = this.#asked.get(answer.id);
-    assert(resolve !== undefined, `read ${answer.id} was answered twice`);
-    this.#asked.delete(answer.id);
-    if (!answer.accepted) resolve({ outcome: "refused", refusal: answer.refusal });
-    else if (answer.index <= applied) resolve({ outcome: "ready" });
-    else this.#applying.push({ index: answer.index, resolve });
+  onReadResult(result: ReadIndexResult, applied: Index): void {
+    const resolve = this.#unconfirmedReads.get(result.id);
+    assert(resolve !== undefined, `read ${result.id} was completed twice`);
+    this.#unconfirmedReads.delete(result.id);
+    if (!result.accepted) resolve({ outcome: "refused", refusal: result.refusal });
+    else if (result.index <= applied) resolve({ outcome: "ready" });
+    else this.#applying.push({ index: result.index, resolve });
   }
 
-  /** The entry was applied. */
+  /** Completes the proposal for an entry that has been applied. */
   onApplied({ index, term }: { readonly index: Index; readonly term: Term }): void {
     const pending = this.#proposals.get(index);
     if (pending === undefined) return;
@@ -91,20 +91,20 @@ export class PendingRequests {
     for (const { resolve } of ready) resolve({ outcome: "ready" });
   }
 
-  /** This node does not lead any more, so what is not committed by now has no known end. */
+  /** Completes all uncommitted proposals with the outcome "unknown". */
   onLeadershipLost(leader: Peer | null): void {
     const pending = [...this.#proposals.values()];
     this.#proposals.clear();
     for (const { done } of pending) done({ outcome: "unknown", leader });
   }
 
-  /** The node stops; `unsent` proposals never reached the core. */
+  /** Fails everything that is pending. The `unsent` proposals never reached the core. */
   onStopped(unsent: readonly Proposal[]): void {
     this.onLeadershipLost(null);
     const refusal: Refusal = { reason: "notLeader", leader: null };
     for (const { done } of unsent) done({ outcome: "refused", refusal });
-    const waiting = [...this.#asked.values(), ...this.#applying.map(({ resolve }) => resolve)];
-    this.#asked.clear();
+    const waiting = [...this.#unconfirmedReads.values(), ...this.#applying.map(({ resolve }) => resolve)];
+    this.#unconfirmedReads.clear();
     this.#applying = [];
     for (const resolve of waiting) resolve({ outcome: "refused", refusal });
   }

@@ -19,9 +19,9 @@ import {
   writeVoters,
 } from "../raft-store/entry-codec.ts";
 
-// Raft messages as a transport carries them between controllers: opaque bytes of our own format, so
-// that no transport needs to know Raft. The sender is named by the connection, the addressee here,
-// since a message to a node's former directory must be refused (I14).
+// The binary encoding of Raft messages, which is opaque to the transport. The connection identifies
+// the sender. The message identifies the addressee, because a node must refuse messages that are
+// addressed to its former directory (I14).
 //
 //   int8 version | addressee | int8 kind | int64 term | fields of the kind
 
@@ -69,10 +69,10 @@ function bodySize(body: Entry["body"]): number {
   return 32 + (body.kind === "records" ? body.payload.length : 256);
 }
 
-/** Entries and chunks are views into `bytes`. Throws MalformedError. */
+/** Decodes a message. Entries and chunks are views into `bytes`. Throws MalformedError. */
 export function decodeMessage(bytes: Uint8Array): Addressed {
   if (bytes.length > raftMessageBytesMax) {
-    throw new MalformedError(`a Raft message of ${bytes.length} bytes`);
+    throw new MalformedError(`Raft message of ${bytes.length} bytes is too large`);
   }
   const reader = new ByteReader(bytes);
   const found = reader.int8();
@@ -82,7 +82,7 @@ export function decodeMessage(bytes: Uint8Array): Addressed {
   if (kind === undefined) throw new MalformedError("Raft message of unknown kind");
   const term = readCount(reader);
   const message = readMessage(reader, { kind, term });
-  if (reader.remaining > 0) throw new MalformedError(`${reader.remaining} bytes too many`);
+  if (reader.remaining > 0) throw new MalformedError(`${reader.remaining} trailing bytes`);
   return { to, message };
 }
 
@@ -201,13 +201,13 @@ function readLogId(reader: ByteReader): LogId {
 
 function readCount(reader: ByteReader): number {
   const value = reader.int64();
-  if (value < 0) throw new MalformedError(`${value} where a count is expected`);
-  if (value > termMax) throw new MalformedError(`${value} is beyond what any log holds`);
+  if (value < 0) throw new MalformedError(`Expected a non-negative integer, found ${value}`);
+  if (value > termMax) throw new MalformedError(`Term or index ${value} is too large`);
   return value;
 }
 
 function readFlag(reader: ByteReader): boolean {
   const value = reader.int8();
-  if (value !== 0 && value !== 1) throw new MalformedError(`${value} where a flag is expected`);
+  if (value !== 0 && value !== 1) throw new MalformedError(`Expected 0 or 1, found ${value}`);
   return value === 1;
 }

@@ -55,17 +55,17 @@ import type { RaftStore } from "../raft-store/raft-store.ts";
 import { SnapshotSchedule } from "./snapshot-schedule.ts";
 import { inTurns } from "./turns.ts";
 
-/** What the log is for. All calls come in log order, from the node's event loop. */
+/** The replicated state machine. The node calls it in log order. */
 export interface StateMachine {
-  /** Committed entries; each index exactly once, contiguous with what was applied or restored. */
+  /** Applies committed entries. Each index is delivered exactly once and without gaps. */
   apply(entries: readonly Entry[]): void;
-  /** Replaces everything by what `snapshot()` gave at `at`, on this or another node. */
+  /** Replaces the state with a payload that `snapshot()` produced at `at` on any node. */
   restore(payload: Uint8Array, at: LogId): void;
-  /** The state after the last applied entry, in steps; entries applied meanwhile are not in it. */
+  /** Encodes the current state in steps. Entries applied between the steps are not included. */
   snapshot(): Steps<Uint8Array>;
-  /** This node leads and has applied everything that was committed before its own term (B24). */
+  /** This node is the leader and has applied all entries of earlier terms (B24). */
   onLeading(term: Term): void;
-  /** This node does not lead (any more); `leader` is null while it is unknown. */
+  /** This node is not the leader. `leader` is null while the leader is unknown. */
   onFollowing(leader: Peer | null, term: Term): void;
 }
 
@@ -83,25 +83,25 @@ export interface RaftNodeOptions {
   readonly log: LogSink;
   readonly raft: RaftOptions;
   readonly snapshotInterval: { readonly entries: number; readonly bytes: number };
-  /** The disk or an invariant failed: the node has stopped, and the process must. Called once. */
+  /** Called once if the node stops after a disk error or an assertion. The process must exit. */
   readonly onFailed: (error: unknown) => void;
 }
 
-/** Who waits for the answer to an input. */
+/** The callbacks that wait for the result of an input. */
 interface Waiting {
   readonly proposals: readonly Proposal[];
   readonly change: ChangeDone | null;
 }
 
-const nobody: Waiting = { proposals: [], change: null };
+const noCallbacks: Waiting = { proposals: [], change: null };
 
-/** Sends one message, whose entries are already taken from the log. */
+/** Sends one message whose entries have already been read from the log. */
 type Transmission = () => void;
 
 /**
- * The shell around the Raft core: one event loop that feeds inputs to `step` and does what the
- * output says. Entries go to memory at once and to the disk in groups; messages wait for the write
- * that they depend on; committed entries go to the state machine in order.
+ * The driver of the Raft core. It feeds inputs to `step` and executes the outputs: entries go to
+ * memory immediately and to disk in batches, messages wait for the write that they depend on, and
+ * committed entries go to the state machine in order.
  */
 export class RaftNode {
   readonly self: Peer;
@@ -123,7 +123,7 @@ export class RaftNode {
   #persisted = 0;
   #gated: { readonly after: number; readonly send: Transmission }[] = [];
   #proposals: Proposal[] = [];
-  /** This term's leadership starts to act once the entry is applied. */
+  /** The state machine is told that this node leads once this entry has been applied. */
   #leadFrom: { readonly term: Term; readonly index: Index } | null = null;
   #outgoing: { readonly id: LogId; readonly file: Uint8Array } | null = null;
 
@@ -145,7 +145,7 @@ export class RaftNode {
     });
     this.#alarm = new Alarm({
       ...options,
-      intervalMs: options.raft.heartbeatMs * 1.5, // a leader that speaks in time comes before it
+      intervalMs: options.raft.heartbeatMs * 1.5, // A punctual heartbeat arrives before this.
       ring: () => {
         if (!this.#stopped) this.#handle({ kind: "tick" });
       },
@@ -161,7 +161,7 @@ export class RaftNode {
     });
   }
 
-  /** Restores the state machine and begins to take part. */
+  /** Restores the state machine from the snapshot and starts the node. */
   start(): void {
     const { opened, machine, log } = this.#options;
     if (opened.reason !== null) log.error(opened.reason);
@@ -172,7 +172,7 @@ export class RaftNode {
     this.#handle({ kind: "tick" });
   }
 
-  /** Hands leadership on where it can, stops, and closes the store once the disk is idle. */
+  /** Resigns if this node is the leader, stops, and closes the store once the disk is idle. */
   async stop(): Promise<void> {
     if (!this.#stopped) this.#handle({ kind: "resign" });
     await this.#halt();
@@ -187,24 +187,24 @@ export class RaftNode {
     return knownLeader(this.#core);
   }
 
-  /** The time by which the core goes. */
+  /** The current time on the Raft core's clock, which excludes stalls. */
   get now(): Millis {
     return this.#alarm.now();
   }
 
-  /** For descriptions only. */
+  /** The Raft state, for inspection only. */
   get core(): RaftState {
     return this.#core;
   }
 
-  /** A message from another controller. Throws MalformedError: the connection should be closed. */
+  /** Handles a message from a peer. Throws MalformedError if it cannot be decoded. */
   receive(from: Peer, bytes: Uint8Array): void {
     if (this.#stopped) return;
     const { to, message } = decodeMessage(bytes);
     this.#handle({ kind: "message", from, to, message });
   }
 
-  /** A connection to or from that controller broke: a hint that its process has ended. */
+  /** Reports a broken connection to or from a controller, as a hint that it may be down. */
   peerLost(nodeId: NodeId, directoryId: DirectoryId | null): void {
     const { leader } = this;
     const isOther = directoryId !== null && leader !== null && leader.directoryId !== directoryId;
@@ -212,8 +212,8 @@ export class RaftNode {
   }
 
   /**
-   * Proposals of one event-loop turn travel together and are ordered as they were made. `done` is
-   * called exactly once, for a commit right after the entry was applied.
+   * Proposes one entry. Proposals from the same event-loop tick are batched and keep their order.
+   * `done` is called exactly once; after a commit, this happens right after the entry is applied.
    */
   propose(payload: Uint8Array, done: (result: ProposeResult) => void): void {
     if (this.#stopped) {
@@ -224,16 +224,16 @@ export class RaftNode {
     if (this.#proposals.length === 1) this.#options.timers.soon(() => this.#flushProposals());
   }
 
-  /** Changes the voter set (I10). `done` is called exactly once, for a commit as above. */
+  /** Changes the voter set (I10). `done` is called as for `propose`. */
   changeVoters(change: VoterChange | EndpointUpdate, done: ChangeDone): void {
     if (this.#stopped) {
       done({ outcome: "refused", refusal: { reason: "notLeader", leader: null } });
       return;
     }
-    this.#handle(change, { ...nobody, change: done });
+    this.#handle(change, { ...noCallbacks, change: done });
   }
 
-  /** Ready: whatever was committed anywhere before this call is applied here (ReadIndex, I12). */
+  /** Resolves as ready once all entries committed before the call are applied (ReadIndex, I12). */
   readIndex(): Promise<ReadResult> {
     return new Promise((resolve) => {
       const id = this.#pending.addRead(resolve);
@@ -246,14 +246,14 @@ export class RaftNode {
     while (this.#proposals.length > 0 && !this.#stopped) {
       const proposals = this.#proposals.splice(0, proposalEntriesMax);
       const payloads = proposals.map(({ payload }) => payload);
-      this.#handle({ kind: "propose", payloads }, { ...nobody, proposals });
+      this.#handle({ kind: "propose", payloads }, { ...noCallbacks, proposals });
     }
   }
 
   // ------------------------------------------------------------------------------- the event loop
 
-  /** Outputs may cause inputs (a state machine that proposes): those wait their turn. */
-  #handle(input: Input, waiting: Waiting = nobody): void {
+  /** Handling an output can cause new inputs. They are queued, because `step` is not reentrant. */
+  #handle(input: Input, waiting: Waiting = noCallbacks): void {
     this.#inbox.push({ input, waiting });
     if (this.#running) return;
     this.#running = true;
@@ -264,7 +264,7 @@ export class RaftNode {
         this.#step(next.input, next.waiting);
       }
     } catch (error) {
-      // A broken invariant: whatever this node would do next may be wrong.
+      // An invariant is violated, so it is not safe to continue.
       this.#fail(error);
     } finally {
       this.#running = false;
@@ -282,7 +282,7 @@ export class RaftNode {
     if (output.changed !== null && change !== null) this.#pending.onChanged(change, output.changed);
     this.#onEvents(output.events);
     if (output.committed !== null) this.#apply(output.committed);
-    for (const answer of output.reads) this.#pending.onReadResult(answer, this.#applied);
+    for (const read of output.reads) this.#pending.onReadResult(read, this.#applied);
     if (output.received !== null) this.#onChunk(output.received);
     if (output.compactTo !== null) {
       this.entries.compactTo(output.compactTo);
@@ -306,7 +306,7 @@ export class RaftNode {
 
   // -------------------------------------------------------------------------------------- messages
 
-  /** Entries are taken from the log now, since it may be cut while the message waits for a sync. */
+  /** Reads the entries now, because the log may be truncated while the message waits for a sync. */
   #dispatch({ to, after, message }: Send): void {
     const send = this.#prepare(to, message);
     if (after > this.#persisted) this.#gated.push({ after, send });
@@ -327,7 +327,7 @@ export class RaftNode {
     this.#options.send(to, encodeMessage({ to, message }));
   }
 
-  /** A chunk that cannot be sent now is asked for again by the core, after a while. */
+  /** If the chunk cannot be sent, the core requests it again after a timeout. */
   #sendChunk(to: Voter, header: SnapshotChunkHeader): void {
     const { snapshot, position } = header;
     const file = this.#outgoing?.id.index === snapshot.index ? this.#outgoing.file : null;
@@ -371,7 +371,7 @@ export class RaftNode {
 
   #applyEntries(entries: readonly Entry[]): void {
     const last = entries.at(-1) as Entry;
-    assert(entries[0]?.index === this.#applied + 1, `I7: a gap behind ${this.#applied}`);
+    assert(entries[0]?.index === this.#applied + 1, `I7: a gap after ${this.#applied}`);
     this.#options.machine.apply(entries);
     this.#applied = last.index;
     this.#appliedTerm = last.term;
@@ -393,7 +393,7 @@ export class RaftNode {
     if (this.#stopped) return;
     await this.#store.writeSnapshot(snapshot, payload);
     if (this.#stopped) return;
-    // The one before is reported only now, so that some entries stay for followers that lag.
+    // Reporting the previous snapshot instead of this one retains entries for lagging followers.
     const report = this.#snapshots.written(index);
     if (report !== null) this.#handle({ kind: "snapshotWritten", index: report });
   }
@@ -417,7 +417,7 @@ export class RaftNode {
 
   #load(snapshot: Snapshot, payload: Uint8Array): void {
     if (this.#stopped) return;
-    // Entries may have arrived meanwhile and reach further; then there is nothing to load.
+    // If entries beyond the snapshot were applied in the meantime, it is not loaded.
     if (snapshot.index > this.#applied) {
       try {
         this.#options.machine.restore(payload, snapshot);
@@ -437,9 +437,9 @@ export class RaftNode {
   // ---------------------------------------------------------------------------------------- repair
 
   /**
-   * After damage (I13) this node follows without a vote, until it again holds everything that it
-   * may once have acknowledged: the committed log up to there, or up to an entry of a later term,
-   * whose leader held all that was committed before (I4).
+   * After corruption, this node does not vote until it has recovered every entry that it may have
+   * acknowledged (I13). That is the case once it has applied up to its former last index, or has
+   * applied an entry of a later term, whose leader had all entries committed earlier (I4).
    */
   #checkRepaired(): void {
     const { unproven } = this.#store;
@@ -448,10 +448,10 @@ export class RaftNode {
     if (complete) this.#disk.markRepaired();
   }
 
-  /** As good as a restart with a sound log: from here on the node may vote. */
+  /** Enables voting, as a restart with an intact log would. */
   #onRepaired(): void {
     if (this.#store.voteLost || this.#core.canVote) return;
-    this.#options.log.info("the Raft log is repaired: this node votes again");
+    this.#options.log.info("The Raft log is repaired, and this node can vote again");
     this.#handle({ kind: "repaired" });
   }
 
@@ -467,12 +467,12 @@ export class RaftNode {
   readonly #failLater = (error: unknown): void => this.#fail(error);
 
   /**
-   * Does not wait for the disk, which may hang as well as fail: until the process ends, brokers
-   * would keep their sessions with a controller that does nothing any more.
+   * Reports the failure without waiting for the disk, which may hang. Otherwise brokers would keep
+   * their sessions with a controller that no longer works.
    */
   #fail(error: unknown): void {
     if (this.#stopped) return;
-    this.#options.log.error("the Raft node has failed and stops", { error: String(error) });
+    this.#options.log.error("Stopping the Raft node after a fatal error", { error: String(error) });
     void this.#halt();
     this.#options.onFailed(error);
   }

@@ -1,6 +1,6 @@
 import type { Entry, Index } from "@sordini/raft";
 
-/** When to write a snapshot, and which of those written to report to the core. */
+/** Decides when to write a snapshot, and which snapshot to report to the core for compaction. */
 export class SnapshotSchedule {
   readonly #interval: { readonly entries: number; readonly bytes: number };
   #newest: Index;
@@ -27,7 +27,7 @@ export class SnapshotSchedule {
     this.#bytes = 0;
   }
 
-  /** Returns the snapshot before this one: the log up to there may go. Null: there is none. */
+  /** Records a written snapshot. Returns the previous one, up to which to compact, or null. */
   written(index: Index): Index | null {
     this.#writing = false;
     const before = this.#newest;
@@ -35,7 +35,7 @@ export class SnapshotSchedule {
     return before === 0 ? null : before;
   }
 
-  /** The leader's snapshot has replaced all that was applied. */
+  /** Records that a snapshot from the leader has replaced the state. */
   loaded(index: Index): void {
     this.#newest = index;
     this.#entries = 0;

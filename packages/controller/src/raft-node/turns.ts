@@ -1,6 +1,6 @@
 import type { Steps, Timers } from "@sordini/base";
 
-/** Takes one step in a turn of the event loop, the first at once, so that others get theirs. */
+/** Runs one step per event-loop tick, the first immediately, so that other work can interleave. */
 export async function inTurns<T>(steps: Steps<T>, timers: Pick<Timers, "soon">): Promise<T> {
   for (;;) {
     const step = steps.next();

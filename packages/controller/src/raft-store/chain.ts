@@ -3,8 +3,8 @@ import type { Index, LogId, Term } from "@sordini/raft";
 import type { ChainLink } from "./store-state.ts";
 
 /**
- * The CRCs of the stored log: each entry names that of its predecessor, the first that of the
- * base.
+ * The CRC chain of the stored log. Each entry contains the CRC of its predecessor, and the first
+ * entry contains the CRC of the base.
  */
 export class Chain {
   #base: ChainLink;
@@ -22,7 +22,7 @@ export class Chain {
     return this.at(this.#base.index + this.#links.length);
   }
 
-  /** The link at `index`, between base and last, both included. */
+  /** Returns the link at `index`, which must be between the base and the last link, inclusive. */
   at(index: Index): ChainLink {
     if (index === this.#base.index) return this.#base;
     const link = this.#links[index - this.#base.index - 1];
@@ -38,7 +38,7 @@ export class Chain {
   }
 
   truncateFrom(from: Index): void {
-    assert(from > this.#base.index, `I9: truncation at ${from} reaches behind the log's start`);
+    assert(from > this.#base.index, `I9: truncation at ${from} precedes the log start`);
     this.#links.length = Math.min(this.#links.length, from - this.#base.index - 1);
   }
 

@@ -10,11 +10,11 @@ import {
 } from "@sordini/base";
 import { type Entry, type EntryBody, type Index, type Voter, votersMax } from "@sordini/raft";
 
-// A stored entry proves itself and its place: its CRC covers index, term and content, and also the
-// CRC of the entry before it. So a log whose entries link up to a known last CRC is the log that
-// was written, without a gap, a stale leftover or a swap (I13).
+// The CRC of a stored entry covers its index, term and body, and the CRC of the previous entry. If
+// the chain leads to the known last CRC, the log is exactly the one that was written, without gaps,
+// stale entries or swapped entries (I13).
 //
-//   uint32 crc  | uint32 crc of the entry before | int64 index | int64 term | body
+//   uint32 crc | uint32 crc of the previous entry | int64 index | int64 term | body
 
 const crcBytes = 4;
 
@@ -45,13 +45,13 @@ export function decodeEntry(
   const crc = reader.uint32();
   if (crc !== expected.crc32c(bytes.subarray(crcBytes))) throw new MalformedError("wrong checksum");
   if (reader.uint32() !== expected.previousCrc) {
-    throw new MalformedError("it follows another entry than the one before it");
+    throw new MalformedError("it does not link to the previous entry");
   }
   const index = reader.int64();
   if (index !== expected.index) throw new MalformedError(`it is entry ${index}`);
   const term = reader.int64();
   const body = readBody(reader);
-  if (reader.remaining > 0) throw new MalformedError(`${reader.remaining} bytes too many`);
+  if (reader.remaining > 0) throw new MalformedError(`${reader.remaining} trailing bytes`);
   return { entry: { index, term, body }, crc };
 }
 

@@ -25,7 +25,7 @@ export interface RaftStoreOptions {
   readonly place: KeyValueStoreLocation;
   readonly files: RaftFiles;
   readonly crc32c: Crc32c;
-  /** For the id of a new directory. */
+  /** Generates the id of a new directory. */
   readonly rng: Rng;
   readonly clusterId: Uuid;
 }
@@ -33,26 +33,25 @@ export interface RaftStoreOptions {
 export interface OpenedRaftStore {
   readonly store: RaftStore;
   readonly recovered: Recovered;
-  /** Behind the snapshot, in order. */
+  /** The entries after the snapshot, in order. */
   readonly entries: readonly Entry[];
   /** The state machine at `recovered.snapshot`; null when there is none. */
   readonly snapshotPayload: Uint8Array | null;
-  /** False: this node follows and is repaired by the leader, but must not vote (I13). */
+  /** If false, this node must not vote until the leader has repaired its log (I13). */
   readonly canVote: boolean;
-  /** Why not, in a sentence; null when it can. */
+  /** The log message that explains why the node cannot vote, or null if it can. */
   readonly reason: string | null;
-  /** The directory was empty and is now a new one: it is nobody's old voter (I14). */
+  /** True if the directory was formatted with a new id, so it is not an existing voter (I14). */
   readonly formatted: boolean;
-  /** Where lies what was damaged and is not used any more; mostly nothing. */
+  /** The paths to which corrupt files were moved. It is normally empty. */
   readonly keptAside: readonly string[];
 }
 
 /**
- * Opens the Raft store and proves it (I13, B42): a vote record, and a contiguous, checksummed chain
- * from the newest verified snapshot to the last synced entry. What is damaged is replaced only
- * together with the right to vote, and kept beside it. A store of another cluster is refused with
- * INCONSISTENT_CLUSTER_ID. Throws what the disk throws, and has changed nothing then unless the
- * store was proven to be damaged.
+ * Opens the Raft store and verifies the vote and the checksum chain from the latest valid snapshot
+ * to the last synced entry (I13, B42). Corrupt data is quarantined, and the node then loses its
+ * right to vote. A store of another cluster is refused with INCONSISTENT_CLUSTER_ID. I/O errors are
+ * thrown, and the store is then unchanged unless corruption had already been found.
  */
 export async function openRaftStore(options: RaftStoreOptions): Promise<OpenedRaftStore | Failure> {
   const opening = new OpeningStore(options.place, options.files);
@@ -68,7 +67,7 @@ export async function openRaftStore(options: RaftStoreOptions): Promise<OpenedRa
     }
     return await verifyAndRepair({ ...options, opening }, found, slots);
   } catch (error) {
-    await opening.close().catch(() => undefined); // the first error is the one that tells
+    await opening.close().catch(() => undefined); // The first error is the one to report.
     throw error;
   }
 }
@@ -82,37 +81,37 @@ async function verifyAndRepair(
 ): Promise<OpenedRaftStore> {
   const { keyValues, state, formatted } = found;
   const log = await verifyLog(keyValues, state, crc32c);
-  const proven = await verifySnapshot(files, { state, log, crc32c });
-  const problems = [...found.problems, ...(proven.damage === null ? [] : [proven.damage])];
+  const verified = await verifySnapshot(files, { state, log, crc32c });
+  const problems = [...found.problems, ...(verified.damage === null ? [] : [verified.damage])];
   const damaged = problems.length > 0;
   const next: StoreState = {
     ...state,
     unproven: damaged ? lostUpTo(state) : state.unproven,
     voteLost: state.voteLost || (damaged && slots.problems.length > 0 && !formatted),
   };
-  const strays = [...log.strays, ...dropped(log.entries, proven)];
-  // What does not fit behind damage is no torn tail: somebody may want to look at it once more.
+  const strays = [...log.strays, ...dropped(log.entries, verified)];
+  // Entries after corruption are not a torn tail, so the store is kept for investigation.
   const isReplaced = log.unreadable || (damaged && strays.length > 0);
   const store = new RaftStore({
     keyValues: isReplaced ? await opening.replace() : keyValues,
     files,
     crc32c,
     state: next,
-    chain: proven.chain,
+    chain: verified.chain,
   });
   const changes = isReplaced
-    ? encodeAll(proven, crc32c)
+    ? encodeAll(verified, crc32c)
     : strays.map((index) => [index, null] as const);
   await store.refreshSlots(new Map(changes));
   return {
     store,
     recovered: recoveredFrom({
       hardState: next.hardState,
-      snapshot: proven.snapshot?.snapshot ?? null,
-      entries: proven.entries,
+      snapshot: verified.snapshot?.snapshot ?? null,
+      entries: verified.entries,
     }),
-    entries: proven.entries,
-    snapshotPayload: proven.snapshot?.payload ?? null,
+    entries: verified.entries,
+    snapshotPayload: verified.snapshot?.payload ?? null,
     canVote: next.unproven === null && !next.voteLost,
     reason: reasonNotToVote(next, problems),
     formatted,
@@ -125,12 +124,12 @@ async function verifyAndRepair(
 interface Found {
   readonly keyValues: KeyValueStore;
   readonly state: StoreState;
-  /** Damage that was found on the way. */
+  /** The corruption found so far. */
   readonly problems: readonly string[];
   readonly formatted: boolean;
 }
 
-/** At least one slot is valid: it says what the key-value store must hold. */
+/** Opens the store when at least one slot is valid. The slot says what the store must contain. */
 async function findWithSlots(
   options: Opening,
   slot: StoreState,
@@ -146,39 +145,40 @@ async function findWithSlots(
     return { keyValues: await opening.replace(), state: slot, problems, formatted: false };
   }
   const { keyValues } = opened;
-  const inside = await readState(keyValues, options.crc32c);
-  if (inside.state === null) {
+  const stored = await readState(keyValues, options.crc32c);
+  if (stored.state === null) {
     return {
       keyValues,
       state: slot,
-      problems: [...slotProblems, inside.problem],
+      problems: [...slotProblems, stored.problem],
       formatted: false,
     };
   }
-  if (inside.state.generation < slot.generation) {
-    const lost = `it is at write ${inside.state.generation} of ${slot.generation}`;
+  if (stored.state.generation < slot.generation) {
+    const lost = `its generation is ${stored.state.generation} instead of ${slot.generation}`;
     const problem = `the store has lost writes: ${lost}`;
     return { keyValues, state: slot, problems: [...slotProblems, problem], formatted: false };
   }
-  // Newer than the slot after a crash between the two writes, or when the newest slot is damaged:
-  // the copy inside was synced in one batch with the entries that it describes, so it is as good.
-  const generation = sparing(slot, inside.state.generation);
-  return { keyValues, state: { ...inside.state, generation }, problems: [], formatted: false };
+  // The store's state is newer than the slot after a crash between the two writes, or if the newest
+  // slot is corrupt. It was synced in one batch with its entries, so it can be trusted.
+  const generation = generationPreserving(slot, stored.state.generation);
+  return { keyValues, state: { ...stored.state, generation }, problems: [], formatted: false };
 }
 
 /**
- * A generation from which the next write goes to the other slot than `slot`, the newest sound one:
- * a crash in that write may destroy the slot that it goes to.
+ * Returns a generation whose next write goes to the slot other than `slot`, the newest valid one. A
+ * crash during that write may destroy the slot being written.
  */
-function sparing(slot: StoreState, generation: number): number {
+function generationPreserving(slot: StoreState, generation: number): number {
   return (generation + 1 - slot.generation) % 2 === 0 ? generation + 1 : generation;
 }
 
 /**
- * Both slots are missing or damaged: either nothing was ever here, or the vote is not certain.
- * Where not even an identity is left this becomes a new directory: safe, whatever it was (I14). But
- * only a place where nothing ever was may begin a log: elsewhere somebody must have one first, or a
- * lone voter would start an empty cluster beside the one that its brokers hold the records of.
+ * Opens the store when both slots are missing or corrupt. Either the directory is new, or its vote
+ * is uncertain. If its identity is lost too, it is formatted with a new id, which is always safe
+ * (I14). A directory that was used before must then get the log from another node before it votes.
+ * Otherwise a single voter would start an empty cluster while its brokers still hold the old
+ * cluster's data.
  */
 async function findWithoutSlots(options: Opening, slots: SlotsFound): Promise<Found | Failure> {
   const { opening } = options;
@@ -188,14 +188,14 @@ async function findWithoutSlots(options: Opening, slots: SlotsFound): Promise<Fo
     return format(options, newState(options, wasUsed), wasUsed ? [opened.problem] : []);
   }
   const { keyValues } = opened;
-  const inside = await readState(keyValues, options.crc32c);
-  if (inside.state === null) return format(options, newState(options, true), [inside.problem]);
-  const refused = checkCluster(inside.state, options.clusterId);
+  const stored = await readState(keyValues, options.crc32c);
+  if (stored.state === null) return format(options, newState(options, true), [stored.problem]);
+  const refused = checkCluster(stored.state, options.clusterId);
   if (refused !== null) return refused;
-  return { keyValues, state: inside.state, problems: slots.problems, formatted: false };
+  return { keyValues, state: stored.state, problems: slots.problems, formatted: false };
 }
 
-/** Of a new directory. */
+/** Returns the state of a newly formatted directory. */
 function newState({ clusterId, rng }: Opening, wasUsed: boolean): StoreState {
   const start = { index: 0, term: 0, crc: 0 };
   return {
@@ -215,14 +215,14 @@ function checkCluster(state: StoreState, clusterId: Uuid): Failure | null {
   if (state.clusterId === clusterId) return null;
   return failure(
     "INCONSISTENT_CLUSTER_ID",
-    `the metadata log belongs to cluster ${state.clusterId}, this node to ${clusterId}`,
+    `The metadata log belongs to cluster ${state.clusterId}, but this node belongs to ${clusterId}`,
   );
 }
 
 /**
- * Makes an empty directory a new one. The slot comes first, so that a crash or a full disk in
- * between is not taken for a lost store, and the next start goes on with it: nothing has left this
- * node before `formatting` is over.
+ * Formats the directory. The slot is written first with `formatting` set, so that after a crash or
+ * a full disk the next start resumes formatting and does not report a lost store. This is safe,
+ * because the node sends no message until formatting has finished.
  */
 async function format(
   { files, crc32c, opening }: Opening,
@@ -235,18 +235,18 @@ async function format(
   return { keyValues, state: { ...state, formatting: false }, problems, formatted: true };
 }
 
-type StateInside =
+type StoredState =
   | { readonly state: StoreState }
   | { readonly state: null; readonly problem: string };
 
-async function readState(keyValues: KeyValueStore, crc32c: Crc32c): Promise<StateInside> {
+async function readState(keyValues: KeyValueStore, crc32c: Crc32c): Promise<StoredState> {
   try {
     const bytes = await keyValues.get(stateKey);
-    if (bytes === undefined) return { state: null, problem: "the store has lost its state" };
+    if (bytes === undefined) return { state: null, problem: "the store's state record is missing" };
     return { state: decodeState(bytes, crc32c) };
   } catch (error) {
     const { message } = error instanceof MalformedError ? error : asCorruption(error);
-    return { state: null, problem: `the store's state is damaged: ${message}` };
+    return { state: null, problem: `the store's state record is corrupt: ${message}` };
   }
 }
 
@@ -264,7 +264,7 @@ function encodeAll({ entries, chain }: VerifiedState, crc32c: Crc32c): [Index, U
   });
 }
 
-/** Entries that were readable, but that the chosen snapshot has made superfluous. */
+/** Returns the indexes of readable entries that the chosen snapshot has made obsolete. */
 function dropped(before: readonly Entry[], { entries }: VerifiedState): Index[] {
   const kept = new Set(entries.map((entry) => entry.index));
   return before.map((entry) => entry.index).filter((index) => !kept.has(index));
@@ -274,14 +274,14 @@ function reasonNotToVote(state: StoreState, problems: readonly string[]): string
   if (problems.length === 0 && state.unproven === null && !state.voteLost) return null;
   const found =
     problems.length > 0
-      ? `the Raft log is damaged (${problems.join("; ")})`
-      : "the Raft log was damaged";
+      ? `The Raft log is corrupt (${problems.join("; ")})`
+      : "The Raft log was corrupt at an earlier start";
   if (state.voteLost) {
     return (
-      `${found} and the vote is not certain: this directory follows but never votes again; ` +
-      "replace it to get a new voter"
+      `${found} and the stored vote is uncertain. This directory will replicate the log but ` +
+      "never vote again: replace it to restore the voter"
     );
   }
   const index = state.unproven?.index ?? 0;
-  return `${found}: no vote from here until the leader has sent the log up to entry ${index}`;
+  return `${found}. This node will not vote until it has replicated the log up to entry ${index}`;
 }

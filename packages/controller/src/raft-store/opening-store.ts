@@ -8,21 +8,21 @@ import { allEntries } from "./keys.ts";
 import type { RaftFiles } from "./raft-files.ts";
 import { snapshotIdOf } from "./snapshot-file.ts";
 
-/** What came of an attempt to open the store: nothing is there, or what is there is damaged. */
+/** The result of opening the store. `keyValues` is null if the store is missing or corrupt. */
 export type Attempt =
   | { readonly keyValues: KeyValueStore }
   | { readonly keyValues: null; readonly problem: string; readonly isDamaged: boolean };
 
-/** The error as proof that the store is damaged; any other error is thrown on. */
+/** Returns the error if it proves that the store is corrupt, and rethrows any other error. */
 export function asCorruption(error: unknown): KeyValueStoreError {
   if (error instanceof KeyValueStoreError && error.code === "CORRUPTED") return error;
   throw error;
 }
 
 /**
- * The place of the store while it is being opened. Nothing is deleted here: a store that proved to
- * be damaged is set aside, and `keptAside` tells where. Any other reason not to open it, such as
- * somebody who has it open or a full disk, is thrown, since it says nothing of what it holds.
+ * Manages the key-value store while it is being opened. Nothing is deleted: a corrupt store is
+ * quarantined, and its new path is recorded. Any other failure to open it, such as a lock held by
+ * another process or a full disk, is thrown, because it says nothing about the store's content.
  */
 export class OpeningStore {
   readonly keptAside: string[] = [];
@@ -39,7 +39,7 @@ export class OpeningStore {
     try {
       const keyValues = await this.#place.open(options);
       if (keyValues === null) {
-        return { keyValues, problem: "the store is gone", isDamaged: false };
+        return { keyValues, problem: "the store is missing", isDamaged: false };
       }
       this.#open = keyValues;
       return { keyValues };
@@ -48,27 +48,27 @@ export class OpeningStore {
     }
   }
 
-  /** An empty store in the place of the damaged one, or of none. */
+  /** Quarantines the existing store, if there is one, and creates an empty store. */
   async replace(): Promise<KeyValueStore> {
     await this.close();
     const aside = await this.#place.quarantine();
     if (aside !== null) this.keptAside.push(aside);
     this.#open = await this.#place.open({ createIfMissing: true });
-    assert(this.#open !== null, "a store that is asked for is created");
+    assert(this.#open !== null, "the store was not created");
     return this.#open;
   }
 
-  /** A store without entries: the one that is here, when it is one. */
+  /** Returns an empty store. It reuses the existing store if that has no entries. */
   async makeEmpty(): Promise<KeyValueStore> {
     const keyValues = this.#open ?? (await this.tryOpen({ createIfMissing: true })).keyValues;
     if (keyValues === null || (await holdsEntries(keyValues))) return this.replace();
     return keyValues;
   }
 
-  /** Snapshots, and what was set aside: by an earlier start, or by a recovery of the quorum. */
+  /** Returns true if there are snapshots, or files left by a quarantine or a quorum recovery. */
   async hasLeftoverFiles(): Promise<boolean> {
     const names = await this.#files.list();
-    return names.some((name) => snapshotIdOf(name) !== null || keptAside.test(name));
+    return names.some((name) => snapshotIdOf(name) !== null || leftoverPattern.test(name));
   }
 
   async snapshots(): Promise<readonly string[]> {
@@ -81,14 +81,14 @@ export class OpeningStore {
     }
   }
 
-  /** Idempotent. */
+  /** Closes the store if it is open. */
   async close(): Promise<void> {
     await this.#open?.close();
     this.#open = null;
   }
 }
 
-const keptAside = /^(before-recovery-|recovered-)|\.damaged-/;
+const leftoverPattern = /^(before-recovery-|recovered-)|\.damaged-/;
 
 async function holdsEntries(keyValues: KeyValueStore): Promise<boolean> {
   try {

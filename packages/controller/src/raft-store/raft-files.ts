@@ -1,26 +1,26 @@
 import { type File, FileError, type Files, readWhole } from "@sordini/storage";
 
 /**
- * The few small files beside the key-value store: slots and snapshots. What `write` and `remove`
- * report as done is synced, the directory entry included.
+ * The files next to the key-value store: state slots and snapshots. When `write` or `remove`
+ * resolves, the change is synced, including the directory entry.
  */
 export interface RaftFiles {
   list(): Promise<readonly string[]>;
-  /** Null when there is no such file. */
+  /** Returns the file's content, or null if it does not exist. */
   read(name: string): Promise<Uint8Array | null>;
-  /** Creates the file or replaces its content. A crash meanwhile may leave any mixture of both. */
+  /** Creates or overwrites the file. A crash may leave any mixture of old and new content. */
   write(name: string, bytes: Uint8Array): Promise<void>;
-  /** Of a file that may not exist. */
+  /** Removes the file if it exists. */
   remove(name: string): Promise<void>;
-  /** Renames a file that is damaged, so that a person still has it. What it is called now. */
+  /** Renames a corrupt file so that an operator can inspect it. Returns the new path. */
   quarantine(name: string): Promise<string>;
   close(): Promise<void>;
 }
 
-/** Files up to this size stay open, since they are the slots, written with every vote and entry. */
+/** Files up to this size stay open. They are the slots, which are written on every append. */
 const keptOpenBytesMax = 4_096;
 
-/** The port on a real or simulated file system. */
+/** Implements RaftFiles on a real or simulated file system. */
 export class DirectoryRaftFiles implements RaftFiles {
   readonly #files: Files;
   readonly #directory: string;
@@ -85,9 +85,9 @@ export class DirectoryRaftFiles implements RaftFiles {
   }
 
   /**
-   * A file of the same size is written over and never emptied first: a slot is one sector, so that
-   * it is the old or the new one after a power loss. The other slot may be no help, since one that
-   * a killed process wrote may be in the page cache only.
+   * A file of the same size is overwritten without being truncated first. A slot is one sector, so
+   * a power loss then leaves either the old or the new content. The other slot is not a reliable
+   * fallback, because a killed process may have left it only in the page cache.
    */
   async #openToReplace(name: string, sizeBytes: number): Promise<File> {
     const entries = await this.#files.list(this.#directory);
@@ -97,7 +97,7 @@ export class DirectoryRaftFiles implements RaftFiles {
     return this.#files.open(this.#path(name), isSameSize ? "write" : "replace");
   }
 
-  /** A synced file in a directory that itself is not is lost all the same. */
+  /** Also syncs the parent, because a synced file is lost if its directory is not durable. */
   async #makeDirectory(): Promise<void> {
     if (this.#directoryMade) return;
     await this.#files.makeDirectory(this.#directory);

@@ -18,13 +18,13 @@ export interface RaftStoreParts {
   readonly chain: Chain;
 }
 
-/** Entries to put, and indexes whose entries go (null). */
+/** The entries to write, by index. Null deletes the entry. */
 type Changes = Map<Index, Uint8Array | null>;
 
 /**
- * The Raft log, the vote and the snapshots on disk. Every write is one atomic, synced batch
- * followed by one synced slot; when it resolves, both are done. Writes must not overlap, and after
- * an error the store is not to be used again (I26: a failed sync is never retried).
+ * The Raft log, the vote and the snapshots on disk. Each write is one atomic, synced batch followed
+ * by one synced slot, and resolves when both are durable. Writes must not overlap. The store must
+ * not be used after an error, because a failed sync cannot be retried safely (I26).
  */
 export class RaftStore {
   readonly #keyValues: KeyValueStore;
@@ -32,9 +32,9 @@ export class RaftStore {
   readonly #crc32c: Crc32c;
   readonly #chain: Chain;
   #state: StoreState;
-  /** Of all snapshots that are being written. */
+  /** Settles when all snapshot writes in progress have finished. */
   #snapshots: Promise<unknown> = Promise.resolve();
-  /** Their names: until they are proven, nobody else removes them. */
+  /** The names of the snapshots being written. Compaction must not remove them. */
   readonly #unverifiedSnapshots = new Set<string>();
 
   constructor(parts: RaftStoreParts) {
@@ -53,17 +53,17 @@ export class RaftStore {
     return this.#state.directoryId;
   }
 
-  /** What this node once held and cannot prove to hold any more; null when all is proven. */
+  /** The position up to which entries may have been lost, or null if the log is intact. */
   get unproven(): LogId | null {
     return this.#state.unproven;
   }
 
-  /** The vote is not certain: this directory never votes again. */
+  /** True if the stored vote is uncertain, so this directory must never vote again. */
   get voteLost(): boolean {
     return this.#state.voteLost;
   }
 
-  /** Executes units of disk work in order, as one write. */
+  /** Executes the core's writes in order, as one atomic batch. */
   async persist(units: readonly Persist[]): Promise<void> {
     const changes: Changes = new Map();
     let { hardState } = this.#state;
@@ -74,14 +74,14 @@ export class RaftStore {
     await this.#write({ ...this.#state, hardState }, changes);
   }
 
-  /** Drops the entries up to `index`, where a verified snapshot must stand (I9, B20). */
+  /** Drops the entries up to `index`. A verified snapshot must exist at that index (I9, B20). */
   async compactTo(index: Index): Promise<void> {
     const { base } = this.#chain;
     if (index <= base.index) return;
     const ids = await this.#snapshotIds();
     assert(
       ids.some((id) => id.index === index),
-      `I9: there is no snapshot at ${index}, so the log may not be cut there`,
+      `I9: cannot compact the log to ${index}, because there is no snapshot at that index`,
     );
     const changes: Changes = new Map();
     for (let gone = base.index + 1; gone <= index; gone++) changes.set(gone, null);
@@ -93,7 +93,7 @@ export class RaftStore {
     }
   }
 
-  /** The leader has replaced what was lost: from the next start on, this node votes again. */
+  /** Records durably that the leader has resent all lost entries. */
   async markRepaired(): Promise<void> {
     await this.#write({ ...this.#state, unproven: null }, new Map());
   }
@@ -104,14 +104,14 @@ export class RaftStore {
     await this.#write(this.#state, new Map());
   }
 
-  /** Writes a snapshot and proves it by reading it back: the log behind it will go on its word. */
+  /** Writes a snapshot and reads it back to verify it, because the log will be compacted to it. */
   async writeSnapshot(snapshot: Snapshot, payload: Uint8Array): Promise<void> {
     await this.writeSnapshotFile(snapshot, encodeSnapshot(snapshot, payload, this.#crc32c));
   }
 
   /**
-   * The same for a file that came from a leader. Returns the payload. Throws MalformedError when
-   * the file is damaged.
+   * Writes and verifies an encoded snapshot file, and returns its payload. Throws MalformedError if
+   * the file is corrupt.
    */
   writeSnapshotFile(id: LogId, bytes: Uint8Array): Promise<Uint8Array> {
     const written = this.#writeSnapshotFile(id, bytes);
@@ -133,19 +133,21 @@ export class RaftStore {
     }
   }
 
-  /** The whole file of a snapshot, as it travels to followers. Null: it is no longer here. */
+  /** Returns a snapshot's file for sending to a follower, or null if it has been removed. */
   async readSnapshotFile(id: LogId): Promise<Uint8Array | null> {
     return this.#files.read(snapshotName(id));
   }
 
-  /** When the last byte is written: then the folder may be another's. */
+  /**
+   * Resolves after all writes have finished, so that another process can then use the directory.
+   */
   async close(): Promise<void> {
     await this.#snapshots;
     await this.#keyValues.close();
     await this.#files.close();
   }
 
-  /** In the order that the core prescribes: restart, truncation, entries. */
+  /** Applies one write in the order that the core requires: restart, truncation, entries. */
   #apply({ restartAfter, truncateFrom, entries }: Persist, changes: Changes): void {
     if (restartAfter !== null) {
       this.#deleteFrom(this.#chain.base.index + 1, changes);

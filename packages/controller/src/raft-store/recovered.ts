@@ -1,11 +1,11 @@
 import { EpochHistory } from "@sordini/base";
 import type { Entry, HardState, Recovered, Snapshot } from "@sordini/raft";
 
-/** What the Raft core wants to know of a log. */
+/** Summarizes a stored log in the form that the Raft core needs at startup. */
 export function recoveredFrom(found: {
   readonly hardState: HardState;
   readonly snapshot: Snapshot | null;
-  /** Behind the snapshot, in order. */
+  /** The entries after the snapshot, in order. */
   readonly entries: readonly Entry[];
 }): Recovered {
   const { hardState, snapshot, entries } = found;

@@ -8,13 +8,13 @@ const slotNames = ["raft-state-0", "raft-state-1"] as const;
 export interface SlotsFound {
   /** The valid slot with the highest generation; null when neither is valid. */
   readonly newest: StoreState | null;
-  /** What is wrong with slots that are missing or damaged, one sentence each. */
+  /** A description of each slot that is missing or corrupt. */
   readonly problems: readonly string[];
-  /** Nothing was ever written into either, or not to its end: a first start did not get further. */
+  /** True if neither slot was ever written completely, as after an interrupted first start. */
   readonly areBlank: boolean;
 }
 
-/** The cluster of which this is a Raft store; null where there is none whose slots can be read. */
+/** Returns the cluster id of the Raft store in `files`, or null if no slot is readable. */
 export async function storedClusterId(files: RaftFiles, crc32c: Crc32c): Promise<Uuid | null> {
   return (await readSlots(files, crc32c)).newest?.clusterId ?? null;
 }
@@ -34,7 +34,7 @@ export async function readSlots(files: RaftFiles, crc32c: Crc32c): Promise<Slots
       states.push(decodeState(bytes, crc32c));
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error;
-      problems.push(`${name} is damaged: ${error.message}`);
+      problems.push(`${name} is corrupt: ${error.message}`);
     }
   }
   const newest = states.toSorted((a, b) => b.generation - a.generation)[0] ?? null;
@@ -42,8 +42,8 @@ export async function readSlots(files: RaftFiles, crc32c: Crc32c): Promise<Slots
 }
 
 /**
- * Writes the older of the two slots, so that a crash meanwhile leaves the newer one. Always one
- * sector.
+ * Overwrites the older of the two slots, so that a crash leaves the newer one intact. A slot is
+ * always padded to one sector.
  */
 export async function writeSlot(
   files: RaftFiles,

@@ -2,8 +2,8 @@ import { ByteReader, ByteWriter, type Crc32c, MalformedError } from "@sordini/ba
 import type { LogId, Snapshot } from "@sordini/raft";
 import { readVoters, writeVoters } from "./entry-codec.ts";
 
-// A snapshot travels and rests as one file that proves itself (B25: a partial snapshot must never
-// be taken for a small cluster).
+// A snapshot is stored and transferred as one checksummed file, so that a partial snapshot is never
+// mistaken for the metadata of a smaller cluster (B25).
 //
 //   uint32 magic | int16 version | int64 index | int64 term | voters
 //   uint32 length | payload | uint32 crc
@@ -13,12 +13,12 @@ const version = 1;
 const crcBytes = 4;
 const namePattern = /^snapshot-(\d{16})-(\d{16})$/;
 
-/** The name sorts by index, then term. */
+/** Returns the file name of a snapshot. Names sort by index, then by term. */
 export function snapshotName({ index, term }: LogId): string {
   return `snapshot-${String(index).padStart(16, "0")}-${String(term).padStart(16, "0")}`;
 }
 
-/** The id in a snapshot's name; null for any other file. */
+/** Parses a snapshot's file name. Returns null for any other file. */
 export function snapshotIdOf(name: string): LogId | null {
   const match = namePattern.exec(name);
   return match === null ? null : { index: Number(match[1]), term: Number(match[2]) };
@@ -44,7 +44,7 @@ export function decodeSnapshot(
   crc32c: Crc32c,
 ): { readonly snapshot: Snapshot; readonly payload: Uint8Array } {
   const bodyEnd = bytes.length - crcBytes;
-  if (bodyEnd < 0) throw new MalformedError("the snapshot ends too early");
+  if (bodyEnd < 0) throw new MalformedError("the snapshot is truncated");
   const expected = new ByteReader(bytes, bodyEnd).uint32();
   if (crc32c(bytes.subarray(0, bodyEnd)) !== expected) throw new MalformedError("wrong checksum");
   const reader = new ByteReader(bytes.subarray(0, bodyEnd));
@@ -58,6 +58,6 @@ export function decodeSnapshot(
   }
   const voters = readVoters(reader);
   const payload = reader.view(reader.uint32());
-  if (reader.remaining > 0) throw new MalformedError(`${reader.remaining} bytes too many`);
+  if (reader.remaining > 0) throw new MalformedError(`${reader.remaining} trailing bytes`);
   return { snapshot: { index, term, voters }, payload };
 }

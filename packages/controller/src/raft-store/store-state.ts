@@ -12,36 +12,36 @@ import type { HardState, Index, LogId, Peer, Term } from "@sordini/raft";
 import { slotBytesMax } from "../limits.ts";
 import { readText, readVoter, writeText, writeVoter } from "./entry-codec.ts";
 
-/** A position in the stored log with the CRC that the next entry must name as its predecessor's. */
+/** A position in the stored log, with the CRC that the next entry must link to. */
 export interface ChainLink extends LogId {
   readonly crc: number;
 }
 
 /**
- * What the disk is known to hold after one synced write, and the vote. Written twice each time:
- * into the key-value store, in the same atomic batch as the entries that it describes, and then
- * into one of two slots outside. An acknowledgement or a vote leaves after both. So a store whose
- * copy is older than the newest slot has lost something, and a slot that is older than the store
- * was just not reached by a crash.
+ * The vote and the extent of the log after one synced write. The state is written twice: first to
+ * the key-value store, in the same atomic batch as the entries, and then to one of two slot files.
+ * Acknowledgements and votes are sent only after both writes. A store that is older than the newest
+ * slot has therefore lost data, while a slot that is older than the store only indicates a crash in
+ * between.
  */
 export interface StoreState {
-  /** Grows by one with each write. */
+  /** Incremented on each write. */
   readonly generation: number;
   readonly clusterId: Uuid;
   readonly directoryId: DirectoryId;
   readonly hardState: HardState;
-  /** The log starts behind it: a verified snapshot stands there, or it is the empty log's start. */
+  /** The log starts after this position, which is that of a verified snapshot or index 0. */
   readonly base: ChainLink;
   /** The last synced entry; the base when there is none. */
   readonly last: ChainLink;
   /**
-   * After damage: this node once held more than it can prove. It does not vote until it holds
-   * committed entries up to that index or of a later term. Null: all is proven (I13).
+   * Set after corruption to the position up to which entries may have been lost. The node does not
+   * vote until it has applied up to this index, or an entry of a later term (I13).
    */
   readonly unproven: LogId | null;
-  /** The vote may be older than what this directory once promised: it never votes again (I1). */
+  /** True if a later vote may have been lost, so this directory must never vote again (I1). */
   readonly voteLost: boolean;
-  /** The store was not yet created; nothing has left this node. */
+  /** True until the key-value store has been created. The node sends nothing before that. */
   readonly formatting: boolean;
 }
 
@@ -75,12 +75,12 @@ export function encodeState(state: StoreState, crc32c: Crc32c): Uint8Array {
   return bytes;
 }
 
-/** Ignores what follows the state, so that a slot may be padded. Throws MalformedError. */
+/** Decodes a state and ignores any padding after it. Throws MalformedError. */
 export function decodeState(bytes: Uint8Array, crc32c: Crc32c): StoreState {
   const reader = new ByteReader(bytes);
   const crc = reader.uint32();
   const length = reader.int16();
-  if (length < 0 || length > bytes.length) throw new MalformedError("it ends too early");
+  if (length < 0 || length > bytes.length) throw new MalformedError("the state is truncated");
   if (crc !== crc32c(bytes.subarray(crcBytes, length))) throw new MalformedError("wrong checksum");
   if (reader.uint32() !== magic) throw new MalformedError("not a Raft state");
   const found = reader.int16();

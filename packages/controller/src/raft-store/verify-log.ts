@@ -7,21 +7,21 @@ import { allEntries, indexOfKey } from "./keys.ts";
 import { asCorruption } from "./opening-store.ts";
 import type { StoreState } from "./store-state.ts";
 
-/** The part of a stored log that proves itself. */
+/** The prefix of a stored log that passes verification. */
 export interface VerifiedLog {
   readonly entries: readonly Entry[];
   readonly chain: Chain;
-  /** Indexes of stored entries that are no part of it, and have to go. */
+  /** The indexes of stored entries outside that prefix, which must be removed. */
   readonly strays: readonly Index[];
-  /** What is wrong at or below the last synced entry; null when the whole log is proven. */
+  /** The problem found at or before the last synced entry, or null if the log is intact. */
   readonly damage: string | null;
-  /** The store itself fails to read: it must be rebuilt. */
+  /** True if the key-value store failed to read and must be rebuilt. */
   readonly unreadable: boolean;
 }
 
 /**
- * Follows the chain from the base as far as it holds. A break beyond the last synced entry is a
- * torn tail, which nobody was told about; at or below it, it is damage and must be said (I13).
+ * Follows the CRC chain from the base until it breaks. A break after the last synced entry is a
+ * torn tail that was never acknowledged. A break at or before that entry is corruption (I13).
  */
 export async function verifyLog(
   keyValues: KeyValueStore,
@@ -77,7 +77,7 @@ async function scanEntries(
     if (index !== last.index + 1) return "it is missing";
     try {
       const { entry, crc } = decodeEntry(value, { index, previousCrc: last.crc, crc32c });
-      if (entry.term > state.hardState.term) return `its term ${entry.term} was never reached`;
+      if (entry.term > state.hardState.term) return `its term ${entry.term} is above the stored term`;
       if (entry.term < last.term) return `its term ${entry.term} is below ${last.term}`;
       chain.append({ index, term: entry.term, crc });
       entries.push(entry);

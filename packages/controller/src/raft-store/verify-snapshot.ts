@@ -14,7 +14,7 @@ export interface VerifiedSnapshot {
   readonly bytes: Uint8Array;
 }
 
-/** Snapshot and log as they fit together. */
+/** A verified snapshot and the log entries that continue from it. */
 export interface VerifiedState {
   readonly snapshot: VerifiedSnapshot | null;
   readonly entries: readonly Entry[];
@@ -23,9 +23,9 @@ export interface VerifiedState {
 }
 
 /**
- * Picks the newest snapshot that verifies, wherever it stands: a snapshot holds committed data
- * only (I9), so it is true even where the log is damaged. The log goes on behind it, or starts
- * anew when it does not hold the snapshot's last entry.
+ * Selects the latest valid snapshot. A snapshot holds only committed data (I9), so it can be
+ * trusted even if the log is corrupt. The entries after it are kept if the log contains the
+ * snapshot's last entry. Otherwise the log restarts empty after the snapshot.
  */
 export async function verifySnapshot(
   files: RaftFiles,
@@ -35,19 +35,19 @@ export async function verifySnapshot(
   const { chain, entries, damage } = log;
   if (newest === null || newest.snapshot.index < state.base.index) {
     if (state.base.index === 0) return { snapshot: null, entries, chain, damage };
-    const lost = [`no snapshot is left where the log starts`, ...problems].join("; ");
+    const lost = [`no snapshot covers the start of the log`, ...problems].join("; ");
     const empty = new Chain({ index: 0, term: 0, crc: 0 });
     return { snapshot: null, entries: [], chain: empty, damage: damage ?? lost };
   }
   const { index, term } = newest.snapshot;
-  // A process that was killed while it wrote the file may have left it in the page cache only, and
-  // what it replaces is cut away next. Written again it is durable, whatever became of its sync.
+  // If the process was killed while writing the file, it may exist only in the page cache. The
+  // entries that it covers are deleted next, so it is rewritten to make sure that it is durable.
   if (index > state.base.index) await files.write(snapshotName(newest.snapshot), newest.bytes);
-  const inside = index <= chain.last.index && chain.at(index).term === term;
-  if (inside) chain.compactTo(index);
+  const isInLog = index <= chain.last.index && chain.at(index).term === term;
+  if (isInLog) chain.compactTo(index);
   else chain.restartAfter({ index, term });
-  const behind = inside ? entries.filter((entry) => entry.index > index) : [];
-  return { snapshot: newest, entries: behind, chain, damage };
+  const following = isInLog ? entries.filter((entry) => entry.index > index) : [];
+  return { snapshot: newest, entries: following, chain, damage };
 }
 
 async function newestSnapshot(

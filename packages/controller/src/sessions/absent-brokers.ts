@@ -1,12 +1,12 @@
 import type { NodeId, Timers } from "@sordini/base";
 import type { BrokerEndpoint, BrokerImage } from "@sordini/metadata";
-import { absenceProbeDelayMs, absenceProbeIntervalMs } from "../limits.ts";
+import { absenceProbeDelayMs, sessionRetryMs } from "../limits.ts";
 
-/** Looks whether anything listens at a broker's address. */
+/** Checks whether a process is listening at a broker's address. */
 export interface BrokerProbe {
   /**
-   * True only when the connection was refused: the host is there and the process is not. False for
-   * anything else, also for an answer that does not come; bounded in time, never rejects.
+   * Resolves to true only if the connection was refused, which means that the host is up but the
+   * process is not. Any other outcome, including a timeout, resolves to false. It never rejects.
    */
   isRefused(endpoint: BrokerEndpoint): Promise<boolean>;
 }
@@ -14,16 +14,17 @@ export interface BrokerProbe {
 export interface AbsentBrokersOptions {
   readonly probe: BrokerProbe;
   readonly timers: Timers;
-  /** The broker, while it counts as alive and has no session; else undefined. */
+  /** Returns the broker if it is unfenced and has no session, otherwise undefined. */
   readonly absent: (brokerId: NodeId) => BrokerImage | undefined;
   readonly onGone: (broker: BrokerImage) => void;
 }
 
 /**
- * Brokers that count as alive and have no session: their stream broke, or this controller has just
- * taken over and nobody has come yet. One that died together with the old active controller would
- * be missed only after a whole session timeout; but where a process has died, the kernel refuses
- * connections. A slow broker is not taken for a dead one: its kernel goes on accepting.
+ * Probes unfenced brokers that have no session, either because their stream broke or because this
+ * controller has just become active. Without a probe, a broker that crashed together with the
+ * previous controller would be fenced only after a full session timeout. The kernel refuses
+ * connections to a dead process but still accepts them for a slow one, so a slow broker is not
+ * mistaken for a dead one.
  */
 export class AbsentBrokers {
   readonly #options: AbsentBrokersOptions;
@@ -34,11 +35,11 @@ export class AbsentBrokers {
     this.#options = options;
   }
 
-  /** Probes the broker from now on until it is back, gone or fenced. */
+  /** Probes the broker repeatedly until it reconnects, is found dead, or is fenced. */
   watch(brokerId: NodeId): void {
     const watch = Symbol(`broker ${brokerId}`);
     this.#watches.set(brokerId, watch);
-    this.#lookAfter(absenceProbeDelayMs, { brokerId, watch });
+    this.#probeAfter(absenceProbeDelayMs, { brokerId, watch });
   }
 
   stop(): void {
@@ -46,20 +47,20 @@ export class AbsentBrokers {
     this.#watches.clear();
   }
 
-  #lookAfter(delayMs: number, watched: Watched): void {
-    this.#options.timers.after(delayMs, () => void this.#look(watched));
+  #probeAfter(delayMs: number, watched: Watched): void {
+    this.#options.timers.after(delayMs, () => void this.#probe(watched));
   }
 
-  async #look({ brokerId, watch }: Watched): Promise<void> {
+  async #probe({ brokerId, watch }: Watched): Promise<void> {
     const before = this.#stillAbsent({ brokerId, watch });
     if (before === undefined) return;
     const { probe, onGone } = this.#options;
-    const answers = await Promise.all(before.endpoints.map((each) => probe.isRefused(each)));
+    const results = await Promise.all(before.endpoints.map((each) => probe.isRefused(each)));
     const broker = this.#stillAbsent({ brokerId, watch });
     if (broker === undefined) return;
-    const isGone = answers.length > 0 && answers.every((refused) => refused);
+    const isGone = results.length > 0 && results.every((refused) => refused);
     if (!isGone || broker.brokerEpoch !== before.brokerEpoch) {
-      this.#lookAfter(absenceProbeIntervalMs, { brokerId, watch });
+      this.#probeAfter(sessionRetryMs, { brokerId, watch });
       return;
     }
     this.#watches.delete(brokerId);

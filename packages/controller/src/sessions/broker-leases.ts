@@ -6,7 +6,7 @@ export interface BrokerLeasesOptions {
   readonly timers: Timers;
   readonly sessionTimeoutMs: Millis;
   readonly disconnectGraceMs: Millis;
-  /** The broker has to be fenced. Its lease is gone. */
+  /** Called when a broker's lease has expired and the broker must be fenced. */
   readonly onExpired: (brokerId: NodeId, expired: ExpiredLease) => void;
 }
 
@@ -17,16 +17,16 @@ export interface ExpiredLease {
 
 interface Lease {
   readonly brokerEpoch: BrokerEpoch;
-  /** When the deadline was last set by what the broker did. */
+  /** The time of the heartbeat or disconnect that last set the deadline. */
   setAt: Millis;
   deadline: Millis;
   connected: boolean;
 }
 
 /**
- * How long each broker counts as alive. A timer that fires late shows that this process was
- * stalled, and with it the heartbeats that wait to be read: every lease is prolonged by as much,
- * so that a busy controller does not fence its whole cluster (B40).
+ * Tracks how long each broker is considered alive. If the timer fires late, this process was
+ * stalled and may have unread heartbeats. All leases are then extended, so that an overloaded
+ * controller does not fence the whole cluster (B40).
  */
 export class BrokerLeases {
   readonly #options: BrokerLeasesOptions;
@@ -38,7 +38,7 @@ export class BrokerLeases {
     this.#options = options;
   }
 
-  /** The broker was heard, on an open stream. */
+  /** Renews the lease after a registration or a heartbeat. */
   renew(brokerId: NodeId, brokerEpoch: BrokerEpoch): void {
     const setAt = this.#options.clock.monotonicMs();
     const deadline = setAt + this.#options.sessionTimeoutMs;
@@ -46,7 +46,7 @@ export class BrokerLeases {
     this.#schedule();
   }
 
-  /** The broker's stream broke: its process may be dead, or may be back in a moment. */
+  /** Shortens the lease to the grace period after the broker's stream broke. */
   disconnected(brokerId: NodeId): void {
     const lease = this.#leases.get(brokerId);
     if (lease === undefined) return;
@@ -56,7 +56,7 @@ export class BrokerLeases {
     this.#schedule();
   }
 
-  /** Forgets the broker without a word. */
+  /** Removes the lease without calling `onExpired`. */
   drop(brokerId: NodeId): void {
     this.#leases.delete(brokerId);
   }
@@ -84,8 +84,8 @@ export class BrokerLeases {
     this.#wake = null;
     const now = this.#options.clock.monotonicMs();
     if (now - at > stallToleratedMs) {
-      // Nothing was read since the stall, so the whole wait counts for nothing: whoever had some
-      // time left then has it again.
+      // The stall may have started at any time since the timer was set, so the leases from before
+      // the stall are extended by that whole interval.
       const before = [...this.#leases.values()].filter((lease) => lease.setAt <= at);
       for (const lease of before) lease.deadline += now - setAt;
     }

@@ -20,24 +20,24 @@ import {
 import type { WholeReply } from "../plan/whole-commands.ts";
 import { type CommittedLog, type FeedSink, SessionFeed } from "./session-feed.ts";
 
-/** The way down to one broker, as a transport offers it. Nothing follows `rejected`. */
+/** The transport's stream to one broker. Nothing is sent after `rejected`. */
 export interface SessionSink extends FeedSink {
-  /** The session ends, or never began: the transport closes the stream. */
+  /** Ends or refuses the session. The transport closes the stream. */
   rejected(redirect: Redirect): void;
   accepted(accepted: SessionAccepted): void;
   heartbeatReply(reply: HeartbeatReply): void;
 }
 
-/** The way up: what a transport reports about one broker's stream. */
+/** The callbacks through which the transport reports events on one broker's stream. */
 export interface SessionHandle {
   heartbeat(heartbeat: SessionHeartbeat): void;
-  /** The transport takes pushes again, after a push that returned false. */
+  /** The transport can accept data again, after a push that returned false. */
   onDrain(): void;
-  /** The stream is gone. */
+  /** The stream has closed. */
   onClosed(): void;
 }
 
-/** What a session needs of its controller. */
+/** The services of the active controller that a session uses. */
 export interface SessionHost {
   readonly log: LogSink;
   readonly sessionTimeoutMs: number;
@@ -45,19 +45,20 @@ export interface SessionHost {
   committed(): CommittedLog;
   /** The voters whose endpoints are in the Raft log. */
   voters(): readonly ControllerAddress[];
-  /** In a later turn of the event loop. */
+  /** Runs the callback in a later event-loop tick. */
   soon(callback: () => void): void;
   submit<C extends BrokerCommand>(command: C): Promise<WholeReply<C> | Redirect>;
-  /** Ends the broker epoch of an earlier process of this broker. */
+  /** Fences the previous process of this broker, if it is still unfenced. */
   supersede(registration: Registration): Promise<void>;
   onHeard(session: BrokerSession, brokerEpoch: BrokerEpoch): void;
   onEnded(session: BrokerSession): void;
 }
 
 /**
- * One broker's stream to the active controller: registration, then heartbeats up and the committed
- * log down. A fenced broker is unfenced once it asks for it and has applied the log up to its own
- * registration: later entries do not count, or a busy log would keep it out for ever (B40).
+ * One broker's session with the active controller. The broker registers and sends heartbeats, and
+ * the controller pushes the committed log. A fenced broker is unfenced on request once it has
+ * applied the log up to its own registration. Later entries are not required, because on a busy log
+ * the broker might never catch up (B40).
  */
 export class BrokerSession implements SessionHandle {
   readonly registration: Registration;
@@ -67,8 +68,8 @@ export class BrokerSession implements SessionHandle {
   #state: "registering" | "open" | "ended" = "registering";
   #brokerEpoch: BrokerEpoch = -1;
   #registeredAt: Offset = 0;
-  #unanswered: SessionHeartbeat | null = null;
-  #answering = false;
+  #pendingHeartbeat: SessionHeartbeat | null = null;
+  #isResponding = false;
 
   constructor(options: {
     readonly registration: Registration;
@@ -109,7 +110,7 @@ export class BrokerSession implements SessionHandle {
     this.pump();
   }
 
-  /** Pushes what has been committed since. */
+  /** Pushes newly committed entries. */
   pump(): void {
     if (this.#state === "open") this.#feed.pump();
   }
@@ -118,15 +119,15 @@ export class BrokerSession implements SessionHandle {
     if (this.#state === "open") this.#feed.onDrain();
   }
 
-  /** Heartbeats that arrive while one is being answered are answered together. */
+  /** Heartbeats that arrive while another is being processed share one response. */
   heartbeat(heartbeat: SessionHeartbeat): void {
     if (this.#state !== "open") return;
     this.#host.onHeard(this, this.#brokerEpoch);
-    this.#unanswered = heartbeat;
-    if (this.#answering) return;
-    this.#answering = true;
-    void this.#answerAll().then(() => {
-      this.#answering = false;
+    this.#pendingHeartbeat = heartbeat;
+    if (this.#isResponding) return;
+    this.#isResponding = true;
+    void this.#processHeartbeats().then(() => {
+      this.#isResponding = false;
     });
   }
 
@@ -136,7 +137,7 @@ export class BrokerSession implements SessionHandle {
     this.#host.onEnded(this);
   }
 
-  /** Ends the session from this side; `redirect` says why and where to go. */
+  /** Ends the session. `redirect` gives the broker the reason and the controller to try next. */
   end(redirect: Redirect): void {
     if (this.#state === "ended") return;
     this.#state = "ended";
@@ -144,33 +145,33 @@ export class BrokerSession implements SessionHandle {
     this.#host.onEnded(this);
   }
 
-  async #answerAll(): Promise<void> {
-    while (this.#unanswered !== null && this.#state === "open") {
-      const heartbeat = this.#unanswered;
-      this.#unanswered = null;
+  async #processHeartbeats(): Promise<void> {
+    while (this.#pendingHeartbeat !== null && this.#state === "open") {
+      const heartbeat = this.#pendingHeartbeat;
+      this.#pendingHeartbeat = null;
       const broker = this.#registered();
       if (broker === null) return;
-      const reply = await this.#answer(broker, heartbeat);
+      const reply = await this.#processHeartbeat(broker, heartbeat);
       if (this.#state === "open") this.#sink.heartbeatReply(reply);
     }
   }
 
-  /** The broker as it is registered; ends the session when that is another epoch by now. */
+  /** Returns the broker's registration. If its epoch has changed, ends the session instead. */
   #registered(): BrokerImage | null {
     const { brokerId } = this.registration;
     const broker = this.#host.committed().image.brokers.get(brokerId);
     if (broker?.brokerEpoch === this.#brokerEpoch) return broker;
-    const message = `broker ${brokerId} is no longer in epoch ${this.#brokerEpoch}: register anew`;
+    const message = `Broker epoch ${this.#brokerEpoch} of broker ${brokerId} is stale: register again`;
     this.end({ ...failure("STALE_BROKER_EPOCH", message), controllerId: -1 });
     return null;
   }
 
-  async #answer(broker: BrokerImage, heartbeat: SessionHeartbeat): Promise<HeartbeatReply> {
+  async #processHeartbeat(broker: BrokerImage, heartbeat: SessionHeartbeat): Promise<HeartbeatReply> {
     const { brokerId, brokerEpoch } = broker;
     if (heartbeat.wantsShutdown && !broker.fenced) {
       const reply = await this.#host.submit({ kind: "shutDownBroker", brokerId, brokerEpoch });
       if (!isFailure(reply)) return this.#reply(reply.leadershipsLeft === 0, reply.leadershipsLeft);
-      this.#host.log.warn("a controlled shutdown does not get on", { brokerId, ...reply });
+      this.#host.log.warn("Failed to move leadership for a controlled shutdown", { brokerId, ...reply });
       return this.#reply(false);
     }
     const kind = this.#nextStep(broker, heartbeat);
@@ -178,11 +179,11 @@ export class BrokerSession implements SessionHandle {
       const reply = await this.#host.submit({ kind, brokerId, brokerEpoch });
       if (isFailure(reply)) this.#host.log.warn(`${kind} failed`, { brokerId, ...reply });
     }
-    // A fenced broker leads nothing, so nothing holds it.
+    // A fenced broker leads no partitions, so it may shut down immediately.
     return this.#reply(heartbeat.wantsShutdown);
   }
 
-  /** Where a log directory is offline its replicas cannot lead, nor acknowledge (I26). */
+  /** A broker with an offline log directory is fenced, because it cannot store writes (I26). */
   #nextStep(
     { fenced }: BrokerImage,
     { wantsUnfenced, wantsShutdown, metadataOffset, offlineDirectoryIds }: SessionHeartbeat,

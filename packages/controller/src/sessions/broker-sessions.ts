@@ -12,6 +12,7 @@ import {
   type Command,
   type CommandReply,
   type Redirect,
+  registeredBrokersMax,
   type Registration,
 } from "@sordini/metadata";
 import type { Clock, LogSink, Timers } from "@sordini/base";
@@ -25,7 +26,7 @@ import {
 } from "./broker-session.ts";
 import type { ControllerConfig } from "../config.ts";
 import { checkDuplicateRegistration } from "./duplicates.ts";
-import { fenceRetryMs, sessionsMax } from "../limits.ts";
+import { sessionRetryMs } from "../limits.ts";
 import { submitWhole, type WholeReply } from "../plan/whole-commands.ts";
 import type { CommittedLog } from "./session-feed.ts";
 
@@ -39,11 +40,11 @@ export interface BrokerSessionsOptions {
   readonly committed: () => CommittedLog;
   /** The voters whose endpoints are in the Raft log. */
   readonly voters: () => readonly ControllerAddress[];
-  /** Plans on behalf of this leadership; never throttled. */
+  /** Submits a command in the current term. It is never throttled. */
   readonly submit: (command: Command) => Promise<CommandReply | Redirect>;
 }
 
-/** The brokers' sessions with one active controller, for as long as it leads. */
+/** Manages the broker sessions of the active controller during one term. */
 export class BrokerSessions implements SessionHost {
   readonly #options: BrokerSessionsOptions;
   readonly #sessions = new Map<NodeId, BrokerSession>();
@@ -82,8 +83,9 @@ export class BrokerSessions implements SessionHost {
   }
 
   /**
-   * A new active controller has no sessions yet, so every broker gets one session timeout to come
-   * back, unless its process is seen to be gone. What its predecessor began to fence, it finishes.
+   * A new active controller has no sessions, so each unfenced broker gets one session timeout to
+   * reconnect, unless a probe finds it dead. Fenced brokers are fenced again, which completes any
+   * fencing that the previous controller left unfinished.
    */
   start(): void {
     for (const { brokerId, brokerEpoch, fenced } of brokersOf(this.committed().image)) {
@@ -95,7 +97,7 @@ export class BrokerSessions implements SessionHost {
     }
   }
 
-  /** Leadership is lost: all brokers have to go elsewhere. */
+  /** Ends all sessions after leadership is lost. */
   stop(redirect: Redirect): void {
     this.#stopped = true;
     this.#leases.stop();
@@ -115,7 +117,7 @@ export class BrokerSessions implements SessionHost {
     return session;
   }
 
-  /** Pushes what was committed to every broker. */
+  /** Pushes newly committed entries to every broker. */
   pump(): void {
     for (const session of this.#inOrder()) session.pump();
   }
@@ -137,8 +139,9 @@ export class BrokerSessions implements SessionHost {
   }
 
   /**
-   * The same broker in a new process (KIP-903): it holds the directories that the old one had
-   * locked, so that one is dead, however its stream looks. `checkDuplicateRegistration` has refused all others.
+   * Fences the previous process of a restarted broker (KIP-903). The new process holds the locks on
+   * its directories, so the old one is dead even if its stream is still open.
+   * `checkDuplicateRegistration` has already refused every other case.
    */
   async supersede({ brokerId, incarnationId }: Registration): Promise<void> {
     const known = this.committed().image.brokers.get(brokerId);
@@ -170,27 +173,27 @@ export class BrokerSessions implements SessionHost {
     const { applied, image } = this.committed();
     if (metadataOffset > applied + 1) {
       const message =
-        `broker ${brokerId} has metadata up to ${metadataOffset}, but only ${applied + 1} is ` +
-        "committed here: it was not this quorum that wrote it";
+        `Broker ${brokerId} has metadata up to offset ${metadataOffset}, but this quorum has ` +
+        `committed only up to ${applied + 1}: the broker's metadata came from a different quorum`;
       return { ...failure("INVALID_REQUEST", message), controllerId: nodeId };
     }
     if (recordedBrokerEpoch > image.lastBrokerEpoch) {
       const message =
-        `the log directories of broker ${brokerId} were registered under broker epoch ` +
-        `${recordedBrokerEpoch}, but this quorum has given epochs up to ` +
-        `${image.lastBrokerEpoch} only: it has lost its metadata. Give the controllers their ` +
-        "directories back, or let `sordini quorum recover FOLDER... --rebuild-topics` make " +
-        "topics of what the brokers hold; only to give up all records empty the broker's";
+        `The log directories of broker ${brokerId} were registered with broker epoch ` +
+        `${recordedBrokerEpoch}, but this quorum has only assigned epochs up to ` +
+        `${image.lastBrokerEpoch}, so it has lost its metadata. Restore the controllers' ` +
+        "directories, or rebuild the topics from the brokers' logs with `sordini quorum recover " +
+        "DIRECTORY... --rebuild-topics`. Emptying the broker's directories discards all its records";
       return { ...failure("INVALID_REQUEST", message), controllerId: nodeId };
     }
-    if (this.#sessions.size >= sessionsMax && !this.#sessions.has(brokerId)) {
-      const message = `there are ${sessionsMax} broker sessions already`;
+    if (this.#sessions.size >= registeredBrokersMax && !this.#sessions.has(brokerId)) {
+      const message = `The limit of ${registeredBrokersMax} broker sessions has been reached`;
       return { ...failure("THROTTLING_QUOTA_EXCEEDED", message), controllerId: nodeId };
     }
-    return this.#checkRival(registration);
+    return this.#checkDuplicate(registration);
   }
 
-  #checkRival(registration: Registration): Redirect | null {
+  #checkDuplicate(registration: Registration): Redirect | null {
     const { brokerId } = registration;
     const message = checkDuplicateRegistration(registration, {
       known: this.committed().image.brokers.get(brokerId),
@@ -201,25 +204,25 @@ export class BrokerSessions implements SessionHost {
     return { ...failure(error, message), controllerId: this.#options.nodeId };
   }
 
-  /** The newest stream of a broker counts, and ends the one before. */
+  /** A broker's new session replaces and ends its previous one. */
   #replace(brokerId: NodeId, session: BrokerSession): void {
     const before = this.#sessions.get(brokerId);
     this.#sessions.set(brokerId, session);
     if (before === undefined) return;
     const sameProcess = before.registration.incarnationId === session.registration.incarnationId;
     const message = sameProcess
-      ? `broker ${brokerId} has opened a newer session`
-      : `another process has registered as broker ${brokerId}`;
+      ? `Broker ${brokerId} has opened a newer session`
+      : `Another process has registered as broker ${brokerId}`;
     const error = sameProcess ? "STALE_BROKER_EPOCH" : "DUPLICATE_BROKER_REGISTRATION";
     before.end({ ...failure(error, message), controllerId: this.#options.nodeId });
   }
 
   #expire(brokerId: NodeId, { brokerEpoch, why }: ExpiredLease): void {
-    // One that had asked to stop is expected to go.
+    // This is expected for a broker in controlled shutdown.
     const broker = this.committed().image.brokers.get(brokerId);
     const level = broker?.inControlledShutdown === true ? "info" : "warn";
-    this.log[level]("a broker's session is over", { brokerId, brokerEpoch, why });
-    const message = `broker ${brokerId} was not heard for ${this.sessionTimeoutMs} ms`;
+    this.log[level]("Fencing a broker whose session has ended", { brokerId, brokerEpoch, why });
+    const message = `No heartbeat from broker ${brokerId} for ${this.sessionTimeoutMs} ms`;
     const session = this.#sessions.get(brokerId);
     session?.end({ ...failure("REQUEST_TIMED_OUT", message), controllerId: this.#options.nodeId });
     this.#fence(brokerId, brokerEpoch);
@@ -229,11 +232,11 @@ export class BrokerSessions implements SessionHost {
     if (this.#stopped) return;
     void this.submit({ kind: "fenceBroker", brokerId, brokerEpoch }).then((reply) => {
       if (!isFailure(reply) || this.#stopped) return;
-      // Registered anew or removed meanwhile: then there is nothing left to fence.
+      // If the broker has registered again or was unregistered, there is nothing left to fence.
       const { error, message } = reply;
       if (error === "STALE_BROKER_EPOCH" || error === "BROKER_ID_NOT_REGISTERED") return;
-      this.log.warn("a broker could not be fenced yet", { brokerId, reason: message });
-      this.#options.timers.after(fenceRetryMs, () => this.#fence(brokerId, brokerEpoch));
+      this.log.warn("Failed to fence a broker; retrying", { brokerId, reason: message });
+      this.#options.timers.after(sessionRetryMs, () => this.#fence(brokerId, brokerEpoch));
     });
   }
 

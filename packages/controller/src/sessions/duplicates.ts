@@ -1,23 +1,23 @@
 import type { BrokerImage, Registration } from "@sordini/metadata";
 
-/** Who holds the broker id at present. */
+/** The process that currently holds a broker id. */
 export interface Holder {
-  /** As the metadata log knows it. */
+  /** Its registration in the metadata log. */
   readonly known: BrokerImage | undefined;
-  /** Of the session that is open. */
+  /** The registration of its open session. */
   readonly session: Registration | undefined;
 }
 
 /**
- * Why a process may not be this broker, or null. Of two processes of one id one must win for good,
- * or they would fence each other in turns:
+ * Returns why a process may not register with this broker id, or null. If two processes use the
+ * same id, one must win permanently, or they would keep fencing each other.
  *
- * 1. A process that had a session and finds another incarnation in its place was replaced
- *    (KIP-903).
- * 2. A new process that holds all the directories of the one before has taken over their locks, so
- *    that one is dead, however its stream looks. It is welcome at once.
- * 3. A new process with other directories is a second machine by mistake, or the same one with
- *    a new disk. Nobody can tell, so it waits until the session of the other has ended.
+ * - A process that had a session and finds a newer incarnation registered has been replaced
+ *   (KIP-903).
+ * - A new process that holds all directories of the previous one has acquired their locks, so the
+ *   previous one is dead. The new process is accepted immediately.
+ * - A new process with different directories is either a misconfigured second machine or the same
+ *   machine with a new disk. It must wait until the other session has ended.
  */
 export function checkDuplicateRegistration(
   { brokerId, incarnationId, directoryIds, previousBrokerEpoch }: Registration,
@@ -29,13 +29,13 @@ export function checkDuplicateRegistration(
     known.incarnationId !== incarnationId &&
     known.brokerEpoch > previousBrokerEpoch
   ) {
-    return `a later process has taken the place of this one as broker ${brokerId}`;
+    return `A newer process has replaced this one as broker ${brokerId}`;
   }
   const holder = session ?? (known?.fenced === false ? known : undefined);
   if (holder === undefined || holder.incarnationId === incarnationId) return null;
   if (holder.directoryIds.every((directoryId) => directoryIds.includes(directoryId))) return null;
   return (
-    `another process, with other log directories, is broker ${brokerId} and is alive: give ` +
-    "this one another node.id, or wait until the session of the other has ended"
+    `Another process with different log directories is running as broker ${brokerId}. Give ` +
+    "this process a different node.id, or wait until the other session has expired"
   );
 }

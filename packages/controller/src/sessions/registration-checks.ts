@@ -5,45 +5,44 @@ import { endpointsMax, nameLengthMax, nodeIdMax, registeredDirectoriesMax } from
 type Endpoint = Registration["endpoints"][number];
 
 /**
- * Why nobody can be registered like that, or null. What a broker says of itself goes into the
- * metadata log, where every node reads it for as long as the cluster lives.
+ * Returns why the registration is invalid, or null. Its fields go into the metadata log, where
+ * every node must be able to read them for the lifetime of the cluster.
  */
 export function validateRegistration(registration: Registration): string | null {
   const { brokerId, incarnationId, directoryIds, endpoints, rack } = registration;
   if (!isCount(brokerId) || brokerId > nodeIdMax) {
-    return `a broker id is from 0 to ${nodeIdMax}, found ${brokerId}`;
+    return `The broker id must be from 0 to ${nodeIdMax}, found ${brokerId}`;
   }
-  if (!isUuid(incarnationId)) return `an incarnation is a uuid, found ${quoted(incarnationId)}`;
+  if (!isUuid(incarnationId)) return `The incarnation id must be a uuid, found ${quoted(incarnationId)}`;
   if (directoryIds.length < 1 || directoryIds.length > registeredDirectoriesMax) {
     const range = `1 to ${registeredDirectoriesMax}`;
-    return `a broker has ${range} log directories, found ${directoryIds.length}`;
+    return `A broker must have ${range} log directories, found ${directoryIds.length}`;
   }
-  const noUuid = directoryIds.find((directoryId) => !isUuid(directoryId));
-  if (noUuid !== undefined) return `a directory id is a uuid, found ${quoted(noUuid)}`;
-  if (new Set(directoryIds).size < directoryIds.length) return "a directory is named twice";
+  const invalidId = directoryIds.find((directoryId) => !isUuid(directoryId));
+  if (invalidId !== undefined) return `A directory id must be a uuid, found ${quoted(invalidId)}`;
+  if (new Set(directoryIds).size < directoryIds.length) return "A directory id is listed twice";
   if (endpoints.length > endpointsMax) {
-    return `a broker has at most ${endpointsMax} endpoints, found ${endpoints.length}`;
+    return `A broker can have at most ${endpointsMax} endpoints, found ${endpoints.length}`;
   }
-  const wrong = endpoints.find((endpoint) => !isEndpoint(endpoint));
-  if (wrong !== undefined) {
-    const found = quoted(`${wrong.listener}://${wrong.host}:${wrong.port}`);
-    return `an endpoint is NAME://host:port, found ${found}`;
+  const invalid = endpoints.find((endpoint) => !isEndpoint(endpoint));
+  if (invalid !== undefined) {
+    const found = quoted(`${invalid.listener}://${invalid.host}:${invalid.port}`);
+    return `An endpoint must be NAME://host:port, found ${found}`;
   }
   if (rack !== null && rack.length > nameLengthMax) {
-    return `a rack has at most ${nameLengthMax} characters, found ${rack.length}`;
+    return `A rack can have at most ${nameLengthMax} characters, found ${rack.length}`;
   }
   return validatePosition(registration);
 }
 
-/** -1 is "none" where the broker has no epoch yet. */
 function validatePosition(registration: Registration): string | null {
   const { metadataOffset, previousBrokerEpoch, recordedBrokerEpoch } = registration;
-  if (!isCount(metadataOffset)) return `a metadata offset is 0 or more, found ${metadataOffset}`;
+  if (!isCount(metadataOffset)) return `The metadata offset must be 0 or more, found ${metadataOffset}`;
   if (previousBrokerEpoch !== -1 && !isCount(previousBrokerEpoch)) {
-    return `a broker epoch is 0 or more, or -1 for none, found ${previousBrokerEpoch}`;
+    return `The broker epoch must be 0 or more, or -1 for none, found ${previousBrokerEpoch}`;
   }
   if (isCount(recordedBrokerEpoch)) return null;
-  return `a recorded broker epoch is 0 or more, found ${recordedBrokerEpoch}`;
+  return `The recorded broker epoch must be 0 or more, found ${recordedBrokerEpoch}`;
 }
 
 function isEndpoint({ listener, host, port }: Endpoint): boolean {

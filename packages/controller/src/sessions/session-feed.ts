@@ -2,24 +2,24 @@ import type { Offset } from "@sordini/base";
 import { type CommittedEntry, encodeImage, encodeRecords, type Image } from "@sordini/metadata";
 import type { Entry } from "@sordini/raft";
 import type { EntryLog } from "../raft-node/entry-log.ts";
-import { sessionPushBytesMax, snapshotParts } from "../limits.ts";
+import { appendBytesMax, snapshotParts } from "../limits.ts";
 
-/** One part of an image for a broker that is too far behind for the log. */
+/** One part of a snapshot, for a broker that needs entries that have been compacted. */
 export interface SnapshotPart {
-  /** Offset after the last entry that the snapshot covers; the same in all its parts. */
+  /** The offset after the last entry that the snapshot covers. It is the same in all parts. */
   readonly nextOffset: Offset;
   readonly records: Uint8Array;
   readonly more: boolean;
 }
 
-/** Where the feed pushes to. False: the transport is full, hold back until it has drained. */
+/** The destination of a feed. A method returns false if the feed must wait for `onDrain`. */
 export interface FeedSink {
   snapshot(part: SnapshotPart): boolean;
-  /** `highWatermark`: committed entries end here. Perhaps no entries, at the start of a session. */
+  /** `highWatermark` is the end of the committed log. The first push may have no entries. */
   entries(entries: readonly CommittedEntry[], highWatermark: Offset): boolean;
 }
 
-/** What is committed on this controller. */
+/** The committed state of this controller. */
 export interface CommittedLog {
   readonly log: EntryLog;
   readonly applied: Offset;
@@ -28,14 +28,14 @@ export interface CommittedLog {
 
 export interface SessionFeedOptions {
   readonly sink: FeedSink;
-  /** What the broker asks for: the offset after what it has. */
+  /** The first offset that the broker needs. */
   readonly next: Offset;
   readonly committed: () => CommittedLog;
-  /** In a later turn of the event loop, unless the session has ended by then. */
+  /** Runs the callback in a later event-loop tick, unless the session has ended by then. */
   readonly soon: (callback: () => void) => void;
 }
 
-/** A snapshot on its way. */
+/** A snapshot that is being sent. */
 interface Snapshot {
   readonly nextOffset: Offset;
   readonly parts: Iterator<Uint8Array, void>;
@@ -46,23 +46,23 @@ interface Snapshot {
 const noRecords = encodeRecords([]);
 
 /**
- * Pushes the committed metadata log to one broker: from the offset that it asked for, or, where the
- * log does not reach back that far, first the whole image in parts, one in a turn of the event
- * loop: the larger the cluster, the longer would others wait for their answers.
+ * Pushes the committed metadata log to one broker, starting at the offset that it requested. If
+ * that offset has been compacted, the feed first sends a snapshot. It encodes one part per
+ * event-loop tick, so that a large image does not delay other requests.
  */
 export class SessionFeed {
   readonly #options: SessionFeedOptions;
   #next: Offset;
   #full = false;
-  /** A part of a snapshot was encoded in this turn. */
-  #resting = false;
-  /** The broker was told where the committed log ends, which it waits for to be unfenced. */
+  /** True if a snapshot part was encoded in this tick. */
+  #isYielding = false;
+  /** True once the broker has been sent the high watermark, which it needs to become unfenced. */
   #announced = false;
   #snapshot: Snapshot | null = null;
 
   constructor(options: SessionFeedOptions) {
     this.#options = options;
-    // Entries count from 1; a broker without any metadata asks from 0.
+    // Entries start at 1, but a broker without metadata requests offset 0.
     this.#next = Math.max(1, options.next);
   }
 
@@ -71,9 +71,9 @@ export class SessionFeed {
     this.pump();
   }
 
-  /** Pushes what there is, as far as the transport takes it. */
+  /** Pushes all available data until the transport is full. */
   pump(): void {
-    while (!this.#full && !this.#resting) {
+    while (!this.#full && !this.#isYielding) {
       const committed = this.#options.committed();
       if (this.#snapshot !== null) this.#pushPart(this.#snapshot);
       else if (this.#next <= committed.log.base) this.#beginSnapshot(committed);
@@ -85,7 +85,7 @@ export class SessionFeed {
   #beginSnapshot({ image, applied }: CommittedLog): void {
     const parts = encodeImage(image, snapshotParts);
     this.#snapshot = { nextOffset: applied + 1, parts, next: parts.next().value ?? noRecords };
-    this.#rest();
+    this.#yieldToEventLoop();
   }
 
   #pushPart({ nextOffset, parts, next: records }: Snapshot): void {
@@ -94,13 +94,13 @@ export class SessionFeed {
     this.#full = !this.#options.sink.snapshot({ nextOffset, records, more });
     this.#snapshot = more ? { nextOffset, parts, next } : null;
     if (!more) this.#next = nextOffset;
-    this.#rest();
+    this.#yieldToEventLoop();
   }
 
-  #rest(): void {
-    this.#resting = true;
+  #yieldToEventLoop(): void {
+    this.#isYielding = true;
     this.#options.soon(() => {
-      this.#resting = false;
+      this.#isYielding = false;
       this.pump();
     });
   }
@@ -111,7 +111,7 @@ export class SessionFeed {
     for (const entry of log.range({ from: this.#next, to: applied })) {
       const committed = toCommittedEntry(entry);
       bytes += committed.records.length;
-      if (entries.length > 0 && bytes > sessionPushBytesMax) break;
+      if (entries.length > 0 && bytes > appendBytesMax) break;
       entries.push(committed);
     }
     this.#next += entries.length;
@@ -120,7 +120,7 @@ export class SessionFeed {
   }
 }
 
-/** Entries of the quorum itself change no metadata, but keep the offsets without a gap. */
+/** Raft control entries are sent as empty batches, so that the offsets have no gaps. */
 function toCommittedEntry({ index, term, body }: Entry): CommittedEntry {
   const records = body.kind === "records" ? body.payload : noRecords;
   return { offset: index, epoch: term, records };

@@ -1,8 +1,7 @@
-import type { Registration } from "@sordini/metadata";
+import { type Registration, registeredBrokersMax } from "@sordini/metadata";
 import type { SessionHandle, SessionSink } from "./broker-session.ts";
-import { sessionsMax } from "../limits.ts";
 
-/** Opens, or refuses, a session whose wait is over. */
+/** Opens or rejects a session that has been waiting. */
 type Release = (registration: Registration, sink: SessionSink) => SessionHandle;
 
 interface Waiting {
@@ -12,15 +11,15 @@ interface Waiting {
 }
 
 /**
- * Sessions asked for while no active controller is known, at the first start and between two
- * leaders. Their brokers get an answer in the moment of the election, where asking again and again
- * would cost a pause each time. A broker that waits too long closes its stream and asks elsewhere.
+ * Holds the sessions that are requested while no active controller is known. Their brokers get a
+ * response as soon as the election ends, which is faster than retrying with a backoff. A broker
+ * that waits too long closes its stream and tries another controller.
  */
 export class WaitingSessions {
   readonly #waiting = new Set<Waiting>();
 
   get isFull(): boolean {
-    return this.#waiting.size >= sessionsMax;
+    return this.#waiting.size >= registeredBrokersMax;
   }
 
   add(registration: Registration, sink: SessionSink): SessionHandle {
@@ -43,9 +42,9 @@ export class WaitingSessions {
   }
 }
 
-/** What the transport of a session that waits, or was rejected, reports concerns nobody. */
+/** The handle of a waiting or rejected session, which ignores all events. */
 export const noopHandle: SessionHandle = { heartbeat: ignore, onDrain: ignore, onClosed: ignore };
 
 function ignore(): void {
-  // Nothing was promised to this broker.
+  // The session is not open, so there is nothing to do.
 }

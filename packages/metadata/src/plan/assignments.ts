@@ -5,10 +5,10 @@ import { brokersOf, type Image, isLive } from "../image.ts";
 import { placeReplicas } from "../placement.ts";
 import type { PartitionRecord } from "../records.ts";
 
-/** Replicas of consecutive partitions. */
+/** The replica lists of consecutive partitions. */
 export type Assignment = readonly (readonly NodeId[])[];
 
-/** Lets the controller choose the brokers; INVALID_REPLICATION_FACTOR when there are too few. */
+/** Places replicas automatically. Returns INVALID_REPLICATION_FACTOR if brokers are lacking. */
 export function assignByPlacement(
   image: Image,
   request: { readonly partitions: number; readonly replicationFactor: number },
@@ -19,27 +19,27 @@ export function assignByPlacement(
   if (replicationFactor > brokers.length) {
     return failure(
       "INVALID_REPLICATION_FACTOR",
-      `replication factor ${replicationFactor} needs ${counted(replicationFactor, "broker")}, ` +
-        `and the cluster has ${brokers.length}`,
+      `Replication factor ${replicationFactor} needs ${counted(replicationFactor, "broker")}, ` +
+        `but the cluster has ${brokers.length}`,
     );
   }
   if (!brokers.some((broker) => broker.live)) {
-    const runs = brokers.some((broker) => !broker.fenced);
-    const cure = runs
-      ? "those that run are stopping, or wait for room on a full disk"
-      : "start one";
+    const isAnyRunning = brokers.some((broker) => !broker.fenced);
+    const advice = isAnyRunning
+      ? "the running brokers are shutting down or have a full disk"
+      : "start a broker";
     return failure(
       "INVALID_REPLICATION_FACTOR",
-      `none of the cluster's ${brokers.length} brokers is live: ${cure}`,
+      `None of the cluster's ${brokers.length} brokers is available: ${advice}`,
     );
   }
   return placeReplicas(brokers, { ...request, rng: context.rng });
 }
 
 /**
- * Takes the brokers that the request names: partition ids from `firstPartition` on without a gap,
- * as many replicas in each, registered brokers, none twice, one of them live. Else
- * INVALID_REPLICA_ASSIGNMENT.
+ * Validates a manual assignment. Partition numbers must be consecutive from `firstPartition`, and
+ * each partition needs `replicationFactor` distinct registered brokers, at least one of them live.
+ * Returns INVALID_REPLICA_ASSIGNMENT otherwise.
  */
 export function assignManually(
   image: Image,
@@ -50,10 +50,10 @@ export function assignManually(
   for (const [i, { partition, replicas }] of sorted.entries()) {
     if (partition !== firstPartition + i) {
       const last = firstPartition + sorted.length - 1;
-      return invalid(`partitions ${firstPartition} to ${last} must be assigned, each once`);
+      return invalid(`Partitions ${firstPartition} to ${last} must each be assigned exactly once`);
     }
-    const wrong = checkReplicas(image, replicas, replicationFactor);
-    if (wrong !== null) return invalid(`partition ${partition} ${wrong}`);
+    const problem = checkReplicas(image, replicas, replicationFactor);
+    if (problem !== null) return invalid(`Partition ${partition} ${problem}`);
   }
   return sorted.map(({ replicas }) => replicas);
 }
@@ -63,17 +63,17 @@ function checkReplicas(
   replicas: readonly NodeId[],
   replicationFactor: number,
 ): string | null {
-  if (replicas.length === 0) return "has no replica: name at least one broker";
+  if (replicas.length === 0) return "has no replicas: specify at least one broker";
   if (replicas.length !== replicationFactor) {
     const count = counted(replicas.length, "replica");
-    return `has ${count}, and the replication factor is ${replicationFactor}`;
+    return `has ${count}, but the replication factor is ${replicationFactor}`;
   }
   if (new Set(replicas).size !== replicas.length)
-    return `names a broker twice: ${bounded(replicas.join())}`;
+    return `lists a broker more than once: ${bounded(replicas.join())}`;
   const unknown = replicas.find((id) => !image.brokers.has(id));
-  if (unknown !== undefined) return `names broker ${unknown}, which is not registered`;
+  if (unknown !== undefined) return `lists broker ${unknown}, which is not registered`;
   if (replicas.some((id) => isLive(image.brokers.get(id)))) return null;
-  return `names only brokers that are fenced or shutting down: ${bounded(replicas.join())}`;
+  return `lists only brokers that are fenced or shutting down: ${bounded(replicas.join())}`;
 }
 
 function invalid(message: string): Failure {
@@ -81,7 +81,8 @@ function invalid(message: string): Failure {
 }
 
 /**
- * A new partition: its live replicas are in sync, since the log is empty; the first of them leads.
+ * Returns the record for a new partition. Its log is empty, so all live replicas are in sync, and
+ * the first of them becomes the leader.
  */
 export function newPartition(
   image: Image,

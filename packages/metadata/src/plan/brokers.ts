@@ -28,17 +28,18 @@ import { supportedLevelOf } from "../metadata-version.ts";
 import type { BrokerChanged, PartitionState } from "../records.ts";
 import { Draft } from "./draft.ts";
 import { electOn, handOver, leaveAll } from "./leadership.ts";
-import { checkReadsMetadata } from "./metadata-version.ts";
+import { checkSupportedVersion } from "./metadata-version.ts";
 
-// A broker's life: registered (fenced), unfenced, perhaps shutting down, fenced again. The rule
-// that carries I18 and I25: a fenced broker leads nothing and is in no ISR that has another member.
-// So whoever comes back, clean or not, has to catch up with a leader before it may lead.
+// The broker lifecycle: registered and fenced, unfenced, optionally shutting down, fenced again. A
+// fenced broker leads no partition and leaves every ISR that has another member. A restarted broker
+// must therefore catch up with the leader before it can lead, even after a clean shutdown (I18,
+// I25).
 
 /**
- * A broker's process wants a session, with a broker epoch that no other process ever gets
- * (KIP-903). The same incarnation asks again after a lost answer and gets the same epoch. Another
- * process of the same id is DUPLICATE_BROKER_REGISTRATION until the old one is fenced, except after
- * a clean stop: the marker that it left in these directories proves that it has ended.
+ * Registers a broker process with a new, unique broker epoch (KIP-903). A retry by the same
+ * incarnation gets the same epoch. Another process with the same id gets
+ * DUPLICATE_BROKER_REGISTRATION until the old process is fenced, unless the clean shutdown marker
+ * in the same directories proves that the old process has exited.
  */
 export function* planRegisterBroker(
   image: Image,
@@ -46,18 +47,14 @@ export function* planRegisterBroker(
   context: PlanContext,
 ): Steps<Plan<RegisterBrokerReply> | Failure> {
   const { brokerId, incarnationId, directoryIds, endpoints, rack } = command;
-  const unreadable = checkReadsMetadata(image, command);
-  if (unreadable !== null) return unreadable;
+  const unsupported = checkSupportedVersion(image, command);
+  if (unsupported !== null) return unsupported;
   const supportedLevel = supportedLevelOf(command);
   const known = image.brokers.get(brokerId);
   const draft = new Draft(image);
   if (known !== undefined) {
     if (known.incarnationId === incarnationId) {
       const { brokerEpoch } = known;
-      // A controller of 0.1 has registered it, which did not know what this is.
-      if (supportedLevelOf(known) !== supportedLevel) {
-        draft.add(brokerChanged(known, { supportedLevel }));
-      }
       return draft.plan({ kind: "registerBroker", brokerEpoch, remaining: 0 });
     }
     const refused = checkSuccessor(image, known, command);
@@ -67,9 +64,8 @@ export function* planRegisterBroker(
   } else if (image.brokers.size >= registeredBrokersMax) {
     return failure(
       "POLICY_VIOLATION",
-      `broker ${brokerId} is new, and ${registeredBrokersMax} brokers are registered, which is ` +
-        "the most there may be: forget one that will not come back with " +
-        "`sordini cluster unregister`",
+      `Cannot register broker ${brokerId}: the limit of ${registeredBrokersMax} registered brokers ` +
+        "has been reached. Remove an unused broker with `sordini cluster unregister`",
     );
   }
   const brokerEpoch = image.lastBrokerEpoch + 1;
@@ -89,7 +85,7 @@ export function* planRegisterBroker(
   return draft.plan({ kind: "registerBroker", brokerEpoch, remaining: 0 });
 }
 
-/** Whether the process may take the place of `known`, an earlier one of the same broker id. */
+/** Checks whether the new process may replace `known`, the previous registration of its id. */
 function checkSuccessor(
   image: Image,
   known: BrokerImage,
@@ -99,24 +95,24 @@ function checkSuccessor(
   if (!known.fenced && !(wasCleanShutdown && lost.length === 0)) {
     return failure(
       "DUPLICATE_BROKER_REGISTRATION",
-      `another process is registered as broker ${brokerId} and alive: give this one another ` +
-        "node.id, or wait until the session of the other has ended",
+      `Another process is already registered as broker ${brokerId}. Give this process a ` +
+        "different node.id, or wait until the other session has expired",
     );
   }
   const only = replicasOn(image, brokerId).filter((state) => state.isr.length === 1);
   const endangered = only.filter((state) => state.isr[0] === brokerId);
   if (lost.length === 0 || endangered.length === 0) return null;
   const missing = lost.map(abbreviateDirectoryId).join(", ");
-  // B33: a broker that came back empty must not be taken for the one whose log was complete.
+  // A broker that lost its data must not be trusted as the last in-sync replica (B33).
   return failure(
     "INVALID_REQUEST",
-    `broker ${brokerId} came back without log directory ${missing}, and is the last ` +
-      `in-sync replica of ${named(image, endangered)}: start it with its old directories, or ` +
-      `give up what only they hold: sordini cluster unregister ${brokerId}`,
+    `Broker ${brokerId} restarted without log directory ${missing}, but is the last in-sync ` +
+      `replica of ${formatPartitions(image, endangered)}. Start it with its old directories, or ` +
+      `accept the loss of their data with: sordini cluster unregister ${brokerId}`,
   );
 }
 
-function named(image: Image, states: readonly PartitionState[]): string {
+function formatPartitions(image: Image, states: readonly PartitionState[]): string {
   const names = states
     .slice(0, 3)
     .map(({ topicId, partition }) => `${image.topics.get(topicId)?.name}-${partition}`);
@@ -124,7 +120,10 @@ function named(image: Image, states: readonly PartitionState[]): string {
   return names.join(", ");
 }
 
-/** The broker has caught up with the metadata log. Finishes a fencing that was cut short first. */
+/**
+ * Unfences a broker that has caught up with the metadata log. An interrupted fencing is finished
+ * first, so that the broker keeps no stale ISR membership.
+ */
 export function* planUnfenceBroker(
   image: Image,
   command: UnfenceBroker,
@@ -134,7 +133,7 @@ export function* planUnfenceBroker(
   if (isFailure(broker)) return broker;
   const { brokerId } = broker;
   if (broker.inControlledShutdown) {
-    return failure("INVALID_REQUEST", `broker ${brokerId} is shutting down: restart it`);
+    return failure("Broker ${brokerId} is shutting down: restart it", `broker ${brokerId} is shutting down: restart it`);
   }
   const draft = new Draft(image);
   if (broker.fenced) {
@@ -146,7 +145,8 @@ export function* planUnfenceBroker(
 }
 
 /**
- * The broker's session is over. Always safe: whom its ISRs keep can do without it (design.md 5).
+ * Fences a broker whose session has ended. This is always safe, because the remaining ISR members
+ * have all committed records.
  */
 export function* planFenceBroker(
   image: Image,
@@ -164,7 +164,7 @@ function fence(draft: Draft, broker: BrokerImage, context: PlanContext): Steps<n
   return leaveAll(draft, broker.brokerId, context);
 }
 
-/** The broker asks to stop: what others can lead moves to them, the rest stays until it is gone. */
+/** Moves leadership to other in-sync replicas where possible, for a controlled shutdown. */
 export function* planShutDownBroker(
   image: Image,
   command: ShutDownBroker,
@@ -184,7 +184,8 @@ export function* planShutDownBroker(
 }
 
 /**
- * Forgets a broker that will not come back. BROKER_ID_NOT_REGISTERED, or INVALID_REQUEST if live.
+ * Removes a broker permanently. Returns BROKER_ID_NOT_REGISTERED for an unknown broker, and
+ * INVALID_REQUEST for one that is not fenced.
  */
 export function* planUnregisterBroker(
   image: Image,
@@ -194,7 +195,7 @@ export function* planUnregisterBroker(
   const broker = image.brokers.get(brokerId);
   if (broker === undefined) return notRegistered(brokerId);
   if (!broker.fenced) {
-    return failure("INVALID_REQUEST", `broker ${brokerId} is running: stop it first`);
+    return failure("Broker ${brokerId} is running: stop it first", `broker ${brokerId} is running: stop it first`);
   }
   const draft = new Draft(image);
   const remaining = yield* leaveAll(draft, brokerId, context);
@@ -209,7 +210,7 @@ export function* planUnregisterBroker(
   return draft.plan({ kind: "unregisterBroker", remaining });
 }
 
-/** The registration that the epoch belongs to: BROKER_ID_NOT_REGISTERED or STALE_BROKER_EPOCH. */
+/** Returns the broker's registration, or BROKER_ID_NOT_REGISTERED or STALE_BROKER_EPOCH. */
 export function registeredBroker(
   image: Image,
   { brokerId, brokerEpoch }: { readonly brokerId: NodeId; readonly brokerEpoch: BrokerEpoch },
@@ -219,13 +220,14 @@ export function registeredBroker(
   if (broker.brokerEpoch === brokerEpoch) return broker;
   return failure(
     "STALE_BROKER_EPOCH",
-    `broker ${brokerId} is registered with broker epoch ${broker.brokerEpoch}, not ${brokerEpoch}`,
+    `Broker ${brokerId} is registered with broker epoch ${broker.brokerEpoch}, not ${brokerEpoch}`,
   );
 }
 
 /**
- * The same for what travels on its own, and may be anybody's: epochs are small numbers, but of the
- * process that registered only the cluster's nodes know the incarnation (docs/adr/0021).
+ * Like `registeredBroker`, but also checks the incarnation id. A request that arrives outside a
+ * session could come from any client, and a broker epoch is easy to guess. Only the cluster's nodes
+ * know the incarnation id (docs/adr/0021).
  */
 export function registeredProcess(
   image: Image,
@@ -238,12 +240,12 @@ export function registeredProcess(
   const broker = registeredBroker(image, sender);
   if (isFailure(broker) || broker.incarnationId === sender.incarnationId) return broker;
   const { brokerId, brokerEpoch } = sender;
-  const what = `another process than the sender is broker ${brokerId} in epoch ${brokerEpoch}`;
-  return failure("STALE_BROKER_EPOCH", what);
+  const message = `The sender is not the process registered as broker ${brokerId} in epoch ${brokerEpoch}`;
+  return failure("STALE_BROKER_EPOCH", message);
 }
 
 export function notRegistered(brokerId: NodeId): Failure {
-  return failure("BROKER_ID_NOT_REGISTERED", `no broker is registered with id ${brokerId}`);
+  return failure("BROKER_ID_NOT_REGISTERED", `Broker ${brokerId} is not registered`);
 }
 
 function brokerChanged(

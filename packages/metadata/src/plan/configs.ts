@@ -18,21 +18,21 @@ import type {
 } from "../commands.ts";
 import { effectiveListValue } from "../effective-configs.ts";
 import { configResourceKey, configsOf, type Image } from "../image.ts";
-import { configChangesPerPlanMax, editedLengthPerPlanMax } from "../limits.ts";
+import { itemsPerRequestMax, editedLengthPerPlanMax } from "../limits.ts";
 import type { ConfigResource } from "../records.ts";
-import { isInternalTopic } from "../topic-names.ts";
+import { isInternalTopic, unknownTopicName } from "../topic-names.ts";
 import { notRegistered } from "./brokers.ts";
 import { Draft } from "./draft.ts";
 import { checkGroupConfigs, checkGroupName } from "./group-configs.ts";
 
-/** Sets and removes single keys (KIP-339). A resource with one bad key stays as it was. */
+/** Sets or deletes individual keys (KIP-339). One invalid key leaves its resource unchanged. */
 export function planAlterConfigs(
   image: Image,
   command: AlterConfigs,
   context: PlanContext,
 ): Plan<AlterConfigsReply> | Failure {
   if (!isSmallEnough(image, command)) {
-    const message = `one request changes at most ${configChangesPerPlanMax} configurations`;
+    const message = `A request can change at most ${itemsPerRequestMax} configurations`;
     return failure("POLICY_VIOLATION", message);
   }
   const { changes, replaced = [], validateOnly } = command;
@@ -56,12 +56,12 @@ export function planAlterConfigs(
   return draft.plan({ kind: "alterConfigs", results }, { validateOnly });
 }
 
-/** B23: each change is a record that every node replays. */
+/** Each change becomes a record that every node must replay, so their number is bounded (B23). */
 function isSmallEnough(image: Image, { changes, replaced = [] }: AlterConfigs): boolean {
-  const asked = changes.length + replaced.length;
-  if (asked > configChangesPerPlanMax) return false;
+  const requested = changes.length + replaced.length;
+  if (requested > itemsPerRequestMax) return false;
   const resets = replaced.reduce((sum, resource) => sum + configsOf(image, resource).size, 0);
-  return asked + resets <= configChangesPerPlanMax;
+  return requested + resets <= itemsPerRequestMax;
 }
 
 interface Alteration {
@@ -69,13 +69,13 @@ interface Alteration {
   readonly changes: readonly ConfigChange[];
 }
 
-/** What all edits of lists in one request share. */
+/** The state shared by all list edits of one request. */
 interface Edits {
   readonly context: PlanContext;
   lengthLeft: number;
 }
 
-/** What the resource is to have, or why it stays as it is. */
+/** Validates the changes to one resource and returns the values to store. */
 function pairsOf(
   image: Image,
   { resource, changes }: Alteration,
@@ -97,20 +97,20 @@ function pairsOf(
   if (resource.type === "group") {
     return checkGroupConfigs(image, { resource, pairs: stored }, edits.context) ?? stored;
   }
-  return checkKept(resource, stored) ?? stored;
+  return checkStaysCompacted(resource, stored) ?? stored;
 }
 
-/** Whoever names all settings of a topic does not know what brokers need of their own. */
+/** Replacing the configs of an internal topic must not reset those that the brokers rely on. */
 function isOfInternalTopic({ type, name }: ConfigResource): boolean {
   return type === "topic" && isInternalTopic(name);
 }
 
-/** What brokers write down for themselves is kept by key, or groups would forget their offsets. */
-function checkKept(resource: ConfigResource, pairs: readonly ConfigPair[]): Failure | null {
+/** Internal topics must stay compacted, or retention would delete committed offsets. */
+function checkStaysCompacted(resource: ConfigResource, pairs: readonly ConfigPair[]): Failure | null {
   const policy = pairs.find(({ key }) => key === "cleanup.policy");
   if (policy === undefined || policy.value === "compact" || !isOfInternalTopic(resource))
     return null;
-  const message = `cleanup.policy of ${resource.name} is compact, and stays so`;
+  const message = `cleanup.policy of the internal topic ${resource.name} must remain compact`;
   return failure("INVALID_CONFIG", message);
 }
 
@@ -122,15 +122,17 @@ function editedList(
   const unknown = checkConfig(resource.type, { key, value: null });
   if (unknown !== null) return unknown;
   if (configTypeOf(resource.type, key)?.type !== "list") {
-    const what = `${key} is not a list: nothing can be added to it or taken away, only set`;
-    return failure("INVALID_CONFIG", what);
+    return failure("INVALID_CONFIG", `Cannot append to or subtract from ${key}: it is not a list`);
   }
   const list =
     edits.lengthLeft < 0 ? "" : effectiveListValue(image, { resource, key }, edits.context);
   edits.lengthLeft -= list.length + (value ?? "").length;
   if (edits.lengthLeft < 0) {
-    const most = `one request edits lists of at most ${editedLengthPerPlanMax} characters in all`;
-    return failure("POLICY_VIOLATION", `${most}: spread them over several`);
+    return failure(
+      "POLICY_VIOLATION",
+      `A request can edit lists of at most ${editedLengthPerPlanMax} characters in total: ` +
+        "split it into several requests",
+    );
   }
   const named = parseList(value ?? "");
   const isNamed = new Set(named);
@@ -142,7 +144,7 @@ function editedList(
   return { key, value: after.join(",") };
 }
 
-/** Back to their defaults: all that are set and have no new value. */
+/** Returns a reset for each key that is currently set and that `pairs` omits. */
 function resetsForOmittedKeys(
   pairs: readonly ConfigPair[],
   set: { keys(): Iterable<string> },
@@ -154,40 +156,42 @@ function resetsForOmittedKeys(
     .map((key) => ({ key, value: null }));
 }
 
-/** Null for what has settings: a topic, a registered broker, the cluster, any group. */
+/** Returns null if the resource is an existing topic or broker, the cluster, or any group. */
 export function checkConfigResource(image: Image, { type, name }: ConfigResource): Failure | null {
   if (type === "topic") {
     if (image.topicIds.has(name)) return null;
-    return failure("UNKNOWN_TOPIC_OR_PARTITION", `topic ${quoted(name)} does not exist`);
+    return unknownTopicName(name);
   }
   if (type === "group") return checkGroupName(name);
   if (type === "cluster") {
     if (name === "") return null;
     return failure(
       "INVALID_REQUEST",
-      `the cluster's defaults have no name, and it is ${quoted(name)}`,
+      `The name of the cluster resource must be empty, not ${quoted(name)}`,
     );
   }
-  // Whoever asks may have written any word there, whatever the types say.
+  // The type comes from the network, so it can be any string at run time.
   if (type !== "broker") {
-    const what = `${quoted(String(type))} has no configuration`;
-    return failure("INVALID_REQUEST", `${what}: use topic, group, broker or cluster`);
+    return failure(
+      "INVALID_REQUEST",
+      `Unknown resource type ${quoted(String(type))}: use topic, group, broker or cluster`,
+    );
   }
   const brokerId = Number(name);
   if (!/^\d+$/.test(name) || String(brokerId) !== name) {
-    return failure("INVALID_REQUEST", `a broker is named by its id, not by ${quoted(name)}`);
+    return failure("INVALID_REQUEST", `Broker id must be an integer, but it is ${quoted(name)}`);
   }
   return image.brokers.has(brokerId) ? null : notRegistered(brokerId);
 }
 
-/** INVALID_CONFIG for an unknown key or a bad value, INVALID_REQUEST for a key given twice. */
+/** Returns INVALID_CONFIG for a bad key or value, and INVALID_REQUEST for a duplicate key. */
 export function checkPairs(type: ConfigResourceType, pairs: readonly ConfigPair[]): Failure | null {
   const seen = new Set<string>();
   for (const pair of pairs) {
-    if (seen.has(pair.key)) return failure("INVALID_REQUEST", `${pair.key} is given twice`);
+    if (seen.has(pair.key)) return failure("INVALID_REQUEST", `Duplicate config key ${pair.key}`);
     seen.add(pair.key);
-    const wrong = checkConfig(type, pair);
-    if (wrong !== null) return wrong;
+    const invalid = checkConfig(type, pair);
+    if (invalid !== null) return invalid;
   }
   return null;
 }

@@ -1,4 +1,4 @@
-import { bounded, type Failure, failure, quoted } from "@sordini/base";
+import { bounded, type Failure, failure } from "@sordini/base";
 import type {
   DeletedTopic,
   DeleteTopicFailure,
@@ -8,10 +8,11 @@ import type {
   PlanContext,
 } from "../commands.ts";
 import { type Image, type TopicImage, topicById, topicByName } from "../image.ts";
-import { partitionsPerPlanMax, topicsPerPlanMax } from "../limits.ts";
+import { partitionsPerPlanMax, itemsPerRequestMax } from "../limits.ts";
+import { unknownTopicName } from "../topic-names.ts";
 import { Draft } from "./draft.ts";
 
-/** How the request names a topic, and which one it is. */
+/** The name or id from the request, and the topic that it resolves to. */
 interface Mention {
   readonly name: string | null;
   readonly topicId: string | null;
@@ -19,8 +20,8 @@ interface Mention {
 }
 
 /**
- * Deletes topics by name or by id. A later topic of the same name has another id, so whatever still
- * carries this one can never reach it (I46).
+ * Deletes topics by name or by id. A topic that is recreated gets a new id, so requests that still
+ * carry the old id can never reach it (I46).
  */
 export function planDeleteTopics(
   image: Image,
@@ -31,8 +32,8 @@ export function planDeleteTopics(
     const message = "Topic deletion is disabled: the controller has delete.topic.enable=false";
     return failure("TOPIC_DELETION_DISABLED", message);
   }
-  if (names.length + topicIds.length > topicsPerPlanMax) {
-    return failure("POLICY_VIOLATION", `one request deletes at most ${topicsPerPlanMax} topics`);
+  if (names.length + topicIds.length > itemsPerRequestMax) {
+    return failure("POLICY_VIOLATION", `A request can delete at most ${itemsPerRequestMax} topics`);
   }
   const mentions: readonly Mention[] = [
     ...names.map((name) => ({ name, topicId: null, topic: topicByName(image, name) })),
@@ -48,17 +49,18 @@ export function planDeleteTopics(
     const { topic, name, topicId } = mention;
     if (topic === undefined) return { ...unknownTopic(mention), name, topicId };
     if ((mentioned.get(topic) ?? 0) > 1) {
-      const message = `the request names topic ${topic.name} more than once`;
+      const message = `Topic '${topic.name}' appears more than once in the request`;
       return { ...failure("INVALID_REQUEST", message), name, topicId };
     }
     if (topic.internal) {
-      const message = `the brokers keep in ${topic.name} what they have promised: it stays`;
+      const message = `Cannot delete the internal topic '${topic.name}'`;
       return { ...failure("INVALID_TOPIC_EXCEPTION", message), name, topicId };
     }
-    // Every node replays the plan in one turn. A topic alone may be wider: it has to go somehow.
+    // Every node replays a plan in one event-loop tick, so its size is bounded. The first topic is
+    // exempt, because a topic above the limit could otherwise never be deleted.
     const { size } = topic.partitions;
     if (partitions > 0 && partitions + size > partitionsPerPlanMax) {
-      const message = `the request deletes too much at once: delete topic ${topic.name} after it`;
+      const message = `The request deletes too many partitions: delete topic '${topic.name}' separately`;
       return { ...failure("POLICY_VIOLATION", message), name, topicId };
     }
     partitions += size;
@@ -70,6 +72,6 @@ export function planDeleteTopics(
 
 function unknownTopic({ name, topicId }: Mention): Failure {
   return name === null
-    ? failure("UNKNOWN_TOPIC_ID", `no topic has id ${bounded(topicId ?? "")}`)
-    : failure("UNKNOWN_TOPIC_OR_PARTITION", `topic ${quoted(name)} does not exist`);
+    ? failure("UNKNOWN_TOPIC_ID", `Topic id ${bounded(topicId ?? "")} does not exist`)
+    : unknownTopicName(name);
 }

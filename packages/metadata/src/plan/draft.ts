@@ -6,9 +6,8 @@ import type { MetadataRecord, PartitionChanged, PartitionRecord } from "../recor
 import { replay, replayAll } from "../replay.ts";
 
 /**
- * A plan in the making. Each record is replayed as it is added, so that later decisions of the same
- * command see the earlier ones, and a record that cannot be replayed is found before it is
- * committed.
+ * A plan under construction. Each record is replayed as it is added, so later decisions of the same
+ * command see its effect, and a record that cannot be replayed is caught before it is committed.
  */
 export class Draft {
   readonly #before: Image;
@@ -21,17 +20,17 @@ export class Draft {
     this.#image = image;
   }
 
-  /** The image as it will be once the records so far have committed. */
+  /** The image after all records added so far. */
   get image(): Image {
     return this.#image;
   }
 
-  /** How many more partitions this plan may create or change (B23). */
+  /** The number of partitions that this plan may still create or change (B23). */
   get partitionsLeft(): number {
     return partitionsPerPlanMax - this.#partitions;
   }
 
-  /** The same where the rest can wait for another plan. */
+  /** Like `partitionsLeft`, but with the lower limit for work that can span several plans. */
   get changesLeft(): number {
     return changesPerPlanMax - this.#partitions;
   }
@@ -42,7 +41,7 @@ export class Draft {
     if (record.kind === "partition" || record.kind === "partitionChanged") this.#partitions++;
   }
 
-  /** New or changed partitions, none of which is decided by the others. */
+  /** Adds independent partition records in bulk, yielding between steps. */
   *addPartitions(records: readonly (PartitionRecord | PartitionChanged)[]): Steps<void> {
     for (let from = 0; from < records.length; from += partitionsPerStepMax) {
       if (from > 0) yield;
@@ -53,7 +52,7 @@ export class Draft {
     }
   }
 
-  /** The finished plan, or with `validateOnly` its reply alone. */
+  /** Returns the finished plan. With `validateOnly`, the plan has the reply but no records. */
   plan<R extends CommandReply>(reply: R, { validateOnly } = { validateOnly: false }): Plan<R> {
     return validateOnly
       ? { records: [], reply, image: this.#before }

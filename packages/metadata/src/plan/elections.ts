@@ -7,7 +7,7 @@ import type {
   Plan,
 } from "../commands.ts";
 import { type Image, isLive, partitionsOf, topicByName, topicsOf } from "../image.ts";
-import { electionsPerPlanMax, partitionsPerPlanMax, partitionsPerStepMax } from "../limits.ts";
+import { changesPerPlanMax, partitionsPerPlanMax, partitionsPerStepMax } from "../limits.ts";
 import type { PartitionState } from "../records.ts";
 import { Draft } from "./draft.ts";
 import { electClean, electUnclean, type Leadership, partitionChanged } from "./leadership.ts";
@@ -15,27 +15,27 @@ import { electClean, electUnclean, type Leadership, partitionChanged } from "./l
 type Election = ElectLeaders["election"];
 
 /**
- * Elects on the partitions that were named, each with its own result, or wherever it is needed, in
- * order of topic and partition: at most `electionsPerPlanMax`, and while a plan has so many there
- * may be more to elect.
+ * Elects leaders for the listed partitions, with one result each. If `partitions` is null, it
+ * elects wherever needed, in order of topic and partition, up to `changesPerPlanMax` partitions. A
+ * plan that reaches this limit may have left elections for the next one.
  */
 export function planElectLeaders(
   image: Image,
   { election, partitions }: ElectLeaders,
 ): Plan<ElectLeadersReply> | Failure | Steps<Plan<ElectLeadersReply>> {
   if (election !== "preferred" && election !== "unclean") {
-    return failure("INVALID_REQUEST", "an election is preferred or unclean");
+    return failure("INVALID_REQUEST", "The election type must be preferred or unclean");
   }
   if (partitions === null) return electWhereNeeded(image, election);
   if (partitions.length > partitionsPerPlanMax) {
-    const message = `one request elects leaders of at most ${partitionsPerPlanMax} partitions`;
+    const message = `A request can elect leaders for at most ${partitionsPerPlanMax} partitions`;
     return failure("INVALID_REQUEST", message);
   }
   const draft = new Draft(image);
   const results = partitions.map(({ topic, partition }): ElectedLeader | ElectionFailure => {
     const state = topicByName(draft.image, topic)?.partitions.get(partition);
     if (state === undefined) {
-      const message = `there is no partition ${partition} of a topic ${quoted(topic)}`;
+      const message = `Partition ${partition} of topic ${quoted(topic)} does not exist`;
       return { ...failure("UNKNOWN_TOPIC_OR_PARTITION", message), topic, partition };
     }
     const elected = elect(draft.image, state, election);
@@ -57,7 +57,7 @@ function* electWhereNeeded(image: Image, election: Election): Steps<Plan<ElectLe
     if ("error" in elected) continue;
     draft.add(partitionChanged(state, elected));
     results.push({ topic, partition: state.partition, leader: elected.leader });
-    if (results.length === electionsPerPlanMax) break;
+    if (results.length === changesPerPlanMax) break;
   }
   return draft.plan({ kind: "electLeaders", results });
 }
@@ -79,26 +79,26 @@ function electPreferred(
 ): Leadership | Failure {
   const preferred = replicas[0] as NodeId;
   if (leader === preferred) {
-    return failure("ELECTION_NOT_NEEDED", `broker ${preferred}, the preferred leader, leads`);
+    return failure("ELECTION_NOT_NEEDED", `Preferred replica ${preferred} is already the leader`);
   }
   if (isr.includes(preferred) && mayLead(preferred)) return { leader: preferred, isr };
-  const why = isr.includes(preferred) ? "not live" : "not in sync";
+  const reason = isr.includes(preferred) ? "not available" : "not in sync";
   return failure(
     "PREFERRED_LEADER_NOT_AVAILABLE",
-    `broker ${preferred}, the preferred leader, is ${why}`,
+    `Preferred replica ${preferred} is ${reason}`,
   );
 }
 
-/** An administrator's last resort: overrides unclean.leader.election.enable (KIP-460). */
+/** An explicit unclean election overrides unclean.leader.election.enable (KIP-460). */
 function electAny(
   { replicas, isr, leader }: PartitionState,
   mayLead: (id: NodeId) => boolean,
 ): Leadership | Failure {
-  if (leader !== -1) return failure("ELECTION_NOT_NEEDED", `broker ${leader} leads`);
+  if (leader !== -1) return failure("ELECTION_NOT_NEEDED", `Broker ${leader} is already the leader`);
   const clean = electClean(replicas, isr, mayLead);
   if (clean !== -1) return { leader: clean, isr };
   const unclean = electUnclean(replicas, mayLead);
   if (unclean !== null) return unclean;
-  const message = `none of the replicas is live: ${replicas.join(", ")}`;
+  const message = `None of the replicas is available: ${replicas.join(", ")}`;
   return failure("ELIGIBLE_LEADERS_NOT_AVAILABLE", message);
 }

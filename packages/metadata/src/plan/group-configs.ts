@@ -12,7 +12,7 @@ import type { ConfigResource } from "../records.ts";
 /** As in Kafka, a group may be configured before it exists, so any valid name is a resource. */
 export function checkGroupName(name: string): Failure | null {
   if (name !== "" && utf8Encode(name).length <= configValueBytesMax) return null;
-  return failure("INVALID_REQUEST", `a group name must have 1 to ${configValueBytesMax} bytes`);
+  return failure("INVALID_REQUEST", `A group name must have 1 to ${configValueBytesMax} bytes`);
 }
 
 /**
@@ -33,7 +33,7 @@ export function checkGroupConfigs(
     const range = `from ${min} (${minKey}) to ${max} (${maxKey})`;
     return failure("INVALID_CONFIG", `${key}=${value} is not in the range ${range}`);
   }
-  // A reset is always allowed, whatever the broker settings are that then apply.
+  // A reset is always allowed, even if the inherited broker settings are inconsistent.
   const setsTimeout = pairs.some(({ key, value }) => value !== null && key in consumerGroupConfigs);
   if (!setsTimeout) return null;
   const valueAfter = (key: ConsumerGroupConfigKey): number => {

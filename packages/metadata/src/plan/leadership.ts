@@ -6,15 +6,15 @@ import type { PartitionChanged, PartitionState } from "../records.ts";
 import { topicConfigValue } from "../effective-configs.ts";
 import type { Draft } from "./draft.ts";
 
-// Who leads a partition and who is in sync. These rules decide that no acknowledged record is lost
-// (I16): only a member of the ISR leads, the last member stays in the ISR even when it is dead, and
-// every change is visible in the epochs.
+// Leader election and ISR maintenance. Three rules ensure that no acknowledged record is lost
+// (I16): only an ISR member becomes the leader, the last member stays in the ISR even when it is
+// down, and every change increments an epoch.
 
 export type Leadership = Pick<PartitionState, "leader" | "isr">;
 
 type MayLead = (brokerId: NodeId) => boolean;
 
-/** The record that turns `before` into the new leadership. */
+/** Returns the record that applies the new leader and ISR to `before`, with updated epochs. */
 export function partitionChanged(
   before: PartitionState,
   { leader, isr }: Leadership,
@@ -31,7 +31,7 @@ export function partitionChanged(
   };
 }
 
-/** The first replica in order of preference that is in sync and may lead; -1 when there is none. */
+/** Returns the first replica in preference order that is in sync and may lead, or -1. */
 export function electClean(
   replicas: readonly NodeId[],
   isr: readonly NodeId[],
@@ -40,16 +40,16 @@ export function electClean(
   return replicas.find((replica) => isr.includes(replica) && mayLead(replica)) ?? -1;
 }
 
-/** Elects outside the ISR, which then is the new leader alone. Null when no replica may lead. */
+/** Elects a replica outside the ISR and makes it the only member. Returns null if none may lead. */
 export function electUnclean(replicas: readonly NodeId[], mayLead: MayLead): Leadership | null {
   const leader = replicas.find(mayLead);
   return leader === undefined ? null : { leader, isr: [leader] };
 }
 
 /**
- * Takes a broker that is gone out of everything: others lead, and it leaves each ISR that has
- * another member (I25). As the last member it stays, without a leader, since only its log is known
- * to be complete. Returns how many partitions the plan had no room for.
+ * Moves leadership off a fenced broker and removes it from every ISR that has another member (I25).
+ * Where it is the last member, it stays in the ISR and the partition goes offline, because only its
+ * log is known to be complete. Returns the number of partitions that did not fit into the plan.
  */
 export function leaveAll(draft: Draft, brokerId: NodeId, context: PlanContext): Steps<number> {
   const mayLead: MayLead = (id) => id !== brokerId && isLive(draft.image.brokers.get(id));
@@ -64,7 +64,7 @@ export function leaveAll(draft: Draft, brokerId: NodeId, context: PlanContext): 
   });
 }
 
-/** Gives leaders to partitions that have none and that the broker, now live, may lead. */
+/** Elects leaders for the offline partitions that have a replica on a newly unfenced broker. */
 export function electOn(draft: Draft, brokerId: NodeId, context: PlanContext): Steps<number> {
   const mayLead: MayLead = (id) => isLive(draft.image.brokers.get(id));
   return changeReplicas(draft, brokerId, (state) => {
@@ -77,8 +77,8 @@ export function electOn(draft: Draft, brokerId: NodeId, context: PlanContext): S
 }
 
 /**
- * Takes a broker that is about to stop out of the ISRs, as far as others are ready: a leadership
- * that nobody can take over stays, since to give it up early would only make the outage longer.
+ * Removes a broker in controlled shutdown from its ISRs. It remains the leader of partitions that
+ * no other replica can take over, because giving them up early would only lengthen the outage.
  */
 export function handOver(draft: Draft, brokerId: NodeId): Steps<number> {
   const mayLead: MayLead = (id) => id !== brokerId && isLive(draft.image.brokers.get(id));
@@ -92,9 +92,9 @@ export function handOver(draft: Draft, brokerId: NodeId): Steps<number> {
 }
 
 /**
- * Applies `decide` to each partition of the broker while there is room; counts those left over.
- * Where not all fit, new leaders go first: a partition whose leader is gone serves nobody, one that
- * waits for a follower still serves its readers and acks=1.
+ * Applies `decide` to each partition of the broker and returns the number of changes that did not
+ * fit into the plan. Leader changes take priority: a partition without a working leader is
+ * unavailable, while one with a dead follower still serves consumers and acks=1 producers.
  */
 function* changeReplicas(
   draft: Draft,
@@ -104,13 +104,13 @@ function* changeReplicas(
   const states = replicasOn(draft.image, brokerId);
   const all: Change[] = [];
   for (const [index, state] of states.entries()) {
-    // Before the first ones, too: to find and order all that a large broker has takes as long.
+    // This also yields at index 0, because `replicasOn` itself takes about as long as one step.
     if (index % partitionsPerStepMax === 0 && states.length > partitionsPerStepMax) yield;
     const next = decide(state);
     if (next !== null) all.push({ state, next });
   }
-  const room = draft.changesLeft;
-  const taken = all.length <= room ? all : leadersFirst(all).slice(0, room);
+  const capacity = draft.changesLeft;
+  const taken = all.length <= capacity ? all : leadersFirst(all).slice(0, capacity);
   yield* draft.addPartitions(taken.map(({ state, next }) => partitionChanged(state, next)));
   return all.length - taken.length;
 }

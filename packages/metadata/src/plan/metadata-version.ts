@@ -10,9 +10,9 @@ import { metadataVersionOf, metadataVersionRecord, supportedLevelOf } from "../m
 import { Draft } from "./draft.ts";
 
 /**
- * Lets the cluster write what came with `level`. Every registered broker must read it, also one
- * that is down: it may come back as it was. INVALID_UPDATE_VERSION says who does not. Of the
- * controllers the active one knows, and has looked before.
+ * Finalizes `level`. Every registered broker must support it, including brokers that are down,
+ * because they may restart without an upgrade. Returns INVALID_UPDATE_VERSION otherwise. The active
+ * controller checks the other controllers before it submits this command.
  */
 export function planFinalizeMetadataVersion(
   image: Image,
@@ -20,14 +20,14 @@ export function planFinalizeMetadataVersion(
 ): Plan<FinalizeMetadataVersionReply> | Failure {
   const finalized = metadataVersionOf(image);
   if (!Number.isSafeInteger(level) || level < finalized) {
-    const message = `metadata.version is ${finalized} and only rises: it cannot become ${level}`;
+    const message = `Cannot change metadata.version from ${finalized} to ${level}: it can only be raised`;
     return failure("INVALID_UPDATE_VERSION", message);
   }
-  const behind = brokersOf(image).find((broker) => supportedLevelOf(broker) < level);
-  if (behind !== undefined) {
+  const outdated = brokersOf(image).find((broker) => supportedLevelOf(broker) < level);
+  if (outdated !== undefined) {
     const message =
-      `broker ${behind.brokerId} reads metadata.version up to ${supportedLevelOf(behind)}, not ` +
-      `${level}: upgrade it first, or unregister it if it will not come back`;
+      `Broker ${outdated.brokerId} supports metadata.version up to ${supportedLevelOf(outdated)}, not ` +
+      `${level}: upgrade it first, or unregister it if it is no longer used`;
     return failure("INVALID_UPDATE_VERSION", message);
   }
   const draft = new Draft(image);
@@ -35,14 +35,14 @@ export function planFinalizeMetadataVersion(
   return draft.plan({ kind: "finalizeMetadataVersion", level });
 }
 
-/** A broker that would stop at the first record of a newer kind is not let in. */
-export function checkReadsMetadata(image: Image, broker: RegisterBroker): Failure | null {
+/** Rejects a broker that does not support the finalized level and would fail on newer records. */
+export function checkSupportedVersion(image: Image, broker: RegisterBroker): Failure | null {
   const finalized = metadataVersionOf(image);
   const supported = supportedLevelOf(broker);
   if (supported >= finalized) return null;
   return failure(
     "UNSUPPORTED_VERSION",
-    `broker ${broker.brokerId} reads metadata.version up to ${supported}, and this cluster has ` +
-      `finalized ${finalized}: run a newer Sordini there`,
+    `Broker ${broker.brokerId} supports metadata.version up to ${supported}, but the cluster has ` +
+      `finalized ${finalized}: upgrade the broker`,
   );
 }

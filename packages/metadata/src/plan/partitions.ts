@@ -15,10 +15,10 @@ import { Draft } from "./draft.ts";
 import { electClean, partitionChanged } from "./leadership.ts";
 
 /**
- * A leader proposes in-sync replica sets (KIP-497). Each change is a compare-and-set on the
- * partition epoch (I19), and a broker joins only as the process whose log end the leader has seen
- * (I18). Any replica may leave itself out. STALE_BROKER_EPOCH refuses the whole request; the other
- * errors stand beside their partition.
+ * Plans the ISR changes that a broker proposes (KIP-497). Each change is a compare-and-set on the
+ * partition epoch (I19). A replica joins only under the broker epoch in which the leader saw it
+ * catch up (I18). Any replica may remove itself. STALE_BROKER_EPOCH fails the whole request, and
+ * all other errors are reported per partition.
  */
 export function planAlterPartition(
   image: Image,
@@ -27,7 +27,7 @@ export function planAlterPartition(
   const sender = registeredProcess(image, command);
   if (isFailure(sender)) return sender;
   if (command.changes.length > partitionsPerPlanMax) {
-    const message = `one request changes at most ${partitionsPerPlanMax} partitions`;
+    const message = `A request can change at most ${partitionsPerPlanMax} partitions`;
     return failure("INVALID_REQUEST", message);
   }
   const draft = new Draft(image);
@@ -53,28 +53,28 @@ function alterOne(
   if (sender === null && isCommitted(current, change)) return current;
   const refused =
     sender ??
-    // Before the ISR itself: what is wrong with it may be so because of what has changed since.
+    // The epoch is checked first, because a stale view would explain an invalid ISR.
     checkPartitionEpoch(current, change.partitionEpoch) ??
     checkMembers(current, change.isr) ??
     checkBrokerEpochs(draft.image, current, change.isr) ??
     checkJoining(draft.image, current, change.isr);
   if (refused !== null) return { ...refused, topicId, partition, current };
   const isr = change.isr.map((member) => member.brokerId);
-  // Also when the ISR stays as it is: the leader asks since an earlier proposal's answer was lost,
-  // and only a new partition epoch tells it that the lost one can no longer be committed (I19).
+  // The epoch is incremented even if the ISR is unchanged. The leader sends such a proposal after a
+  // lost response, and only a new epoch guarantees that the earlier one can no longer commit (I19).
   draft.add(partitionChanged(current, { leader: brokerId, isr }));
   return partitionOf(draft.image, change) ?? current;
 }
 
 /**
- * A replica whose log is damaged leaves itself out; all other replicas of its broker stay as they
- * are. Always safe, since another member has all that is committed and leads, now or from now on:
- * where there is none, the damaged log is the best there is, and stays in the ISR (I16).
+ * Removes a replica with a corrupt log from the ISR at its own request. This is safe because
+ * another member has all committed records and is or becomes the leader. If there is no such
+ * member, the corrupt log is the best copy and stays in the ISR (I16).
  *
- * A new leader epoch begins also where the leader stays. What it has heard of the damaged log may
- * still be on its way, and so may a proposal that names this replica: neither counts in the new
- * epoch, in which it attaches with the log that it begins anew (I17, I18). One record keeps the
- * epoch of a leader that stays, in earlier versions too, so in between nobody leads.
+ * The leader epoch is incremented even if the leader stays the same. Acknowledgements from the
+ * corrupt log, or a proposal that includes this replica, may still be in flight, and the new epoch
+ * invalidates both (I17, I18). A record increments the epoch only if it changes the leader, so the
+ * plan sets the leader to -1 first and then restores it.
  */
 function resign(
   draft: Draft,
@@ -106,13 +106,17 @@ function checkLeaving(
   const isLeavingAlone =
     isr.length === left.length && isr.every((member) => left.includes(member.brokerId));
   if (replicas.includes(brokerId) && isLeavingAlone) return null;
-  const what = `broker ${brokerId} may leave an ISR that it is in, but change nothing else of it`;
-  return failure("INVALID_REQUEST", what);
+  return failure(
+    "INVALID_REQUEST",
+    `Broker ${brokerId} can remove itself from the ISR, but cannot change other members with it`,
+  );
 }
 
 function noSuccessor(brokerId: NodeId): Failure {
-  const what = `broker ${brokerId} cannot leave the ISR: no other member is alive to lead`;
-  return failure("INELIGIBLE_REPLICA", what);
+  return failure(
+    "INELIGIBLE_REPLICA",
+    `Broker ${brokerId} cannot leave the ISR: no other member is available to lead`,
+  );
 }
 
 function unknownPartition(image: Image, { topicId, partition }: IsrChange): Failure {
@@ -120,12 +124,12 @@ function unknownPartition(image: Image, { topicId, partition }: IsrChange): Fail
   if (topic === undefined) {
     return failure(
       "UNKNOWN_TOPIC_ID",
-      `no topic has id ${bounded(topicId)}: it may have been deleted`,
+      `Topic id ${bounded(topicId)} does not exist: the topic may have been deleted`,
     );
   }
   return failure(
     "UNKNOWN_TOPIC_OR_PARTITION",
-    `topic ${topic.name} has no partition ${partition}, but ${topic.partitions.size} in all`,
+    `Topic '${topic.name}' has no partition ${partition}: its partition count is ${topic.partitions.size}`,
   );
 }
 
@@ -135,34 +139,36 @@ function checkSender(
 ): Failure | null {
   const refused = checkLeaderEpoch(current, leaderEpoch);
   if (refused !== null || brokerId === current.leader) return refused;
-  const leader = current.leader === -1 ? "nobody" : `broker ${current.leader}`;
-  return failure("INVALID_REQUEST", `${leader} leads, not broker ${brokerId}`);
+  const leader = current.leader === -1 ? "there is none" : `broker ${current.leader} is`;
+  return failure("INVALID_REQUEST", `Broker ${brokerId} is not the leader: ${leader}`);
 }
 
 function checkLeaderEpoch(current: PartitionState, leaderEpoch: number): Failure | null {
-  const now = `leader epoch ${current.leaderEpoch}, not ${leaderEpoch}`;
-  if (leaderEpoch < current.leaderEpoch) return failure("FENCED_LEADER_EPOCH", `this is ${now}`);
-  if (leaderEpoch > current.leaderEpoch) return failure("UNKNOWN_LEADER_EPOCH", `this is ${now}`);
+  const message = `The leader epoch is ${current.leaderEpoch}, not ${leaderEpoch}`;
+  if (leaderEpoch < current.leaderEpoch) return failure("FENCED_LEADER_EPOCH", message);
+  if (leaderEpoch > current.leaderEpoch) return failure("UNKNOWN_LEADER_EPOCH", message);
   return null;
 }
 
 function checkMembers(current: PartitionState, isr: readonly IsrMember[]): Failure | null {
   const ids = new Set(isr.map((member) => member.brokerId));
-  if (ids.size !== isr.length) return failure("INVALID_REQUEST", "the ISR names a broker twice");
-  const stranger = isr.find((member) => !current.replicas.includes(member.brokerId));
-  if (stranger === undefined) return null;
+  if (ids.size !== isr.length) return failure("INVALID_REQUEST", "The ISR lists a broker twice");
+  const nonReplica = isr.find((member) => !current.replicas.includes(member.brokerId));
+  if (nonReplica === undefined) return null;
   return failure(
     "INVALID_REQUEST",
-    `broker ${stranger.brokerId} holds no replica: they are on ${current.replicas.join(", ")}`,
+    `Broker ${nonReplica.brokerId} is not one of the replicas: ${current.replicas.join(", ")}`,
   );
 }
 
 /**
- * KIP-903: what the leader knows of an earlier process says nothing about the log of this one. Who
- * stays a member may come without an epoch (-1), where the leader has not heard of it since its
- * election: only the process that was admitted can be a member, since a broker leaves every ISR
- * that has another member before its next process is registered (I25). To refuse it would keep
- * everybody else out until it attaches or lags.
+ * Checks each member's broker epoch, because the progress of an earlier process says nothing about
+ * the log of the current one (KIP-903).
+ *
+ * An existing member may have epoch -1 if it has not contacted the leader since the election. This
+ * is safe, because a broker leaves every ISR that has another member before its next process
+ * registers (I25). Rejecting -1 would keep other replicas from joining until that member reconnects
+ * or is removed for lagging.
  */
 function checkBrokerEpochs(
   image: Image,
@@ -173,16 +179,16 @@ function checkBrokerEpochs(
     if (brokerEpoch === -1 && current.isr.includes(brokerId)) continue;
     const broker = image.brokers.get(brokerId);
     if (broker?.brokerEpoch === brokerEpoch) continue;
-    const now = broker === undefined ? "not registered" : `at broker epoch ${broker.brokerEpoch}`;
+    const state = broker === undefined ? "not registered" : `at broker epoch ${broker.brokerEpoch}`;
     return failure(
       "INELIGIBLE_REPLICA",
-      `broker ${brokerId} is ${now}, and was in sync at broker epoch ${brokerEpoch}`,
+      `Broker ${brokerId} is ${state}, but was reported in sync at broker epoch ${brokerEpoch}`,
     );
   }
   return null;
 }
 
-/** B35: the change was made, but its answer was lost, or the controller changed since. */
+/** Detects the retry of a change that committed but whose response was lost (B35). */
 function isCommitted({ isr, partitionEpoch }: PartitionState, change: IsrChange): boolean {
   return (
     change.partitionEpoch < partitionEpoch &&
@@ -196,12 +202,12 @@ function checkPartitionEpoch(current: PartitionState, partitionEpoch: number): F
   const { isr } = current;
   return failure(
     "INVALID_UPDATE_VERSION",
-    `the partition is at epoch ${current.partitionEpoch} with ISR ${isr.join(", ")}, ` +
-      `and the change was for epoch ${partitionEpoch}`,
+    `The partition epoch is ${current.partitionEpoch} with ISR ${isr.join(", ")}, ` +
+      `but the change is for epoch ${partitionEpoch}`,
   );
 }
 
-/** KIP-841: who is fenced or about to stop may not join (B33). */
+/** A broker that is fenced or shutting down may not join the ISR (KIP-841, B33). */
 function checkJoining(
   image: Image,
   current: PartitionState,
@@ -212,7 +218,7 @@ function checkJoining(
     const broker = image.brokers.get(brokerId);
     if (isLive(broker)) continue;
     const state = broker?.fenced ? "fenced" : "shutting down";
-    return failure("INELIGIBLE_REPLICA", `broker ${brokerId} is ${state} and cannot join the ISR`);
+    return failure("INELIGIBLE_REPLICA", `Broker ${brokerId} is ${state} and cannot join the ISR`);
   }
   return null;
 }

@@ -6,7 +6,7 @@ import {
   unreachable,
   runToCompletion,
 } from "@sordini/base";
-import { whyUnreadable } from "../codec.ts";
+import { checkRecord } from "../codec.ts";
 import type { Command, Plan, PlanContext, ReplyTo } from "../commands.ts";
 import type { Image } from "../image.ts";
 import { partitionsPerStepMax } from "../limits.ts";
@@ -27,14 +27,14 @@ import { planAllocateProducerIds } from "./producer-ids.ts";
 import { planCreatePartitions, planCreateTopics } from "./topics.ts";
 
 /**
- * Decides what `command` does to `image`, and changes nothing: the records take effect when they
- * are replayed, after they have committed. The image must hold every change that was planned
- * before, since the next plan builds on it (I12). So a Failure, or a plan without records, may rest
- * on changes that are still in flight: it is true only once those have committed (B35).
+ * Returns the records and the reply for `command`, without changing anything. The records take
+ * effect when they are committed and replayed. `image` must include every change planned earlier
+ * (I12). A Failure or a plan without records can therefore depend on uncommitted changes, and is
+ * valid only after those have committed (B35).
  *
- * Every record is held against the reader's own rules, whatever the commands' checks have let pass:
- * a committed record that no reader takes would end every node that replays it, at each start. So
- * would one of a kind that some nodes do not know yet (docs/adr/0022).
+ * As a last line of defence, every record is validated with the decoder's rules and against the
+ * finalized metadata.version. A committed record that a node cannot decode would crash that node at
+ * every start (docs/adr/0022).
  */
 export function plan<C extends Command>(
   image: Image,
@@ -44,7 +44,7 @@ export function plan<C extends Command>(
   return runToCompletion(planInSteps(image, command, context));
 }
 
-/** The same; a plan of thousands of partitions may be interrupted between its steps. */
+/** Like `plan`, but yields between steps so that a large plan does not block the event loop. */
 export function* planInSteps<C extends Command>(
   image: Image,
   command: C,
@@ -64,11 +64,11 @@ function isSteps(
 function* checkReadable(image: Image, { records, reply }: Plan): Steps<Failure | null> {
   for (const [index, record] of records.entries()) {
     if (index % partitionsPerStepMax === 0 && index > 0) yield;
-    const notYet = checkRecordLevel(record.kind, image) ?? checkConfigLevel(record, image);
-    if (notYet !== null) return failure("UNSUPPORTED_VERSION", notYet);
-    const why = whyUnreadable(record);
-    if (why === null) continue;
-    return failure("INVALID_REQUEST", `${reply.kind} asks for what cannot be written: ${why}`);
+    const unsupported = checkRecordLevel(record.kind, image) ?? checkConfigLevel(record, image);
+    if (unsupported !== null) return failure("UNSUPPORTED_VERSION", unsupported);
+    const problem = checkRecord(record);
+    if (problem === null) continue;
+    return failure("INVALID_REQUEST", `${reply.kind} would write an invalid record: ${problem}`);
   }
   return null;
 }

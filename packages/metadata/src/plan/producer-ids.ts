@@ -5,7 +5,7 @@ import { producerIdsPerBlock } from "../limits.ts";
 import { registeredProcess } from "./brokers.ts";
 import { Draft } from "./draft.ts";
 
-/** A block of ids that no other broker ever gets: it counts only once it is committed (I29). */
+/** Allocates a block of unique producer ids. The broker may use it only after the commit (I29). */
 export function planAllocateProducerIds(
   image: Image,
   command: AllocateProducerIds,
@@ -14,7 +14,7 @@ export function planAllocateProducerIds(
   if (isFailure(broker)) return broker;
   const firstProducerId = image.nextProducerId;
   const nextProducerId = firstProducerId + producerIdsPerBlock;
-  assert(Number.isSafeInteger(nextProducerId), "producer ids are used up");
+  assert(Number.isSafeInteger(nextProducerId), "producer ids are exhausted");
   const draft = new Draft(image);
   draft.add({ kind: "producerIdsGiven", v: 1, nextProducerId });
   return draft.plan({ kind: "allocateProducerIds", firstProducerId, count: producerIdsPerBlock });

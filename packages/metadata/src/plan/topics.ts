@@ -2,7 +2,6 @@ import {
   type Failure,
   failure,
   isFailure,
-  quoted,
   randomUuid,
   type Steps,
   type TopicId,
@@ -24,24 +23,30 @@ import type {
 import { serverConfigValue } from "../effective-configs.ts";
 import { counted } from "../counted.ts";
 import { type Image, topicByName } from "../image.ts";
-import { partitionsPerPlanMax, partitionsPerStepMax, topicsPerPlanMax } from "../limits.ts";
-import { checkTopicName, isInternalTopic, checkNameCollision } from "../topic-names.ts";
+import { partitionsPerPlanMax, partitionsPerStepMax, itemsPerRequestMax } from "../limits.ts";
+import {
+  checkNameCollision,
+  checkTopicName,
+  isInternalTopic,
+  quotedTopic,
+  unknownTopicName,
+} from "../topic-names.ts";
 import { type Assignment, assignManually, assignByPlacement, newPartition } from "./assignments.ts";
 import { checkCompactionLags, checkPairs } from "./configs.ts";
 import { Draft } from "./draft.ts";
 
 /**
- * Creates the topics that can be created; each of the others has its own error (protocol.md 2.3).
- * A request that names more than one plan can create is refused whole: to look at a million names
- * would stall each controller in turn (B23).
+ * Creates the valid topics and returns an error for each of the others. A request with too many
+ * topics is rejected entirely, because even validating a million names would stall the controller
+ * (B23).
  */
 export function* planCreateTopics(
   image: Image,
   { topics, validateOnly }: CreateTopics,
   context: PlanContext,
 ): Steps<Plan<CreateTopicsReply> | Failure> {
-  if (topics.length > topicsPerPlanMax) {
-    const message = `one request creates at most ${topicsPerPlanMax} topics`;
+  if (topics.length > itemsPerRequestMax) {
+    const message = `A request can create at most ${itemsPerRequestMax} topics`;
     return failure("POLICY_VIOLATION", message);
   }
   const draft = new Draft(image);
@@ -79,7 +84,7 @@ function repeatedNames(topics: readonly { readonly name: string }[]): ReadonlyMa
   const repeated = new Map<string, Failure>();
   for (const { name } of topics) {
     if (seen.has(name)) {
-      const message = `the request names topic ${quoted(name)} more than once`;
+      const message = `Topic ${quotedTopic(name)} appears more than once in the request`;
       repeated.set(name, failure("INVALID_REQUEST", message));
     }
     seen.add(name);
@@ -92,10 +97,10 @@ function checkNewTopic(image: Image, topic: NewTopic): Failure | null {
   const badName = checkTopicName(name);
   if (badName !== null) return badName;
   if (image.topicIds.has(name)) {
-    return failure("TOPIC_ALREADY_EXISTS", `topic ${name} exists already`);
+    return failure("TOPIC_ALREADY_EXISTS", `Topic '${name}' already exists.`);
   }
   if (isInternalTopic(name) && !isCompacted(topic)) {
-    const message = `the brokers create ${name} themselves, as soon as somebody needs it`;
+    const message = `Cannot create the internal topic '${name}': brokers create it when it is needed`;
     return failure("INVALID_TOPIC_EXCEPTION", message);
   }
   const colliding = checkNameCollision(image, name);
@@ -103,27 +108,26 @@ function checkNewTopic(image: Image, topic: NewTopic): Failure | null {
   if (assignments.length > 0 && (partitions !== -1 || replicationFactor !== -1)) {
     return failure(
       "INVALID_REQUEST",
-      "with a manual assignment, partitions and replication factor must both be -1: they follow " +
-        "from the assignment",
+      "With a manual assignment, the partition count and the replication factor must both be -1",
     );
   }
   return checkPairs("topic", configs) ?? checkCompactionLags(configs);
 }
 
-/** The defaults of topics would lose what was promised, and whoever names a topic creates it. */
+/** An internal topic must be compacted. Auto-creation with default configs would lose its data. */
 function isCompacted({ configs }: NewTopic): boolean {
   return configs.some(({ key, value }) => key === "cleanup.policy" && value === "compact");
 }
 
 function assignTopic(draft: Draft, topic: NewTopic, context: PlanContext): Assignment | Failure {
   const { assignments } = topic;
-  const byDefault = serverConfigValue(draft.image, "num.partitions", context);
-  const partitions = assignments.length || orDefault(topic.partitions, byDefault);
+  const defaultCount = serverConfigValue(draft.image, "num.partitions", context);
+  const partitions = assignments.length || orDefault(topic.partitions, defaultCount);
   if (!isAtLeastOne(partitions)) {
     return failure(
       "INVALID_PARTITIONS",
-      `a topic cannot have ${topic.partitions} partitions: give 1 or more, or -1 for the ` +
-        `default of ${byDefault}`,
+      `Invalid number of partitions ${topic.partitions}: use 1 or more, or -1 for the default of ` +
+        `${defaultCount}`,
     );
   }
   if (partitions > draft.partitionsLeft) return tooManyPartitions();
@@ -131,13 +135,13 @@ function assignTopic(draft: Draft, topic: NewTopic, context: PlanContext): Assig
     const replicationFactor = assignments[0]?.replicas.length ?? 0;
     return assignManually(draft.image, assignments, { firstPartition: 0, replicationFactor });
   }
-  const usual = serverConfigValue(draft.image, "default.replication.factor", context);
-  const replicationFactor = orDefault(topic.replicationFactor, usual);
+  const defaultFactor = serverConfigValue(draft.image, "default.replication.factor", context);
+  const replicationFactor = orDefault(topic.replicationFactor, defaultFactor);
   if (!isAtLeastOne(replicationFactor)) {
     return failure(
       "INVALID_REPLICATION_FACTOR",
-      `a replication factor cannot be ${topic.replicationFactor}: give 1 or more, or -1 for the ` +
-        `default of ${usual}`,
+      `Invalid replication factor ${topic.replicationFactor}: use 1 or more, or -1 for the ` +
+        `default of ${defaultFactor}`,
     );
   }
   return assignByPlacement(draft.image, { partitions, replicationFactor }, context);
@@ -147,15 +151,15 @@ function isAtLeastOne(count: number): boolean {
   return Number.isSafeInteger(count) && count >= 1;
 }
 
-function orDefault(asked: number, byDefault: number): number {
-  return asked === -1 ? byDefault : asked;
+function orDefault(requested: number, defaultCount: number): number {
+  return requested === -1 ? defaultCount : requested;
 }
 
-/** B23: refused here, or it would crash one active controller after the other. */
+/** Without this limit, one request could crash each active controller in turn (B23). */
 function tooManyPartitions(): Failure {
   return failure(
     "POLICY_VIOLATION",
-    `one request creates at most ${partitionsPerPlanMax} partitions: spread them over several`,
+    `A request can create at most ${partitionsPerPlanMax} partitions: split it into several requests`,
   );
 }
 
@@ -178,14 +182,14 @@ function* addTopic(
   return topicId;
 }
 
-/** Adds partitions to topics; their number never shrinks. */
+/** Adds partitions to topics. The number of partitions can never decrease. */
 export function* planCreatePartitions(
   image: Image,
   { topics, validateOnly }: CreatePartitions,
   context: PlanContext,
 ): Steps<Plan<CreatePartitionsReply> | Failure> {
-  if (topics.length > topicsPerPlanMax) {
-    return failure("POLICY_VIOLATION", `one request changes at most ${topicsPerPlanMax} topics`);
+  if (topics.length > itemsPerRequestMax) {
+    return failure("POLICY_VIOLATION", `A request can change at most ${itemsPerRequestMax} topics`);
   }
   const draft = new Draft(image);
   const repeated = repeatedNames(topics);
@@ -204,27 +208,27 @@ function* growTopic(
   context: PlanContext,
 ): Steps<Failure | null> {
   const topic = topicByName(draft.image, name);
-  if (topic === undefined) {
-    return failure("UNKNOWN_TOPIC_OR_PARTITION", `topic ${quoted(name)} does not exist`);
-  }
+  if (topic === undefined) return unknownTopicName(name);
   if (topic.internal) {
-    const message = `what is kept in ${name} is found by the number of its partitions`;
-    return failure("INVALID_TOPIC_EXCEPTION", `${message}: it stays`);
+    return failure(
+      "INVALID_TOPIC_EXCEPTION",
+      `Cannot add partitions to the internal topic '${name}': its keys are mapped by partition count`,
+    );
   }
   const firstPartition = topic.partitions.size;
   const added = count - firstPartition;
   if (!isAtLeastOne(added)) {
     return failure(
       "INVALID_PARTITIONS",
-      `topic ${name} has ${counted(firstPartition, "partition")}: the new total must be larger, ` +
-        `not ${count}`,
+      `Topic '${name}' already has ${counted(firstPartition, "partition")}: the new total must be ` +
+        `larger, not ${count}`,
     );
   }
   if (added > draft.partitionsLeft) return tooManyPartitions();
   if (assignments.length > 0 && assignments.length !== added) {
     return failure(
       "INVALID_REPLICA_ASSIGNMENT",
-      `the request adds ${counted(added, "partition")}, and assigns ${assignments.length}`,
+      `The request adds ${counted(added, "partition")}, but assigns ${assignments.length}`,
     );
   }
   const replicationFactor = topic.partitions.get(0)?.replicas.length ?? 0;

@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/raft/src/follower.ts",
-      fragment: "Math.min(role.verified, work.state.log.syncedIndex)",
-      replacement: "work.state.log.syncedIndex",
+      fragment: "Math.min(role.verified, context.state.log.syncedIndex)",
+      replacement: "context.state.log.syncedIndex",
     },
     {
       file: "packages/raft/src/follower.ts",

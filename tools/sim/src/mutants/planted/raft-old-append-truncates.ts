@@ -11,7 +11,7 @@ export default {
       replacement:
         "if (firstNew < 0) {\n    " +
         "const end = entries.at(-1)?.index ?? log.last.index;\n    " +
-        "if (end < log.last.index) work.truncateFrom(end + 1);\n    " +
+        "if (end < log.last.index) context.truncateFrom(end + 1);\n    " +
         "return false;\n  " +
         "}",
     },

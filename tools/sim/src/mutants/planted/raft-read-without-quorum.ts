@@ -7,7 +7,7 @@ export default {
   edits: [
     {
       file: "packages/raft/src/reads.ts",
-      fragment: "const confirmed = confirmedRound(work, role);",
+      fragment: "const confirmed = confirmedRound(context, role);",
       replacement: "const confirmed = role.round;",
     },
   ],

@@ -9,7 +9,7 @@ export default {
   edits: [
     {
       file: "packages/raft/src/step-context.ts",
-      fragment: "disk.cutTo(from - 1);",
+      fragment: "disk.truncateTo(from - 1);",
       replacement: "",
     },
   ],

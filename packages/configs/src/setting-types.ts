@@ -1,0 +1,33 @@
+import type { ConfigType } from "./config-types.ts";
+
+export interface ServerSetting<T = unknown> {
+  readonly type: ConfigType<T>;
+  /** The default value, or null if the setting has none. */
+  readonly fallback: string | null;
+  readonly doc: string;
+  /** Other keys for the same setting, in order of precedence. */
+  readonly aliases?: readonly ConfigAlias[];
+}
+
+/**
+ * A read-only setting needs a restart. The others can be changed at run time and take effect
+ * immediately: cluster-wide ones for all brokers, and per-broker ones also for a single broker.
+ */
+export type UpdateMode = "read-only" | "cluster-wide" | "per-broker";
+
+export interface ConfigDefinition extends ServerSetting {
+  readonly key: string;
+  readonly update: UpdateMode;
+  /** The setting is accepted for compatibility with Kafka and has no effect. */
+  readonly isIgnored?: boolean;
+}
+
+export interface ConfigAlias {
+  readonly key: string;
+  /** The factor that converts the alias's value, an int, to the unit of the main key. */
+  readonly factor?: number;
+  /** Kafka describes the default under this key, in its unit, and gives the main key none. */
+  readonly defaultValue?: string;
+  /** The alias is only another name for the key, so the two may not be given different values. */
+  readonly mustAgree?: boolean;
+}

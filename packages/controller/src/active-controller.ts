@@ -1,0 +1,143 @@
+import {
+  type Clock,
+  failure,
+  isFailure,
+  type LogSink,
+  type NodeId,
+  type Rng,
+  type Timer,
+  type Timers,
+} from "@sordini/base";
+import {
+  type Command,
+  type CommandReply,
+  emptyImage,
+  type Image,
+  metadataVersionOf,
+  type PlanContext,
+  type Redirect,
+  serverConfigValue,
+} from "@sordini/metadata";
+import { currentVoters } from "@sordini/raft";
+import type { ControllerConfig } from "./config.ts";
+import type { MetadataState } from "./metadata-state.ts";
+import { submitInParts } from "./plan/parts.ts";
+import { Planner } from "./plan/planner.ts";
+import { redirectTo, throttled } from "./plan/replies.ts";
+import type { PeerLevels } from "./quorum/peer-levels.ts";
+import { voterAddresses } from "./quorum/voter-endpoints.ts";
+import type { RaftNode } from "./raft-node/raft-node.ts";
+import type { BrokerProbe } from "./sessions/absent-brokers.ts";
+import { BrokerSessions } from "./sessions/broker-sessions.ts";
+
+export interface ActiveControllerOptions {
+  readonly nodeId: NodeId;
+  readonly node: RaftNode;
+  readonly metadata: MetadataState;
+  readonly peerLevels: PeerLevels;
+  readonly probe: BrokerProbe;
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly rng: Rng;
+  readonly log: LogSink;
+  readonly config: ControllerConfig;
+  readonly planDefaults: Omit<PlanContext, "rng">;
+}
+
+/**
+ * The part of a controller that exists only during one term as the Raft leader. It plans commands,
+ * manages the broker sessions, and moves leadership back to preferred replicas.
+ */
+export class ActiveController {
+  readonly sessions: BrokerSessions;
+  readonly #options: ActiveControllerOptions;
+  readonly #planner: Planner;
+  #rebalanceTimer: Timer | null = null;
+  /** The image at the last rebalance. Until it changes, another rebalance is pointless. */
+  #balancedImage: Image | null = null;
+
+  constructor(options: ActiveControllerOptions) {
+    const { nodeId, node, metadata, clock, timers, log, config, probe } = options;
+    this.#options = options;
+    this.#planner = new Planner({
+      nodeId,
+      context: { ...options.planDefaults, rng: options.rng },
+      proposer: node,
+      committed: () => metadata.image,
+      timers,
+    });
+    this.sessions = new BrokerSessions({
+      nodeId,
+      clock,
+      timers,
+      log,
+      config,
+      probe,
+      committed: () => ({ log: node.entries, applied: metadata.applied, image: metadata.image }),
+      voters: () => voterAddresses(node.core),
+      submit: (command) => this.#planner.submit(command),
+    });
+  }
+
+  /** Finalizes the newest metadata.version if the cluster is new. Older nodes must upgrade. */
+  initializeNewCluster(): void {
+    const { image, supportedLevel: level } = this.#options.metadata;
+    if (image !== emptyImage || level === metadataVersionOf(image)) return;
+    void this.#planner.submit({ kind: "finalizeMetadataVersion", level }).then((reply) => {
+      if (!isFailure(reply)) return;
+      this.#options.log.warn("Failed to finalize metadata.version", { reason: reply.message });
+    });
+  }
+
+  /** Starts the periodic election of preferred leaders, if it is enabled. */
+  scheduleRebalance(): void {
+    const { config, timers, metadata } = this.#options;
+    if (!config.rebalanceLeaders) return;
+    this.#rebalanceTimer = timers.after(config.rebalanceIntervalMs, () => {
+      this.scheduleRebalance();
+      if (this.#planner.isFull || metadata.image === this.#balancedImage) return;
+      this.#balancedImage = metadata.image;
+      void this.#submitInParts({ kind: "electLeaders", election: "preferred", partitions: null });
+    });
+  }
+
+  /** Ends the term, and redirects all brokers to the new leader if it is known. */
+  stop(leaderId: NodeId | null): void {
+    this.#rebalanceTimer?.cancel();
+    this.#planner.stop();
+    const message = `Controller ${this.#options.nodeId} is no longer the active controller`;
+    this.sessions.stop(redirectTo(leaderId, message));
+  }
+
+  /** Plans and commits a command, as described at `Controller.submit`. */
+  submit(command: Command): Redirect | Promise<CommandReply | Redirect> {
+    const { nodeId, metadata } = this.#options;
+    if (this.#planner.isFull) return throttled(nodeId);
+    if (command.kind !== "finalizeMetadataVersion") return this.#submitInParts(command);
+    const level = command.level === 0 ? metadata.supportedLevel : command.level;
+    const problem = this.#checkFinalizable(level);
+    if (problem === null) return this.#planner.submit({ ...command, level });
+    return { ...failure("INVALID_UPDATE_VERSION", problem), controllerId: nodeId };
+  }
+
+  /** Checks that all controllers support `level`. The plan then checks the brokers. */
+  #checkFinalizable(level: number): string | null {
+    const { nodeId, node, metadata, peerLevels } = this.#options;
+    const { image, supportedLevel } = metadata;
+    if (level <= metadataVersionOf(image)) return null;
+    if (level > supportedLevel) {
+      return `Controller ${nodeId} supports metadata.version up to ${supportedLevel}, not ${level}: upgrade it`;
+    }
+    const others = currentVoters(node.core).filter((voter) => voter.nodeId !== nodeId);
+    return peerLevels.checkVoters(level, others);
+  }
+
+  #submitInParts(command: Command): Promise<CommandReply | Redirect> {
+    const { metadata, planDefaults } = this.#options;
+    return submitInParts(command, {
+      defaultPartitions: serverConfigValue(metadata.image, "num.partitions", planDefaults),
+      image: metadata.image,
+      submit: (part) => this.#planner.submit(part),
+    });
+  }
+}
