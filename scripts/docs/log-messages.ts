@@ -16,7 +16,7 @@ export const computedMessages: Readonly<Record<string, readonly string[]>> = {
   "rate-limited-logger.ts: logMessage": [],
   "log.ts: fields ?? {}": [],
   "log.ts: { lines }": ["log lines were lost"],
-  "raft-node.ts: opened.reason": ["the Raft log is damaged ...", "the Raft log was damaged ..."],
+  "raft-node.ts: opened.reason": ["The Raft log is corrupt ...", "The Raft log was corrupt ..."],
   "controller-node.ts: others === 0": [
     "no other controller can repair it: ...",
     "if most controllers say so, ...",

@@ -261,7 +261,7 @@ describe("when a node is killed", () => {
 
   test("it is elected again once it is back", async () => {
     const elect = "cluster elect-leaders --topic refunds";
-    await refused(elect, "refunds-0: broker 3, the preferred leader, is not in sync");
+    await refused(elect, "refunds-0: Preferred replica 3 is not in sync");
     await cluster.node(3).start();
     await expect.poll(() => outputOf(elect), longTimeout).toEqual(["refunds-0: elected broker 3"]);
     expect(await outputOf(`${elect}:0 --unclean`)).toEqual(["no election is needed"]);

@@ -69,7 +69,7 @@ test("replacing a controller that lost its disk restores fault tolerance (I14)",
 
 test("adding or removing an unknown controller fails with the reason", async () => {
   const added = await run("quorum", "add", "9", "--timeout", "3s");
-  expect(added.stderr).toContain("controller 9 is not among the observers");
+  expect(added.stderr).toContain("Controller 9 is not among the observers");
   const removed = await run("quorum", "remove", "9");
   expect(removed.stderr).toContain("controller 9 is not one of the voters");
   expect([added.exitCode, removed.exitCode]).toEqual([1, 1]);

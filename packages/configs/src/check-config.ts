@@ -73,7 +73,9 @@ function unknownKey(
     const similar = nearestNames(key, [...groupConfigs.keys()]);
     const supported = Object.keys(consumerGroupConfigs).join(" and ");
     const hint =
-      similar.length > 0 ? `. Did you mean ${similar.join(" or ")}?` : `. A group can set ${supported}`;
+      similar.length > 0
+        ? `. Did you mean ${similar.join(" or ")}?`
+        : `. A group can set ${supported}`;
     return failure("INVALID_CONFIG", `Unknown group config name: ${key}${hint}`);
   }
   const refusal = resourceType === "topic" ? null : adviceForRefusedKey(key, value ?? "");
@@ -88,7 +90,10 @@ function unknownKey(
   }
   const aliased = [...serverConfigs].find(([, { aliases }]) => aliases?.some((a) => a.key === key));
   if (resourceType !== "topic" && aliased !== undefined) {
-    return failure("INVALID_CONFIG", `${key} is only valid in server.properties: set ${aliased[0]}`);
+    return failure(
+      "INVALID_CONFIG",
+      `${key} is only valid in server.properties: set ${aliased[0]}`,
+    );
   }
   const known = resourceType === "topic" ? topicConfigs : serverConfigs;
   const similar = equivalentKeys(resourceType, key) ?? nearestNames(key, [...known.keys()]);

@@ -9,7 +9,6 @@ import {
   type LogSink,
   type Millis,
   type NodeId,
-  type Offset,
   type Rng,
   type Timers,
 } from "@sordini/base";
@@ -35,6 +34,7 @@ import {
   isSame,
   type Peer,
   type RaftOptions,
+  type Term,
 } from "@sordini/raft";
 import type { BrokerProbe } from "./sessions/absent-brokers.ts";
 import type { SessionHandle, SessionSink } from "./sessions/broker-session.ts";
@@ -139,7 +139,7 @@ export class Controller {
     this.#node.start();
   }
 
-  /** Hands over active if this node is the leader, and then stops. */
+  /** Hands over leadership if this node is the leader, and then stops. */
   async stop(): Promise<void> {
     this.#monitor.stop();
     await this.#node.stop();
@@ -208,7 +208,7 @@ export class Controller {
   /**
    * Plans a command and replies once its records are committed. NOT_CONTROLLER means that the
    * command was not accepted, and names the active controller if it is known. REQUEST_TIMED_OUT
-   * means that this controller lost active in the meantime, so the command may or may not take
+   * means that this controller lost leadership in the meantime, so the command may or may not take
    * effect.
    */
   async submit(command: Command): Promise<CommandReply | Redirect> {
@@ -247,7 +247,7 @@ export class Controller {
 
   /**
    * Adds or removes one voter (I10, I14). A node to be added must already be replicating as an
-   * observer. A leader that removes itself hands over active. The promise resolves when the
+   * observer. A leader that removes itself hands over leadership. The promise resolves when the
    * change is committed or refused, and retries end before `timeoutMs`. voter-changes.ts lists the
    * errors.
    */

@@ -2,7 +2,7 @@ import type { Clock, Timers } from "@sordini/base";
 import { expect, test } from "vitest";
 import { Alarm } from "../src/raft-node/alarm.ts";
 
-/** A process whose timers go off when it gets around to them. */
+/** A fake event loop whose timers fire only when the test advances it. */
 class Loop implements Clock, Timers {
   nowMs = 1_000;
   readonly #timers = new Set<{ readonly at: number; readonly callback: () => void }>();
@@ -25,8 +25,8 @@ class Loop implements Clock, Timers {
     this.after(0, callback);
   }
 
-  /** So much later; what is due goes off at the end alone. */
-  standStill(ms: number): void {
+  /** Advances the clock in one jump, and only then fires the timers that are due. */
+  stall(ms: number): void {
     this.nowMs += ms;
     for (const timer of [...this.#timers].sort((a, b) => a.at - b.at)) {
       if (timer.at > this.nowMs || !this.#timers.delete(timer)) continue;
@@ -35,7 +35,7 @@ class Loop implements Clock, Timers {
   }
 
   run(ms: number): void {
-    for (let i = 0; i < ms; i++) this.standStill(1);
+    for (let i = 0; i < ms; i++) this.stall(1);
   }
 }
 
@@ -54,16 +54,16 @@ function newAlarm() {
   return { loop, alarm, rung };
 }
 
-test("rings when it is asked to, once, whatever the interval", () => {
+test("rings once at the requested time, regardless of the check interval", () => {
   const { loop, alarm, rung } = newAlarm();
   for (const at of [1_020, 1_300, 1_100]) {
     alarm.ringAt(at);
     loop.run(200);
   }
-  expect(rung).toEqual([1_020, 1_300, 1_401]); // a time that is over already is no stall
+  expect(rung).toEqual([1_020, 1_300, 1_401]); // A time in the past is not a stall.
 });
 
-test("rings at the time that was asked for last", () => {
+test("rings at the most recently requested time", () => {
   const { loop, alarm, rung } = newAlarm();
   for (const at of [1_010, 1_170, 1_130]) alarm.ringAt(at);
   loop.run(200);
@@ -78,12 +78,12 @@ test("an earlier time replaces a later one", () => {
   expect(rung).toEqual([1_010]);
 });
 
-test("time in which the process stood still does not count", () => {
+test("does not count the time during which the process was stalled", () => {
   const { loop, alarm, rung } = newAlarm();
-  alarm.ringAt(1_300); // an election's time-out
+  alarm.ringAt(1_300); // An election timeout.
   loop.run(10);
-  loop.standStill(5_000);
-  expect(alarm.now()).toBe(1_050); // when it would have looked
+  loop.stall(5_000);
+  expect(alarm.now()).toBe(1_050); // The time of the next scheduled check.
   loop.run(20);
   expect(alarm.now()).toBe(1_070);
   expect(rung).toEqual([]);
@@ -91,7 +91,7 @@ test("time in which the process stood still does not count", () => {
   expect(rung).toEqual([1_300]);
 });
 
-test("a message that is read before the timer goes off finds the stall, too", () => {
+test("detects a stall even if the clock is read before the timer fires", () => {
   const { loop, alarm } = newAlarm();
   alarm.ringAt(1_300);
   loop.nowMs += 5_000;
@@ -99,7 +99,7 @@ test("a message that is read before the timer goes off finds the stall, too", ()
   expect(alarm.now()).toBe(1_050);
 });
 
-test("a little late is not a stall", () => {
+test("does not treat a small delay as a stall", () => {
   const { loop, alarm } = newAlarm();
   alarm.ringAt(1_010);
   loop.nowMs += 25;

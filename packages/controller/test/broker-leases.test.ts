@@ -19,7 +19,7 @@ function setUp() {
 }
 
 describe("broker leases", () => {
-  test("silence ends a lease after the timeout, a broken stream after the grace", async () => {
+  test("a lease expires after the session timeout, or the grace period if disconnected", async () => {
     const { time, leases, expired } = setUp();
     leases.renew(1, 10);
     leases.renew(2, 11);
@@ -29,7 +29,7 @@ describe("broker leases", () => {
     expect(expired).toEqual(["2 disconnected at 1100", "1 silent at 3000"]);
   });
 
-  test("whoever is heard again in time keeps its lease", async () => {
+  test("a broker that reconnects in time keeps its lease", async () => {
     const { time, leases, expired } = setUp();
     leases.renew(1, 10);
     leases.disconnected(1);
@@ -39,7 +39,7 @@ describe("broker leases", () => {
     expect(expired).toEqual([]);
   });
 
-  test("a broken stream never prolongs what silence has nearly ended", async () => {
+  test("a disconnect never extends a lease", async () => {
     const { time, leases, expired } = setUp();
     leases.renew(1, 10);
     await time.runFor(2_950);
@@ -48,7 +48,7 @@ describe("broker leases", () => {
     expect(expired).toEqual(["1 disconnected at 3000"]);
   });
 
-  test("the time that this process was stalled does not count (B40)", async () => {
+  test("the time during which the controller was stalled does not count (B40)", async () => {
     const { time, leases, expired } = setUp();
     for (const id of [1, 2, 3]) leases.renew(id, id);
     await time.runFor(1_000);
@@ -59,7 +59,7 @@ describe("broker leases", () => {
     expect(expired).toHaveLength(3);
   });
 
-  test("neither does it within the grace", async () => {
+  test("a stall does not count towards the grace period either", async () => {
     const { time, leases, expired } = setUp();
     leases.renew(1, 10);
     leases.disconnected(1);
@@ -69,7 +69,7 @@ describe("broker leases", () => {
     expect(expired).toEqual([]);
   });
 
-  test("whoever was heard after the stall gets nothing on top", async () => {
+  test("a lease renewed after the stall is not extended", async () => {
     const { time, leases, expired } = setUp();
     leases.renew(1, 10);
     time.stall(60_000);
@@ -78,7 +78,7 @@ describe("broker leases", () => {
     expect(expired).toEqual(["1 silent at 63000"]);
   });
 
-  test("a stopped controller fences nobody", async () => {
+  test("no lease expires after stop", async () => {
     const { time, leases, expired } = setUp();
     leases.renew(1, 10);
     leases.stop();

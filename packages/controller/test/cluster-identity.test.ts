@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { nextIdentityStep } from "../src/quorum/cluster-identity.ts";
 
-/** `answers`: "2=- 3=X", a dash for a voter that knows none. */
+/** `answers` has the form "2=- 3=X", where a dash means that the voter has no cluster id. */
 function step(nodeId: number, voters: readonly number[], answers = "") {
   const pairs = answers.split(" ").filter((pair) => pair !== "");
   const heard = new Map(
@@ -18,25 +18,38 @@ const take = { kind: "take", clusterId: "X" };
 const wait = (reason: string) => ({ kind: "wait", reason });
 
 test.each([
-  ["a lone voter draws", step(1, [1]), draw],
-  ["the lowest draws when all others know none", step(1, [1, 2, 3], "2=- 3=-"), draw],
+  ["a single voter generates the id", step(1, [1]), draw],
+  ["the lowest voter generates the id if no voter has one", step(1, [1, 2, 3], "2=- 3=-"), draw],
   [
-    "it does not while one is silent, which may be all that is left of a cluster",
+    "the lowest voter waits for an unreachable voter, which may hold an existing cluster",
     step(1, [1, 2, 3], "2=-"),
-    wait("controller 3 did not answer"),
+    wait("controller 3 did not respond"),
   ],
-  ["nobody else draws", step(2, [1, 2, 3], "1=- 3=-"), wait("controller 1 has not drawn one yet")],
-  ["who knows tells", step(2, [1, 2, 3], "1=X"), take],
-  ["also the lowest one, whose disk was replaced", step(1, [1, 2, 3], "2=- 3=X"), take],
-  ["a broker takes the controllers'", step(7, [1, 2, 3], "2=X"), take],
-  ["a broker never draws", step(7, [1], "1=-"), wait("controller 1 has not drawn one yet")],
-  ["nobody there", step(7, [1, 2]), wait("controllers 1, 2 did not answer")],
   [
-    "two clusters",
+    "other voters wait for the lowest",
+    step(2, [1, 2, 3], "1=- 3=-"),
+    wait("controller 1 has not generated the cluster id yet"),
+  ],
+  ["a voter adopts another voter's id", step(2, [1, 2, 3], "1=X"), take],
+  ["the lowest voter adopts an id after a disk replacement", step(1, [1, 2, 3], "2=- 3=X"), take],
+  ["a broker adopts the controllers' id", step(7, [1, 2, 3], "2=X"), take],
+  [
+    "a broker never generates an id",
+    step(7, [1], "1=-"),
+    wait("controller 1 has not generated the cluster id yet"),
+  ],
+  [
+    "a broker waits if no voter responds",
+    step(7, [1, 2]),
+    wait("controllers 1, 2 did not respond"),
+  ],
+  [
+    "two different ids are a conflict",
     step(1, [1, 2, 3], "2=X 3=Y"),
     {
       kind: "conflict",
-      reason: "the controllers are of two clusters: node 2 belongs to cluster X, node 3 to Y",
+      reason:
+        "the controllers belong to different clusters: node 2 belongs to cluster X, node 3 to Y",
     },
   ],
 ])("%s", (_, found, expected) => expect(found).toEqual(expected));

@@ -35,20 +35,20 @@ async function followers(world: World): Promise<Node[]> {
 }
 
 describe("a quorum of controllers", () => {
-  test("elects, commits, and every node reaches the same image", async () => {
+  test("elects a leader, commits, and reaches the same image on every node", async () => {
     const world = await World.started();
     const reply = await submit(world, await world.active(), setConfig("7"));
     expect(reply).toMatchObject({ kind: "alterConfigs" });
     await world.time.runUntil(() => world.nodes.every((node) => configOf(node) === "7"));
   });
 
-  test("one controller alone is a quorum", async () => {
+  test("works with a single controller", async () => {
     const world = await World.started({ controllers: 1 });
     await submit(world, world.node(1), setConfig("7"));
     expect(configOf(world.node(1))).toBe("7");
   });
 
-  test("others answer NOT_CONTROLLER and name the active one", async () => {
+  test("returns NOT_CONTROLLER with the leader's id on a follower", async () => {
     const world = await World.started();
     const active = await world.active();
     const [follower] = await followers(world);
@@ -57,7 +57,7 @@ describe("a quorum of controllers", () => {
     expect(reply).toMatchObject({ error: "NOT_CONTROLLER", controllerId: active.id });
   });
 
-  test("commands pipeline: each is planned on what those before will have done", async () => {
+  test("plans each command on top of the uncommitted ones before it", async () => {
     const world = await World.started();
     const { controller } = await world.active();
     const broker = await liveBroker(world, 1);
@@ -71,7 +71,7 @@ describe("a quorum of controllers", () => {
     expect(broker.connected).toBe(true);
   });
 
-  test("survives the crash of its leader, which comes back and catches up", async () => {
+  test("survives a leader crash, and the old leader catches up after a restart", async () => {
     const world = await World.started();
     await commitMany(world, 20);
     const old = await world.active();
@@ -84,13 +84,13 @@ describe("a quorum of controllers", () => {
     await world.time.runUntil(() => configOf(old) === "99");
   });
 
-  test("loses nothing acknowledged when all crash at once, many times over", async () => {
+  test("loses no acknowledged change when all nodes crash repeatedly", async () => {
     const world = await World.started({ seed: 3, config: { snapshotIntervalEntries: 25 } });
     for (let round = 1; round <= 6; round++) {
       const active = await world.active();
       await commitMany(world, 15);
       await submit(world, active, setConfig(`${round * 100}`));
-      void active.controller.submit(setConfig(`${round * 100 + 1}`)); // may be lost, or not
+      void active.controller.submit(setConfig(`${round * 100 + 1}`)); // This may be lost.
       await world.time.runFor(round / 10);
       for (const node of world.nodes) node.crash();
       for (const node of world.nodes) await node.start();
@@ -101,7 +101,7 @@ describe("a quorum of controllers", () => {
     expect(world.nodes.every((node) => node.failure === null)).toBe(true);
   });
 
-  test("a disk that fails ends its controller, while another write hangs (I26)", async () => {
+  test("stops a controller on a disk error even while another write hangs (I26)", async () => {
     const world = await World.started({ config: { snapshotIntervalEntries: 10 } });
     const broker = await liveBroker(world, 1);
     const active = await world.active();
@@ -117,10 +117,10 @@ describe("a quorum of controllers", () => {
     expect(broker.connected).toBe(false);
   });
 
-  test("a lost leadership leaves open commands in doubt, not done, not refused (I19)", async () => {
+  test("reports an unknown outcome for pending commands when leadership is lost (I19)", async () => {
     const world = await World.started();
     const active = await world.active();
-    world.cut(active.id);
+    world.isolate(active.id);
     const reply = await submit(world, active, setConfig("7"));
     expect(reply).toMatchObject({ error: "REQUEST_TIMED_OUT" });
     expect(active.controller.isActive).toBe(false);
@@ -129,7 +129,7 @@ describe("a quorum of controllers", () => {
     await world.commitsAgree();
   });
 
-  test("a follower that missed much is brought up by a snapshot", async () => {
+  test("sends a snapshot to a follower that is far behind", async () => {
     const world = await World.started({ config: { snapshotIntervalEntries: 20 } });
     const [lagging] = await followers(world);
     lagging?.crash();
@@ -141,7 +141,7 @@ describe("a quorum of controllers", () => {
     await world.commitsAgree();
   });
 
-  test("a replaced disk is a new directory, which does not vote (I14, B22)", async () => {
+  test("does not count a node with a replaced disk as a voter (I14, B22)", async () => {
     const world = await World.started();
     await commitMany(world, 5);
     const [replaced, other] = await followers(world);
@@ -154,7 +154,7 @@ describe("a quorum of controllers", () => {
     expect(description).toMatchObject({ leaderId: active.id });
     await world.time.runFor(500);
     (other as Node).crash();
-    // Two nodes are up, but one of them is nobody's voter.
+    // Two nodes are up, but one of them is not a voter.
     await world.time.runUntil(() => !active.controller.isActive);
     await world.time.runFor(2_000);
     expect(world.nodes.filter((node) => node.running && node.controller.isActive)).toEqual([]);
@@ -162,16 +162,18 @@ describe("a quorum of controllers", () => {
     await world.active();
   });
 
-  test("a damaged log is repaired by the leader, and then votes again (I13, B41)", async () => {
+  test("repairs a corrupt log from the leader, after which the node votes (I13, B41)", async () => {
     const world = await World.started();
     await commitMany(world, 30);
-    const [damaged, other] = await followers(world);
+    const [corrupted, other] = await followers(world);
     await world.commitsAgree();
-    (damaged as Node).crash();
-    (damaged as Node).place.loseKeys({ from: entryKey(5), end: entryKey(20) });
-    await (damaged as Node).start();
-    expect((damaged as Node).facts.join("\n")).toMatch(/damaged.*entry 5 of/);
-    await world.time.runUntil(() => (damaged as Node).facts.join("\n").includes("votes again"));
+    (corrupted as Node).crash();
+    (corrupted as Node).place.loseKeys({ from: entryKey(5), end: entryKey(20) });
+    await (corrupted as Node).start();
+    expect((corrupted as Node).logLines.join("\n")).toMatch(/corrupt.*entry 5 of/);
+    await world.time.runUntil(() =>
+      (corrupted as Node).logLines.join("\n").includes("can vote again"),
+    );
     (other as Node).crash();
     await commitMany(world, 3);
     const active = await world.active();
@@ -181,7 +183,7 @@ describe("a quorum of controllers", () => {
     await world.commitsAgree();
   });
 
-  test("describes itself to whoever asks the active controller", async () => {
+  test("is described by the active controller", async () => {
     const world = await World.started();
     await commitMany(world, 5);
     await world.time.runFor(200);
@@ -194,13 +196,13 @@ describe("a quorum of controllers", () => {
     for (const { lastCaughtUpMs } of description.voters) expect(lastCaughtUpMs).toBeLessThan(200);
   });
 
-  test("two worlds of one seed do the same", async () => {
+  test("is deterministic for a seed", async () => {
     const run = async (): Promise<string> => {
       const world = await World.started({ seed: 5 });
       await commitMany(world, 10);
       (await world.active()).crash();
       await commitMany(world, 10);
-      return world.nodes.map((node) => node.facts.join("\n")).join("\n\n");
+      return world.nodes.map((node) => node.logLines.join("\n")).join("\n\n");
     };
     expect(await run()).toBe(await run());
   });
@@ -230,7 +232,7 @@ async function liveBroker(world: World, id: NodeId): Promise<TestBroker> {
 }
 
 describe("the planner", () => {
-  test("too much in flight is throttled, and what was taken commits", async () => {
+  test("throttles commands above the in-flight limit and commits the accepted ones", async () => {
     const world = await World.started();
     const { controller } = await world.active();
     const replies = Array.from({ length: commandsInFlightMax + 10 }, (_, i) =>
@@ -243,7 +245,7 @@ describe("the planner", () => {
     expect(configOf(await world.active())).toBe(`${commandsInFlightMax}`);
   });
 
-  test("a change too large for one entry is refused, and the next one goes on (B23)", async () => {
+  test("rejects a change that is too large for one entry and keeps working (B23)", async () => {
     const world = await World.started();
     const active = await world.active();
     await liveBroker(world, 1);
@@ -268,26 +270,26 @@ describe("the planner", () => {
     await world.commitsAgree();
   });
 
-  test("a broker's life is decided by its session alone", async () => {
+  test("rejects broker lifecycle commands from outside a session", async () => {
     const world = await World.started();
     const fence: Command = { kind: "fenceBroker", brokerId: 1, brokerEpoch: 1 };
     const reply = await submit(world, await world.active(), fence);
     expect(reply).toMatchObject({ error: "INVALID_REQUEST" });
   });
 
-  test("an answer without a change is confirmed by the quorum (B35, I12)", async () => {
+  test("confirms leadership before replying to a command without records (B35, I12)", async () => {
     const world = await World.started();
     const active = await world.active();
     await submit(world, active, setConfig("7"));
-    world.cut(active.id);
-    // The same again changes nothing, but this controller may not lead any more.
+    world.isolate(active.id);
+    // The repeated command changes nothing, but this controller may no longer be the leader.
     const reply = await submit(world, active, setConfig("7"));
     expect(reply).toMatchObject({ error: "NOT_CONTROLLER" });
   });
 });
 
-describe("office", () => {
-  test("a controller acts only once it has replayed its predecessors' log (B24)", async () => {
+describe("leadership", () => {
+  test("a controller becomes active only after replaying all earlier terms (B24)", async () => {
     const world = await World.started();
     for (let value = 1; value <= 20; value++) {
       const active = await world.active();
@@ -299,16 +301,16 @@ describe("office", () => {
     }
   });
 
-  test("also when that log is longer than a page of committed entries (B24, B43)", async () => {
+  test("a new leader replays a log longer than one page before it is active (B24, B43)", async () => {
     const world = await World.started();
     await commitMany(world, 350);
     for (const node of world.nodes) node.crash();
     for (const node of world.nodes) await node.start();
-    // None of them knows how much is committed, so all of it is handed out once one leads.
+    // No node knows the commit index, so the whole log is delivered after the election.
     expect(configOf(await world.active())).toBe("349");
   });
 
-  test("whoever stops hands leadership on, faster than an election would", async () => {
+  test("a stopping leader hands over faster than an election timeout", async () => {
     const world = await World.started();
     await commitMany(world, 5);
     await world.time.runFor(100);

@@ -15,14 +15,14 @@ function valueOf(world: World, id: number): number {
   return Number(configs?.values.get("log.retention.ms") ?? 0);
 }
 
-/** A client that counts up; a crash, a restart or a cut now and then. */
+/** Writes increasing values while nodes randomly crash, restart and get partitioned. */
 async function run(seed: number): Promise<{ acknowledged: number; events: string }> {
   const rng = new Prng(seed);
   const world = await World.started({ seed, config: { snapshotIntervalEntries: 15 } });
   const events: string[] = [];
   let acknowledged = 0;
   for (let value = 1; value <= 120; value++) {
-    await misfortune(world, rng, events);
+    await injectFault(world, rng, events);
     for (const node of world.nodes.filter((each) => each.running)) {
       const before = value;
       node.controller.submit(setValue(value)).then(
@@ -47,7 +47,7 @@ async function run(seed: number): Promise<{ acknowledged: number; events: string
   return { acknowledged, events: events.join("\n") };
 }
 
-async function misfortune(world: World, rng: Prng, events: string[]): Promise<void> {
+async function injectFault(world: World, rng: Prng, events: string[]): Promise<void> {
   const node = world.node(1 + randomBelow(rng, 3));
   switch (randomBelow(rng, 12)) {
     case 0:
@@ -61,9 +61,9 @@ async function misfortune(world: World, rng: Prng, events: string[]): Promise<vo
       if (!node.running) await node.start();
       return;
     case 4:
-      events.push(`cut ${node.id}`);
-      world.heal(); // one at a time, or nothing would ever get done
-      world.cut(node.id);
+      events.push(`isolate ${node.id}`);
+      world.heal(); // Isolate one node at a time, so that the quorum can make progress.
+      world.isolate(node.id);
       return;
     case 5:
     case 8:
@@ -76,17 +76,17 @@ async function misfortune(world: World, rng: Prng, events: string[]): Promise<vo
       for (const each of world.nodes) await each.start();
       return;
     case 7:
-      await damage(world, node, rng);
+      await corruptDisk(world, node, rng);
       return;
     default:
   }
 }
 
 /**
- * A disk fault, but only where the quorum is promised to survive it: one unproven log at a time.
+ * Corrupts a node's disk, unless another log is still unrepaired. The quorum tolerates only one.
  */
-async function damage(world: World, node: Node, rng: Prng): Promise<void> {
-  if (world.nodes.some(isUnproven)) return;
+async function corruptDisk(world: World, node: Node, rng: Prng): Promise<void> {
+  if (world.nodes.some(isUnrepaired)) return;
   if (node.running) node.crash();
   const from = 1 + randomBelow(rng, 100);
   const kinds = [
@@ -99,12 +99,12 @@ async function damage(world: World, node: Node, rng: Prng): Promise<void> {
   await node.start();
 }
 
-function isUnproven({ facts }: Node): boolean {
-  const count = (part: string) => facts.filter((fact) => fact.includes(part)).length;
-  return count("the Raft log is damaged") > count("votes again");
+function isUnrepaired({ logLines }: Node): boolean {
+  const count = (part: string) => logLines.filter((line) => line.includes(part)).length;
+  return count("The Raft log is corrupt") > count("can vote again");
 }
 
-describe("crashes, power cuts, damage and partitions lose nothing acknowledged (B41)", () => {
+describe("crashes, power loss, corruption and partitions lose no acknowledged change (B41)", () => {
   for (let seed = 1; seed <= 12; seed++) {
     test(`seed ${seed}`, async () => {
       const { acknowledged } = await run(seed);

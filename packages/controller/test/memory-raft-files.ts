@@ -2,7 +2,7 @@ import { crc32c, randomBelow, type Rng } from "@sordini/base";
 import type { RaftFiles } from "../src/raft-store/raft-files.ts";
 import { decodeState, type StoreState } from "../src/raft-store/store-state.ts";
 
-/** What survives a crash: a write that is not yet synced may be there, or not, or half. */
+/** In-memory RaftFiles. In a crash, an unsynced write may be kept, lost, or partly written. */
 export class MemoryRaftFiles implements RaftFiles {
   readonly durable = new Map<string, Uint8Array>();
   readonly #rng: Rng;
@@ -47,19 +47,21 @@ export class MemoryRaftFiles implements RaftFiles {
     // Nothing is held open.
   }
 
-  /** The newest slot that is synced. */
+  /** Returns the state in the newest synced slot. */
   newestState(): StoreState {
     const slots = [...this.durable].filter(([name]) => name.startsWith("raft-state-"));
     const states = slots.map(([, bytes]) => decodeState(bytes, crc32c));
     return states.sort((a, b) => b.generation - a.generation)[0] as StoreState;
   }
 
-  /** A slot is one sector: all of it or nothing. A snapshot may also be cut short. */
+  /**
+   * A slot is one sector, so it is written completely or not at all. A snapshot may be truncated.
+   */
   crash(): void {
     for (const [name, bytes] of this.#unsynced) {
-      const luck = randomBelow(this.#rng, 3);
-      if (luck === 0) this.durable.set(name, bytes);
-      if (luck === 1 && name.startsWith("snapshot")) {
+      const outcome = randomBelow(this.#rng, 3);
+      if (outcome === 0) this.durable.set(name, bytes);
+      if (outcome === 1 && name.startsWith("snapshot")) {
         this.durable.set(name, bytes.subarray(0, randomBelow(this.#rng, bytes.length)));
       }
     }

@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { TestBroker } from "./test-broker.ts";
 import { type Node, resolved, World } from "./world.ts";
 
-// Two versions of Sordini in one cluster: the older one reads metadata.version up to 1, the newer
-// one up to 2.
+// These tests mix two releases in one cluster. The older supports metadata.version 1, and the newer
+// supports up to 2.
 
 function finalize(world: World, { controller }: Node, level = 0) {
   return resolved(world.time, controller.submit({ kind: "finalizeMetadataVersion", level }));
@@ -18,7 +18,7 @@ async function restart(world: World, node: Node, supportedLevel: number): Promis
   await world.time.runFor(1_000);
 }
 
-/** Until it is registered, or refused. */
+/** Connects the broker and waits until it is registered or rejected. */
 async function connect(world: World, broker: TestBroker, supportedLevel?: number): Promise<void> {
   const changes = supportedLevel === undefined ? {} : { supportedLevel };
   broker.connect(await world.active(), changes);
@@ -29,7 +29,7 @@ function levels(world: World): number[] {
   return world.nodes.map(({ controller }) => metadataVersionOf(controller.image));
 }
 
-test("a new cluster begins at the newest level that its controllers read", async () => {
+test("a new cluster starts at the newest level that its controllers support", async () => {
   const world = await World.started({ supportedLevel: 2 });
   await world.time.runUntil(() => levels(world).every((level) => level === 2));
 });
@@ -40,20 +40,20 @@ test("a cluster is upgraded node by node, and then finalized", async () => {
   expect(await finalize(world, await world.active())).toMatchObject({ level: 1 });
 
   for (const id of [1, 2]) await restart(world, world.node(id), 2);
-  // The old one is the last: whoever leads now says that somebody is behind.
+  // Controller 3 is not upgraded yet, so finalizing must fail.
   const early = await finalize(world, await world.active(), 2);
   expect(early).toMatchObject({ error: "INVALID_UPDATE_VERSION" });
-  expect(early).toMatchObject({ message: expect.stringMatching(/controller 3 .*up to 1, not 2/) });
+  expect(early).toMatchObject({ message: expect.stringMatching(/Controller 3 .*up to 1, not 2/) });
 
   await restart(world, world.node(3), 2);
   const late = await finalize(world, await world.active());
-  expect(late).toMatchObject({ message: expect.stringMatching(/broker 1 .*up to 1, not 2/) });
+  expect(late).toMatchObject({ message: expect.stringMatching(/Broker 1 .*up to 1, not 2/) });
   await connect(world, new TestBroker(1, 2), 2);
   expect(await finalize(world, await world.active())).toMatchObject({ level: 2 });
   await world.time.runUntil(() => levels(world).every((level) => level === 2));
 });
 
-test("whoever is too old for the finalized level is refused, and told why", async () => {
+test("a node that does not support the finalized level is refused with the reason", async () => {
   const world = await World.started({ supportedLevel: 2 });
   await world.time.runUntil(() => levels(world).every((level) => level === 2));
   const broker = new TestBroker(4);
@@ -61,15 +61,15 @@ test("whoever is too old for the finalized level is refused, and told why", asyn
   expect(broker.rejections).toMatchObject([
     {
       error: "UNSUPPORTED_VERSION",
-      message: expect.stringContaining("broker 4 reads metadata.version up to 1"),
+      message: expect.stringContaining("Broker 4 supports metadata.version up to 1"),
     },
   ]);
   const old = world.nodes.find((node) => !node.controller.isActive) as Node;
   await restart(world, old, 1);
-  expect(String(old.failure)).toContain("this controller reads up to 1: run a newer Sordini here");
+  expect(String(old.failure)).toContain("this controller supports up to 1: upgrade it");
 });
 
-test("a voter that is down may be old: it has to be heard of first", async () => {
+test("finalizing fails while a voter has not reported its level", async () => {
   const world = await World.started();
   for (const node of world.nodes) node.crash();
   for (const node of world.nodes.slice(0, 2)) {
@@ -77,6 +77,6 @@ test("a voter that is down may be old: it has to be heard of first", async () =>
     await node.start();
   }
   expect(await finalize(world, await world.active())).toMatchObject({
-    message: expect.stringContaining("controller 3 does not say which metadata.version it reads"),
+    message: expect.stringContaining("Controller 3 has not reported its metadata.version"),
   });
 });

@@ -24,13 +24,13 @@ function many(count: number): NewTopic[] {
   return Array.from({ length: count }, (_, i) => topic(`t${i}`));
 }
 
-/** Topics with so many partitions; the id of each is its name and "-id". */
-function imageOf(widths: Readonly<Record<string, number>>): Image {
+/** Builds topics with the given partition counts. Each topic's id is its name plus "-id". */
+function imageOf(partitionCounts: Readonly<Record<string, number>>): Image {
   let image = emptyImage;
-  for (const [name, width] of Object.entries(widths)) {
+  for (const [name, count] of Object.entries(partitionCounts)) {
     const topicId = `${name}-id`;
     image = replay(image, { kind: "topic", v: 1, topicId, name, internal: false });
-    for (let partition = 0; partition < width; partition++) {
+    for (let partition = 0; partition < count; partition++) {
       const state = { replicas: [1], isr: [1], leader: 1, leaderEpoch: 0, partitionEpoch: 0 };
       image = replay(image, { kind: "partition", v: 1, topicId, partition, ...state });
     }
@@ -38,7 +38,7 @@ function imageOf(widths: Readonly<Record<string, number>>): Image {
   return image;
 }
 
-/** Answers what `submit` would, and the sizes of the parts; the part numbered `fails` is lost. */
+/** Submits a command and returns the reply and the part sizes. Part number `fails` is refused. */
 async function run(command: Command, { fails = -1, image = emptyImage } = {}) {
   const sizes: number[] = [];
   const submit = async (part: Command): Promise<CommandReply | Redirect> => {
@@ -65,28 +65,28 @@ async function run(command: Command, { fails = -1, image = emptyImage } = {}) {
   return { sizes, names, reply };
 }
 
-describe("a request that names many topics", () => {
-  test("is several entries, and answered as one, in order", async () => {
+describe("a request for many topics", () => {
+  test("is committed in several entries and gets one reply in request order", async () => {
     const topics = many(600);
     const { sizes, names } = await run(create(topics));
     expect(sizes).toEqual([250, 250, 100]);
     expect(names).toEqual(topics.map(({ name }) => name));
   });
 
-  test("has parts of so many partitions; one topic is never cut", async () => {
+  test("is split by partition count, but never within a topic", async () => {
     const topics = [topic("a", 300), topic("b", 200), topic("c", 1), topic("d", 3_000), topic("e")];
     expect((await run(create(topics))).sizes).toEqual([2, 1, 1, 1]);
     const byDefault = Array.from({ length: 12 }, (_, i) => topic(`t${i}`, -1));
     expect((await run(create(byDefault))).sizes).toEqual([5, 5, 2]);
   });
 
-  test("goes as one where only the whole tells what is wrong", async () => {
+  test("is not split if it has an error that is only visible in the whole", async () => {
     expect((await run(create([...many(600), topic("t0")]))).sizes).toEqual([601]);
     expect((await run(create([topic("a", 9_000), topic("b", 9_000)]))).sizes).toEqual([2]);
     expect((await run(create([topic("a", Number.NaN), topic("b")]))).sizes).toEqual([2]);
   });
 
-  test("is deleted in parts, too", async () => {
+  test("is also split when deleting", async () => {
     const names = many(600).map(({ name }) => name);
     const deleted = await run({ kind: "deleteTopics", names, topicIds: [] });
     expect([deleted.sizes, deleted.names]).toEqual([[250, 250, 100], names]);
@@ -94,7 +94,7 @@ describe("a request that names many topics", () => {
     expect(twice.sizes).toEqual([601]);
   });
 
-  test("is deleted in parts of so many partitions, by names and by ids", async () => {
+  test("is split by partition count when deleting by name and by id", async () => {
     const image = imageOf({ a: 300, b: 200, c: 1, d: 3_000, e: 1 });
     const command = { kind: "deleteTopics", names: ["a", "b", "c"], topicIds: ["d-id", "e-id"] };
     const { sizes, names } = await run(command as Command, { image });
@@ -106,21 +106,21 @@ describe("a request that names many topics", () => {
     expect((await run(twice, { image })).sizes).toEqual([3]);
   });
 
-  test("is in doubt when a later part was not taken, never denied (B35)", async () => {
+  test("times out instead of being refused if a later part fails (B35)", async () => {
     const denied = await run(create(many(600)), { fails: 0 });
     expect(denied.reply).toMatchObject({ error: "NOT_CONTROLLER", controllerId: 2 });
     const doubt = await run(create(many(600)), { fails: 1 });
     expect(doubt.reply).toMatchObject({
       error: "REQUEST_TIMED_OUT",
       message: expect.stringMatching(
-        /^the first part of the request took effect, .*: another one$/,
+        /^Only the first part of the request took effect\. .*: another one$/,
       ),
     });
   });
 });
 
 describe("elections", () => {
-  /** Answers as a plan that finds `needed` partitions to elect leaders of. */
+  /** Submits an election to a fake planner for which `needed` partitions need a new leader. */
   async function elect(partitions: readonly number[] | null, needed = 0) {
     const sizes: number[] = [];
     let left = needed;
@@ -147,12 +147,12 @@ describe("elections", () => {
     return { sizes, results: "results" in reply ? reply.results.length : reply };
   }
 
-  test("wherever they are needed go on until a plan finds fewer than it has room for", async () => {
+  test("of all partitions are repeated until a plan is not full", async () => {
     expect(await elect(null, 2_500)).toEqual({ sizes: [1_000, 1_000, 500], results: 2_500 });
     expect(await elect(null)).toEqual({ sizes: [0], results: 0 });
   });
 
-  test("of named partitions are several entries, and answered as one", async () => {
+  test("of listed partitions are split into several entries with one reply", async () => {
     const named = Array.from({ length: 2_001 }, (_, i) => i);
     expect(await elect(named)).toEqual({ sizes: [1_000, 1_000, 1], results: 2_001 });
     expect(await elect([])).toEqual({ sizes: [0], results: 0 });

@@ -11,9 +11,9 @@ import { expect, test } from "vitest";
 import type { ProposeResult } from "../src/raft-node/pending-requests.ts";
 import { Planner } from "../src/plan/planner.ts";
 
-/** A planner whose turns and whose log go on when the test says so. */
-class Bench {
-  readonly turns: (() => void)[] = [];
+/** A planner whose event-loop ticks and commits are controlled by the test. */
+class Harness {
+  readonly ticks: (() => void)[] = [];
   readonly proposed: { readonly names: string[]; readonly done: (r: ProposeResult) => void }[] = [];
   readonly planner = new Planner({
     nodeId: 1,
@@ -28,15 +28,15 @@ class Bench {
       readIndex: async () => ({ outcome: "ready" }),
     },
     committed: () => oneBroker,
-    timers: { soon: (callback) => void this.turns.push(callback) },
+    timers: { soon: (callback) => void this.ticks.push(callback) },
   });
 
-  /** How many turns it takes until nobody wants another one. */
+  /** Runs ticks until none is scheduled, and returns their number. */
   async run(): Promise<number> {
     let count = 0;
     for (;;) {
       await settled();
-      const next = this.turns.shift();
+      const next = this.ticks.shift();
       if (next === undefined) return count;
       next();
       count += 1;
@@ -68,16 +68,16 @@ function create(name: string, partitions = 1): Command {
   return { kind: "createTopics", topics: [topic], validateOnly: false };
 }
 
-test("a wide command is planned in turns, and what comes behind it upon it", async () => {
-  const bench = new Bench();
-  const { planner, proposed } = bench;
+test("a large command is planned over several ticks, and later commands build on it", async () => {
+  const harness = new Harness();
+  const { planner, proposed } = harness;
   void planner.submit(create("before"));
-  void planner.submit(create("wide", partitionsPerPlanMax));
-  const again = planner.submit(create("wide"));
-  void planner.submit(create("behind"));
-  expect(bench.names).toEqual(["before"]);
-  expect(await bench.run()).toBeGreaterThan(5);
-  expect(bench.names).toEqual(["before", "wide", "behind"]);
+  void planner.submit(create("large", partitionsPerPlanMax));
+  const again = planner.submit(create("large"));
+  void planner.submit(create("after"));
+  expect(harness.names).toEqual(["before"]);
+  expect(await harness.run()).toBeGreaterThan(5);
+  expect(harness.names).toEqual(["before", "large", "after"]);
   for (const [index, { done }] of proposed.entries()) done({ outcome: "committed", index });
   expect(await again).toMatchObject({ topics: [{ error: "TOPIC_ALREADY_EXISTS" }] });
 });

@@ -50,11 +50,11 @@ const addressed: readonly Addressed[] = messages.flatMap((message) =>
 );
 
 describe("the codec of Raft messages", () => {
-  test("every message comes back as it was", () => {
+  test("round-trips every message", () => {
     for (const each of addressed) expect(decodeMessage(encodeMessage(each))).toEqual(each);
   });
 
-  test("a message cut short anywhere, or too long, is malformed", () => {
+  test("rejects a truncated message and one with trailing bytes", () => {
     for (const each of addressed) {
       const bytes = encodeMessage(each);
       for (let end = 0; end < bytes.length; end++) {
@@ -64,8 +64,8 @@ describe("the codec of Raft messages", () => {
     }
   });
 
-  test("damaged and random bytes are decoded or malformed, nothing else", () => {
-    const damaged = property(
+  test("either decodes corrupt or random bytes, or throws MalformedError", () => {
+    const corrupted = property(
       constantFrom(...addressed),
       integer({ min: 0, max: 200 }),
       integer({ min: 0, max: 255 }),
@@ -75,11 +75,11 @@ describe("the codec of Raft messages", () => {
         decodeOrMalformed(bytes);
       },
     );
-    assert(damaged, { numRuns: 2_000 });
+    assert(corrupted, { numRuns: 2_000 });
     assert(property(uint8Array({ maxLength: 200 }), decodeOrMalformed), { numRuns: 2_000 });
   });
 
-  test("the terms of entries never fall, and never exceed the leader's", () => {
+  test("rejects entry terms that decrease or exceed the leader's term", () => {
     const append = (terms: number[]): Uint8Array =>
       encodeMessage({
         to: voters[0] as Voter,

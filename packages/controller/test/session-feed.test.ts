@@ -15,25 +15,25 @@ function imageOf(settings: { readonly count: number; readonly valueLength: numbe
   return image;
 }
 
-/** What a new broker is sent of `image`, turn by turn of the event loop. */
-function sentInTurns(image: Image): readonly (readonly SnapshotPart[])[] {
-  const turns: (() => void)[] = [];
+/** Returns the snapshot parts that a new broker receives, grouped by event-loop tick. */
+function partsByTick(image: Image): readonly (readonly SnapshotPart[])[] {
+  const ticks: (() => void)[] = [];
   let sent: SnapshotPart[] = [];
   const feed = new SessionFeed({
     sink: { snapshot: (part) => sent.push(part) > 0, entries: () => true },
     next: 0,
     committed: () => ({ log: new EntryLog(10, []), applied: 10, image }),
-    soon: (callback) => void turns.push(callback),
+    soon: (callback) => void ticks.push(callback),
   });
   feed.pump();
-  const sentInTurns = [sent];
-  for (let next = turns.shift(); next !== undefined; next = turns.shift()) {
+  const partsByTick = [sent];
+  for (let next = ticks.shift(); next !== undefined; next = ticks.shift()) {
     sent = [];
     next();
-    feed.pump(); // something was committed in the same turn
-    sentInTurns.push(sent);
+    feed.pump(); // This simulates a commit in the same tick.
+    partsByTick.push(sent);
   }
-  return sentInTurns;
+  return partsByTick;
 }
 
 function checkWhole(parts: readonly SnapshotPart[], image: Image): void {
@@ -42,9 +42,9 @@ function checkWhole(parts: readonly SnapshotPart[], image: Image): void {
   expect([...whole.configs.keys()].sort()).toEqual([...image.configs.keys()].sort());
 }
 
-test("large records make more parts, not larger ones, and all of them the image (B23)", () => {
+test("large records produce more parts rather than larger ones (B23)", () => {
   const image = imageOf({ count: 500, valueLength: 32_000 });
-  const parts = sentInTurns(image).flat();
+  const parts = partsByTick(image).flat();
   expect(parts.length).toBeGreaterThan(3);
   for (const { records } of parts) {
     expect(records.length).toBeLessThan(snapshotParts.bytesMax);
@@ -52,12 +52,12 @@ test("large records make more parts, not larger ones, and all of them the image 
   checkWhole(parts, image);
 });
 
-test("a large image is sent in many turns of the event loop, a part in each", () => {
+test("a large image is sent with one part per event-loop tick", () => {
   const image = imageOf({ count: 10_000, valueLength: 1 });
-  const turns = sentInTurns(image);
-  for (const parts of turns) expect(parts.length).toBeLessThanOrEqual(1);
-  for (const { records } of turns.flat()) {
+  const ticks = partsByTick(image);
+  for (const parts of ticks) expect(parts.length).toBeLessThanOrEqual(1);
+  for (const { records } of ticks.flat()) {
     expect(decodeRecords(records).length).toBeLessThanOrEqual(snapshotParts.recordsMax);
   }
-  checkWhole(turns.flat(), image);
+  checkWhole(ticks.flat(), image);
 });

@@ -3,15 +3,15 @@ import { describe, expect, test } from "vitest";
 import { TestBroker } from "./test-broker.ts";
 import { type Node, resolved, World } from "./world.ts";
 
-/** A registered, unfenced broker with a heartbeat every 500 ms for as long as it is connected. */
+/** Returns a registered, unfenced broker that sends a heartbeat every 500 ms. */
 async function liveBroker(world: World, id: number): Promise<TestBroker> {
   const broker = new TestBroker(id);
-  await bringToLife(world, broker);
-  beat(world, broker);
+  await registerAndUnfence(world, broker);
+  scheduleHeartbeats(world, broker);
   return broker;
 }
 
-async function bringToLife(world: World, broker: TestBroker): Promise<void> {
+async function registerAndUnfence(world: World, broker: TestBroker): Promise<void> {
   broker.connect(await world.active());
   const known = () => broker.image.brokers.get(broker.id)?.brokerEpoch === broker.brokerEpoch;
   await world.time.runUntil(() => broker.accepts > 0 && known());
@@ -19,10 +19,10 @@ async function bringToLife(world: World, broker: TestBroker): Promise<void> {
   await world.time.runUntil(() => broker.replies.at(-1)?.fenced === false);
 }
 
-function beat(world: World, broker: TestBroker): void {
+function scheduleHeartbeats(world: World, broker: TestBroker): void {
   world.time.schedule(500, () => {
     broker.heartbeat();
-    if (broker.beats) beat(world, broker);
+    if (broker.sendsHeartbeats) scheduleHeartbeats(world, broker);
   });
 }
 
@@ -56,11 +56,11 @@ function isFenced(node: Node, id: number): boolean | undefined {
 }
 
 describe("registration", () => {
-  test("a broker is fenced until it has applied its own registration, and asks", async () => {
+  test("a broker stays fenced until it has applied its registration and asks to be unfenced", async () => {
     const world = await World.started();
     const active = await world.active();
     const broker = new TestBroker(1);
-    broker.takes = false; // its transport is full after one push
+    broker.acceptsPushes = false; // Its transport is full after one push.
     broker.connect(active);
     await world.time.runUntil(() => broker.brokerEpoch > 0);
     broker.heartbeat({ metadataOffset: 1 });
@@ -80,13 +80,13 @@ describe("registration", () => {
     await world.time.runUntil(() => broker.replies.at(-1)?.fenced === false);
   });
 
-  test("a log that never rests keeps no restarted broker fenced (B40)", async () => {
+  test("a busy log does not keep a restarted broker fenced (B40)", async () => {
     const world = await World.started();
     const active = await world.active();
     const broker = new TestBroker(1);
     broker.connect(active);
     await world.time.runUntil(() => broker.image.brokers.has(1));
-    broker.takes = false; // it trails behind what is committed from now on
+    broker.acceptsPushes = false; // From now on, the broker lags behind the committed log.
     for (let value = 0; value < 50; value++) {
       const resource = { type: "cluster", name: "" } as const;
       const changes = [{ resource, key: "log.retention.ms", value: String(value) }];
@@ -98,7 +98,7 @@ describe("registration", () => {
     await world.time.runUntil(() => broker.replies.at(-1)?.fenced === false);
   });
 
-  test("only the active controller takes sessions; the others name it", async () => {
+  test("a follower redirects a session to the active controller", async () => {
     const world = await World.started();
     const active = await world.active();
     const other = world.nodes.find((node) => node !== active) as Node;
@@ -108,7 +108,7 @@ describe("registration", () => {
     expect(broker.rejections).toMatchObject([{ error: "NOT_CONTROLLER", controllerId: active.id }]);
   });
 
-  test("a broker of another cluster, or from the future, is refused", async () => {
+  test("a broker from another cluster or with uncommitted metadata is refused", async () => {
     const world = await World.started();
     const active = await world.active();
     const broker = new TestBroker(1);
@@ -120,7 +120,7 @@ describe("registration", () => {
     ]);
   });
 
-  test("directories that were registered in metadata that is lost are refused (B25)", async () => {
+  test("a broker whose epoch is unknown to the quorum is refused (B25)", async () => {
     const world = await World.started();
     const active = await world.active();
     const before = new TestBroker(1);
@@ -135,7 +135,7 @@ describe("registration", () => {
     await world.time.runUntil(() => before.brokerEpoch > 0);
   });
 
-  test("a broker that is far behind gets the image, then the log", async () => {
+  test("a broker that is far behind receives a snapshot and then the log", async () => {
     const { world, brokers } = await clusterOfThree({ config: { snapshotIntervalEntries: 3 } });
     const active = await world.active();
     await world.time.runUntil(() => !active.controller.image.brokers.get(3)?.fenced);
@@ -146,7 +146,7 @@ describe("registration", () => {
     expect([...late.image.topicIds.keys()]).toEqual(["t"]);
   });
 
-  test("a broker that lacks nothing is told so at once", async () => {
+  test("a broker that is up to date receives the high watermark immediately", async () => {
     const { world, brokers } = await clusterOfThree();
     await world.time.runFor(100);
     brokers[0].disconnect();
@@ -163,12 +163,12 @@ describe("registration", () => {
   });
 });
 
-describe("the end of a broker", () => {
-  test("a broken stream is a hint: after the grace others lead", async () => {
+describe("fencing", () => {
+  test("a disconnected broker is fenced after the grace period", async () => {
     const { world, brokers } = await clusterOfThree();
     const active = await world.active();
     expect(new Set(leadersOf(active))).toEqual(new Set([1, 2, 3]));
-    brokers[0].beats = false;
+    brokers[0].sendsHeartbeats = false;
     brokers[0].disconnect();
     const before = world.time.monotonicMs();
     await world.time.runUntil(() => !leadersOf(active).includes(1));
@@ -178,10 +178,10 @@ describe("the end of a broker", () => {
     expect(partitions(active).every(({ isr }) => !isr.includes(1))).toBe(true);
   });
 
-  test("a broken stream, and nothing listens at its address: others lead at once", async () => {
+  test("a disconnected broker whose port refuses connections is fenced immediately", async () => {
     const { world, brokers } = await clusterOfThree();
     const active = await world.active();
-    brokers[0].beats = false;
+    brokers[0].sendsHeartbeats = false;
     brokers[0].disconnect();
     world.refusing.add(brokers[0].port);
     const before = world.time.monotonicMs();
@@ -190,28 +190,30 @@ describe("the end of a broker", () => {
   });
 
   test.each([
-    ["that was killed is worth a warning", false, 1],
-    ["that had asked to stop is none", true, 0],
-  ])("a broker %s", async (_, asksToStop, warnings) => {
+    ["that was killed causes a warning", false, 1],
+    ["in controlled shutdown causes no warning", true, 0],
+  ])("a broker %s", async (_, wantsShutdown, warnings) => {
     const { world, brokers } = await clusterOfThree();
     const active = await world.active();
     const [{ id: brokerId, port }] = brokers;
-    if (asksToStop) {
+    if (wantsShutdown) {
       brokers[0].heartbeat({ wantsShutdown: true });
       const { controller } = active;
       await world.time.runUntil(
         () => controller.image.brokers.get(brokerId)?.inControlledShutdown === true,
       );
     }
-    brokers[0].beats = false;
+    brokers[0].sendsHeartbeats = false;
     brokers[0].disconnect();
     world.refusing.add(port);
     await world.time.runUntil(() => isFenced(active, brokerId) === true);
-    const told = active.warnings.filter((fact) => fact === "a broker's session is over");
-    expect(told.length).toBe(warnings);
+    const logged = active.warnings.filter(
+      (line) => line === "Fencing a broker whose session has ended",
+    );
+    expect(logged.length).toBe(warnings);
   });
 
-  test("a refused connection means nothing while the broker has a session", async () => {
+  test("a refused connection is ignored while the broker has a session", async () => {
     const { world, brokers } = await clusterOfThree();
     const active = await world.active();
     for (const { port } of brokers) world.refusing.add(port);
@@ -222,7 +224,7 @@ describe("the end of a broker", () => {
     expect([1, 2, 3].map((id) => isFenced(active, id))).toEqual([false, false, false]);
   });
 
-  test("a stream that is back within the grace costs nothing", async () => {
+  test("a broker that reconnects within the grace period is not fenced", async () => {
     const { world, brokers } = await clusterOfThree();
     const active = await world.active();
     const epoch = brokers[0].brokerEpoch;
@@ -236,10 +238,10 @@ describe("the end of a broker", () => {
     expect(leadersOf(active)).toEqual(leaders);
   });
 
-  test("silence ends the session after its timeout, and the broker may come back", async () => {
+  test("a silent broker is fenced after the session timeout and can rejoin", async () => {
     const { world, brokers } = await clusterOfThree();
     const active = await world.active();
-    brokers[0].beats = false;
+    brokers[0].sendsHeartbeats = false;
     const before = world.time.monotonicMs();
     await world.time.runUntil(() => isFenced(active, 1) === true);
     const took = world.time.monotonicMs() - before;
@@ -247,20 +249,20 @@ describe("the end of a broker", () => {
     expect(took).toBeLessThan(3_600);
     expect(brokers[0].rejections).toMatchObject([{ error: "REQUEST_TIMED_OUT" }]);
     expect(leadersOf(active)).not.toContain(1);
-    await bringToLife(world, brokers[0]);
+    await registerAndUnfence(world, brokers[0]);
     expect(isFenced(active, 1)).toBe(false);
   });
 
-  test("a new process of the same broker ends the old session at once (KIP-903)", async () => {
+  test("a new process of the same broker ends the old session immediately (KIP-903)", async () => {
     const { world, brokers } = await clusterOfThree();
     const active = await world.active();
     const restarted = new TestBroker(1, 2);
-    await bringToLife(world, restarted);
+    await registerAndUnfence(world, restarted);
     expect(restarted.brokerEpoch).toBeGreaterThan(brokers[0].brokerEpoch);
     expect(brokers[0].rejections).toMatchObject([{ error: "DUPLICATE_BROKER_REGISTRATION" }]);
-    // I25: whoever restarted has to catch up before it counts.
+    // A restarted broker must catch up before it rejoins an ISR (I25).
     expect(partitions(active).every(({ isr }) => !isr.includes(1))).toBe(true);
-    // The old one is not dead after all, which takes a copied disk: it does not come back.
+    // The old process can only be alive if its disk was copied. It must not register again.
     brokers[0].connect(active);
     await world.time.runFor(1_000);
     expect(brokers[0].rejections.map(({ error }) => error)).toEqual([
@@ -270,7 +272,7 @@ describe("the end of a broker", () => {
     expect(restarted.rejections).toEqual([]);
   });
 
-  test("two processes of one id with different directories do not take turns", async () => {
+  test("two processes with one id and different directories do not fence each other", async () => {
     const { world, brokers } = await clusterOfThree();
     const active = await world.active();
     const second = new TestBroker(1, 2);
@@ -280,28 +282,28 @@ describe("the end of a broker", () => {
     expect(second.rejections).toMatchObject([{ error: "DUPLICATE_BROKER_REGISTRATION" }]);
     expect(brokers[0].rejections).toEqual([]);
     expect(isFenced(active, 1)).toBe(false);
-    // The first one has died: after the grace the other one may come.
+    // Once the first process has died and is fenced, the second may register.
     brokers[0].disconnect();
     await world.time.runUntil(() => isFenced(active, 1) === true);
     second.connect(active, { directoryIds });
     await world.time.runUntil(() => second.accepts > 0);
   });
 
-  test("a controlled shutdown moves leaderships first, and says when it may end", async () => {
+  test("a controlled shutdown moves leadership before the broker may stop", async () => {
     const { world, brokers } = await clusterOfThree();
     const active = await world.active();
-    brokers[0].beats = false;
-    const answered = brokers[0].replies.length;
+    brokers[0].sendsHeartbeats = false;
+    const replyCount = brokers[0].replies.length;
     brokers[0].heartbeat({ wantsShutdown: true });
-    await world.time.runUntil(() => brokers[0].replies.length > answered);
+    await world.time.runUntil(() => brokers[0].replies.length > replyCount);
     expect(brokers[0].replies.at(-1)).toMatchObject({ mayShutDown: true, leadershipsLeft: 0 });
     expect(leadersOf(active)).not.toContain(1);
   });
 
-  test("an offline log directory takes the broker out (I26), and keeps it out", async () => {
+  test("a broker with an offline log directory is fenced and stays fenced (I26)", async () => {
     const { world, brokers } = await clusterOfThree();
     const active = await world.active();
-    brokers[0].beats = false;
+    brokers[0].sendsHeartbeats = false;
     const offline = { offlineDirectoryIds: brokers[0].registration().directoryIds };
     brokers[0].heartbeat(offline);
     await world.time.runUntil(() => isFenced(active, 1) === true);
@@ -311,7 +313,7 @@ describe("the end of a broker", () => {
     expect(isFenced(active, 1)).toBe(true);
   });
 
-  test("the stalls of the controller are not the brokers' silence (B40)", async () => {
+  test("a stalled controller does not fence its brokers (B40)", async () => {
     const { world, brokers } = await clusterOfThree();
     const active = await world.active();
     const fenced = () => [1, 2, 3].filter((id) => isFenced(active, id));
@@ -325,7 +327,7 @@ describe("the end of a broker", () => {
 });
 
 describe("a change of the active controller", () => {
-  test("brokers are sent away, get time to come back, and stay unfenced", async () => {
+  test("brokers get time to reconnect and stay unfenced", async () => {
     const { world, brokers } = await clusterOfThree();
     const old = await world.active();
     const leaders = leadersOf(old);
@@ -339,12 +341,12 @@ describe("a change of the active controller", () => {
     expect(leadersOf(next)).toEqual(leaders);
   });
 
-  test("a broker that died together with the old one is fenced at once", async () => {
+  test("a broker that crashed with the old controller is fenced immediately", async () => {
     const { world, brokers } = await clusterOfThree();
     const old = await world.active();
     const dead = brokers[old.id - 1] as TestBroker;
     const before = world.time.monotonicMs();
-    dead.beats = false;
+    dead.sendsHeartbeats = false;
     world.refusing.add(dead.port);
     for (const broker of brokers) broker.disconnect();
     await world.kill(old);
@@ -354,17 +356,17 @@ describe("a change of the active controller", () => {
     await world.time.runUntil(() => !leadersOf(other).includes(dead.id));
     expect(world.time.monotonicMs() - before).toBeLessThan(40);
     const next = await world.active();
-    // Whoever asked the next leader itself is in; the others were told where to go.
+    // The brokers were either accepted by the new leader or redirected to it.
     const redirects = rest.flatMap((broker) => broker.rejections.map((each) => each.controllerId));
     expect(redirects).toEqual(other === next ? [] : [next.id, next.id]);
     expect(rest.map(({ id }) => isFenced(next, id))).toEqual([false, false]);
   });
 
-  test("a broker that does not come back is fenced by the new one", async () => {
+  test("a broker that does not reconnect is fenced by the new controller", async () => {
     const { world, brokers } = await clusterOfThree();
     const old = await world.active();
     old.crash();
-    brokers[0].beats = false;
+    brokers[0].sendsHeartbeats = false;
     for (const broker of brokers) broker.disconnect();
     const next = await world.active();
     for (const broker of brokers.slice(1)) broker.connect(next);
@@ -378,7 +380,7 @@ describe("a change of the active controller", () => {
   test("a deposed controller ends its sessions with a redirect", async () => {
     const { world, brokers } = await clusterOfThree();
     const old = await world.active();
-    world.cut(old.id);
+    world.isolate(old.id);
     await world.time.runUntil(() => brokers.every(({ connected }) => !connected));
     expect(brokers[0].rejections).toMatchObject([{ error: "NOT_CONTROLLER" }]);
   });
@@ -389,7 +391,7 @@ describe("a change of the active controller", () => {
     const preferred = partitions(active).map(({ replicas }) => replicas[0]);
     brokers[0].disconnect();
     await world.time.runUntil(() => isFenced(active, 1) === true);
-    await bringToLife(world, brokers[0]);
+    await registerAndUnfence(world, brokers[0]);
     for (const { topicId, partition, leader, leaderEpoch, partitionEpoch } of partitions(active)) {
       const isr = [1, 2, 3].map((id) => {
         const { brokerEpoch } = brokers[id - 1] as TestBroker;

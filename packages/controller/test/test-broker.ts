@@ -15,7 +15,7 @@ import type { SessionHandle, SessionSink } from "../src/sessions/broker-session.
 import type { SnapshotPart } from "../src/sessions/session-feed.ts";
 import { clusterId, type Node } from "./world.ts";
 
-/** A broker as far as the controller can see one. Nothing happens unless a test says so. */
+/** A fake broker that acts only when a test calls it. */
 export class TestBroker implements SessionSink {
   readonly id: NodeId;
   image: Image = emptyImage;
@@ -25,12 +25,12 @@ export class TestBroker implements SessionSink {
   rejections: Redirect[] = [];
   replies: HeartbeatReply[] = [];
   snapshots = 0;
-  /** Acceptances and replies since the last `connect`. */
+  /** The number of accepted sessions since the last `connect`. */
   accepts = 0;
-  /** False: the transport is full. */
-  takes = true;
-  /** It goes on sending heartbeats. */
-  beats = true;
+  /** If false, the transport reports that it is full. */
+  acceptsPushes = true;
+  /** If false, the periodic heartbeats stop. */
+  sendsHeartbeats = true;
   #incarnation: string;
   #session: SessionHandle | null = null;
   #parts: Image = emptyImage;
@@ -80,14 +80,14 @@ export class TestBroker implements SessionSink {
     return 9000 + this.id;
   }
 
-  /** The stream breaks. */
+  /** Breaks the stream. */
   disconnect(): void {
     this.#session?.onClosed();
     this.#session = null;
   }
 
   drain(): void {
-    this.takes = true;
+    this.acceptsPushes = true;
     this.#session?.onDrain();
   }
 
@@ -113,7 +113,7 @@ export class TestBroker implements SessionSink {
       this.#parts = emptyImage;
       this.snapshots += 1;
     }
-    return this.takes;
+    return this.acceptsPushes;
   }
 
   entries(entries: readonly CommittedEntry[], highWatermark: Offset): boolean {
@@ -124,7 +124,7 @@ export class TestBroker implements SessionSink {
       this.image = decodeRecords(records).reduce(replay, this.image);
       this.nextOffset = offset + 1;
     }
-    return this.takes;
+    return this.acceptsPushes;
   }
 }
 

@@ -7,7 +7,7 @@ interface Event {
   cancelled: boolean;
 }
 
-/** A clock and timers that move only when a test says so. Same calls, same order, every time. */
+/** A deterministic clock and timers that advance only when a test runs them. */
 export class VirtualTime implements Clock {
   #now = 1_000;
   #sequence = 0;
@@ -21,7 +21,7 @@ export class VirtualTime implements Clock {
     return this.#now;
   }
 
-  /** Timers of one process: `kill` makes them never fire again. */
+  /** Returns the timers of one process. After `kill`, they never fire. */
   process(): ProcessTimers {
     return new ProcessTimers(this);
   }
@@ -46,7 +46,7 @@ export class VirtualTime implements Clock {
     return new Promise((resolve) => this.schedule(delayMs, resolve));
   }
 
-  /** Time passes, but nobody gets to run: the whole process was stalled. */
+  /** Advances the clock without running timers, as in a stalled process. */
   stall(millis: Millis): void {
     this.#now += millis;
   }
@@ -57,7 +57,7 @@ export class VirtualTime implements Clock {
       await settled();
       if (condition()) return;
       const event = this.#events.shift();
-      assert(event !== undefined, "nothing will ever happen again");
+      assert(event !== undefined, "no timer is left and the condition is still false");
       assert(event.at <= limit, `not within ${limitMs} ms: ${String(condition)}`);
       if (event.cancelled) continue;
       this.#now = Math.max(this.#now, event.at);
@@ -97,7 +97,7 @@ export class ProcessTimers implements Timers {
   }
 }
 
-/** Resolves when every promise that can go on has gone on. */
+/** Resolves after all pending microtasks have run. */
 function settled(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }

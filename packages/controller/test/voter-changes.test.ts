@@ -44,8 +44,8 @@ async function followers(world: World): Promise<[Node, Node]> {
   return world.nodes.filter((node) => node !== active).slice(0, 2) as [Node, Node];
 }
 
-describe("voters that change (I10)", () => {
-  test("a controller that lost its disk is replaced, then another is lost (I14)", async () => {
+describe("voter changes (I10)", () => {
+  test("the quorum survives another failure after a lost disk is replaced (I14)", async () => {
     const world = await World.started();
     await commits(world, "1");
     const [lost, other] = await followers(world);
@@ -59,9 +59,9 @@ describe("voters that change (I10)", () => {
     expect(await add(world, fresh)).toMatchObject({ error: "DUPLICATE_VOTER" });
     await world.time.runUntil(() => lost.controller.image.configs.size > 0);
     expect(await describeQuorum(world)).toEqual({ voters: [1, 2, 3], observers: [lost.id] });
-    await world.time.runFor(300); // until the leader misses the old directory
-    const refusals = lost.facts.filter((fact) => fact.startsWith("raft: refused"));
-    expect(refusals.length).toBeLessThan(3); // not one for each heartbeat to the old directory
+    await world.time.runFor(300); // Wait until the old directory no longer counts as caught up.
+    const refusals = lost.logLines.filter((line) => line.startsWith("raft: refused"));
+    expect(refusals.length).toBeLessThan(3); // Repeated refusals of heartbeats are not logged.
     expect(await remove(world, old)).not.toHaveProperty("error");
     const changed = await add(world, fresh);
     expect(changed).toHaveProperty("voters");
@@ -72,7 +72,7 @@ describe("voters that change (I10)", () => {
     await world.commitsAgree();
   });
 
-  test("a new controller joins: it follows, is added, and may lead", async () => {
+  test("a new controller observes, is added, and can become the leader", async () => {
     const world = await World.started({ controllers: 1, spares: 1, supportedLevel: 2 });
     await commits(world, "1");
     expect(await add(world, world.node(2).controller.self)).toMatchObject({
@@ -84,11 +84,11 @@ describe("voters that change (I10)", () => {
     await world.time.runUntil(() => world.node(2).controller.isActive);
     await commits(world, "2");
     await world.commitsAgree();
-    await world.time.runFor(400); // two election timeouts, for it to ask the new leader
+    await world.time.runFor(400); // The old leader needs two election timeouts to find the new one.
     expect(await describeQuorum(world)).toEqual({ voters: [2], observers: [1] });
   });
 
-  test("the leader removes itself: it answers, and another one leads", async () => {
+  test("a leader that removes itself responds and hands over leadership", async () => {
     const world = await World.started();
     const old = await world.active();
     const reply = await remove(world, old.controller.self);
@@ -96,10 +96,10 @@ describe("voters that change (I10)", () => {
     await world.time.runUntil(() => !old.controller.isActive);
     expect((await world.active()).id).not.toBe(old.id);
     await commits(world, "2");
-    await world.commitsAgree(); // the old one goes on as an observer
+    await world.commitsAgree(); // The old leader continues as an observer.
   });
 
-  test("changes that are asked for together are made one after the other", async () => {
+  test("concurrent changes are applied one after another", async () => {
     const world = await World.started({ controllers: 1, spares: 2, supportedLevel: 2 });
     const { controller } = await world.active();
     const peers = [world.node(2), world.node(3)].map((node) => node.controller.self);
@@ -108,7 +108,7 @@ describe("voters that change (I10)", () => {
     expect(await describeQuorum(world)).toEqual({ voters: [1, 2, 3], observers: [] });
   });
 
-  test("voters that changed survive the loss of all processes, also behind snapshots", async () => {
+  test("changes survive snapshots and a crash of all nodes", async () => {
     const config = { snapshotIntervalEntries: 5 };
     const world = await World.started({ controllers: 1, spares: 2, supportedLevel: 2, config });
     await add(world, world.node(2).controller.self);
@@ -117,12 +117,12 @@ describe("voters that change (I10)", () => {
     for (const node of world.nodes) node.crash();
     await world.node(2).start();
     await world.node(3).start();
-    await commits(world, "99"); // without node 1, the only configured one
+    await commits(world, "99"); // Node 1, the only configured voter, is down.
   });
 });
 
-describe("what is refused", () => {
-  test("by name", async () => {
+describe("refused voter changes", () => {
+  test("return Kafka's error codes", async () => {
     const world = await World.started();
     const [follower] = await followers(world);
     const { self } = follower.controller;
@@ -142,7 +142,7 @@ describe("what is refused", () => {
     ]);
   });
 
-  test("a node that nobody hears of is waited for, and not for ever", async () => {
+  test("adding an unknown node times out after a bounded wait", async () => {
     const world = await World.started();
     const before = world.time.monotonicMs();
     const reply = await add(world, { nodeId: 9, directoryId: "d" });
@@ -151,14 +151,14 @@ describe("what is refused", () => {
     expect(world.time.monotonicMs() - before).toBeLessThan(newVoterWaitMs + 500);
   });
 
-  test("a node that was just started is waited for until it comes, if it is named", async () => {
+  test("adding a node waits for it to start", async () => {
     const world = await World.started();
     await commits(world, "1");
     const [late] = await followers(world);
     const old = late.controller.self;
     late.crash();
     late.replaceDisk();
-    await world.time.runFor(300); // until the leader misses it
+    await world.time.runFor(300); // Wait until it no longer counts as caught up.
     await remove(world, old);
     const { controller } = await world.active();
     const added = controller.addVoter({ nodeId: late.id, directoryId: "" });
@@ -169,7 +169,7 @@ describe("what is refused", () => {
     });
   });
 
-  test("a caller hears why before his time is over", async () => {
+  test("the caller receives the reason before its own timeout", async () => {
     const world = await World.started();
     const { controller } = await world.active();
     const before = world.time.monotonicMs();
@@ -179,27 +179,30 @@ describe("what is refused", () => {
     expect(world.time.monotonicMs() - before).toBeLessThan(1000);
   });
 
-  test("the last voter stays", async () => {
+  test("the last voter cannot be removed", async () => {
     const world = await World.started({ controllers: 1 });
     expect(await remove(world, world.node(1).controller.self)).toMatchObject({
       error: "INVALID_REQUEST",
     });
   });
 
-  test.each([10, 300])("a voter that is needed stays; one dead for %i ms may go", async (ms) => {
-    const world = await World.started();
-    const [dead, alive] = await followers(world);
-    const peer = dead.controller.self;
-    await world.kill(dead);
-    await world.time.runFor(ms);
-    expect(await remove(world, alive.controller.self)).toMatchObject({
-      error: "INVALID_REQUEST",
-      message: expect.stringContaining("too few voters"),
-    });
-    expect(await remove(world, peer)).toHaveProperty("voters");
-  });
+  test.each([10, 300])(
+    "a needed voter cannot be removed, but one down for %i ms can",
+    async (ms) => {
+      const world = await World.started();
+      const [dead, alive] = await followers(world);
+      const peer = dead.controller.self;
+      await world.kill(dead);
+      await world.time.runFor(ms);
+      expect(await remove(world, alive.controller.self)).toMatchObject({
+        error: "INVALID_REQUEST",
+        message: expect.stringContaining("Too few of the remaining voters"),
+      });
+      expect(await remove(world, peer)).toHaveProperty("voters");
+    },
+  );
 
-  test("a leader that is cut off does not know what becomes of its change", async () => {
+  test("an isolated leader reports that the outcome of its change is unknown", async () => {
     const world = await World.started();
     const active = await world.active();
     const [follower] = await followers(world);
@@ -207,7 +210,7 @@ describe("what is refused", () => {
     const reply = active.controller.removeVoter(follower.controller.self);
     while (active.controller.raft.core.log.voters.current.length === 3)
       await world.time.runFor(0.1);
-    world.cut(active.id);
+    world.isolate(active.id);
     expect(await resolved(world.time, reply)).toMatchObject({ error: "REQUEST_TIMED_OUT" });
     world.heal();
     await commits(world, "1");

@@ -125,7 +125,7 @@ describe("voter endpoints", () => {
     await world.time.runUntil(() => three.controller.raft.leader?.nodeId === 1);
   });
 
-  test("give way to the settings when the whole quorum has moved", async () => {
+  test("fall back to the settings when the whole quorum has moved", async () => {
     const world = await started();
     for (const node of world.nodes) await world.kill(node);
     const moved = world.nodes.map(({ address }) => ({ ...address, host: `new-${address.nodeId}` }));
@@ -168,7 +168,7 @@ describe("voter endpoints", () => {
 });
 
 describe("adding a voter", () => {
-  test("is refused for another endpoint than the controller advertises", async () => {
+  test("is refused if the controller advertises a different endpoint than expected", async () => {
     const world = await started({ spares: 1 });
     const add = { kind: "addVoter", peer: world.node(4).controller.self } as const;
     const wrong = await change(world, {
@@ -195,7 +195,7 @@ describe("adding a voter", () => {
     });
   });
 
-  test("at a new address asks for metadata.version 2", async () => {
+  test("at a new address requires metadata.version 2", async () => {
     const world = await World.started({ supportedLevel: 1 });
     await elect(world, 1);
     const three = world.node(3);

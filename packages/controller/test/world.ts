@@ -36,19 +36,19 @@ export interface WorldOptions {
   readonly spares?: number;
   readonly seed?: number;
   readonly config?: Partial<ControllerConfig>;
-  /** Of metadata.version, that all controllers read at first. */
+  /** The highest metadata.version that all controllers support initially. */
   readonly supportedLevel?: number;
 }
 
-/** Controllers in virtual time, on disks that sync and a network that takes a while. */
+/** A cluster of controllers in virtual time, with simulated disk and network latency. */
 export class World {
   readonly time = new VirtualTime();
   readonly nodes: readonly Node[];
-  /** Ports at which nothing listens any more. */
+  /** The broker ports that refuse connections. */
   readonly refusing = new Set<number>();
   /** Hosts that can send but not receive. */
   readonly unreachableHosts = new Set<string>();
-  readonly #cut = new Set<NodeId>();
+  readonly #isolated = new Set<NodeId>();
 
   constructor(options: WorldOptions = {}) {
     const { controllers = 3, spares = 0, seed = 1, config = {}, supportedLevel = 1 } = options;
@@ -87,20 +87,20 @@ export class World {
     return this.nodes.find(isActive) as Node;
   }
 
-  /** Nothing gets to or from these nodes any more. */
-  cut(...ids: readonly NodeId[]): void {
-    for (const id of ids) this.#cut.add(id);
+  /** Drops all messages to and from these nodes. */
+  isolate(...ids: readonly NodeId[]): void {
+    for (const id of ids) this.#isolated.add(id);
   }
 
-  /** SIGKILL as the others see it: their connections with that controller break. */
+  /** Crashes the node and reports the broken connections to its peers, as after SIGKILL. */
   async kill(node: Node): Promise<void> {
     node.crash();
-    await this.time.runFor(1); // what it had sent still arrives before
+    await this.time.runFor(1); // Messages in flight arrive first.
     for (const other of this.nodes) if (other.running) other.controller.peerLost(node.id);
   }
 
   heal(): void {
-    this.#cut.clear();
+    this.#isolated.clear();
   }
 
   deliver({ from, to, bytes }: { from: Peer; to: ControllerAddress; bytes: Uint8Array }): void {
@@ -110,7 +110,7 @@ export class World {
     const receiver = this.node(to.nodeId);
     const incarnation = receiver.incarnation;
     this.time.schedule(0.2, () => {
-      if (this.#cut.has(from.nodeId) || this.#cut.has(to.nodeId)) return;
+      if (this.#isolated.has(from.nodeId) || this.#isolated.has(to.nodeId)) return;
       if (to.host !== receiver.address.host || this.unreachableHosts.has(to.host)) {
         if (sender.running) sender.controller.connectionFailed(to);
         return;
@@ -129,12 +129,12 @@ export class World {
   }
 }
 
-/** I1, I8, B5: what a vote or an acknowledgement says is on the disk before it leaves. */
+/** Checks that a vote or an acknowledgement is durable before it is sent (I1, I8, B5). */
 function checkSynced({ id, files }: Node, message: Message): void {
   const { hardState, last, base } = files.newestState();
   if (message.kind === "vote" || (message.kind === "voteReply" && message.granted)) {
     assert(hardState.term >= message.term, `I1: node ${id} votes in an unsynced term`);
-    assert(hardState.vote !== null, `I1: node ${id} votes before it has written so`);
+    assert(hardState.vote !== null, `I1: node ${id} votes before its vote is synced`);
   }
   if (message.kind !== "appendAccepted") return;
   const synced = Math.max(last.index, base.index);
@@ -153,16 +153,16 @@ export class Node {
   readonly id: NodeId;
   readonly #world: World;
   readonly #options: NodeOptions;
-  readonly facts: string[] = [];
+  readonly logLines: string[] = [];
   readonly warnings: string[] = [];
   place: MemoryKeyValueStoreLocation;
   files: MemoryRaftFiles;
   incarnation = 0;
-  /** Where it listens. */
+  /** The address on which the node listens. */
   address: ControllerAddress;
   /** `controller.quorum.voters`, for the next start. */
   configuredVoters: readonly ControllerAddress[];
-  /** Another version of Sordini is started the next time. */
+  /** The highest metadata.version that the node supports at its next start. */
   supportedLevel: number;
   failure: unknown = null;
   #controller: Controller | null = null;
@@ -233,7 +233,7 @@ export class Node {
     controller.start();
   }
 
-  /** SIGKILL and a power cut: what was not synced may be gone. */
+  /** Simulates a power loss, in which unsynced writes may be lost. */
   crash(): void {
     this.#timers?.kill();
     this.#timers = null;
@@ -242,7 +242,7 @@ export class Node {
     this.files.crash();
   }
 
-  /** A new, empty disk in place of the old one. */
+  /** Replaces the disk with an empty one. */
   replaceDisk(): void {
     [this.place, this.files] = this.#newDisk();
   }
@@ -264,12 +264,12 @@ export class Node {
   }
 
   #log(): LogSink {
-    const keep = (fact: string, fields?: Readonly<Record<string, unknown>>): void => {
-      this.facts.push(`${fact} ${JSON.stringify(fields ?? {})}`);
+    const keep = (message: string, fields?: Readonly<Record<string, unknown>>): void => {
+      this.logLines.push(`${message} ${JSON.stringify(fields ?? {})}`);
     };
-    const warn: typeof keep = (fact, fields) => {
-      this.warnings.push(fact);
-      keep(fact, fields);
+    const warn: typeof keep = (message, fields) => {
+      this.warnings.push(message);
+      keep(message, fields);
     };
     return { debug: keep, info: keep, warn, error: keep };
   }

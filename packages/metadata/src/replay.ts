@@ -49,7 +49,10 @@ export function replay(image: Image, record: MetadataRecord): Image {
     case "configSet":
       return replayConfigSet(image, record);
     case "producerIdsGiven":
-      assert(record.nextProducerId > image.nextProducerId, "producer ids were allocated twice (I29)");
+      assert(
+        record.nextProducerId > image.nextProducerId,
+        "producer ids were allocated twice (I29)",
+      );
       return { ...image, nextProducerId: record.nextProducerId };
     case "featureLevel":
       return { ...image, features: withFeature(image, record) };

@@ -56,52 +56,56 @@ const oneOfEachKind: readonly MetadataRecord[] = [
 ];
 
 describe("codec", () => {
-  test("decodes what it encoded, one record of each kind", () => {
+  test("round-trips one record of each kind", () => {
     expect(decodeRecords(encodeRecords(oneOfEachKind))).toEqual(oneOfEachKind);
   });
 
-  test("an encoded batch is JSON that any tool reads", () => {
+  test("encodes a batch as plain JSON", () => {
     const batch = encodeRecords([{ kind: "topicRemoved", v: 1, topicId }]);
     expect(batch).toEqual(utf8Encode(`[{"kind":"topicRemoved","v":1,"topicId":"${topicId}"}]`));
   });
 
   test.each([
-    ["{", "a batch of metadata records is not JSON"],
-    ["{}", "a batch of metadata records is a JSON array"],
-    ["[7]", "metadata record 0 is not an object"],
-    ['[{"kind":"topic"}]', "metadata record 0 has no kind and version"],
-    ['[{"kind":"topic","v":0}]', "metadata record 0 has no kind and version"],
+    ["{", "Metadata batch is not valid JSON"],
+    ["{}", "Metadata batch is not a JSON array"],
+    ["[7]", "Metadata record 0 is not an object"],
+    ['[{"kind":"topic"}]', "Metadata record 0 has no kind and version"],
+    ['[{"kind":"topic","v":0}]', "Metadata record 0 has no kind and version"],
     [
       '[{"kind":"topic","v":2}]',
-      "metadata record 0 (topic, version 2) was written by a newer Sordini: upgrade this node",
+      "Metadata record 0 (topic, version 2) was written by a newer Sordini: upgrade this node",
     ],
     [
       '[{"kind":"toString","v":1}]',
-      "metadata record 0 (toString, version 1) was written by a newer Sordini: upgrade this node",
+      "Metadata record 0 (toString, version 1) was written by a newer Sordini: upgrade this node",
     ],
     [
       '[{"kind":"topicRemoved","v":1,"topicId":"short"}]',
-      'metadata record 0 (topicRemoved): topicId is "short", not a uuid of 22 base64url characters',
+      'record 0 (topicRemoved): topicId is "short", expected a uuid of 22 base64url characters',
     ],
     [
       '[{"kind":"producerIdsGiven","v":1}]',
-      "metadata record 0 (producerIdsGiven): nextProducerId is nothing, not an integer >= 0",
+      "record 0 (producerIdsGiven): nextProducerId is missing, expected an integer >= 0",
+    ],
+    [
+      '[{"kind":"configSet","v":1,"resource":{"type":"BROKER","name":"1"},"key":"k","value":"v"}]',
+      "record 0 (configSet): resource is an invalid object, expected a resource",
     ],
     [
       '[{"kind":"brokerEpochGiven","v":1,"lastBrokerEpoch":9007199254740993}]',
-      "lastBrokerEpoch is 9007199254740992, not an integer >= 0",
+      "lastBrokerEpoch is 9007199254740992, expected an integer >= 0",
     ],
   ])("refuses %s", (text, message) => {
     expect(() => decodeRecords(utf8Encode(text))).toThrow(MalformedError);
     expect(() => decodeRecords(utf8Encode(text))).toThrow(message);
   });
 
-  test("refuses a record of each kind that lacks one of its fields", () => {
+  test("rejects a record that lacks any required field", () => {
     for (const record of oneOfEachKind) {
       for (const field of Object.keys(record)) {
         if (record.kind === "brokerChanged" && field === "fenced") continue;
-        const { [field]: _, ...damaged } = record as unknown as Record<string, unknown>;
-        const bytes = utf8Encode(JSON.stringify([damaged]));
+        const { [field]: _, ...incomplete } = record as unknown as Record<string, unknown>;
+        const bytes = utf8Encode(JSON.stringify([incomplete]));
         expect(() => decodeRecords(bytes), `${record.kind}.${field}`).toThrow(MalformedError);
       }
     }

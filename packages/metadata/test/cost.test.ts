@@ -26,12 +26,12 @@ import { contextWith } from "./histories.ts";
 import { checkImage } from "./invariants.ts";
 import { uuidOf } from "./world.ts";
 
-// A change must cost in proportion to the change. Time would tell too, on a quiet machine; the
-// number of objects that the new image does not share with the old one tells on any.
+// The cost of a change must be proportional to its size. Timing is unreliable on a busy machine, so
+// these tests count the objects that the new image does not share with the old one.
 
 const partitionsPerTopic = 500;
 
-/** Topics of 500 partitions, three replicas each, spread evenly over the brokers. */
+/** Builds topics of 500 partitions with three replicas each, spread evenly over the brokers. */
 function imageOf({ topics, brokers }: { topics: number; brokers: number }): Image {
   let image = emptyImage;
   for (let brokerId = 1; brokerId <= brokers; brokerId++) {
@@ -77,7 +77,7 @@ function withTopic(image: Image, topic: number): Image {
   return after;
 }
 
-/** Every object that can be reached, but for what `known` holds. */
+/** Returns all objects reachable from `root`, except those in `known`. */
 function reachable(root: object, known: ReadonlySet<object> = new Set()): Set<object> {
   const found = new Set<object>();
   const left = [root];
@@ -113,20 +113,20 @@ describe("the cost of a change to an image of 100,000 partitions", () => {
     };
   }
 
-  test("the image is as large as it says", () => {
+  test("the test image has the expected size", () => {
     expect(everything.size).toBeGreaterThan(300_000);
   });
 
-  test("one partition: a few dozen objects", () => {
+  test("changing one partition copies a few dozen objects", () => {
     expect(copiedBy([change()])).toBeLessThan(40);
   });
 
-  test("one topic removed, of however many partitions: some dozen objects for each broker", () => {
+  test("removing a topic copies a few dozen objects per broker, regardless of its size", () => {
     const removed: MetadataRecord = { kind: "topicRemoved", v: 1, topicId: ref.topicId };
     expect(copiedBy([removed])).toBeLessThan(large.brokers.size * 40);
   });
 
-  test("one broker, one config, one producer id block: a few dozen objects", () => {
+  test("changing a broker, a config and the producer ids copies a few dozen objects", () => {
     const fenced: MetadataRecord = {
       kind: "brokerChanged",
       v: 1,
@@ -145,16 +145,17 @@ describe("the cost of a change to an image of 100,000 partitions", () => {
     expect(copiedBy([fenced, config, ids])).toBeLessThan(40);
   });
 
-  test("its delta names that partition alone", () => {
+  test("the delta contains only the changed partition", () => {
     const { delta } = applyBatch(large, [change()]);
     expect(delta.topics.map((topic) => topic.partitions.length)).toEqual([1]);
     expect(delta.brokers).toEqual([]);
   });
 });
 
-test("a request that names a million topics is refused before it looks at them (B23)", () => {
+test("rejects a request for a million topics without validating them (B23)", () => {
   const topic = { partitions: 1, replicationFactor: 1, assignments: [] };
-  const configs = [{ key: "retention.millis", value: "1" }]; // help with each would take minutes
+  // Suggesting a name for each would take minutes.
+  const configs = [{ key: "retention.millis", value: "1" }];
   const topics = Array.from({ length: 1_000_000 }, (_, i) => ({
     ...topic,
     name: `t${i}`,
@@ -169,7 +170,7 @@ describe("a long list that all topics inherit (B23)", () => {
   const key = "leader.replication.throttled.replicas";
   const names = Array.from({ length: 3_000 }, (_, i) => `t${i}`);
 
-  /** Plans the same edit for each of `topics`, and tells how many were refused. */
+  /** Plans the same edit for each topic, and returns the records and the distinct errors. */
   function edited(topics: readonly string[], values: { inherited: string; added: string }) {
     const resource = { type: "cluster", name: "" } as const;
     const value = values.inherited;
@@ -189,7 +190,7 @@ describe("a long list that all topics inherit (B23)", () => {
     return { records: planned.records, errors: [...new Set(errors)] };
   }
 
-  test("is not written once for each of them: no string would hold that", () => {
+  test("is not copied into a record for every topic", () => {
     const { records, errors } = edited(names, {
       inherited: `0:${"1".repeat(32_000)}`,
       added: "1:1",
@@ -198,23 +199,23 @@ describe("a long list that all topics inherit (B23)", () => {
     expect(errors).toEqual(["POLICY_VIOLATION"]);
   });
 
-  test("is not read again for each of thousands of edits", () => {
+  test("is not parsed again for each of thousands of edits", () => {
     const same = names.map(() => "t0");
     const { errors } = edited(same, { inherited: ",".repeat(32_000), added: "1:1" });
     expect(errors).toEqual(["POLICY_VIOLATION"]);
   });
 
-  test("is not compared item by item with another one", () => {
+  test("is not compared with another list in quadratic time", () => {
     const values = { inherited: "0:1,".repeat(8_000), added: "b,".repeat(500_000) };
     expect(edited(["t0"], values).errors).toEqual(["INVALID_CONFIG"]);
   });
 
-  test("a short one is edited for all of them", () => {
+  test("can be edited for all topics if it is short", () => {
     expect(edited(names, { inherited: "0:1,1:2", added: "2:3" }).errors).toEqual([]);
   });
 });
 
-test("topics of more partitions than one plan may change are not deleted in one (B23)", () => {
+test("rejects the deletions that exceed the partition limit of one plan (B23)", () => {
   const image = imageOf({ topics: 24, brokers: 3 });
   const names = [...image.topicIds.keys()].sort();
   const command = { kind: "deleteTopics", names, topicIds: [] } as const;
@@ -226,7 +227,7 @@ test("topics of more partitions than one plan may change are not deleted in one 
   checkImage(planned.image);
 });
 
-test("brokers are registered up to a number, and those that are known come back", () => {
+test("limits the number of registered brokers, but lets known brokers register again", () => {
   let image = emptyImage;
   const register = (brokerId: number) =>
     plan(image, { kind: "registerBroker", ...restartOf(brokerId) }, contextWith(new Prng(1)));
@@ -242,7 +243,7 @@ test("brokers are registered up to a number, and those that are known come back"
 });
 
 describe("a broker with more partitions than one plan may change (B23)", () => {
-  /** Submits again while something remains, as the controller does. */
+  /** Resubmits the command while work remains, as the controller does. */
   function submit<C extends Command>(image: Image, command: C): Submitted<C> {
     const sizes: number[] = [];
     let after = image;
@@ -258,7 +259,7 @@ describe("a broker with more partitions than one plan may change (B23)", () => {
 
   interface Submitted<C extends Command> {
     readonly image: Image;
-    /** Records of the plans. */
+    /** The number of records in each plan. */
     readonly sizes: readonly number[];
     readonly reply: ReplyTo<C>;
   }
@@ -266,7 +267,7 @@ describe("a broker with more partitions than one plan may change (B23)", () => {
   const image12k = imageOf({ topics: 24, brokers: 3 });
   const held = replicasOn(image12k, 1).length;
 
-  test("is fenced in several plans, none too large, and comes back", () => {
+  test("is fenced in several bounded plans and can rejoin", () => {
     const fenced = submit(image12k, { kind: "fenceBroker", brokerId: 1, brokerEpoch: 1 });
     expect(sum(fenced.sizes)).toBe(held + 1);
     checkImage(fenced.image);
@@ -279,13 +280,13 @@ describe("a broker with more partitions than one plan may change (B23)", () => {
     checkImage(back.image);
   });
 
-  test("loses its leaderships before its places in the ISRs of others", () => {
+  test("loses its leaderships before it is removed from other ISRs", () => {
     const { image } = planOnce(image12k, { kind: "fenceBroker", brokerId: 1, brokerEpoch: 1 });
     const moved = leadershipsOf(image12k, 1).length - leadershipsOf(image, 1).length;
     expect(moved).toBe(changesPerPlanMax);
   });
 
-  test("a clean restart registers only once everything has left the old process (I25)", () => {
+  test("registers after a clean restart only once the old process is fully fenced (I25)", () => {
     const command = { kind: "registerBroker", ...restartOf(1) } as const;
     const first = planOnce(image12k, command);
     expect(first.reply).toEqual({
@@ -298,7 +299,7 @@ describe("a broker with more partitions than one plan may change (B23)", () => {
     checkImage(image);
   });
 
-  test("an interrupted fencing is finished before the broker is let back in", () => {
+  test("is unfenced only after an interrupted fencing has been completed", () => {
     const first = planOnce(image12k, { kind: "fenceBroker", brokerId: 1, brokerEpoch: 1 });
     const interrupted = first.records.reduce(replay, image12k);
     const command = { kind: "unfenceBroker", brokerId: 1, brokerEpoch: 1 } as const;
@@ -308,7 +309,7 @@ describe("a broker with more partitions than one plan may change (B23)", () => {
     expect(image.replicasByBroker.get(1)?.get(uuidOf("topic-0-"))).toContain(0);
   });
 
-  test("stops in several plans, and then leads nothing", () => {
+  test("hands over all leaderships in several plans on shutdown", () => {
     const command = { kind: "shutDownBroker", brokerId: 1, brokerEpoch: 1 } as const;
     const { image, reply } = submit(image12k, command);
     expect(reply.leadershipsLeft).toBe(0);
@@ -316,10 +317,10 @@ describe("a broker with more partitions than one plan may change (B23)", () => {
   });
 });
 
-describe("the work of one turn of the event loop, with 12,000 partitions", () => {
+describe("the work per event-loop tick with 12,000 partitions", () => {
   const image = imageOf({ topics: 24, brokers: 3 });
   const fenced = finished(image, { kind: "fenceBroker", brokerId: 1, brokerEpoch: 1 });
-  /** As after a restart: all are in sync again, and broker 1 leads nothing of what it prefers. */
+  /** The state after a restart: broker 1 is in sync again but leads no partitions. */
   const back = inSyncAgain(
     finished(fenced, { kind: "unfenceBroker", brokerId: 1, brokerEpoch: 1 }),
   );
@@ -333,24 +334,24 @@ describe("the work of one turn of the event loop, with 12,000 partitions", () =>
       back,
       { kind: "electLeaders", election: "preferred", partitions: null },
     ],
-  ])("%s looks at a bounded number of partitions", (_, before, command) => {
-    const looks = vi.spyOn(PersistentList.prototype, "setAll");
+  ])("%s changes a bounded number of partitions per step", (_, before, command) => {
+    const setAllSpy = vi.spyOn(PersistentList.prototype, "setAll");
     try {
       const steps = planInSteps(before, command, contextWith(new Prng(1)));
       const counts: number[] = [];
       for (let isDone = false; !isDone; ) {
-        looks.mockClear();
+        setAllSpy.mockClear();
         isDone = steps.next().done === true;
-        counts.push(sum(looks.mock.calls.map(([changes]) => [...changes].length)));
+        counts.push(sum(setAllSpy.mock.calls.map(([changes]) => [...changes].length)));
       }
       expect(counts.length).toBeGreaterThan(1);
       expect(Math.max(...counts)).toBeLessThanOrEqual(partitionsPerStepMax);
     } finally {
-      looks.mockRestore();
+      setAllSpy.mockRestore();
     }
   });
 
-  test("preferred leaders are elected a thousand at a time, until none is left", () => {
+  test("preferred leaders are elected 1,000 at a time until none remain", () => {
     const command = { kind: "electLeaders", election: "preferred", partitions: null } as const;
     const counts: number[] = [];
     for (let now = back; counts.at(-1) !== 0; ) {

@@ -22,7 +22,7 @@ export interface Step {
 const brokerId = fc.integer({ min: 1, max: 4 });
 const name = fc.constantFrom("a.x", "b", "a_x");
 
-/** A command whose details follow from the image: most of them succeed. */
+/** Builds a command from the current image, so that most commands succeed. */
 type Move = (image: Image, rng: Prng) => Command;
 
 const moves: readonly [number, fc.Arbitrary<Move>][] = [
@@ -43,7 +43,7 @@ const moves: readonly [number, fc.Arbitrary<Move>][] = [
 
 const move = fc.oneof(...moves.map(([weight, arbitrary]) => ({ weight, arbitrary })));
 
-/** Random histories of one cluster, the plans of each committing at once. */
+/** Generates random histories of one cluster, in which each plan commits immediately. */
 export const history: fc.Arbitrary<readonly Step[]> = fc
   .tuple(fc.array(move, { minLength: 20, maxLength: 80, size: "max" }), fc.nat())
   .map(([moves, seed]) => runHistory(moves, new Prng(seed)));
@@ -51,7 +51,7 @@ export const history: fc.Arbitrary<readonly Step[]> = fc
 function runHistory(moves: readonly Move[], rng: Prng): readonly Step[] {
   const context = contextWith(rng);
   const steps: Step[] = [];
-  // Three brokers live from the start, or most histories would wait for the first in vain.
+  // Start with three live brokers, because most commands would fail in an empty cluster.
   let image = [1, 2, 3].reduce(joinCluster, emptyImage);
   for (const next of moves) {
     const before = image;
@@ -76,7 +76,7 @@ function joinCluster(image: Image, brokerId: number): Image {
   const moves = [register([brokerId, 0, false]), ofBroker(brokerId, "unfenceBroker")];
   return moves.reduce((image, next) => {
     const planned = plan(image, next(image, rng), contextWith(rng));
-    assert(!isFailure(planned), "an empty cluster takes any broker");
+    assert(!isFailure(planned), "a broker can join an empty cluster");
     return planned.records.reduce(replay, image);
   }, image);
 }
@@ -108,7 +108,7 @@ function takeIds(brokerId: number): Move {
 }
 
 function processOf(image: Image, brokerId: number) {
-  const { brokerEpoch = 0, incarnationId = uuidOf("nobody") } = image.brokers.get(brokerId) ?? {};
+  const { brokerEpoch = 0, incarnationId = uuidOf("unknown") } = image.brokers.get(brokerId) ?? {};
   return { brokerId, brokerEpoch, incarnationId };
 }
 
@@ -127,7 +127,7 @@ function grow(name: string): Move {
 }
 
 /**
- * A leader proposes some subset of the replicas, itself included; now and then on stale grounds.
+ * The leader proposes a subset of the replicas that includes itself, sometimes with a stale epoch.
  */
 function alterIsr([name, mask]: [string, number]): Move {
   return (image, rng) => {
@@ -150,7 +150,7 @@ function alterIsr([name, mask]: [string, number]): Move {
   };
 }
 
-/** A replica of the topic's first partition leaves the ISR, or is outside already. */
+/** A broker asks to leave the ISR of the topic's first partition, whether or not it is a member. */
 function resign([name, brokerId]: [string, number]): Move {
   return (image) => {
     const state = topicByName(image, name)?.partitions.get(0);

@@ -1,7 +1,7 @@
 import { assert } from "@sordini/base";
 import { type Image, isLive, type PartitionState } from "../src/index.ts";
 
-/** What holds in every image. */
+/** Checks the invariants of a single image. */
 export function checkImage(image: Image): void {
   let replicas = 0;
   for (const topic of image.topics.values()) {
@@ -46,11 +46,11 @@ function checkPartition(image: Image, state: PartitionState): void {
     assert(!gone || isr.length === 1, `fenced broker ${id} is in sync only as the last (I25)`);
     assert(!gone || leader === -1, `fenced broker ${id} does not lead`);
   }
-  const someoneMayLead = isr.some((id) => isLive(image.brokers.get(id)));
-  assert(leader !== -1 || !someoneMayLead, "a live in-sync replica is elected");
+  const hasLiveMember = isr.some((id) => isLive(image.brokers.get(id)));
+  assert(leader !== -1 || !hasLiveMember, "a live in-sync replica is elected");
 }
 
-/** What holds from each image to the next. */
+/** Checks the invariants between two consecutive images. */
 export function checkStep(before: Image, after: Image): void {
   assert(after.lastBrokerEpoch >= before.lastBrokerEpoch, "broker epochs never go back");
   assert(after.nextProducerId >= before.nextProducerId, "producer ids never go back (I29)");

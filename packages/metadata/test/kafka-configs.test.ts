@@ -17,7 +17,7 @@ import { contextWith } from "./histories.ts";
 const upgraded = replay(emptyImage, metadataVersionRecord(2));
 const group: ConfigResource = { type: "group", name: "billing" };
 
-/** The image after the change, or the message with which it was refused. */
+/** Returns the image after the change, or the error message if it was rejected. */
 function alter(image: Image, resource: ConfigResource, values: Record<string, string>) {
   const changes = Object.entries(values).map(([key, value]) => ({ resource, key, value }));
   const command = { kind: "alterConfigs", changes, validateOnly: false } as const;
@@ -27,7 +27,7 @@ function alter(image: Image, resource: ConfigResource, values: Record<string, st
   return isFailure(result) ? result.message : replayAll(image, planned.records);
 }
 
-/** Each setting as "value source synonym...". */
+/** Formats each setting as "value source synonym...". */
 function summarize(image: Image, resource: ConfigResource, file: Record<string, string> = {}) {
   const staticConfigs = new Map(Object.entries(file));
   const entries = describeConfigs(image, resource, { staticConfigs });
@@ -55,7 +55,7 @@ describe("group configs", () => {
   test.each([
     [{ [key]: "100" }, "is not in the range from 45000 (group.consumer.min.session.timeout.ms)"],
     [{ "consumer.heartbeat.interval.ms": "15001" }, "to 15000"],
-    [{ "consumer.session.timeout": "50000" }, `did you mean ${key}?`],
+    [{ "consumer.session.timeout": "50000" }, `Did you mean ${key}?`],
   ])("refuse %j", (values, message) => {
     expect(alter(upgraded, group, values)).toContain(message);
   });
@@ -75,7 +75,7 @@ describe("group configs", () => {
   });
 });
 
-test("a broker describes each name of a setting on its own, as Kafka does", () => {
+test("a broker describes each alias of a setting separately, as Kafka does", () => {
   const file = { "node.id": "1", "broker.id": "1", "log.retention.minutes": "5" };
   expect(summarize(upgraded, { type: "broker", name: "1" }, file)).toMatchObject({
     "broker.id": "1 static broker.id=1",

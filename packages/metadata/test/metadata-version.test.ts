@@ -11,7 +11,7 @@ import {
 } from "../src/index.ts";
 import { contextWith } from "./histories.ts";
 
-// As a later version will: one kind of record belongs to a level that 0.1 does not read.
+// These tests simulate a future release by assigning an existing record kind to level 2.
 
 const levels = levelOfKind as Record<string, number>;
 

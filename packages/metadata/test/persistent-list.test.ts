@@ -5,7 +5,7 @@ import { PersistentList } from "../src/index.ts";
 describe("PersistentList", () => {
   const parts = fc.array(fc.array(fc.nat(), { maxLength: 150 }), { maxLength: 6 });
 
-  test("is an array, at every step, and earlier lists stay as they were", () => {
+  test("behaves like an array and leaves earlier versions unchanged", () => {
     fc.assert(
       fc.property(parts, fc.array(fc.nat()), (appends, seeds) => {
         let model: readonly number[] = [];
@@ -30,7 +30,7 @@ describe("PersistentList", () => {
     );
   });
 
-  test("has a shape that depends on its values alone, not on how they came", () => {
+  test("has a structure that depends only on its values", () => {
     fc.assert(
       fc.property(parts, (appends) => {
         const grown = appends.reduce((list, values) => list.append(values), empty);
@@ -39,7 +39,7 @@ describe("PersistentList", () => {
     );
   });
 
-  test("refuses to set what it does not have", () => {
+  test("throws when setting an invalid index", () => {
     const list = empty.append([1, 2]);
     for (const index of [2, 64, -1, 0.5]) {
       expect(() => list.setAll([[index, 0]])).toThrow(RangeError);

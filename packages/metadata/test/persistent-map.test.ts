@@ -4,13 +4,13 @@ import { PersistentMap } from "../src/index.ts";
 
 type Change = readonly ["set" | "delete", string | number, number];
 
-// Texts that share FNV's hash are rare; numbers that share the low bits are not.
+// Strings rarely share hash bits, so numbers with equal low bits provide the deep paths.
 const key = fc.oneof(
   fc.integer({ min: 0, max: 70 }),
   fc.integer({ min: 0, max: 6 }).map((n) => 1 + n * 2 ** 25),
   fc.string({ maxLength: 2 }),
 );
-/** Some of one hash: n and n + 2^32. */
+/** Adds keys with fully equal hashes: n and n + 2^32. */
 const anyKey = fc.oneof(
   key,
   fc.integer({ min: 0, max: 3 }).map((n) => n + 2 ** 32),
@@ -26,7 +26,7 @@ function apply(map: PersistentMap<string | number, number>, [verb, key, value]: 
 }
 
 describe("PersistentMap", () => {
-  test("is a Map, at every step, and earlier versions stay as they were", () => {
+  test("behaves like a Map and leaves earlier versions unchanged", () => {
     fc.assert(
       fc.property(fc.array(change, { maxLength: 200 }), (changes) => {
         const model = new Map<string | number, number>();
@@ -47,7 +47,7 @@ describe("PersistentMap", () => {
     );
   });
 
-  test("sets many as one after the other, and the map before stays as it was", () => {
+  test("setAll equals repeated set calls and leaves the original unchanged", () => {
     const entries = fc.array(fc.tuple(anyKey, fc.nat()), { maxLength: 100 });
     fc.assert(
       fc.property(entries, entries, (first, then) => {
@@ -65,7 +65,7 @@ describe("PersistentMap", () => {
     );
   });
 
-  test("has a shape that depends on its entries alone, not on their history", () => {
+  test("has a structure that depends only on its entries", () => {
     fc.assert(
       fc.property(fc.array(change, { maxLength: 100 }), (changes) => {
         const map = changes.reduce(apply, PersistentMap.empty<string | number, number>());
@@ -80,7 +80,7 @@ describe("PersistentMap", () => {
     );
   });
 
-  test("keeps keys apart whose hashes are equal", () => {
+  test("distinguishes keys with equal hashes", () => {
     // Both hash to the same 32 bits: a number is its own hash, and 2^32 wraps around to 0.
     const map = PersistentMap.empty<number, string>()
       .set(0, "a")
@@ -91,7 +91,7 @@ describe("PersistentMap", () => {
     expect(map.delete(2 ** 33)).toBe(map);
   });
 
-  test("a change that changes nothing is the same map", () => {
+  test("returns the same map for a change without effect", () => {
     const map = PersistentMap.empty<string, number>().set("a", 1);
     expect(map.set("a", 1)).toBe(map);
     expect(map.delete("b")).toBe(map);

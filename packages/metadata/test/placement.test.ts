@@ -33,7 +33,7 @@ function place(shape: Shape, brokers = brokersOf(shape)) {
   return placeReplicas(brokers, { partitions, replicationFactor, rng: new Prng(seed) });
 }
 
-/** Largest minus smallest number of times that a broker is named. */
+/** Returns the difference between the most and the least frequently listed broker. */
 function spread(named: readonly number[], brokers: readonly PlacementBroker[]): number {
   const counts = brokers.map(
     ({ brokerId }) => named.filter((candidate) => candidate === brokerId).length,
@@ -42,7 +42,7 @@ function spread(named: readonly number[], brokers: readonly PlacementBroker[]): 
 }
 
 describe("placement", () => {
-  test("names no broker twice in a partition", () => {
+  test("never places two replicas of a partition on one broker", () => {
     fc.assert(
       fc.property(shape, (shape) => {
         for (const replicas of place(shape)) {
@@ -52,7 +52,7 @@ describe("placement", () => {
     );
   });
 
-  test("spreads leaders within one, and replicas within two, over racks of one size", () => {
+  test("balances leaders within one and replicas within two if racks have equal size", () => {
     fc.assert(
       fc.property(shape, (shape) => {
         const brokers = brokersOf(shape);
@@ -68,7 +68,7 @@ describe("placement", () => {
     );
   });
 
-  test("spreads each partition over as many racks as it can, evenly", () => {
+  test("spreads each partition evenly over as many racks as possible", () => {
     fc.assert(
       fc.property(shape, (shape) => {
         const rackOf = new Map(brokersOf(shape).map(({ brokerId, rack }) => [brokerId, rack]));
@@ -81,7 +81,7 @@ describe("placement", () => {
     );
   });
 
-  test("gives live brokers first, and a live leader always", () => {
+  test("prefers live brokers and always selects a live leader", () => {
     fc.assert(
       fc.property(shape, fc.nat(), (shape, mask) => {
         const brokers = brokersOf(shape).map((broker, i) => ({
@@ -98,7 +98,7 @@ describe("placement", () => {
     );
   });
 
-  test("is the same for the same seed", () => {
+  test("is deterministic for a seed", () => {
     fc.assert(
       fc.property(shape, (shape) => {
         expect(place(shape)).toEqual(place(shape));

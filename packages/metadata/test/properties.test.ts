@@ -20,8 +20,8 @@ import { checkImage, checkStep } from "./invariants.ts";
 
 const runs = { numRuns: 100 * inject("runsFactor") };
 
-describe("laws, over random histories", () => {
-  test("every image keeps the invariants, and every step", () => {
+describe("properties of random histories", () => {
+  test("every image and every transition satisfies the invariants", () => {
     fc.assert(
       fc.property(history, (steps) => {
         for (const { before, after } of steps) {
@@ -49,7 +49,7 @@ describe("laws, over random histories", () => {
     );
   });
 
-  test("a snapshot has the same bytes whatever history led to it", () => {
+  test("a snapshot has the same bytes regardless of its history", () => {
     fc.assert(
       fc.property(history, (steps) => {
         const image = steps.at(-1)?.after ?? emptyImage;
@@ -65,7 +65,7 @@ describe("laws, over random histories", () => {
     );
   });
 
-  test("the delta of a batch is what comparing the whole images finds", () => {
+  test("the delta of a batch equals the delta between the whole images", () => {
     fc.assert(
       fc.property(history, (steps) => {
         for (const { before, after, records } of steps) {
@@ -85,17 +85,17 @@ describe("laws, over random histories", () => {
     );
   });
 
-  test("topic ids and broker epochs are never given twice, nor producer ids (I29, I46)", () => {
+  test("topic ids, broker epochs and producer ids are never assigned twice (I29, I46)", () => {
     fc.assert(
       fc.property(history, (steps) => {
-        const given = steps.flatMap((step) => step.records).flatMap(whatIsGiven);
+        const given = steps.flatMap((step) => step.records).flatMap(assignedIds);
         expect(new Set(given).size).toBe(given.length);
       }),
       runs,
     );
   });
 
-  test("a command that comes again, since its answer was lost, changes nothing (B35)", () => {
+  test("retrying a command after a lost response changes nothing (B35)", () => {
     const repeatable: ReadonlySet<CommandKind> = new Set([
       "registerBroker",
       "unfenceBroker",
@@ -117,7 +117,7 @@ describe("laws, over random histories", () => {
     );
   });
 
-  test("the histories reach what the laws are about", () => {
+  test("the generated histories cover the relevant record kinds", () => {
     const seen = new Map<string, number>();
     for (const steps of fc.sample(history, { numRuns: 100, seed: 1 })) {
       for (const record of steps.flatMap((step) => step.records)) {
@@ -130,7 +130,7 @@ describe("laws, over random histories", () => {
   });
 });
 
-function whatIsGiven(record: MetadataRecord): readonly string[] {
+function assignedIds(record: MetadataRecord): readonly string[] {
   switch (record.kind) {
     case "topic":
       return [`topic ${record.topicId}`];

@@ -3,7 +3,6 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   type Command,
-  decodeBatch,
   decodeRecords,
   emptyImage,
   encodeRecords,
@@ -14,7 +13,8 @@ import {
 import { contextWith, history } from "./histories.ts";
 import { uuidOf } from "./world.ts";
 
-// A committed record can always be read: whatever is asked of `plan`, and whatever stands in a log.
+// These fuzz tests check that `plan` only produces decodable records, and that the decoder fails
+// cleanly on any input.
 
 const number = fc.oneof(
   fc.constantFrom(-1, 0, 1, 2, 3, 1.5, -5, -0, 2 ** 31, 2 ** 53, Number.NaN, Infinity),
@@ -38,7 +38,7 @@ const resource = fc.record({
   type: fc.oneof(fc.constantFrom("topic", "cluster", "broker", "BROKER", ""), text),
   name: fc.oneof(fc.constantFrom("1", "2", "a", ""), text),
 });
-/** Often one that would be good for a broker. */
+/** Half of the values are valid for a broker. */
 const setting = fc.oneof(fc.constant({ key: "log.retention.ms", value: "1000000" }), pair);
 const configChange = fc.tuple(resource, setting).chain(([resource, change]) =>
   fc.constantFrom({}, { items: "append" }, { items: "subtract" }).map((edit) => {
@@ -47,8 +47,8 @@ const configChange = fc.tuple(resource, setting).chain(([resource, change]) =>
 );
 const ofBroker = { brokerId: number, brokerEpoch: number };
 
-/** Any values of the right JavaScript types, which is all that a message promises. */
-const wildCommand = fc.oneof(
+/** Generates any values of the right JavaScript types, which is all that the wire guarantees. */
+const arbitraryCommand = fc.oneof(
   fc.record({
     kind: fc.constant("createTopics"),
     topics: few(
@@ -111,16 +111,15 @@ const wildCommand = fc.oneof(
   }),
 ) as fc.Arbitrary<Command>;
 
-test("whatever is asked, a plan is read as it was written, and replayed (B23)", () => {
-  const commands = fc.array(wildCommand, { maxLength: 20 });
+test("the records of any planned command can be decoded and replayed (B23)", () => {
+  const commands = fc.array(arbitraryCommand, { maxLength: 20 });
   fc.assert(
-    fc.property(history, commands, (steps, wild) => {
+    fc.property(history, commands, (steps, fuzzed) => {
       let image = steps.at(-1)?.after ?? emptyImage;
-      for (const command of wild) {
+      for (const command of fuzzed) {
         const planned = plan(image, command, contextWith(new Prng(1)));
         if (isFailure(planned)) continue;
         const bytes = encodeRecords(planned.records);
-        expect(decodeBatch(bytes).unreadable).toEqual([]);
         image = decodeRecords(bytes).reduce(replay, image);
         const snapshot = encodeRecords(imageToRecords(image));
         expect(decodeRecords(snapshot).reduce(replay, emptyImage)).toEqual(image);
@@ -130,16 +129,16 @@ test("whatever is asked, a plan is read as it was written, and replayed (B23)", 
   );
 });
 
-/** All sentences in a reply. */
+/** Returns all error messages in a reply. */
 function messagesOf(value: unknown): string[] {
   if (typeof value !== "object" || value === null) return [];
   const own = "message" in value && "error" in value ? [String(value.message)] : [];
   return [...own, ...Object.values(value).flatMap(messagesOf)];
 }
 
-test("whatever is asked, no sentence of an answer is as long as what was asked", () => {
+test("error messages stay short for any command", () => {
   fc.assert(
-    fc.property(history, wildCommand, (steps, command) => {
+    fc.property(history, arbitraryCommand, (steps, command) => {
       const image = steps.at(-1)?.after ?? emptyImage;
       const planned = plan(image, command, contextWith(new Prng(1)));
       const messages = isFailure(planned) ? [planned.message] : messagesOf(planned.reply);
@@ -149,60 +148,44 @@ test("whatever is asked, no sentence of an answer is as long as what was asked",
   );
 });
 
-const notMalformed = (bytes: Uint8Array): unknown => {
+const unexpectedError = (bytes: Uint8Array): unknown => {
   try {
-    decodeBatch(bytes);
+    decodeRecords(bytes);
     return null;
   } catch (error) {
     return error instanceof MalformedError ? null : error;
   }
 };
 
-test("arbitrary bytes are records, or MalformedError", () => {
+test("arbitrary bytes either decode or throw MalformedError", () => {
   fc.assert(
-    fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => notMalformed(bytes) === null),
+    fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => unexpectedError(bytes) === null),
     { numRuns: 300 },
   );
 });
 
-test("arbitrary JSON is records, or MalformedError", () => {
+test("arbitrary JSON either decodes or throws MalformedError", () => {
   const kind = fc.constantFrom("brokerRegistered", "topic", "partition", "configSet", "toString");
   const record = fc
     .tuple(kind, fc.constantFrom(1, 1, 1, 2, "1"), fc.dictionary(fc.string(), fc.jsonValue()))
     .map(([kind, v, fields]) => ({ ...fields, kind, v }));
   fc.assert(
     fc.property(fc.oneof(fc.array(record), fc.jsonValue()), (value) => {
-      expect(notMalformed(utf8Encode(JSON.stringify(value)))).toBeNull();
+      expect(unexpectedError(utf8Encode(JSON.stringify(value)))).toBeNull();
     }),
     { numRuns: 300 },
   );
 });
 
-test("a value of any depth is malformed and ends nobody", () => {
+test("deeply nested JSON throws MalformedError instead of overflowing the stack", () => {
   const deep = `${"[".repeat(200_000)}${"]".repeat(200_000)}`;
   const record = `{"kind":"topic","v":1,"topicId":${deep}}`;
   for (const text of [deep, `[${deep}]`, `[${record}]`]) {
-    expect(notMalformed(utf8Encode(text))).toBeNull();
+    expect(unexpectedError(utf8Encode(text))).toBeNull();
   }
 });
 
-// As version 0.1 committed them.
-const wildSetting =
-  '{"kind":"configSet","v":1,"resource":{"type":"BROKER","name":"1"},' +
-  '"key":"log.retention.ms","value":"1000000"}';
-
-test("a record that 0.1 wrote and nobody could read is passed over by its bytes alone", () => {
-  const id = uuidOf("a");
-  const topic = `{"kind":"topic","v":1,"topicId":"${id}","name":"a","internal":false}`;
-  const { records, unreadable } = decodeBatch(utf8Encode(`[${wildSetting},${topic}]`));
-  expect(records.map(({ kind }) => kind)).toEqual(["topic"]);
-  expect(unreadable).toEqual([
-    'metadata record 0 (configSet): resource is { "type": "BROKER", "name": "1" }, ' +
-      "not a resource: type topic, group, broker or cluster, and a name",
-  ]);
-});
-
-test("a record of a later version is never passed over", () => {
+test("a record with a newer version is rejected, not skipped", () => {
   const later = utf8Encode('[{"kind":"configSet","v":2}]');
-  expect(() => decodeBatch(later)).toThrow("was written by a newer Sordini: upgrade this node");
+  expect(() => decodeRecords(later)).toThrow("was written by a newer Sordini: upgrade this node");
 });

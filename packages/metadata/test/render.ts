@@ -10,7 +10,7 @@ import {
   type TopicImage,
 } from "../src/index.ts";
 
-/** One line a record; topics by name, looked up in an image that knows them. */
+/** Renders a record as one line, using `image` to look up topic names. */
 export function renderRecord(record: MetadataRecord, image: Image): string {
   const topicName = (id: string) => image.topics.get(id)?.name ?? "?";
   switch (record.kind) {
@@ -71,7 +71,7 @@ function renderFields(fields: object): string {
     .join(" ");
 }
 
-/** The partition tables of the topics that changed. */
+/** Renders the partition tables of the topics that changed. */
 export function renderDelta(delta: MetadataDelta, image: Image): readonly string[] {
   return delta.topics
     .toSorted((a, b) => compareText(a.name, b.name))
@@ -87,9 +87,9 @@ export function renderTopic(topic: TopicImage): readonly string[] {
 
 function renderPartition(topic: string, state: PartitionState): string {
   const { partition, replicas, isr, leader, leaderEpoch, partitionEpoch } = state;
-  const who = leader === -1 ? "none" : leader;
+  const leaderText = leader === -1 ? "none" : leader;
   return (
-    `  ${topic}-${partition} replicas=${replicas.join()} isr=${isr.join()} leader=${who} ` +
+    `  ${topic}-${partition} replicas=${replicas.join()} isr=${isr.join()} leader=${leaderText} ` +
     `leaderEpoch=${leaderEpoch} partitionEpoch=${partitionEpoch}`
   );
 }

@@ -29,18 +29,18 @@ const changed = {
 const ids: MetadataRecord = { kind: "producerIdsGiven", v: 1, nextProducerId: 1000 };
 
 describe("replay", () => {
-  test("takes the records that the refusals below are made of", () => {
+  test("accepts the valid records on which the cases below are based", () => {
     const image = [topic, partition, changed, ids].reduce(replay, emptyImage);
     expect(image.topics.get(topicId)?.partitions.get(0)?.leader).toBe(2);
   });
 
   test.each<[string, readonly MetadataRecord[]]>([
-    ["topic id flightsAAAAAAAAAAAAAAA is taken (I46)", [topic, topic]],
-    ["topic name flights is taken", [topic, { ...topic, topicId: uuidOf("other") }]],
+    ["topic id flightsAAAAAAAAAAAAAAA is already in use (I46)", [topic, topic]],
+    ["topic name flights is already in use", [topic, { ...topic, topicId: uuidOf("other") }]],
     ["is unknown", [partition]],
     ["does not follow", [topic, { ...partition, partition: 1 }]],
-    ["name a broker twice", [topic, { ...partition, replicas: [1, 1] }]],
-    ["ISR member 3 is no replica", [topic, { ...partition, isr: [1, 3] }]],
+    ["contain a duplicate", [topic, { ...partition, replicas: [1, 1] }]],
+    ["ISR member 3 is not a replica", [topic, { ...partition, isr: [1, 3] }]],
     ["ISR 2,1 is not sorted", [topic, { ...partition, isr: [2, 1] }]],
     ["the last in-sync replica was removed", [topic, { ...partition, isr: [] }]],
     ["leader 1 is not in sync", [topic, { ...partition, isr: [2] }]],
@@ -51,7 +51,7 @@ describe("replay", () => {
       "broker 1 is not registered",
       [{ kind: "brokerUnregistered", v: 1, brokerId: 1, brokerEpoch: 1 }],
     ],
-    ["producer ids were given twice (I29)", [ids, ids]],
+    ["producer ids were allocated twice (I29)", [ids, ids]],
   ])("stops the process: %s", (message, records) => {
     const run = () => records.reduce(replay, emptyImage);
     expect(run).toThrow(AssertionError);

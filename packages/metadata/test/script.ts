@@ -1,11 +1,12 @@
-// Golden scripts: blocks of one command line, "----" and the output, separated by empty lines; "#"
-// begins a comment that stays. Rendering a script again must give the file that it was read from.
+// A golden script consists of blocks separated by empty lines. Each block has a command line,
+// "----" and the output. Lines that start with "#" are comments. Running a script must reproduce
+// its file.
 
 export interface ScriptCommand {
   readonly verb: string;
   /** Words without "=", in order. */
   readonly words: readonly string[];
-  /** Words with "=", by what stands before it. */
+  /** The "key=value" words, by key. */
   readonly options: ReadonlyMap<string, string>;
 }
 

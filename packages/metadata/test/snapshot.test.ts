@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { emptyImage, imageToRecords, type MetadataRecord, replay } from "../src/index.ts";
 import { uuidOf } from "./world.ts";
 
-test("a snapshot is in order of names, not of hashes, whatever order led to it", () => {
+test("a snapshot is sorted by name, regardless of insertion order", () => {
   const names = ["a", "b", "c", "d", "e", "f", "g", "h"];
   const features = names.map(
     (feature): MetadataRecord => ({ kind: "featureLevel", v: 1, feature, level: 1 }),

@@ -14,7 +14,7 @@ interface Layers {
   readonly static?: Readonly<Record<string, string>>;
 }
 
-/** The settings of topic "flights" on broker 0 that differ from the defaults. */
+/** Checks the effective settings of topic "flights" on broker 0. `expected` lists non-defaults. */
 function check(layers: Layers, expected: Partial<TopicConfig>): void {
   const resources: readonly [ConfigResource, Readonly<Record<string, string>> | undefined][] = [
     [{ type: "topic", name: "flights" }, layers.topic],
@@ -55,10 +55,10 @@ const defaults: TopicConfig = {
   durability: "fsync",
 };
 
-describe("the settings in force for a topic", () => {
-  test("Kafka's defaults, and synced", () => check({}, {}));
+describe("the effective settings of a topic", () => {
+  test("default to Kafka's values and to fsync durability", () => check({}, {}));
 
-  test("the topic's own, else the broker's, the cluster's, server.properties'", () => {
+  test("take precedence in the order topic, broker, cluster, server.properties", () => {
     const layers = {
       topic: { "retention.ms": "1" },
       broker: { "log.retention.ms": "2", "log.retention.bytes": "2" },
@@ -68,7 +68,7 @@ describe("the settings in force for a topic", () => {
     check(layers, { retentionMs: 1, retentionBytes: 2, segmentMs: 3, indexIntervalBytes: 4 });
   });
 
-  test("typed", () => {
+  test("are parsed into typed values", () => {
     const topic = {
       "unclean.leader.election.enable": "TRUE",
       "sordini.durability": "page-cache",
@@ -88,12 +88,12 @@ describe("the settings in force for a topic", () => {
     );
   });
 
-  test("Java's largest long means never, as a number that can be counted with", () => {
+  test("clamp Long.MAX_VALUE to the largest safe integer", () => {
     const topic = { "retention.ms": "9223372036854775807" };
     check({ topic }, { retentionMs: Number.MAX_SAFE_INTEGER });
   });
 
-  test("what an earlier version took and this one does not allow is passed over", () => {
+  test("skip a stored value that is invalid", () => {
     const layers = {
       topic: { "max.message.bytes": "2147483648", "segment.bytes": "1" },
       cluster: { "message.max.bytes": "5000" },
@@ -101,7 +101,7 @@ describe("the settings in force for a topic", () => {
     check(layers, { maxMessageBytes: 5000 });
   });
 
-  test("a broker keeps for ever by any negative number", () => {
+  test("treat any negative retention as unlimited", () => {
     check({ cluster: { "log.retention.ms": "-5" } }, { retentionMs: -1 });
     check({ topic: { "retention.bytes": "-5" } }, { retentionBytes: -1 });
   });

@@ -8,20 +8,20 @@ describe("topic names", () => {
   );
 
   test.each([
-    ["", "a topic name must not be empty"],
-    [".", 'a topic cannot be named "."'],
-    ["..", 'a topic cannot be named ".."'],
-    ["__cluster_metadata", '"__cluster_metadata" is the controllers\' own log'],
-    ["x".repeat(250), "the topic name has 250 characters, and may have 249"],
-    ["a b", 'topic name "a b" contains " ": use letters, digits, ".", "_" and "-"'],
-    ["flüge", 'topic name "flüge" contains "ü": use letters, digits, ".", "_" and "-"'],
-    ["a\n", 'topic name "a\\n" contains "\\n": use letters, digits, ".", "_" and "-"'],
-    ["🛫", 'topic name "🛫" contains "🛫": use letters, digits, ".", "_" and "-"'],
+    ["", "A topic name must not be empty"],
+    [".", 'A topic cannot be named "."'],
+    ["..", 'A topic cannot be named ".."'],
+    ["__cluster_metadata", '"__cluster_metadata" is reserved for the metadata log'],
+    ["x".repeat(250), "The topic name has 250 characters, but the maximum is 249"],
+    ["a b", 'Topic name "a b" contains " ": use letters, digits, ".", "_" and "-"'],
+    ["flüge", 'Topic name "flüge" contains "ü": use letters, digits, ".", "_" and "-"'],
+    ["a\n", 'Topic name "a\\n" contains "\\n": use letters, digits, ".", "_" and "-"'],
+    ["🛫", 'Topic name "🛫" contains "🛫": use letters, digits, ".", "_" and "-"'],
   ])("%j is refused", (name, message) => {
     expect(checkTopicName(name)).toEqual({ error: "INVALID_TOPIC_EXCEPTION", message });
   });
 
-  test("internal topics are known by name", () => {
+  test("internal topics are identified by name", () => {
     expect(["__consumer_offsets", "__transaction_state", "__mine"].map(isInternalTopic)).toEqual([
       true,
       true,

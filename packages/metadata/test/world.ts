@@ -22,14 +22,14 @@ import type { ScriptCommand } from "./script.ts";
 
 type Verb = (world: World, command: ScriptCommand) => string;
 
-/** One controller without Raft: every plan commits at once. Golden scripts talk to it. */
+/** A controller without Raft, in which every plan commits immediately. It runs golden scripts. */
 export class World {
   image: Image = emptyImage;
   context: PlanContext = {
     rng: new Prng(7),
     staticConfigs: new Map([["default.replication.factor", "3"]]),
   };
-  /** By name; a deleted topic's id stays here, as in a client that did not notice. */
+  /** Topic ids by name. Deleted topics stay here, as in a client with stale metadata. */
   readonly topicIds = new Map<string, string>();
 
   run(command: ScriptCommand): string {
@@ -69,10 +69,10 @@ export class World {
       : Number(given);
   }
 
-  /** Who asks: as it is registered, unless the script says otherwise. */
+  /** Returns the sender's identity. It is the registered one unless the script overrides it. */
   process(brokerId: NodeId, command: ScriptCommand) {
     const given = command.options.get("process");
-    const known = this.image.brokers.get(brokerId)?.incarnationId ?? uuidOf("nobody");
+    const known = this.image.brokers.get(brokerId)?.incarnationId ?? uuidOf("unknown");
     const incarnationId = given === undefined ? known : uuidOf(given);
     return { brokerId, brokerEpoch: this.epochOf(brokerId, command), incarnationId };
   }
@@ -193,7 +193,7 @@ const verbs: Readonly<Record<string, Verb>> = {
     const topic = topicByName(world.image, words[0] ?? "");
     return topic === undefined ? "no such topic" : renderTopic(topic).join("\n");
   },
-  // A new controller or broker: it learns everything from a snapshot.
+  // Simulates a new node that loads the state from a snapshot.
   restore(world) {
     const records = imageToRecords(world.image);
     world.image = applyBatch(emptyImage, records).image;
@@ -210,7 +210,7 @@ function submitForBroker(
   return world.submit({ kind, brokerId, brokerEpoch: world.epochOf(brokerId, command) });
 }
 
-/** An id in Kafka's form that shows the name it was made of. */
+/** Returns a valid uuid that starts with `name`. */
 export function uuidOf(name: string): string {
   return name.padEnd(22, "A");
 }
@@ -228,7 +228,7 @@ function registration(brokerId: NodeId, options: ReadonlyMap<string, string>): C
   };
 }
 
-/** "0:1,2;1:2,3" */
+/** Parses assignments such as "0:1,2;1:2,3". */
 function parseAssignments(text = ""): readonly ReplicaAssignment[] {
   const parts = text === "" ? [] : text.split(";");
   return parts.map((part) => {
@@ -243,7 +243,7 @@ function parsePartition(text: string): { topic: string; partition: number } {
   return { topic: text.slice(0, dash), partition: Number(text.slice(dash + 1)) };
 }
 
-/** "flights-0" with isr=1,2@7: what is not given is as the image says now. */
+/** Parses "flights-0" with isr=1,2@7. Omitted epochs are taken from the current image. */
 function isrChange(world: World, word: string, options: ReadonlyMap<string, string>): IsrChange {
   const { topic, partition } = parsePartition(word);
   const topicId = world.topicIds.get(topic) ?? uuidOf(topic);

@@ -65,7 +65,11 @@ export function handleVote(context: StepContext, from: Peer, message: VoteMessag
   // A voter with a live leader refuses, except during a leadership transfer (thesis, 4.2.3).
   const refused = !message.transfer && hasLiveLeader(context, from);
   if (!refused && message.term > currentTerm(state)) {
-    becomeFollower(context, { term: message.term, leader: null, reason: "vote request with a higher term" });
+    becomeFollower(context, {
+      term: message.term,
+      leader: null,
+      reason: "vote request with a higher term",
+    });
   }
   const { term, vote } = state.disk.hardState;
   const granted =

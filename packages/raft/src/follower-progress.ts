@@ -40,7 +40,11 @@ export function createProgress(options: {
 }
 
 /** Records that the follower has the leader's log up to `reply.match`. */
-export function progressAccepted(context: StepContext, progress: Progress, reply: AppendAccepted): void {
+export function progressAccepted(
+  context: StepContext,
+  progress: Progress,
+  reply: AppendAccepted,
+): void {
   const { match } = reply;
   assert(match <= context.state.log.last.index, `I8: ${match} acknowledged, beyond our log`);
   progress.match = Math.max(progress.match, match);
@@ -73,7 +77,11 @@ function noteCaughtUp({ state, now }: StepContext, progress: Progress): void {
 }
 
 /** Handles a failed consistency check by moving `next` back, a whole term at a time (5.3). */
-export function progressRejected(context: StepContext, progress: Progress, reply: AppendRejected): void {
+export function progressRejected(
+  context: StepContext,
+  progress: Progress,
+  reply: AppendRejected,
+): void {
   const { log } = context.state;
   const { prevIndex, hint } = reply;
   // Before the first snapshot, every log matches at index 0, so this rejection is meaningless.

@@ -65,7 +65,7 @@ export function followLeader(context: StepContext, from: Peer): Follower {
 export function followerTick(context: StepContext, role: Follower): Transition | null {
   const { state, now } = context;
   if (now < role.electionAt) return null;
-  if (isEligible(state)) return { to: "election timeout", reason: "no leader was heard" };
+  if (isEligible(state)) return { to: "prospective", reason: "election timeout" };
   requestToObserve(context);
   role.leader = null;
   role.electionAt = now + randomElectionTimeout(state);

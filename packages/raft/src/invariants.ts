@@ -29,7 +29,10 @@ export function checkInvariants(state: RaftState, before: Milestones): void {
   assert(log.last.term <= term, `I2: the log is in term ${log.last.term}, the node in ${term}`);
   assert(commit >= before.commit, `I6: the commit index went back to ${commit}`);
   assert(commit <= log.last.index, `I5: commit ${commit} beyond the end ${log.last.index}`);
-  assert(deliveredIndex >= before.deliveredIndex, `B15: the delivered index went back to ${deliveredIndex}`);
+  assert(
+    deliveredIndex >= before.deliveredIndex,
+    `B15: the delivered index went back to ${deliveredIndex}`,
+  );
   assert(deliveredIndex <= commit, `I7: delivered ${deliveredIndex}, committed is ${commit}`);
   assert(log.snapshot.index >= before.snapshot, "I9: the log start went back");
   assert(log.snapshot.index <= deliveredIndex, "I9: a snapshot beyond what was applied");

@@ -120,7 +120,11 @@ export function leaderTick(context: StepContext, role: Leader): Transition | nul
   if (role.transfer !== null && now >= role.transfer.deadline) {
     const to = role.transfer.to.nodeId;
     role.transfer = null;
-    context.events.push({ kind: "the transfer timed out", to, reason: "it did not take over in time" });
+    context.events.push({
+      kind: "transferFailed",
+      to,
+      reason: "the transfer timed out",
+    });
   }
   for (const [key, progress] of role.followers) {
     if (now >= expiresAt(state, progress)) role.followers.delete(key);
@@ -173,7 +177,11 @@ export function leaderTransfer(context: StepContext, role: Leader, to: NodeId): 
   const successor = otherVoters(state).find((voter) => voter.nodeId === to);
   const progress = successor === undefined ? undefined : role.followers.get(peerKey(successor));
   if (progress === undefined) {
-    context.events.push({ kind: "the target is not another voter", to, reason: "it is not another voter" });
+    context.events.push({
+      kind: "transferFailed",
+      to,
+      reason: "the target is not another voter",
+    });
     return;
   }
   const deadline = now + state.options.electionTimeoutMs.min;

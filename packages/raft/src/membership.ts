@@ -80,7 +80,11 @@ export function isChanging({ log, commit }: RaftState): boolean {
   return log.voters.since > commit;
 }
 
-function checkMembership(context: StepContext, role: Leader, { kind, peer }: VoterChange): Reason | null {
+function checkMembership(
+  context: StepContext,
+  role: Leader,
+  { kind, peer }: VoterChange,
+): Reason | null {
   const voters = currentVoters(context.state);
   if (kind === "removeVoter") return isMember(voters, peer) ? null : "notVoter";
   // A node may vote with only one directory, because two would fail together (I14).
@@ -93,14 +97,20 @@ function checkMembership(context: StepContext, role: Leader, { kind, peer }: Vot
 }
 
 /** Refuses a voter set that could not commit its own entry, which would halt the cluster. */
-function checkResultingQuorum(context: StepContext, role: Leader, change: VoterChange): Reason | null {
+function checkResultingQuorum(
+  context: StepContext,
+  role: Leader,
+  change: VoterChange,
+): Reason | null {
   const voters = votersAfter(currentVoters(context.state), change);
   if (voters.length === 0) return "lastVoter";
   const { requestedAt = -Infinity } = change;
   const counts = (voter: Voter): boolean => {
     if (isSame(voter, context.state.self)) return true;
     const progress = role.followers.get(peerKey(voter));
-    return progress !== undefined && progress.contactAt >= requestedAt && keepsUp(context, progress);
+    return (
+      progress !== undefined && progress.contactAt >= requestedAt && keepsUp(context, progress)
+    );
   };
   return isQuorum(voters, counts) ? null : "losesQuorum";
 }

@@ -33,7 +33,10 @@ export function redirectObserver(context: StepContext, to: Peer): void {
  * Saves the hint for the next observe request. Using it immediately could cause a loop between two
  * followers that each consider the other to be the leader.
  */
-export function noteLeaderHint({ state }: StepContext, { leaderId, leaderEndpoint }: ObserveReply): void {
+export function noteLeaderHint(
+  { state }: StepContext,
+  { leaderId, leaderEndpoint }: ObserveReply,
+): void {
   if (leaderId === state.self.nodeId) return;
   state.leaderHint = { nodeId: leaderId, directoryId: null, endpoint: leaderEndpoint };
 }

@@ -24,7 +24,7 @@ export function becomeProspective(context: StepContext, reason: string): Transit
 export function prospectiveTick(context: StepContext, role: Prospective): Transition | null {
   if (context.now < role.electionAt) return null;
   requestToObserve(context);
-  return { to: "the pre-vote timed out", reason: "no answer to the pre-vote" };
+  return { to: "prospective", reason: "the pre-vote timed out" };
 }
 
 export function prospectiveReply(
@@ -39,5 +39,5 @@ export function prospectiveReply(
 
 function prospectiveOutcome(context: StepContext, role: Prospective): Transition | null {
   if (!hasWon(context, role.votes)) return null;
-  return { to: "won the pre-vote", transfer: false, reason: "a quorum would vote for it" };
+  return { to: "candidate", transfer: false, reason: "won the pre-vote" };
 }

@@ -91,7 +91,11 @@ function receiveFromLeader(
     return refuse(context, from, `I1: node ${currentLeader.nodeId} leads term ${term}`);
   }
   if (message.term > term) {
-    becomeFollower(context, { term: message.term, leader: from, reason: "leader with a higher term" });
+    becomeFollower(context, {
+      term: message.term,
+      leader: from,
+      reason: "leader with a higher term",
+    });
   }
   const role = followLeader(context, from);
   switch (message.kind) {
@@ -102,7 +106,8 @@ function receiveFromLeader(
       followerChunk(context, role, message);
       return null;
     case "timeoutNow":
-      if (!isEligible(state)) return refuse(context, from, "TimeoutNow for a node that cannot campaign");
+      if (!isEligible(state))
+        return refuse(context, from, "TimeoutNow for a node that cannot campaign");
       return { to: "candidate", transfer: true, reason: `leadership transfer from ${from.nodeId}` };
   }
 }
@@ -128,7 +133,11 @@ function receiveObserve(context: StepContext, from: Peer): null {
  * directory id (thesis, 4.2.2; I14). A leader also starts replicating to a requester that is not a
  * voter: that node was removed without knowing it, or has a new disk.
  */
-function handleVoteRequest(context: StepContext, from: Peer, message: PreVoteMessage | VoteMessage): void {
+function handleVoteRequest(
+  context: StepContext,
+  from: Peer,
+  message: PreVoteMessage | VoteMessage,
+): void {
   if (message.kind === "vote") {
     handleVote(context, from, message);
     return;
@@ -138,9 +147,17 @@ function handleVoteRequest(context: StepContext, from: Peer, message: PreVoteMes
 }
 
 /** Rejects the request without adopting its term. */
-function rejectVoteRequest(context: StepContext, from: Peer, { kind }: PreVoteMessage | VoteMessage): void {
+function rejectVoteRequest(
+  context: StepContext,
+  from: Peer,
+  { kind }: PreVoteMessage | VoteMessage,
+): void {
   const term = currentTerm(context.state);
-  context.send(from, { kind: kind === "vote" ? "voteReply" : "preVoteReply", term, granted: false });
+  context.send(from, {
+    kind: kind === "vote" ? "voteReply" : "preVoteReply",
+    term,
+    granted: false,
+  });
   replicateToNonVoter(context, from);
 }
 

@@ -11,7 +11,11 @@ import type { StepContext } from "./step-context.ts";
  * resumes. The position is discarded when the term ends, because two leaders' snapshots at the same
  * index may differ byte for byte.
  */
-export function followerChunk(context: StepContext, role: Follower, chunk: SnapshotChunkMessage): void {
+export function followerChunk(
+  context: StepContext,
+  role: Follower,
+  chunk: SnapshotChunkMessage,
+): void {
   const { state } = context;
   const { index, term } = chunk.snapshot;
   if (index <= state.commit) {

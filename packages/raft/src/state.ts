@@ -32,7 +32,10 @@ export interface RaftState {
  */
 export function createRaft(start: RaftStart): RaftState {
   const { recovered, options } = start;
-  assert(options.heartbeatMs < options.electionTimeoutMs.min, "the heartbeat interval must be below the election timeout");
+  assert(
+    options.heartbeatMs < options.electionTimeoutMs.min,
+    "the heartbeat interval must be below the election timeout",
+  );
   assert(options.electionTimeoutMs.min < options.electionTimeoutMs.max, "elections need jitter");
   const log = createRaftLog(start);
   assert(recovered.hardState.term >= log.last.term, "I2: the log is ahead of the stored term");

@@ -98,10 +98,16 @@ function handle(context: StepContext, input: Input): Transition | null {
   }
 }
 
-function changeVoters(context: StepContext, change: VoterChange | EndpointUpdate): VoterChangeResult {
+function changeVoters(
+  context: StepContext,
+  change: VoterChange | EndpointUpdate,
+): VoterChangeResult {
   const { role } = context.state;
   if (role.kind !== "leader") {
-    return { accepted: false, refusal: { reason: "notLeader", leader: knownLeader(context.state) } };
+    return {
+      accepted: false,
+      refusal: { reason: "notLeader", leader: knownLeader(context.state) },
+    };
   }
   if (change.kind === "updateEndpoints") return leaderUpdateEndpoints(context, role, change);
   return leaderChangeVoters(context, role, change);

@@ -7,8 +7,8 @@ import { entryText } from "./host.ts";
 import type { Envelope, Host } from "./host.ts";
 
 /**
- * What no single node can see: ghost state over the whole cluster, checked after every step. The
- * names are those of the invariants.
+ * Checks the cluster-wide Raft invariants after every step, using a history that no single node
+ * has.
  */
 export class Checkers {
   #cluster: Cluster | null = null;
@@ -23,10 +23,10 @@ export class Checkers {
   readonly #committed: string[] = [];
   /** The same entries, and the term of the leader that committed each. */
   readonly #decisions: { readonly id: LogId; readonly committedIn: Term }[] = [];
-  /** What the leaders' changes of the voter set were, committed or not. */
+  /** The voter changes that leaders have appended, committed or not. */
   readonly changes: ("added" | "removed")[] = [];
 
-  /** By read id: how much was committed when it was asked. */
+  /** The commit index at the time of each read request, by read id. */
   readonly #reads = new Map<number, Index>();
 
   watch(cluster: Cluster): void {
@@ -37,7 +37,7 @@ export class Checkers {
     return this.#committed;
   }
 
-  /** I12: the read that is about to be asked must see everything committed so far. */
+  /** Records that the read must see everything that is committed now (I12). */
   onRead(id: number): void {
     this.#reads.set(id, this.#committed.length);
   }
@@ -48,7 +48,7 @@ export class Checkers {
       if (event.kind === "role" && event.role === "leader") this.#elected(host, event.term);
     }
     this.#changes(host, output);
-    if (host.state?.role.kind === "leader") this.#decides(host, host.state.commit);
+    if (host.state?.role.kind === "leader") this.#recordCommits(host, host.state.commit);
     if (output.committed !== null) this.#applies(host, output.committed.from);
     for (const read of output.reads) {
       const floor = this.#reads.get(read.id) ?? 0;
@@ -74,16 +74,16 @@ export class Checkers {
     if (message.kind === "appendAccepted") this.#acked(host, message.term, message.match);
   }
 
-  // I3: an entry has one content and one predecessor; by induction equal entries, equal prefixes.
+  // Each (index, term) has one content and one predecessor, so by induction prefixes match (I3).
   #logMatching(host: Host, { persist }: Output): void {
     for (const entry of persist?.entries ?? []) {
       const before = host.entries.find(({ index }) => index === entry.index - 1);
       const beforeTerm = before?.term ?? host.state?.log.termOf(entry.index - 1);
       const key = `${entry.index}@${entry.term}`;
-      const fact = `${beforeTerm} ${entryText(entry)}`;
-      const known = this.#entries.get(key) ?? fact;
-      assert(known === fact, `I3: ${key} is "${known}" and "${fact}"`);
-      this.#entries.set(key, fact);
+      const content = `${beforeTerm} ${entryText(entry)}`;
+      const known = this.#entries.get(key) ?? content;
+      assert(known === content, `I3: ${key} is "${known}" and "${content}"`);
+      this.#entries.set(key, content);
     }
   }
 
@@ -93,14 +93,15 @@ export class Checkers {
     assert(other === key, `I1: ${other} and ${key} lead term ${term}`);
     this.#leaders.set(term, key);
     for (const { id, committedIn } of this.#decisions) {
-      // A late vote may still elect the leader of a term that others have left.
+      // A delayed vote can still elect a leader for a term that other nodes have left.
       if (committedIn >= term) continue;
       const text = `${id.index}@${id.term}`;
       assert(holds(host, id, "memory"), `I4: leader ${key} of term ${term} lacks ${text}`);
     }
   }
 
-  // I10, B2: a leader changes one voter, once the set before is committed and so is an own entry.
+  // A leader changes one voter at a time, after the previous set and an entry of its own term are
+  // committed (I10, B2).
   #changes(host: Host, { persist }: Output): void {
     const { state } = host;
     if (state?.role.kind !== "leader") return;
@@ -117,8 +118,8 @@ export class Checkers {
     }
   }
 
-  /** What leaders decide, at the moment when their commit index moves. */
-  #decides(host: Host, commit: Index): void {
+  /** Records newly committed entries when a leader's commit index advances. */
+  #recordCommits(host: Host, commit: Index): void {
     for (let index = this.#committed.length + 1; index <= commit; index++) {
       const entry = host.entries.find((each) => each.index === index);
       assert(entry !== undefined, `I6: ${index} is committed by a leader that lacks it`);
@@ -136,13 +137,13 @@ export class Checkers {
     }
   }
 
-  // I6: at the moment of the first commit a quorum of the voter set has it on disk.
+  // When an entry is first committed, a quorum must have it on disk (I6).
   #onQuorum(host: Host, index: Index, term: number): void {
     const voters = host.state?.log.voters.current as readonly Voter[];
     assert(isPinned(voters), "I14: committed under unknown voters");
     const holders = voters.filter((voter) => {
       const holder = this.#hosts().find(({ peer }) => isSame(voter, peer));
-      // A disk that was lost since counts with what it acknowledged: it never votes again (I14).
+      // A disk that has been lost counts with its acknowledgements, because it cannot vote (I14).
       if (holder === undefined) return (this.#acks.get(peerText(voter)) ?? 0) >= index;
       return holds(holder, { index, term }, "disk");
     });
@@ -150,7 +151,7 @@ export class Checkers {
     assert(enough, `I6: ${index}@${term} is synced on ${holders.length} only`);
   }
 
-  // I8: what is acknowledged is synced and equal to the log of the leader of that term.
+  // Acknowledged entries must be synced and match the log of that term's leader (I8).
   #acked(host: Host, term: number, match: Index): void {
     if (match === 0) return;
     const self = peerText(host.peer);
@@ -177,7 +178,7 @@ function peerText({ nodeId, directoryId }: Voter): string {
   return `${nodeId}:${directoryId}`;
 }
 
-/** A snapshot holds what it covers: its content is compared when it is applied. */
+/** An entry covered by a snapshot counts as present. Its content is checked when it is applied. */
 function holds(host: Host, { index, term }: LogId, where: "memory" | "disk"): boolean {
   const onDisk = where === "disk";
   const snapshot = onDisk ? host.durable.snapshot?.meta : host.state?.log.snapshot;

@@ -17,7 +17,9 @@ export interface ClusterOptions {
   readonly onRelease?: (envelope: Envelope) => void;
 }
 
-/** Nodes 1 to n, one queue of messages per direction, and a clock that only moves when told. */
+/**
+ * An in-memory cluster of nodes 1 to n, with one message queue per direction and a manual clock.
+ */
 export class Cluster {
   now = 0;
   asyncDisk = false;
@@ -102,7 +104,7 @@ export class Cluster {
     while (!this.asyncDisk && host.queue.length > 0) this.persistNext(host);
   }
 
-  /** Hands one message to whoever now runs under the addressee's node id. */
+  /** Delivers a message to the host that currently has the addressee's node id. */
   deliver(envelope: Envelope): void {
     const host = this.hosts.get(envelope.to.nodeId);
     if (host === undefined || host.state === null) return;
@@ -141,14 +143,14 @@ export class Cluster {
     }
   }
 
-  /** The leader of the highest term that runs, if any. */
+  /** Returns the running leader with the highest term, if any. */
   leader(): Host | undefined {
     return this.running()
       .filter((host) => host.state?.role.kind === "leader")
       .toSorted((a, b) => termOf(b) - termOf(a))[0];
   }
 
-  /** A voter's host, when it runs or not, under the directory that the voter names. */
+  /** Returns the host with the voter's node id and directory id, whether or not it is running. */
   hostOf(voter: Voter): Host | undefined {
     const host = this.hosts.get(voter.nodeId);
     return host !== undefined && isSame(voter, host.peer) ? host : undefined;

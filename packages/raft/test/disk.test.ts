@@ -7,7 +7,7 @@ const peer = (nodeId: number): { nodeId: number; directoryId: string } => ({
 });
 
 describe("Disk", () => {
-  test("a confirmation claims nothing that was cut meanwhile (B9)", () => {
+  test("a confirmation does not cover entries that were truncated in the meantime (B9)", () => {
     const disk = new Disk({ term: 1, vote: null });
     const old = disk.issueWrite({ lastIndex: 10, hardState: false });
     disk.truncateTo(7);
@@ -16,13 +16,13 @@ describe("Disk", () => {
     expect(disk.confirm(next)).toBe(8);
   });
 
-  test("a confirmation covers all units before it, and a repeated one says nothing", () => {
+  test("a confirmation covers all earlier writes, and a repeated one is ignored", () => {
     const disk = new Disk({ term: 1, vote: null });
     disk.issueWrite({ lastIndex: 3, hardState: false });
     const second = disk.issueWrite({ lastIndex: 5, hardState: false });
     expect(disk.confirm(second)).toBe(5);
     expect(disk.confirm(1)).toBeNull();
-    expect(() => disk.confirm(3)).toThrow(/never handed out/);
+    expect(() => disk.confirm(3)).toThrow(/never issued/);
   });
 
   test("messages wait for the newest hard state only", () => {
@@ -36,7 +36,7 @@ describe("Disk", () => {
     expect(disk.hardStateGate).toBe(0);
   });
 
-  test("terms do not fall (I2), and a vote is given once a term (I1)", () => {
+  test("the term never decreases (I2), and there is one vote per term (I1)", () => {
     const disk = new Disk({ term: 2, vote: peer(1) });
     expect(() => disk.setHardState({ term: 1, vote: null })).toThrow(/I2/);
     expect(() => disk.setHardState({ term: 2, vote: peer(2) })).toThrow(/I1/);

@@ -3,8 +3,8 @@ import type { Entry, EntryBody, LogId, Message, Peer, Snapshot, Voter } from "@s
 import { expect, test } from "vitest";
 import { Cluster, termOf } from "./cluster.ts";
 
-// Whatever arrives, no invariant of ours breaks: `step` throws nothing. And who does not know whom
-// it writes to changes neither terms nor logs (docs/adr/0021).
+// No message may make `step` throw. A sender that does not know the receiver's directory id must
+// not be able to change its term or its log (docs/adr/0021).
 
 const number = fc.oneof(
   fc.nat(6),
@@ -64,7 +64,7 @@ const message: fc.Arbitrary<Message> = fc.oneof(
   fc.record({ kind: kinds("timeoutNow", "observe"), term: number }),
 );
 
-/** Entries as a leader sends them: each behind the one before. */
+/** Builds consecutive entries, as a real leader would send them. */
 function inOrder({ prev, term }: { readonly prev: LogId; readonly term: number }) {
   return (bodies: EntryBody[]): Entry[] =>
     bodies.map((each, i) => ({ index: prev.index + 1 + i, term, body: each }));
@@ -83,14 +83,14 @@ function started(): Cluster {
   return cluster;
 }
 
-test("nodes that write to each other by directory break nothing with what they say", () => {
+test("arbitrary messages with the right directory id never violate an invariant", () => {
   const arrival = fc.record({ from: peer, to: fc.constantFrom(1, 2, 3), message });
   fc.assert(
     fc.property(fc.array(arrival, { maxLength: 12 }), (arrivals) => {
       const cluster = started();
-      for (const { from, to, message: said } of arrivals) {
+      for (const { from, to, message: sent } of arrivals) {
         const address = { nodeId: to, directoryId: `a${to}` };
-        cluster.input(cluster.host(to), { kind: "message", from, to: address, message: said });
+        cluster.input(cluster.host(to), { kind: "message", from, to: address, message: sent });
         cluster.now += 10;
         cluster.tick(cluster.host(to));
       }
@@ -99,23 +99,23 @@ test("nodes that write to each other by directory break nothing with what they s
   );
 });
 
-test("a leader may send more entries at once than a call has room for arguments", () => {
+test("an append may have more entries than the engine's argument limit", () => {
   const cluster = started();
   const { last } = cluster.host(2).state?.log ?? { last: { index: 0, term: 0 } };
   const { term } = last;
   const entries = Array.from({ length: 150_000 }, (_, i): Entry => {
     return { index: last.index + 1 + i, term, body: { kind: "noop" } };
   });
-  const said: Message = { kind: "append", term, prev: last, commit: 0, round: 1, entries };
+  const sent: Message = { kind: "append", term, prev: last, commit: 0, round: 1, entries };
   const [from, to] = [1, 2].map((nodeId) => ({ nodeId, directoryId: `a${nodeId}` })) as [
     Peer,
     Peer,
   ];
-  cluster.input(cluster.host(2), { kind: "message", from, to, message: said });
+  cluster.input(cluster.host(2), { kind: "message", from, to, message: sent });
   expect(cluster.host(2).state?.log.last.index).toBe(last.index + entries.length);
 });
 
-test("who knows no directory changes neither term nor log", () => {
+test("messages without the right directory id change neither the term nor the log", () => {
   const unknown = fc.constantFrom(null, "x", "b2");
   const arrival = fc.record({
     from: peer,
@@ -127,9 +127,9 @@ test("who knows no directory changes neither term nor log", () => {
     fc.property(fc.array(arrival, { maxLength: 12 }), (arrivals) => {
       const cluster = started();
       const before = stateOf(cluster);
-      for (const { from, to, directory: directoryId, message: said } of arrivals) {
+      for (const { from, to, directory: directoryId, message: sent } of arrivals) {
         const address = { nodeId: to, directoryId };
-        cluster.input(cluster.host(to), { kind: "message", from, to: address, message: said });
+        cluster.input(cluster.host(to), { kind: "message", from, to: address, message: sent });
       }
       expect(stateOf(cluster)).toEqual(before);
     }),

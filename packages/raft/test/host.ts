@@ -21,8 +21,8 @@ import type {
 } from "@sordini/raft";
 import { VoterHistory } from "../src/voters.ts";
 
-// The shell of one node, in memory: a disk that syncs when it is told to, a log with payloads,
-// and a state machine that remembers the text of every entry.
+// An in-memory driver for one node: a disk that syncs on request, a log with payloads, and a state
+// machine that records the text of every entry.
 
 export interface Envelope {
   readonly from: Peer;
@@ -36,7 +36,7 @@ export interface StoredSnapshot {
   readonly applied: readonly string[];
 }
 
-/** What survives a crash. */
+/** The state that survives a crash. */
 export interface Durable {
   hardState: HardState;
   snapshot: StoredSnapshot | null;
@@ -57,13 +57,13 @@ export class Host {
   state: RaftState | null = null;
   entries: Entry[] = [];
   applied: string[] = [];
-  /** Handed to the disk and not yet synced. */
+  /** The writes that are not synced yet. */
   queue: Persist[] = [];
   #held: { readonly after: number; readonly envelope: Envelope }[] = [];
   #staging: Uint8Array[] = [];
   /** A received snapshot that waits to be loaded. */
   loadable: Snapshot | null = null;
-  /** Released messages, for the network to take. */
+  /** The messages that are ready to be sent. */
   outbox: Envelope[] = [];
 
   constructor(options: HostOptions) {
@@ -96,9 +96,9 @@ export class Host {
     });
   }
 
-  /** Everything in memory is gone; of the queue, the first `survivors` units reached the disk. */
+  /** Discards all volatile state. The first `survivors` queued writes reach the disk. */
   crash(survivors = 0): void {
-    for (const unit of this.queue.slice(0, survivors)) applyPersist(this.durable, unit);
+    for (const write of this.queue.slice(0, survivors)) applyPersist(this.durable, write);
     this.state = null;
     this.queue = [];
     this.#held = [];
@@ -122,14 +122,14 @@ export class Host {
     return output;
   }
 
-  /** Syncs the oldest unit of the queue and tells the core. */
+  /** Syncs the oldest queued write and reports it to the core. */
   persistNext(now: number): Output {
-    const unit = this.queue.shift();
-    assert(unit !== undefined, "nothing to persist");
-    applyPersist(this.durable, unit);
-    const output = this.handle({ kind: "persisted", sequence: unit.sequence }, now);
-    const released = this.#held.filter(({ after }) => after <= unit.sequence);
-    this.#held = this.#held.filter(({ after }) => after > unit.sequence);
+    const write = this.queue.shift();
+    assert(write !== undefined, "nothing to persist");
+    applyPersist(this.durable, write);
+    const output = this.handle({ kind: "persisted", sequence: write.sequence }, now);
+    const released = this.#held.filter(({ after }) => after <= write.sequence);
+    this.#held = this.#held.filter(({ after }) => after > write.sequence);
     this.outbox.push(...released.map(({ envelope }) => envelope));
     return output;
   }
@@ -140,10 +140,10 @@ export class Host {
     this.loadable = null;
     const bytes = this.#staging.flatMap((chunk) => [...chunk]);
     const applied = JSON.parse(utf8Decode(Uint8Array.from(bytes))) as string[];
-    const isNews = meta.index > this.applied.length;
-    if (isNews) this.#saveSnapshot({ meta, applied });
+    const isNewer = meta.index > this.applied.length;
+    if (isNewer) this.#saveSnapshot({ meta, applied });
     const output = this.handle({ kind: "snapshotLoaded", snapshot: meta }, now);
-    if (isNews) this.applied = [...applied];
+    if (isNewer) this.applied = [...applied];
     return output;
   }
 
@@ -157,7 +157,7 @@ export class Host {
     return this.handle({ kind: "snapshotWritten", index }, now);
   }
 
-  /** The voter sets in force at `index` or brought later, on disk or not yet: any may be used. */
+  /** Returns all voter sets from `index` on, both durable and in memory, since any may be used. */
   voterSetsFrom(index: Index): (readonly Voter[])[] {
     const { snapshot, entries } = this.durable;
     const first = snapshot?.meta ?? { index: 0, voters: this.options.bootstrapVoters };
@@ -169,7 +169,7 @@ export class Host {
     return this.#held.map(({ envelope }) => envelope);
   }
 
-  // Recovery after a crash keeps what of the log fits behind the newest snapshot.
+  // As in crash recovery, only the entries that continue from the snapshot are kept.
   #saveSnapshot(snapshot: StoredSnapshot): void {
     const { index, term } = snapshot.meta;
     const fits = this.durable.entries.some((entry) => entry.index === index && entry.term === term);
@@ -188,7 +188,7 @@ export class Host {
       const { range, ...header } = message;
       if (range === null) return { ...header, entries: [] };
       const entries = this.entries.filter(({ index }) => index >= range.from && index <= range.to);
-      assert(entries.length === range.to - range.from + 1, "an append names entries we lack");
+      assert(entries.length === range.to - range.from + 1, "an append refers to entries that are not in the log");
       return { ...header, entries };
     }
     if (message.kind === "snapshotChunk") {
@@ -259,12 +259,12 @@ function applyToLog(entries: Entry[], { truncateFrom, entries: added }: Persist)
   for (const entry of added) entries.push(entry);
 }
 
-function applyPersist(durable: Durable, unit: Persist): void {
-  if (unit.hardState !== null) durable.hardState = unit.hardState;
+function applyPersist(durable: Durable, write: Persist): void {
+  if (write.hardState !== null) durable.hardState = write.hardState;
   const snapshotIndex = durable.snapshot?.meta.index ?? 0;
-  if (unit.restartAfter !== null) durable.entries = [];
-  applyToLog(durable.entries, unit);
-  // A snapshot that became durable before this unit may already cover some of its entries.
+  if (write.restartAfter !== null) durable.entries = [];
+  applyToLog(durable.entries, write);
+  // A snapshot that became durable before this write may already cover some of its entries.
   durable.entries = durable.entries.filter(({ index }) => index > snapshotIndex);
   if (durable.entries[0] !== undefined && durable.entries[0].index !== snapshotIndex + 1) {
     durable.entries = [];

@@ -22,7 +22,7 @@ const someTerms = array(integer({ min: 1, max: 6 }), { maxLength: 12 }).map((ter
 );
 
 describe("LogView", () => {
-  test("finds the last entry not above an id like a linear scan", () => {
+  test("lastNotAbove matches a linear scan", () => {
     const anId = tuple(integer({ min: 0, max: 14 }), integer({ min: 0, max: 7 }));
     assert(
       property(someTerms, anId, (terms, [index, term]) => {
@@ -33,23 +33,23 @@ describe("LogView", () => {
     );
   });
 
-  test("two logs find where they part in one question a term (5.3)", () => {
+  test("two logs find their divergence with at most one round trip per term (5.3)", () => {
     assert(
       property(someTerms, someTerms, (ours, theirs) => {
         const leader = logOf(ours);
         const follower = logOf(theirs);
         let prev = leader.last;
-        let questions = 0;
+        let roundTrips = 0;
         while (!follower.holds(prev)) {
           prev = leader.lastNotAbove(follower.lastNotAbove(prev));
-          questions += 1;
+          roundTrips += 1;
         }
-        expect(questions).toBeLessThanOrEqual(new Set([...ours, ...theirs]).size);
+        expect(roundTrips).toBeLessThanOrEqual(new Set([...ours, ...theirs]).size);
       }),
     );
   });
 
-  test("a truncation takes back every voter set behind it, also two at once (B14)", () => {
+  test("a truncation rolls back all later voter sets (B14)", () => {
     const log = logOf([1]);
     log.append([
       entry(2, 1, { kind: "voters", voters: set(1, 2) }),
@@ -61,7 +61,7 @@ describe("LogView", () => {
     expect(log.voters.current).toEqual(set(1));
   });
 
-  test("a snapshot keeps the voter set that was in force there (B13)", () => {
+  test("a snapshot keeps the voter set that is effective at its index (B13)", () => {
     const log = logOf([1]);
     log.append([
       entry(2, 1, { kind: "voters", voters: set(1, 2) }),
@@ -75,7 +75,7 @@ describe("LogView", () => {
     expect(log.voters.current).toEqual(set(1, 2));
   });
 
-  test("refuses gaps, falling terms and truncation into the snapshot", () => {
+  test("rejects gaps, decreasing terms and truncation into the snapshot", () => {
     const log = logOf([1, 2]);
     expect(() => log.append([entry(4, 2)])).toThrow(/I3/);
     expect(() => log.append([entry(3, 1)])).toThrow(/I3/);

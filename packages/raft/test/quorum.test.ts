@@ -6,7 +6,7 @@ import { isQuorum, quorumSize, quorumValue } from "../src/quorum.ts";
 const voter = (nodeId: number): Voter => ({ nodeId, directoryId: `a${nodeId}` });
 
 describe("quorum", () => {
-  test("is a majority once all directories are known, and everybody before", () => {
+  test("is a majority once all directory ids are known, and all voters before that", () => {
     const sizes = [1, 2, 3, 4, 5, 6, 7].map((count) =>
       quorumSize(Array.from({ length: count }, (_, i) => voter(i))),
     );
@@ -14,7 +14,7 @@ describe("quorum", () => {
     expect(quorumSize([voter(1), voter(2), { nodeId: 3, directoryId: null }])).toBe(3);
   });
 
-  test("quorumValue is the largest value that a naive count finds on a quorum", () => {
+  test("quorumValue matches a naive count", () => {
     const member = record({
       value: integer({ min: 0, max: 20 }),
       directoryId: constantFrom("a", "b", null),

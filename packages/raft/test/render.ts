@@ -10,7 +10,7 @@ import type {
 import type { Envelope, Host } from "./host.ts";
 import { entryText } from "./host.ts";
 
-// State and messages as text. `7@2` is the entry at index 7 that term 2 wrote.
+// Renders state and messages as text. `7@2` is the entry with index 7 and term 2.
 
 interface Id {
   readonly index: number;
@@ -57,12 +57,12 @@ export function renderMessage(message: Message): string {
 }
 
 export function renderEnvelope({ from, to, message }: Envelope): string {
-  // Only a replaced directory is worth its name.
+  // The directory id is shown only if it is not the node's original one.
   const isFirst = to.directoryId === null || to.directoryId === `a${to.nodeId}`;
   return `${from.nodeId}->${isFirst ? to.nodeId : voter(to)} ${renderMessage(message)}`;
 }
 
-/** The facts of one step; messages are shown when they leave. */
+/** Renders the output of one step, except for messages, which are rendered when they are sent. */
 export function renderOutput(host: Host, output: Output): string[] {
   const lines = output.events.map(renderEvent);
   if (output.persist !== null) lines.push(renderPersist(output.persist));
@@ -76,7 +76,7 @@ export function renderOutput(host: Host, output: Output): string[] {
     const { proposed } = output;
     lines.push(
       proposed.accepted
-        ? `takes the proposal as ${proposed.range.from}-${proposed.range.to}`
+        ? `accepts the proposal as ${proposed.range.from}-${proposed.range.to}`
         : `refuses the proposal: ${refusal(proposed.refusal)}`,
     );
   }
@@ -84,7 +84,7 @@ export function renderOutput(host: Host, output: Output): string[] {
     const { changed } = output;
     lines.push(
       changed.accepted
-        ? `takes the change as ${changed.index}`
+        ? `accepts the change as ${changed.index}`
         : `refuses the change: ${refusal(changed.refusal)}`,
     );
   }
@@ -131,7 +131,7 @@ function renderEvent(event: RaftEvent): string {
     case "truncated":
       return `truncates from ${event.from}`;
     case "refused":
-      return `refuses a message of ${voter(event.from)}: ${event.reason}`;
+      return `refuses a message from ${voter(event.from)}: ${event.reason}`;
     case "transferFailed":
       return `does not hand over to ${event.to}: ${event.reason}`;
     case "followerRegressed":

@@ -17,31 +17,31 @@ import { Cluster } from "./cluster.ts";
 import type { Envelope, Host } from "./host.ts";
 import { renderStatus } from "./render.ts";
 
-// Random schedules over the whole core: the network loses, repeats and reorders, disks sync when
-// they like, nodes crash and lose what was not synced. Checkers watch every step; at the end
-// everything heals and the cluster must agree within a bounded time.
+// Runs random schedules in which the network loses, duplicates and reorders messages, disks sync at
+// random times, and nodes crash and lose unsynced writes. The checkers run after every step. At the
+// end, all faults are healed and the cluster must agree within a bounded time.
 
 interface World {
   readonly cluster: Cluster;
   readonly checkers: Checkers;
   readonly random: Prng;
-  /** Voters from the start: nodes 1 to this. */
+  /** The number of initial voters, which have the ids 1 to `voters`. */
   readonly voters: number;
   proposals: number;
   reads: number;
-  /** How many disks were put in place of others, or of nothing. */
+  /** The number of new directories created so far. */
   directories: number;
 }
 
 type Action = (world: World) => void;
 
 const runs = 200 * inject("runsFactor");
-/** Nodes that may join those that vote from the start. */
+/** The maximum number of nodes that join after the start. */
 const joinersMax = 2;
 
 describe.each([3, 5])("random schedules over %i nodes", (voters) => {
   test("hold I1 to I10, I12 and I14, and end with a leader", () => {
-    const start = record({ seed: nat(), pinned: boolean(), led: boolean() });
+    const start = record({ seed: nat(), pinned: boolean(), hasLeader: boolean() });
     const schedule = array(constantFrom(...weighted(actions)), {
       minLength: 100,
       maxLength: 1_000,
@@ -61,7 +61,7 @@ describe.each([3, 5])("random schedules over %i nodes", (voters) => {
 function createWorld(options: {
   seed: number;
   pinned: boolean;
-  led: boolean;
+  hasLeader: boolean;
   voters: number;
 }): World {
   const checkers = new Checkers();
@@ -74,7 +74,7 @@ function createWorld(options: {
     onRelease: (envelope) => checkers.onRelease(envelope),
   });
   checkers.watch(cluster);
-  if (options.led) {
+  if (options.hasLeader) {
     cluster.now += 300;
     cluster.tick(cluster.host(1));
     cluster.stabilize();
@@ -171,9 +171,9 @@ const actions: Record<string, Weighted> = {
   transfer: {
     weight: 1,
     act: (world) =>
-      ask(world, { kind: "transferLeadership", to: 1 + randomBelow(world.random, 3) }),
+      sendToLeader(world, { kind: "transferLeadership", to: 1 + randomBelow(world.random, 3) }),
   },
-  // A connection breaks: its ends believe that the other has died, rightly or not.
+  // A connection breaks, and one end suspects that the other has crashed, rightly or not.
   lost: {
     weight: 3,
     act: ({ cluster, random }) => {
@@ -189,7 +189,7 @@ const actions: Record<string, Weighted> = {
       for (const other of cluster.hosts.keys()) cluster.cut.add(`${one}->${other}`);
     },
   },
-  coup: { weight: 1, act: coup },
+  deposeLeader: { weight: 1, act: deposeLeader },
   settle: { weight: 4, act: ({ cluster }) => cluster.stabilize() },
   join: { weight: 3, act: join },
   addVoter: { weight: 10, act: addVoter },
@@ -210,7 +210,7 @@ function busyLinks({ cluster }: World): Envelope[][] {
   return [...cluster.links.values()].filter((queue) => queue.length > 0);
 }
 
-/** All nodes that believe to lead. */
+/** Returns all nodes that consider themselves the leader. */
 function leaders({ cluster }: World): Host[] {
   return cluster.running().filter((host) => host.state?.role.kind === "leader");
 }
@@ -224,12 +224,12 @@ function deliverAny(world: World, how: { keep: boolean; first: boolean }): void 
   world.cluster.deliver(envelope);
 }
 
-function ask(world: World, input: Parameters<Host["handle"]>[0]): void {
+function sendToLeader(world: World, input: Parameters<Host["handle"]>[0]): void {
   const leader = world.cluster.leader();
   if (leader !== undefined) world.cluster.input(leader, input);
 }
 
-/** Any node that believes to lead is asked: an old leader must not answer (B4). */
+/** Sends a read to any node in the leader role. A stale leader must not complete it (B4). */
 function read(world: World): void {
   const leader = pick(world, leaders(world));
   if (leader === undefined) return;
@@ -238,23 +238,21 @@ function read(world: World): void {
   world.cluster.input(leader, { kind: "readIndex", id: world.reads });
 }
 
-/**
- * The others elect a successor and commit under it, while the old leader still believes to lead.
- */
-function coup(world: World): void {
+/** Isolates the leader and lets the others elect a successor before it has stepped down. */
+function deposeLeader(world: World): void {
   const { cluster } = world;
   const old = cluster.leader();
-  const heir = pick(
+  const successor = pick(
     world,
     cluster.running().filter((host) => host !== old),
   );
-  if (old === undefined || heir === undefined) return;
+  if (old === undefined || successor === undefined) return;
   const others = [...cluster.hosts.keys()].filter((nodeId) => nodeId !== old.peer.nodeId);
   for (const other of others) {
     cluster.cut.add(`${old.peer.nodeId}->${other}`).add(`${other}->${old.peer.nodeId}`);
   }
   cluster.now += 300;
-  cluster.tick(heir);
+  cluster.tick(successor);
   cluster.stabilize(others);
 }
 
@@ -266,7 +264,7 @@ function propose(world: World): void {
   world.cluster.input(leader, { kind: "propose", payloads });
 }
 
-/** A node that is no voter starts with an empty disk. */
+/** Starts a non-voter with an empty disk. */
 function join(world: World): void {
   const nodeId = world.cluster.hosts.size + 1;
   if (nodeId <= world.voters + joinersMax) replace(world, nodeId);
@@ -277,7 +275,7 @@ function replace(world: World, nodeId: number): void {
   world.cluster.add(nodeId, `d${world.directories}`);
 }
 
-/** Any node that believes to lead is asked, and it is for the core to refuse. */
+/** Sends the change to any node in the leader role. The core must refuse it if it is unsafe. */
 function addVoter(world: World): void {
   const { cluster } = world;
   const leader = pick(world, leaders(world));
@@ -299,28 +297,30 @@ function removeVoter(world: World): void {
 }
 
 /**
- * A node comes back with an empty disk, as another voter (I14). Not when a voter set, decided or
- * not, would then lack a quorum for good: that is the operator's disaster, not Raft's.
+ * Restarts a node with an empty disk and a new directory id (I14). The fault is skipped if any
+ * voter set, committed or not, would permanently lose its quorum, because Raft cannot survive that.
  */
 function loseDisk(world: World): void {
   const { cluster, checkers } = world;
   const lost = pick(world, [...cluster.hosts.values()]);
   if (lost === undefined) return;
-  const isThere = (voter: Voter): boolean => {
+  const survives = (voter: Voter): boolean => {
     const holder = cluster.hostOf(voter);
     return holder !== undefined && holder !== lost;
   };
   const sets = [...cluster.hosts.values()].flatMap((host) =>
     host.voterSetsFrom(checkers.committed.length),
   );
-  if (!sets.every((voters) => !isPinned(voters) || isQuorum(voters, isThere))) return;
+  if (!sets.every((voters) => !isPinned(voters) || isQuorum(voters, survives))) return;
   cluster.crash(lost);
   replace(world, lost.peer.nodeId);
-  // Until the leaders have noticed, they might do away with the rest of the quorum.
+  // Let the leaders notice first, or they might remove a voter that the quorum now needs.
   cluster.now += 300;
 }
 
-/** Heals everything; within 20 election timeouts all voters have applied a last proposal. */
+/**
+ * Heals all faults and checks that all voters apply a final proposal within 20 election timeouts.
+ */
 function converge(world: World): void {
   const { cluster } = world;
   cluster.cut.clear();
@@ -328,15 +328,15 @@ function converge(world: World): void {
     if (host.state === null) host.start(cluster.now, { canVote: true });
   }
   const deadline = cluster.now + 6_000;
-  let askAt = cluster.now;
+  let proposeAt = cluster.now;
   while (cluster.now < deadline) {
     cluster.now += 10;
     for (const host of cluster.running()) cluster.tick(host);
     cluster.stabilize();
     const leader = cluster.leader();
     // A proposal may be refused (a transfer) or lost (a late crash), so it is repeated.
-    if (cluster.now >= askAt && leader?.state?.role.kind === "leader" && leader.state.role.ready) {
-      askAt = cluster.now + 500;
+    if (cluster.now >= proposeAt && leader?.state?.role.kind === "leader" && leader.state.role.ready) {
+      proposeAt = cluster.now + 500;
       propose(world);
       cluster.stabilize();
     }
@@ -346,7 +346,7 @@ function converge(world: World): void {
   expect.fail(`no agreement:\n${status.join("\n")}`);
 }
 
-/** All voters that still have their disk: the others are the leader's to remove. */
+/** Returns true if all voters that still have their disk have applied every committed entry. */
 function agreed({ cluster, checkers }: World, leader: Host): boolean {
   const { committed } = checkers;
   const voters = leader.state?.log.voters.current ?? [];

@@ -4,8 +4,8 @@ import { Cluster } from "./cluster.ts";
 import type { Host } from "./host.ts";
 import { renderEnvelope, renderLog, renderOutput, renderStatus } from "./render.ts";
 
-// A golden script: comments, and blocks of commands, each followed by `----` and what they printed.
-// Re-rendering a script keeps its commands and writes down what happens now.
+// A golden script consists of comments and blocks of commands. Each block is followed by `----` and
+// its output. Re-rendering a script keeps the commands and replaces the output.
 
 /** Runs all blocks of `source` and returns the script with its actual outputs. */
 export function rerender(source: string): string {
@@ -90,9 +90,9 @@ function change(call: Call, kind: VoterChange["kind"]): void {
   call.cluster.input(hostOf(call), { kind, peer: { nodeId: Number(nodeId), directoryId } });
 }
 
-/** Continues the host's log as a leader would, or claims to have a longer one. */
+/** Builds a message that continues the host's log as a leader would, or claims a longer log. */
 function forged({ state }: Host, kind: string, term: number): Message {
-  assert(state !== null, "nobody hears it");
+  assert(state !== null, "the receiver is down");
   const prev = state.log.last;
   const index = prev.index + 1;
   const snapshot = { index, term, voters: [{ nodeId: 66, directoryId: "x66" }] };
@@ -108,7 +108,7 @@ function forged({ state }: Host, kind: string, term: number): Message {
     observe: { kind: "observe", term },
   };
   const message = messages[kind];
-  assert(message !== undefined, `nobody forges ${kind}`);
+  assert(message !== undefined, `cannot forge a message of kind ${kind}`);
   return message;
 }
 
@@ -117,7 +117,7 @@ const bytes = new Uint8Array(1);
 const commands: Record<string, Command> = {
   nodes: () => undefined,
 
-  // Time. `tick N MS` lets time pass and ticks one node; `wait MS` ticks nobody.
+  // Time. `tick N MS` advances the clock and ticks one node. `wait MS` only advances the clock.
   tick: (call) => {
     call.cluster.now += Number(call.args[1] ?? 0);
     call.cluster.tick(hostOf(call));
@@ -133,8 +133,8 @@ const commands: Record<string, Command> = {
     cluster.now = Math.max(cluster.now, role.electionAt);
     cluster.tick(hostOf(call));
   },
-  // `elect N VOTERS...`: campaigns, and lets N talk to these voters until it leads, no further. A
-  // node whose term is behind learns it at the first attempt.
+  // `elect N VOTERS...`: node N campaigns and exchanges messages with these voters until it leads.
+  // A node with a stale term needs a second attempt.
   elect: (call) => {
     const { cluster, args } = call;
     const [candidate = 0, ...voters] = args.map(Number);
@@ -161,8 +161,8 @@ const commands: Record<string, Command> = {
   // `add-voter LEADER NODE:DIRECTORY`, and the same for `remove-voter`.
   "add-voter": (call) => change(call, "addVoter"),
   "remove-voter": (call) => change(call, "removeVoter"),
-  // `forge FROM:DIRECTORY->TO:DIRECTORY KIND TERM`: what a stranger makes up; it names no directory
-  // of the addressee where that is "?".
+  // `forge FROM:DIRECTORY->TO:DIRECTORY KIND TERM` injects a forged message. "?" omits the
+  // addressee's directory id.
   forge: (call) => {
     const match = /^(\d+):(\w+)->(\d+):(\w+|\?)$/.exec(call.args[0] ?? "");
     assert(match !== null, `not an envelope: ${call.args[0]}`);
@@ -208,7 +208,7 @@ const commands: Record<string, Command> = {
     const queue = linkOf(call);
     queue.unshift(...queue.splice(-1));
   },
-  // Sets the queue aside until `release`, as a slow connection would.
+  // Delays the queued messages until `release`, as a slow connection would.
   hold: (call) => {
     call.cluster.links.set(`held ${call.args[0]}`, linkOf(call).splice(0));
   },
@@ -234,8 +234,8 @@ const commands: Record<string, Command> = {
   },
   persist: (call) => call.cluster.persistNext(hostOf(call)),
   crash: (call) => call.cluster.crash(hostOf(call)),
-  // restart N [empty | unproven | keep=I]: empty is a new directory, unproven starts without proof
-  // of its log (I13), keep=I loses the log behind I although it was synced.
+  // restart N [empty | unverified | keep=I]: `empty` uses a new directory, `unverified` starts
+  // without the right to vote (I13), and `keep=I` loses the synced entries after index I.
   restart: (call) => {
     const { cluster, args } = call;
     const host = hostOf(call);
@@ -245,7 +245,7 @@ const commands: Record<string, Command> = {
     }
     const keep = Number(args.find((arg) => arg.startsWith("keep="))?.slice(5) ?? Infinity);
     host.durable.entries = host.durable.entries.filter(({ index }) => index <= keep);
-    host.start(cluster.now, { canVote: !args.includes("unproven") });
+    host.start(cluster.now, { canVote: !args.includes("unverified") });
   },
   repaired: (call) => call.cluster.input(hostOf(call), { kind: "repaired" }),
   // observer N: a node outside the voter set.
@@ -262,7 +262,7 @@ const commands: Record<string, Command> = {
     call.cluster.input(host, { kind: "snapshotFailed", snapshot });
   },
 
-  // What is.
+  // Inspection.
   status: ({ cluster, args, print }) => {
     for (const host of cluster.hosts.values()) {
       if (args.length > 0 && !args.includes(String(host.peer.nodeId))) continue;

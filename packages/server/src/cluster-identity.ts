@@ -69,7 +69,7 @@ async function agree(surroundings: Surroundings): Promise<Uuid | null> {
       if (step.kind === "draw") return randomUuid(rng);
       if (step.kind === "conflict") throw new ServerError(`${step.reason}: ${advice}`);
       const { reason } = step;
-      const what = silent.length === 0 ? advice : `start those that are missing, or ${advice}`;
+      const what = silent.length === 0 ? advice : `Start the missing controllers, or ${advice}`;
       waiting.update({
         logMessage: "waits for the cluster's id",
         fields: { reason, silent, advice: what },

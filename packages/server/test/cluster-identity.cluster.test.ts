@@ -57,11 +57,11 @@ test("who waits for the others says so, and can be stopped", async () => {
   const started = cluster.node(1).start();
   started.catch(() => undefined); // looked at below
   const log = (): string => readFileSync(cluster.node(1).logFile, "utf8");
-  await expect.poll(log, { timeout: 20_000 }).toContain("controller 2 did not answer");
+  await expect.poll(log, { timeout: 20_000 }).toContain("controller 2 did not respond");
   const other = readFileSync(join(cluster.directory, "node-2", "server.properties"), "utf8");
   const port = /CONTROLLER:\/\/127\.0\.0\.1:(\d+)/.exec(other)?.[1];
   expect(log()).toContain(`2 at 127.0.0.1:${port}: `);
-  expect(log()).toContain("start those that are missing");
+  expect(log()).toContain("Start the missing controllers");
   await expect.poll(log, { timeout: 20_000 }).toMatch(/(waits for the cluster's id[^]*){2}/);
   await cluster.node(1).stop();
   await expect(started).rejects.toThrow("exited with code 0 during startup");

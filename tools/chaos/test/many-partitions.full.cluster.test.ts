@@ -31,8 +31,8 @@ afterAll(async () => {
 
 function isUpset(line: string): boolean {
   return (
-    line.includes("is no longer the active controller") ||
-    line.includes("a broker's session is over") ||
+    line.includes("No longer the active controller") ||
+    line.includes("Fencing a broker whose session has ended") ||
     line.includes("session with the active controller")
   );
 }

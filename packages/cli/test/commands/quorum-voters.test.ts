@@ -75,11 +75,11 @@ describe("sordini quorum add", () => {
 
   test("prints the cluster's error", async () => {
     const addQuorumVoter = () =>
-      Promise.reject(new SordiniError("DUPLICATE_VOTER", "controller 4 is a voter already"));
+      Promise.reject(new SordiniError("DUPLICATE_VOTER", "Controller 4 is already a voter"));
     const admin = { describeQuorum: () => Promise.resolve(quorum), addQuorumVoter };
     const client = new FakeClient({ admin });
     const { stderr, exitCode } = await runIn({ client }, ["quorum", "add", "4"]);
-    expect(stderr).toContain("controller 4 is a voter already");
+    expect(stderr).toContain("Controller 4 is already a voter");
     expect(exitCode).toBe(1);
   });
 });

@@ -104,7 +104,10 @@ function partsOfDelete(command: DeleteTopics, image: Image): readonly DeleteTopi
 }
 
 /** Groups topics in order into parts that each fit one entry. A topic is never split. */
-function groupIntoParts<T>(topics: readonly T[], partitionsOf: (topic: T) => number): readonly T[][] {
+function groupIntoParts<T>(
+  topics: readonly T[],
+  partitionsOf: (topic: T) => number,
+): readonly T[][] {
   const parts: T[][] = [[]];
   let size = 0;
   for (const topic of topics) {

@@ -49,7 +49,10 @@ export class QuorumMonitor {
 
   constructor(options: QuorumMonitorOptions) {
     this.#options = options;
-    this.#problems = new PersistentProblemLogger({ ...options, resolvedMessage: "The quorum is healthy again" });
+    this.#problems = new PersistentProblemLogger({
+      ...options,
+      resolvedMessage: "The quorum is healthy again",
+    });
   }
 
   start(): void {
@@ -78,7 +81,8 @@ export class QuorumMonitor {
     const replaced = ids(voters.filter((voter) => this.#hasOtherDirectory(voter)));
     if (leaderId !== null && leaderId !== self.nodeId) {
       if (!replaced.includes(self.nodeId)) return null;
-      const logMessage = "This controller cannot vote: its directory id differs from the one in the voter set";
+      const logMessage =
+        "This controller cannot vote: its directory id differs from the one in the voter set";
       return { logMessage, fields: { voters: ids(voters), advice: replaceAdvice(self.nodeId) } };
     }
     const silent = ids(voters.filter((voter) => this.#isSilent(voter)));

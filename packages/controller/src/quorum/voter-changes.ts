@@ -188,10 +188,7 @@ function explain(
     case "lastVoter":
       return fail("INVALID_REQUEST", `${name(peer)} is the only voter: add another one first`);
     case "tooMany":
-      return fail(
-        "INVALID_REQUEST",
-        `The quorum already has the maximum of ${votersMax} voters`,
-      );
+      return fail("INVALID_REQUEST", `The quorum already has the maximum of ${votersMax} voters`);
     default:
       return unreachable(reason);
   }
@@ -203,7 +200,7 @@ function ambiguous({ peer }: VoterChange, nodeId: NodeId): Redirect {
 }
 
 function name({ nodeId, directoryId }: Voter): string {
-  if (directoryId === null || directoryId === "Controller ${nodeId}") return `controller ${nodeId}`;
+  if (directoryId === null || directoryId === "") return `Controller ${nodeId}`;
   return `Controller ${nodeId} with directory ${abbreviateDirectoryId(directoryId)}`;
 }
 

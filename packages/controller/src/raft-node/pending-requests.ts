@@ -103,7 +103,10 @@ export class PendingRequests {
     this.onLeadershipLost(null);
     const refusal: Refusal = { reason: "notLeader", leader: null };
     for (const { done } of unsent) done({ outcome: "refused", refusal });
-    const waiting = [...this.#unconfirmedReads.values(), ...this.#applying.map(({ resolve }) => resolve)];
+    const waiting = [
+      ...this.#unconfirmedReads.values(),
+      ...this.#applying.map(({ resolve }) => resolve),
+    ];
     this.#unconfirmedReads.clear();
     this.#applying = [];
     for (const resolve of waiting) resolve({ outcome: "refused", refusal });

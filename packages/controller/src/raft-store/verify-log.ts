@@ -77,7 +77,8 @@ async function scanEntries(
     if (index !== last.index + 1) return "it is missing";
     try {
       const { entry, crc } = decodeEntry(value, { index, previousCrc: last.crc, crc32c });
-      if (entry.term > state.hardState.term) return `its term ${entry.term} is above the stored term`;
+      if (entry.term > state.hardState.term)
+        return `its term ${entry.term} is above the stored term`;
       if (entry.term < last.term) return `its term ${entry.term} is below ${last.term}`;
       chain.append({ index, term: entry.term, crc });
       entries.push(entry);

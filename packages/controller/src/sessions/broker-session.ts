@@ -166,12 +166,18 @@ export class BrokerSession implements SessionHandle {
     return null;
   }
 
-  async #processHeartbeat(broker: BrokerImage, heartbeat: SessionHeartbeat): Promise<HeartbeatReply> {
+  async #processHeartbeat(
+    broker: BrokerImage,
+    heartbeat: SessionHeartbeat,
+  ): Promise<HeartbeatReply> {
     const { brokerId, brokerEpoch } = broker;
     if (heartbeat.wantsShutdown && !broker.fenced) {
       const reply = await this.#host.submit({ kind: "shutDownBroker", brokerId, brokerEpoch });
       if (!isFailure(reply)) return this.#reply(reply.leadershipsLeft === 0, reply.leadershipsLeft);
-      this.#host.log.warn("Failed to move leadership for a controlled shutdown", { brokerId, ...reply });
+      this.#host.log.warn("Failed to move leadership for a controlled shutdown", {
+        brokerId,
+        ...reply,
+      });
       return this.#reply(false);
     }
     const kind = this.#nextStep(broker, heartbeat);

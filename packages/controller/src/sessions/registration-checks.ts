@@ -13,7 +13,8 @@ export function validateRegistration(registration: Registration): string | null 
   if (!isCount(brokerId) || brokerId > nodeIdMax) {
     return `The broker id must be from 0 to ${nodeIdMax}, found ${brokerId}`;
   }
-  if (!isUuid(incarnationId)) return `The incarnation id must be a uuid, found ${quoted(incarnationId)}`;
+  if (!isUuid(incarnationId))
+    return `The incarnation id must be a uuid, found ${quoted(incarnationId)}`;
   if (directoryIds.length < 1 || directoryIds.length > registeredDirectoriesMax) {
     const range = `1 to ${registeredDirectoriesMax}`;
     return `A broker must have ${range} log directories, found ${directoryIds.length}`;
@@ -37,7 +38,8 @@ export function validateRegistration(registration: Registration): string | null 
 
 function validatePosition(registration: Registration): string | null {
   const { metadataOffset, previousBrokerEpoch, recordedBrokerEpoch } = registration;
-  if (!isCount(metadataOffset)) return `The metadata offset must be 0 or more, found ${metadataOffset}`;
+  if (!isCount(metadataOffset))
+    return `The metadata offset must be 0 or more, found ${metadataOffset}`;
   if (previousBrokerEpoch !== -1 && !isCount(previousBrokerEpoch)) {
     return `The broker epoch must be 0 or more, or -1 for none, found ${previousBrokerEpoch}`;
   }

@@ -1,4 +1,4 @@
-import { crc32c, isFailure, Prng, utf8Decode, utf8Encode } from "@sordini/base";
+import { crc32c, isFailure, MalformedError, Prng, utf8Encode } from "@sordini/base";
 import {
   applyBatch,
   decodeRecords,
@@ -31,7 +31,7 @@ const partition = encodeRecords([
     partitionEpoch: 4,
   },
 ]);
-// Version 0.1 committed what it could not read: a resource of no known type.
+// This record has an unknown resource type.
 const unreadable = utf8Encode(
   '[{"kind":"configSet","v":1,"resource":{"type":"BROKER","name":"1"},"key":"k","value":"v"}]',
 );
@@ -50,61 +50,54 @@ async function write(...payloads: Uint8Array[]) {
   return disk;
 }
 
-test("what no node can read is dropped, and said; the rest is there", async () => {
-  const remains = await salvageState({
+test("drops and reports undecodable entries, and keeps the others", async () => {
+  const salvaged = await salvageState({
     ...(await write(topic, unreadable, partition, foreign)),
     crc32c,
   });
-  expect(remains).toMatchObject({ clusterId, last: { index: 4, term: 2 }, damage: [] });
-  const { image, dropped } = readMetadata(remains);
+  expect(salvaged).toMatchObject({ clusterId, last: { index: 4, term: 2 }, damage: [] });
+  const { image, dropped } = readMetadata(salvaged);
   expect(dropped).toEqual([
-    expect.stringMatching(/^entry 2: metadata record 0 \(configSet\): resource/),
-    expect.stringMatching(/^entry 4: a batch of metadata records is not JSON/),
+    expect.stringMatching(/^entry 2: Invalid metadata record 0 \(configSet\): resource/),
+    expect.stringMatching(/^entry 4: Metadata batch is not valid JSON/),
   ]);
   expect(image.topics.get(topicId)?.partitions.size).toBe(1);
 });
 
-test("what contradicts the entries before it is left out, and what follows it", async () => {
+test("drops a contradicting entry and everything after it", async () => {
   const disk = await write(topic, partition, partition, topic);
-  const remains = await salvageState({ ...disk, crc32c });
-  expect(remains).toMatchObject({ last: { index: 2, term: 2 }, heldUpTo: 4 });
-  expect(remains.damage).toEqual([
-    "entry 3 contradicts what is before it (partition 0 of t does not follow 0)",
+  const salvaged = await salvageState({ ...disk, crc32c });
+  expect(salvaged).toMatchObject({ last: { index: 2, term: 2 }, heldUpTo: 4 });
+  expect(salvaged.damage).toEqual([
+    "entry 3 contradicts the entries before it (partition 0 of t does not follow 0)",
   ]);
-  const { image } = readMetadata(remains);
+  const { image } = readMetadata(salvaged);
   expect(image.topics.get(topicId)?.partitions.size).toBe(1);
 });
 
-test("what no node can read in a snapshot is dropped, and said; the rest is there", async () => {
-  const both = await salvageState({ ...(await write(topic, partition)), crc32c });
-  const remains = { ...both, entries: both.entries.slice(1) };
-  const records = [topic, unreadable].map((each) => utf8Decode(each).slice(1, -1));
-  const snapshotPayload = utf8Encode(`[${records.join()}]`);
-  const { image, dropped } = readMetadata({ ...remains, snapshotPayload });
-  expect(dropped).toEqual([
-    expect.stringMatching(/^the snapshot: metadata record 1 \(configSet\): resource/),
-  ]);
-  expect(image.topics.get(topicId)?.partitions.size).toBe(1);
+test("throws for an undecodable snapshot instead of dropping it", async () => {
+  const salvaged = await salvageState({ ...(await write(topic, partition)), crc32c });
+  expect(() => readMetadata({ ...salvaged, snapshotPayload: unreadable })).toThrow(MalformedError);
 });
 
 test.each([
-  ["a kind that came later", '[{"kind":"quota","v":1}]'],
+  ["an unknown kind", '[{"kind":"quota","v":1}]'],
   ["a later version of a known kind", '[{"kind":"topic","v":2,"topicId":"x"}]'],
-])("what a newer version wrote is not given up: %s", async (_, json) => {
-  const remains = await salvageState({ ...(await write(topic, utf8Encode(json))), crc32c });
-  expect(() => readMetadata(remains)).toThrow(NewerRecordError);
+])("does not drop records from a newer release: %s", async (_, json) => {
+  const salvaged = await salvageState({ ...(await write(topic, utf8Encode(json))), crc32c });
+  expect(() => readMetadata(salvaged)).toThrow(NewerRecordError);
 });
 
-test("damage ends what is read, and what was held beyond it is told", async () => {
+test("stops reading at corruption and reports how far the log once reached", async () => {
   const disk = await write(topic, partition, topic);
   disk.place.loseKey(entryKey(2));
   disk.files.durable.clear();
-  const remains = await salvageState({ ...disk, crc32c });
-  expect(remains).toMatchObject({ last: { index: 1, term: 2 }, heldUpTo: 3 });
-  expect(remains.damage.join()).toMatch(/raft-state-0 is missing.*entry 2 of 3: it is missing/);
+  const salvaged = await salvageState({ ...disk, crc32c });
+  expect(salvaged).toMatchObject({ last: { index: 1, term: 2 }, heldUpTo: 3 });
+  expect(salvaged.damage.join()).toMatch(/raft-state-0 is missing.*entry 2 of 3: it is missing/);
 });
 
-test("a recovered folder votes, and everything goes on behind a gap", async () => {
+test("a recovered directory can vote, and all epochs skip a gap", async () => {
   const { image } = readMetadata(
     await salvageState({ ...(await write(topic, partition)), crc32c }),
   );
@@ -140,7 +133,7 @@ test("a recovered folder votes, and everything goes on behind a gap", async () =
   expect(after.lastBrokerEpoch).toBe(10_040);
 });
 
-test("a topic that is rebuilt again goes on behind epochs that it began without a batch", () => {
+test("a second rebuild of a topic exceeds the epochs of the first, even without batches", () => {
   const partitions = [{ partition: 0, replicas: [1], best: 1, leaderEpoch: 0 }];
   const topics = [{ topicId, name: "idle", partitions }];
   const recovered = (brokerEpoch: number) =>

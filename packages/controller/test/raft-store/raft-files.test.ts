@@ -6,14 +6,14 @@ import { DirectoryRaftFiles } from "../../src/raft-store/raft-files.ts";
 const bytes = (...values: number[]) => Uint8Array.from(values);
 
 describe("DirectoryRaftFiles", () => {
-  test("reads what was written, whole and again and again", async () => {
+  test("reads back what was written, overwritten or replaced", async () => {
     const files = new DirectoryRaftFiles(new MemoryFiles(), "/raft");
     expect(await files.read("slot")).toBeNull();
     expect(await files.list()).toEqual([]);
     await files.write("slot", bytes(1, 2, 3));
-    await files.write("slot", bytes(4, 5, 6)); // in place
+    await files.write("slot", bytes(4, 5, 6)); // Overwritten in place.
     expect(await files.read("slot")).toEqual(bytes(4, 5, 6));
-    await files.write("slot", bytes(7)); // anew
+    await files.write("slot", bytes(7)); // Replaced, because the size differs.
     expect(await files.read("slot")).toEqual(bytes(7));
     await files.write("snapshot", new Uint8Array(10_000).fill(9));
     expect((await files.list()).toSorted()).toEqual(["slot", "snapshot"]);
@@ -23,7 +23,7 @@ describe("DirectoryRaftFiles", () => {
     await files.close();
   });
 
-  test("what was reported as written survives a power cut", async () => {
+  test("a completed write survives a power loss", async () => {
     const disk = new MemoryFiles();
     const files = new DirectoryRaftFiles(disk, "/raft");
     await files.write("slot", bytes(1, 2, 3));
@@ -34,8 +34,8 @@ describe("DirectoryRaftFiles", () => {
     expect(await after.read("snapshot")).toEqual(new Uint8Array(10_000).fill(9));
   });
 
-  // The other slot is no help when a process that was killed left it to the page cache.
-  test("a slot that a new process writes over is empty at no time", async () => {
+  // The other slot is no fallback if a killed process left it only in the page cache.
+  test("a slot is never empty while a new process overwrites it", async () => {
     const disk = new MemoryFiles();
     await new DirectoryRaftFiles(disk, "/raft").write("slot", bytes(1, 2, 3));
     const next = disk.kill();

@@ -22,7 +22,7 @@ import {
 const self = { nodeId: 1, directoryId: "BBBBBBBBBBBBBBBBBBBBBA" };
 const voters = [self];
 
-/** Ten entries of term 2, vote for self, closed. */
+/** Writes a vote and ten entries of term 2, and closes the store. */
 async function tenEntries(disk: Disk): Promise<void> {
   const { store } = await openDisk(disk);
   await store.persist([unit({ hardState: { term: 2, vote: self } })]);
@@ -33,8 +33,8 @@ async function tenEntries(disk: Disk): Promise<void> {
   await store.close();
 }
 
-describe("a sound store", () => {
-  test("an empty directory becomes a new one, with an id of its own (I14)", async () => {
+describe("an intact store", () => {
+  test("formats an empty directory with a new id (I14)", async () => {
     const first = await openDisk(newDisk());
     expect(first).toMatchObject({ canVote: true, reason: null, formatted: true });
     expect(first.recovered).toEqual({
@@ -46,7 +46,7 @@ describe("a sound store", () => {
     });
   });
 
-  test("everything that was persisted comes back", async () => {
+  test("returns everything that was persisted", async () => {
     const disk = newDisk();
     await tenEntries(disk);
     const opened = await openDisk(disk);
@@ -56,7 +56,7 @@ describe("a sound store", () => {
     expect(logOf(opened)).toBe(textOf(1, 10, 2));
   });
 
-  test("is closed when the snapshot that is being written stands, and not before", async () => {
+  test("closes only after a snapshot write in progress has finished", async () => {
     const { promise: sync, resolve } = Promise.withResolvers<void>();
     let isSlow = false;
     const { place } = newDisk();
@@ -73,7 +73,7 @@ describe("a sound store", () => {
     expect(ended).toEqual(["it", "the store"]);
   });
 
-  test("keeps a snapshot that is being proven, though a later one took its place", async () => {
+  test("does not remove a snapshot that is being verified when it compacts to a later one", async () => {
     const disk = newDisk();
     await tenEntries(disk);
     const { store } = await openDisk(disk);
@@ -88,7 +88,7 @@ describe("a sound store", () => {
     await writing;
   });
 
-  test("units of one group take effect in order: truncation, then entries", async () => {
+  test("applies the writes of one batch in order", async () => {
     const disk = newDisk();
     await tenEntries(disk);
     const { store } = await openDisk(disk);
@@ -105,13 +105,14 @@ describe("a sound store", () => {
   });
 
   // Found by simulation: the slot was chosen by the store's generation, which was one ahead after
-  // the first failure, so that the second one destroyed the only sound slot, and the vote with it.
-  test("starts that fail one after the other inside a slot leave a sound slot", async () => {
+  // the first failure. The second failure then destroyed the only valid slot, and the vote with it.
+  test("keeps a valid slot when several starts fail while writing a slot", async () => {
     const disk = newDisk();
     await tenEntries(disk);
     const write = disk.files.write.bind(disk.files);
     disk.files.write = async (name) => {
-      disk.files.durable.set(name, new Uint8Array()); // opened for writing, and no space left
+      // The file is truncated, and then the disk is full.
+      disk.files.durable.set(name, new Uint8Array());
       throw new Error("no space left on device");
     };
     for (let start = 0; start < 5; start++) {
@@ -124,8 +125,8 @@ describe("a sound store", () => {
     expect(logOf(opened)).toBe(textOf(1, 10, 2));
   });
 
-  // Found by simulation: the log was compacted up to a snapshot that only the page cache had, and
-  // the next power loss took the snapshot too.
+  // Found by simulation: the log was compacted to a snapshot that was only in the page cache, and
+  // the next power loss destroyed the snapshot too.
   test("a snapshot whose writer was killed becomes durable before it is relied on", async () => {
     for (let seed = 1; seed <= 20; seed++) {
       const rng = new Prng(seed);
@@ -164,7 +165,7 @@ describe("a sound store", () => {
     expect((await openDisk(disk)).canVote).toBe(true);
   });
 
-  test("a log is compacted only up to a snapshot, and goes on behind it (I9, B20)", async () => {
+  test("compacts only to an existing snapshot and continues after it (I9, B20)", async () => {
     const disk = newDisk();
     await tenEntries(disk);
     const { store } = await openDisk(disk);
@@ -180,7 +181,7 @@ describe("a sound store", () => {
     expect(logOf(opened)).toBe(textOf(7, 12, 2));
   });
 
-  test("a log that restarts behind a leader's snapshot holds nothing older", async () => {
+  test("drops all older entries when the log restarts after a leader's snapshot", async () => {
     const disk = newDisk();
     await tenEntries(disk);
     const { store } = await openDisk(disk);
@@ -198,8 +199,8 @@ describe("a sound store", () => {
   });
 });
 
-describe("damage at or below the last synced entry costs the vote, and is said (I13)", () => {
-  const damages: readonly [string, (disk: Disk) => void, string, RegExp][] = [
+describe("corruption of synced entries is reported and disables voting (I13)", () => {
+  const corruptions: readonly [string, (disk: Disk) => void, string, RegExp][] = [
     [
       "a gap",
       ({ place }) => place.loseKeys({ from: entryKey(4), end: entryKey(7) }),
@@ -212,15 +213,15 @@ describe("damage at or below the last synced entry costs the vote, and is said (
       textOf(1, 9, 2),
       /entry 10 of 10/,
     ],
-    ["an empty store", ({ place }) => place.loseContent(), "", /has lost its state/],
-    ["no store (CURRENT is gone)", ({ place }) => place.loseStore(), "", /store is gone/],
+    ["an empty store", ({ place }) => place.loseContent(), "", /state record is missing/],
+    ["no store (CURRENT is gone)", ({ place }) => place.loseStore(), "", /store is missing/],
     [
       "a store that does not open",
       ({ place }) => place.failOpening("Corruption: 1 missing files"),
       "",
       /Corruption: 1 missing files/,
     ],
-    ["a lost state", ({ place }) => place.loseKey(stateKey), textOf(1, 10, 2), /lost its state/],
+    ["a lost state", ({ place }) => place.loseKey(stateKey), textOf(1, 10, 2), /record is missing/],
     [
       "a value that was swapped",
       ({ place }) => place.replaceValue(entryKey(2), Uint8Array.of(1, 2, 3, 4)),
@@ -228,11 +229,11 @@ describe("damage at or below the last synced entry costs the vote, and is said (
       /entry 2 of 10: wrong checksum/,
     ],
   ];
-  for (const [name, damage, kept, reason] of damages) {
+  for (const [name, corrupt, kept, reason] of corruptions) {
     test(name, async () => {
       const disk = newDisk();
       await tenEntries(disk);
-      damage(disk);
+      corrupt(disk);
       const opened = await openDisk(disk);
       expect(opened.canVote).toBe(false);
       expect(opened.reason).toMatch(reason);
@@ -265,7 +266,7 @@ describe("damage at or below the last synced entry costs the vote, and is said (
     expect(opened.reason).toMatch(/has lost writes/);
   });
 
-  test("the only snapshot is unreadable: the log behind it is worth nothing", async () => {
+  test("a corrupt only snapshot, which makes the entries after it unusable", async () => {
     const disk = newDisk();
     await tenEntries(disk);
     const { store } = await openDisk(disk);
@@ -278,18 +279,18 @@ describe("damage at or below the last synced entry costs the vote, and is said (
     const opened = await openDisk(disk);
     expect(opened).toMatchObject({ canVote: false });
     expect(opened.recovered).toMatchObject({ snapshot: null, lastIndex: 0 });
-    expect(opened.reason).toMatch(/no snapshot is left where the log starts.*wrong checksum/);
+    expect(opened.reason).toMatch(/no snapshot covers the start of the log.*wrong checksum/);
   });
 });
 
 describe("the slots", () => {
-  test("one lost or damaged slot is healed from the store, whichever it is (B42)", async () => {
+  test("either slot is restored from the store if it is lost or corrupt (B42)", async () => {
     for (const slot of ["raft-state-0", "raft-state-1"]) {
-      for (const damage of ["lose", "flip"]) {
+      for (const corrupt of ["lose", "flip"]) {
         const disk = newDisk();
         await tenEntries(disk);
         const bytes = disk.files.durable.get(slot) as Uint8Array;
-        if (damage === "lose") disk.files.durable.delete(slot);
+        if (corrupt === "lose") disk.files.durable.delete(slot);
         else bytes[30] = (bytes[30] as number) ^ 4;
         const opened = await openDisk(disk);
         expect(opened).toMatchObject({ canVote: true, reason: null });
@@ -301,28 +302,28 @@ describe("the slots", () => {
     }
   });
 
-  test("without both slots the vote is not certain: this directory never votes again", async () => {
+  test("a directory that lost both slots never votes again", async () => {
     const disk = newDisk();
     await tenEntries(disk);
     disk.files.durable.clear();
     const opened = await openDisk(disk);
     expect(opened).toMatchObject({ canVote: false, formatted: false });
-    expect(opened.reason).toMatch(/raft-state-0 is missing.*never votes again/);
+    expect(opened.reason).toMatch(/raft-state-0 is missing.*never vote again/);
     expect(logOf(opened)).toBe(textOf(1, 10, 2));
     await opened.store.markRepaired();
     await opened.store.close();
     expect((await openDisk(disk)).canVote).toBe(false);
   });
 
-  test("a slot and the store damaged at once: the vote is not certain either", async () => {
+  test("a directory that lost one slot and the store never votes again", async () => {
     const disk = newDisk();
     await tenEntries(disk);
     disk.files.durable.delete("raft-state-1");
     disk.place.loseContent();
-    expect((await openDisk(disk)).reason).toMatch(/never votes again/);
+    expect((await openDisk(disk)).reason).toMatch(/never vote again/);
   });
 
-  test("with nothing left at all it is a new directory (I14)", async () => {
+  test("a directory that lost everything gets a new id (I14)", async () => {
     const disk = newDisk();
     const { store } = await openDisk(disk);
     await store.close();
@@ -336,8 +337,8 @@ describe("the slots", () => {
   });
 });
 
-describe("laws", () => {
-  test("a flipped bit anywhere in the store is never a shorter log with a vote (B41)", async () => {
+describe("properties", () => {
+  test("a flipped bit never leaves a node voting with a shortened log (B41)", async () => {
     const pristine = newDisk();
     await tenEntries(pristine);
     const key = (n: number) => (n === 0 ? stateKey : entryKey(n));
@@ -364,7 +365,7 @@ describe("laws", () => {
     place.replaceValue(key, value);
   }
 
-  test("a crash at any write keeps all that was persisted, and the vote (B21, B42)", async () => {
+  test("a crash at any write keeps all persisted entries and the vote (B21, B42)", async () => {
     for (let seed = 0; seed < 60; seed++) {
       const rng = new Prng(seed);
       const steps = { left: seed };

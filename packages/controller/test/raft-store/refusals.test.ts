@@ -6,9 +6,10 @@ import { type OpenedRaftStore, openRaftStore } from "../../src/raft-store/open.t
 import { MemoryRaftFiles } from "../memory-raft-files.ts";
 import { clusterId, entries, logOf, openDisk, textOf, unit } from "./store-host.ts";
 
-// A store that does not open may be in use, or on a full disk: that says nothing of what it holds.
+// A store may fail to open because it is locked or the disk is full. That does not mean it is
+// corrupt.
 
-/** A disk on which the store does not open as long as there is a refusal. */
+/** Returns a disk whose store fails to open while `refusal` is set. */
 function newDisk() {
   const rng = new Prng(1);
   const disk = {
@@ -33,8 +34,8 @@ async function tenEntries(disk: ReturnType<typeof newDisk>): Promise<void> {
 
 const refusals = ["LOCKED", "ENOSPC", "EMFILE", "EACCES", "EROFS", "EIO", "OTHER"] as const;
 
-describe("only proof of damage replaces a store", () => {
-  test.each(refusals)("%s: the start ends, and the next one finds everything", async (code) => {
+describe("a store is replaced only if it is proven to be corrupt", () => {
+  test.each(refusals)("%s fails the start, and the next start finds all data", async (code) => {
     const disk = newDisk();
     await tenEntries(disk);
     const before = { pairs: disk.place.durable, slots: new Map(disk.files.durable) };
@@ -47,18 +48,21 @@ describe("only proof of damage replaces a store", () => {
     expect(logOf(opened)).toBe(textOf(1, 10, 2));
   });
 
-  test.each(refusals)("%s: also when both slots are gone", async (code) => {
-    const disk = newDisk();
-    await tenEntries(disk);
-    disk.files.durable.clear();
-    disk.refusal = code;
-    await expect(openDisk(disk)).rejects.toMatchObject({ code });
-    expect(disk.files.durable.size).toBe(0);
-    disk.refusal = null;
-    expect(logOf(await openDisk(disk))).toBe(textOf(1, 10, 2));
-  });
+  test.each(refusals)(
+    "%s fails the start without changes if both slots are missing too",
+    async (code) => {
+      const disk = newDisk();
+      await tenEntries(disk);
+      disk.files.durable.clear();
+      disk.refusal = code;
+      await expect(openDisk(disk)).rejects.toMatchObject({ code });
+      expect(disk.files.durable.size).toBe(0);
+      disk.refusal = null;
+      expect(logOf(await openDisk(disk))).toBe(textOf(1, 10, 2));
+    },
+  );
 
-  test("a first start on a full disk may be repeated", async () => {
+  test("a first start on a full disk can be retried", async () => {
     const disk = newDisk();
     disk.refusal = "ENOSPC";
     for (let start = 0; start < 3; start++) {
@@ -69,7 +73,7 @@ describe("only proof of damage replaces a store", () => {
     expect(opened).toMatchObject({ canVote: true, formatted: true, keptAside: [] });
   });
 
-  test("what is damaged is set aside, and where it lies is told", async () => {
+  test("a corrupt store is quarantined and its new path is reported", async () => {
     const disk = newDisk();
     await tenEntries(disk);
     disk.place.failOpening("Corruption: 1 missing files");
@@ -78,14 +82,14 @@ describe("only proof of damage replaces a store", () => {
   });
 });
 
-describe("a folder that lost both slots and its store", () => {
+describe("a directory that lost both slots and its store", () => {
   const open = async (disk: ReturnType<typeof newDisk>): Promise<OpenedRaftStore> => {
     const opened = await openRaftStore({ ...disk, crc32c, rng: new Prng(5), clusterId });
     if (isFailure<OpenedRaftStore>(opened)) throw new Error(opened.message);
     return opened;
   };
 
-  test("begins no log of its own: a lone voter would start an empty cluster", async () => {
+  test("cannot vote, because a single voter would start an empty cluster", async () => {
     const disk = newDisk();
     await tenEntries(disk);
     disk.files.durable.clear();
@@ -98,7 +102,7 @@ describe("a folder that lost both slots and its store", () => {
   });
 
   test.each(["before-recovery-now", "recovered-now", "log.damaged-now"])(
-    "nor does one that a recovery has emptied, or an earlier start: %s lies there",
+    "cannot vote if it contains the leftover %s",
     async (name) => {
       const disk = newDisk();
       disk.files.durable.set(name, Uint8Array.of());
@@ -106,7 +110,7 @@ describe("a folder that lost both slots and its store", () => {
     },
   );
 
-  test("keeps its snapshots, under another name", async () => {
+  test("quarantines its snapshots", async () => {
     const disk = newDisk();
     await tenEntries(disk);
     const { store } = await open(disk);

@@ -7,7 +7,7 @@ import { MemoryRaftFiles } from "../memory-raft-files.ts";
 
 export const clusterId = "AAAAAAAAAAAAAAAAAAAAAA";
 
-/** A directory in memory, with its two halves. */
+/** An in-memory metadata directory: the key-value store and the files next to it. */
 export interface Disk {
   readonly place: MemoryKeyValueStoreLocation;
   readonly files: MemoryRaftFiles;
@@ -60,7 +60,7 @@ export function textOf(from: number, to: number, term: number): string {
     .join(" ");
 }
 
-/** Of its syncs the first `steps.left` succeed; then the process is dead. */
+/** Returns a disk that crashes after `steps.left` successful syncs. */
 export function crashingDisk(rng: Rng, steps: { left: number }): Disk {
   const sync = async (): Promise<void> => {
     if (steps.left === 0) throw new Error("crashed");
@@ -72,7 +72,7 @@ export function crashingDisk(rng: Rng, steps: { left: number }): Disk {
   };
 }
 
-/** Writes terms, entries, truncations and snapshots until the disk dies; what was reported done. */
+/** Writes terms, entries and snapshots until the disk crashes. Returns the last confirmed state. */
 export async function runUntilCrash(disk: Disk): Promise<{ term: number; index: number }> {
   const done = { term: 0, index: 0 };
   const voters = [{ nodeId: 1, directoryId: null }];
@@ -85,7 +85,7 @@ export async function runUntilCrash(disk: Disk): Promise<{ term: number; index: 
       done.term = round;
       await store.persist([unit({ entries: entries({ from, to: from + 4, term: round }) })]);
       done.index = from + 4;
-      // Truncated is only what nobody was told about: from here on the log may be two shorter.
+      // The last two entries are truncated next, so they may be missing after a crash.
       done.index -= 2;
       const next = done.index + 1;
       const redone = entries({ from: next, to: next, term: round });

@@ -133,7 +133,7 @@ export function* planUnfenceBroker(
   if (isFailure(broker)) return broker;
   const { brokerId } = broker;
   if (broker.inControlledShutdown) {
-    return failure("Broker ${brokerId} is shutting down: restart it", `broker ${brokerId} is shutting down: restart it`);
+    return failure("INVALID_REQUEST", `Broker ${brokerId} is shutting down: restart it`);
   }
   const draft = new Draft(image);
   if (broker.fenced) {
@@ -195,7 +195,7 @@ export function* planUnregisterBroker(
   const broker = image.brokers.get(brokerId);
   if (broker === undefined) return notRegistered(brokerId);
   if (!broker.fenced) {
-    return failure("Broker ${brokerId} is running: stop it first", `broker ${brokerId} is running: stop it first`);
+    return failure("INVALID_REQUEST", `Broker ${brokerId} is running: stop it first`);
   }
   const draft = new Draft(image);
   const remaining = yield* leaveAll(draft, brokerId, context);

@@ -106,7 +106,10 @@ function isOfInternalTopic({ type, name }: ConfigResource): boolean {
 }
 
 /** Internal topics must stay compacted, or retention would delete committed offsets. */
-function checkStaysCompacted(resource: ConfigResource, pairs: readonly ConfigPair[]): Failure | null {
+function checkStaysCompacted(
+  resource: ConfigResource,
+  pairs: readonly ConfigPair[],
+): Failure | null {
   const policy = pairs.find(({ key }) => key === "cleanup.policy");
   if (policy === undefined || policy.value === "compact" || !isOfInternalTopic(resource))
     return null;

@@ -83,10 +83,7 @@ function electPreferred(
   }
   if (isr.includes(preferred) && mayLead(preferred)) return { leader: preferred, isr };
   const reason = isr.includes(preferred) ? "not available" : "not in sync";
-  return failure(
-    "PREFERRED_LEADER_NOT_AVAILABLE",
-    `Preferred replica ${preferred} is ${reason}`,
-  );
+  return failure("PREFERRED_LEADER_NOT_AVAILABLE", `Preferred replica ${preferred} is ${reason}`);
 }
 
 /** An explicit unclean election overrides unclean.leader.election.enable (KIP-460). */
@@ -94,7 +91,8 @@ function electAny(
   { replicas, isr, leader }: PartitionState,
   mayLead: (id: NodeId) => boolean,
 ): Leadership | Failure {
-  if (leader !== -1) return failure("ELECTION_NOT_NEEDED", `Broker ${leader} is already the leader`);
+  if (leader !== -1)
+    return failure("ELECTION_NOT_NEEDED", `Broker ${leader} is already the leader`);
   const clean = electClean(replicas, isr, mayLead);
   if (clean !== -1) return { leader: clean, isr };
   const unclean = electUnclean(replicas, mayLead);

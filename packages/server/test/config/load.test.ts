@@ -102,7 +102,7 @@ describe("a bad value names place, key, value and what is allowed", () => {
     ["sordini.log.durability=fsync,page-cache", "is not fsync or page-cache"],
     ["unclean.leader.election.enable=yes", "is neither true nor false"],
     ["log.dirs=/a,/b", "is not one directory"],
-    ["log.dirs=", "log.dirs= names no directory"],
+    ["log.dirs=", "log.dirs= does not specify a directory"],
     ["listeners=GRPC:/127.0.0.1:1", 'allowed: NAME://host:port, found "GRPC:/127.0.0.1:1"'],
     ["controller.quorum.voters=2@127.0.0.1:1", "allowed: node.id 1 among the voters (2)"],
     ["listeners=GRPC://127.0.0.1:1", "allowed: a listener named CONTROLLER for the controller"],
@@ -143,14 +143,14 @@ describe("a bad value names place, key, value and what is allowed", () => {
     ["listener.name.grpc.ssl.client.auth=required", "TLS and SASL are not supported yet"],
     ["listener.name.grpc.scram-sha-256.sasl.jaas.config=x", "TLS and SASL are not supported yet"],
     ["sasl.enabled.mechanisms=PLAIN", "TLS and SASL are not supported yet"],
-    ["security.inter.broker.protocol=SSL", "PLAINTEXT is what there is"],
+    ["security.inter.broker.protocol=SSL", "only PLAINTEXT is available"],
   ];
   test.each(cases)("%s", (line, message) => {
     expect(() => load(minimal + line)).toThrow(message);
   });
 
   test("a key that must be set", () => {
-    expect(() => load("node.id=1")).toThrow("process.roles is not set: What this process is");
+    expect(() => load("node.id=1")).toThrow("process.roles is not set: The roles of this process");
   });
 });
 
@@ -159,7 +159,7 @@ test("an empty value of what need not be set is none", () => {
   const { config } = load(minimal, empty);
   expect(config).toMatchObject({ clusterId: null, rack: null });
   expect(config.brokerListeners).toMatchObject([{ advertised: { host: "127.0.0.1" } }]);
-  expect(() => load(minimal, { KAFKA_LOG_DIRS: "" })).toThrow("names no directory");
+  expect(() => load(minimal, { KAFKA_LOG_DIRS: "" })).toThrow("does not specify a directory");
 });
 
 describe("a file that is no UTF-8", () => {

@@ -180,9 +180,9 @@ function logged(cluster: Cluster, attacked: NodeProcess) {
   return {
     brokenSessions: count(
       '"Lost the session with the active controller"',
-      "a broker's session is over",
+      "Fencing a broker whose session has ended",
     ),
-    elections: count('"this is the active controller"'),
+    elections: count('"Became the active controller"'),
     lines: countLines(attacked.logFile, [""]),
   };
 }

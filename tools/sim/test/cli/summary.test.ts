@@ -14,7 +14,7 @@ const clean: SeedResult = {
     "records acknowledged": 40,
     "raft: leaderReady": 2,
     "raft: role": 9,
-    "the Raft log is damaged (entry 7 of 9: it is missing): no vote from here until then": 1,
+    "The Raft log is corrupt (entry 7 of 9: it is missing): no vote from here until then": 1,
   },
 };
 const broken = { ...clean, seed: 4, violation: { invariant: "I8", text: "told too much\nat x" } };
