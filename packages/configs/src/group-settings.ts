@@ -14,7 +14,7 @@ export const groupSettings = {
   }),
   "group.initial.rebalance.delay.ms": define("3000", {
     type: integer("int", { min: 0 }),
-    doc: "How long the coordinator waits for more members to join a new group before the first rebalance.",
+    doc: "How long the coordinator waits for more members before a new group's first rebalance.",
   }),
   "group.max.size": define("2147483647", {
     type: integer("int", { min: 1 }),
@@ -70,7 +70,7 @@ export const groupSettings = {
   }),
   "offsets.topic.num.partitions": define("50", {
     type: integer("int", { min: 1, max: 10_000 }),
-    doc: "The number of partitions of __consumer_offsets. It cannot change after the topic is created.",
+    doc: "The number of partitions of __consumer_offsets. It cannot be changed after creation.",
   }),
   "offsets.topic.replication.factor": define("3", {
     type: integer("int", { min: 1, max: 32_767 }),

@@ -145,7 +145,7 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
     key: "leader.imbalance.check.interval.seconds",
     type: clamped(integer("long", { min: 1 }), { max: 86_400 }),
     fallback: "5",
-    doc: "How often the controller checks for partitions that their preferred replica does not lead.",
+    doc: "How often the controller checks for partitions not led by their preferred replica.",
   },
   {
     key: "replica.lag.time.max.ms",

@@ -55,7 +55,7 @@ describe("checkConfig", () => {
     expect(checkConfig("cluster", { key: "log.retention.ms", value: "-5" })).toBeNull();
   });
 
-  test("accepts broker settings that only tune Kafka, and rejects unsupported safety settings", () => {
+  test("accepts Kafka's tuning settings, but not unsupported safety settings", () => {
     const messageOf = (key: string, value: string) =>
       checkConfig("broker", { key, value })?.message;
     expect(messageOf("num.io.threads", "16")).toBeUndefined();

@@ -24,7 +24,7 @@ import type { MetadataState } from "./metadata-state.ts";
 import { submitInParts } from "./plan/parts.ts";
 import { Planner } from "./plan/planner.ts";
 import { redirectTo, throttled } from "./plan/replies.ts";
-import type { PeerLevels } from "./quorum/peer-levels.ts";
+import { type PeerLevels, unsupportedLevelMessage } from "./quorum/peer-levels.ts";
 import { voterAddresses } from "./quorum/voter-endpoints.ts";
 import type { RaftNode } from "./raft-node/raft-node.ts";
 import type { BrokerProbe } from "./sessions/absent-brokers.ts";
@@ -126,7 +126,7 @@ export class ActiveController {
     const { image, supportedLevel } = metadata;
     if (level <= metadataVersionOf(image)) return null;
     if (level > supportedLevel) {
-      return `Controller ${nodeId} supports metadata.version up to ${supportedLevel}, not ${level}: upgrade it`;
+      return unsupportedLevelMessage({ nodeId, supportedLevel }, level);
     }
     const others = currentVoters(node.core).filter((voter) => voter.nodeId !== nodeId);
     return peerLevels.checkVoters(level, others);

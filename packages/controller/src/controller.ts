@@ -179,7 +179,7 @@ export class Controller {
   receive(from: Peer, message: Uint8Array, advertised?: Endpoint): void {
     if (advertised !== undefined && !this.#addresses.noteAdvertised(from, advertised)) return;
     this.#node.receive(from, message);
-    this.#monitor.heard(from);
+    this.#monitor.recordMessage(from);
     this.#recordEndpoints();
   }
 
@@ -202,7 +202,7 @@ export class Controller {
 
   /** Records the metadata.version that a controller reported when it connected. */
   peerFound(nodeId: NodeId, supportedLevel: number): void {
-    this.#peerLevels.heard(nodeId, supportedLevelOf({ supportedLevel }));
+    this.#peerLevels.record(nodeId, supportedLevelOf({ supportedLevel }));
   }
 
   /**

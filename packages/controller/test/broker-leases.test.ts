@@ -11,15 +11,15 @@ function setUp() {
     timers: time.process(),
     sessionTimeoutMs: 3_000,
     disconnectGraceMs: 100,
-    onExpired: (brokerId, { why }) => {
-      expired.push(`${brokerId} ${why} at ${time.monotonicMs() - start}`);
+    onExpired: (brokerId, { reason }) => {
+      expired.push(`${brokerId} ${reason} at ${time.monotonicMs() - start}`);
     },
   });
   return { time, leases, expired };
 }
 
 describe("broker leases", () => {
-  test("a lease expires after the session timeout, or the grace period if disconnected", async () => {
+  test("a lease expires after the session timeout or the disconnect grace period", async () => {
     const { time, leases, expired } = setUp();
     leases.renew(1, 10);
     leases.renew(2, 11);

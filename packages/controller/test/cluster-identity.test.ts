@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { nextIdentityStep } from "../src/quorum/cluster-identity.ts";
 
-/** `answers` has the form "2=- 3=X", where a dash means that the voter has no cluster id. */
+/** `responses` has the form "2=- 3=X", where a dash means that the voter has no cluster id. */
 function step(nodeId: number, voters: readonly number[], answers = "") {
   const pairs = answers.split(" ").filter((pair) => pair !== "");
   const heard = new Map(
@@ -10,16 +10,20 @@ function step(nodeId: number, voters: readonly number[], answers = "") {
       return [Number(id), clusterId === "-" ? null : clusterId] as const;
     }),
   );
-  return nextIdentityStep({ nodeId, voters, answers: heard });
+  return nextIdentityStep({ nodeId, voters, responses: heard });
 }
 
-const draw = { kind: "draw" };
-const take = { kind: "take", clusterId: "X" };
+const generate = { kind: "generate" };
+const adopt = { kind: "adopt", clusterId: "X" };
 const wait = (reason: string) => ({ kind: "wait", reason });
 
 test.each([
-  ["a single voter generates the id", step(1, [1]), draw],
-  ["the lowest voter generates the id if no voter has one", step(1, [1, 2, 3], "2=- 3=-"), draw],
+  ["a single voter generates the id", step(1, [1]), generate],
+  [
+    "the lowest voter generates the id if no voter has one",
+    step(1, [1, 2, 3], "2=- 3=-"),
+    generate,
+  ],
   [
     "the lowest voter waits for an unreachable voter, which may hold an existing cluster",
     step(1, [1, 2, 3], "2=-"),
@@ -30,9 +34,9 @@ test.each([
     step(2, [1, 2, 3], "1=- 3=-"),
     wait("controller 1 has not generated the cluster id yet"),
   ],
-  ["a voter adopts another voter's id", step(2, [1, 2, 3], "1=X"), take],
-  ["the lowest voter adopts an id after a disk replacement", step(1, [1, 2, 3], "2=- 3=X"), take],
-  ["a broker adopts the controllers' id", step(7, [1, 2, 3], "2=X"), take],
+  ["a voter adopts another voter's id", step(2, [1, 2, 3], "1=X"), adopt],
+  ["the lowest voter adopts an id after a disk replacement", step(1, [1, 2, 3], "2=- 3=X"), adopt],
+  ["a broker adopts the controllers' id", step(7, [1, 2, 3], "2=X"), adopt],
   [
     "a broker never generates an id",
     step(7, [1], "1=-"),

@@ -117,7 +117,7 @@ describe("a quorum of controllers", () => {
     expect(broker.connected).toBe(false);
   });
 
-  test("reports an unknown outcome for pending commands when leadership is lost (I19)", async () => {
+  test("reports an unknown outcome for commands when leadership is lost (I19)", async () => {
     const world = await World.started();
     const active = await world.active();
     world.isolate(active.id);
@@ -301,7 +301,7 @@ describe("leadership", () => {
     }
   });
 
-  test("a new leader replays a log longer than one page before it is active (B24, B43)", async () => {
+  test("a new leader replays a multi-page log before it is active (B24, B43)", async () => {
     const world = await World.started();
     await commitMany(world, 350);
     for (const node of world.nodes) node.crash();

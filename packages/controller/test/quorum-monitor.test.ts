@@ -66,7 +66,7 @@ test("both the leader and a node with a new disk log that the node cannot vote",
   expect(logLines).toContain(`${own} ${JSON.stringify({ voters, advice })}`);
 });
 
-test("if two of three disks are lost, the third node logs which and points to the guide", async () => {
+test("if two of three disks are lost, the third node logs which ones", async () => {
   const world = await World.started();
   const active = await world.active();
   const others = world.nodes.filter((node) => node !== active);

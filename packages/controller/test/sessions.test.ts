@@ -56,7 +56,7 @@ function isFenced(node: Node, id: number): boolean | undefined {
 }
 
 describe("registration", () => {
-  test("a broker stays fenced until it has applied its registration and asks to be unfenced", async () => {
+  test("a broker is unfenced on request once it has applied its registration", async () => {
     const world = await World.started();
     const active = await world.active();
     const broker = new TestBroker(1);

@@ -26,7 +26,7 @@ test("a record that contradicts earlier ones stops the controller with a clear e
   controller.raft.propose(utf8Encode(text), () => undefined);
   await world.time.runFor(500);
   expect(String(world.nodes[0]?.failure)).toMatch(
-    /^ContradictionError: entry \d+ contradicts the entries before it \(broker 7 is not registered\)$/,
+    /^ContradictionError: entry \d+ contradicts .* before it \(broker 7 is not registered\)$/,
   );
 });
 

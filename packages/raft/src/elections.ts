@@ -96,5 +96,5 @@ function hasLiveLeader(context: StepContext, from: Peer): boolean {
   const leader = knownLeader(state);
   if (leader === null || isSame(leader, from)) return false;
   if (state.role.kind !== "follower") return true;
-  return now < state.role.heardAt + state.options.electionTimeoutMs.min;
+  return now < state.role.leaderContactAt + state.options.electionTimeoutMs.min;
 }

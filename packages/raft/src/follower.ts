@@ -27,7 +27,7 @@ export function becomeFollower(
     kind: "follower",
     leader,
     electionAt: now + randomElectionTimeout(state),
-    heardAt: leader === null ? Number.NEGATIVE_INFINITY : now,
+    leaderContactAt: leader === null ? Number.NEGATIVE_INFINITY : now,
     verified: 0,
     acked: 0,
     round: 0,
@@ -52,7 +52,7 @@ export function followLeader(context: StepContext, from: Peer): Follower {
     `I1: ${role.leader.nodeId} and ${from.nodeId} both lead term ${term}`,
   );
   // Even an append that will be rejected proves that the leader is alive (B18).
-  role.heardAt = now;
+  role.leaderContactAt = now;
   role.electionAt = now + randomElectionTimeout(state);
   return role;
 }

@@ -10,7 +10,7 @@ export interface Follower {
   /** When to campaign, unless a message from a leader arrives first. */
   electionAt: Millis;
   /** When the leader's last message arrived. While it is recent, votes are refused (B18). */
-  heardAt: Millis;
+  leaderContactAt: Millis;
   /** The log is known to match the leader's up to this index. Acks never exceed it (I8). */
   verified: Index;
   /** The highest match sent to this leader. */

@@ -56,7 +56,7 @@ export function createRaft(start: RaftStart): RaftState {
       // There may be no leader, so a starting node campaigns soon. This cannot disrupt an existing
       // leader, because it starts with a pre-vote (I11). A single voter does not wait at all.
       electionAt: log.voters.current.length === 1 ? start.now : start.now + startJitter(start),
-      heardAt: Number.NEGATIVE_INFINITY,
+      leaderContactAt: Number.NEGATIVE_INFINITY,
       verified: 0,
       acked: 0,
       round: 0,

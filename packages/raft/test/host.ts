@@ -188,7 +188,10 @@ export class Host {
       const { range, ...header } = message;
       if (range === null) return { ...header, entries: [] };
       const entries = this.entries.filter(({ index }) => index >= range.from && index <= range.to);
-      assert(entries.length === range.to - range.from + 1, "an append refers to entries that are not in the log");
+      assert(
+        entries.length === range.to - range.from + 1,
+        "an append refers to entries that are not in the log",
+      );
       return { ...header, entries };
     }
     if (message.kind === "snapshotChunk") {

@@ -335,7 +335,11 @@ function converge(world: World): void {
     cluster.stabilize();
     const leader = cluster.leader();
     // A proposal may be refused (a transfer) or lost (a late crash), so it is repeated.
-    if (cluster.now >= proposeAt && leader?.state?.role.kind === "leader" && leader.state.role.ready) {
+    if (
+      cluster.now >= proposeAt &&
+      leader?.state?.role.kind === "leader" &&
+      leader.state.role.ready
+    ) {
       proposeAt = cluster.now + 500;
       propose(world);
       cluster.stabilize();

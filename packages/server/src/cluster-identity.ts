@@ -64,9 +64,9 @@ async function agree(surroundings: Surroundings): Promise<Uuid | null> {
   try {
     while (!stop.aborted) {
       const { answers, silent } = await askOthers(config);
-      const step = nextIdentityStep({ nodeId, voters, answers });
-      if (step.kind === "take") return step.clusterId;
-      if (step.kind === "draw") return randomUuid(rng);
+      const step = nextIdentityStep({ nodeId, voters, responses: answers });
+      if (step.kind === "adopt") return step.clusterId;
+      if (step.kind === "generate") return randomUuid(rng);
       if (step.kind === "conflict") throw new ServerError(`${step.reason}: ${advice}`);
       const { reason } = step;
       const what = silent.length === 0 ? advice : `Start the missing controllers, or ${advice}`;

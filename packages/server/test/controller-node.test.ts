@@ -16,8 +16,10 @@ test("a mistake of our own is no reason to stop in good order: it ends the proce
 });
 
 test("one whose metadata log contradicts itself names the way on", () => {
-  expect(whyStopped(new ContradictionError("entry 9 contradicts the entries before it (why)"))).toBe(
-    "entry 9 contradicts the entries before it (why), as after folders came back from old copies: " +
-      "`sordini quorum recover` goes on from before it, or from another folder",
+  expect(
+    whyStopped(new ContradictionError("entry 9 contradicts the entries before it (why)")),
+  ).toBe(
+    "entry 9 contradicts the entries before it (why), as after folders came back from old " +
+      "copies: `sordini quorum recover` goes on from before it, or from another folder",
   );
 });

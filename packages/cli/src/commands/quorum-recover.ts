@@ -23,7 +23,7 @@ const columns: readonly Column<ExaminedFolder>[] = [
   { title: "TERM", value: ({ remains }) => remains.last.term, align: "right" },
   { title: "LAST", value: ({ remains }) => remains.last.index, align: "right" },
   { title: "HELD", value: ({ remains }) => remains.heldUpTo, align: "right" },
-  { title: "CORRUPTION", value: ({ remains }) => remains.damage.join("; ") || "none" },
+  { title: "CORRUPTION", value: ({ remains }) => remains.problems.join("; ") || "none" },
 ];
 
 /** `sordini quorum recover DIRECTORY...` */

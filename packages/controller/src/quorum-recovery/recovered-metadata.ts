@@ -10,7 +10,7 @@ import {
   replayAll,
 } from "@sordini/metadata";
 import { recoveryEpochGap, recoveryProducerIdGap } from "../limits.ts";
-import type { Remains } from "./salvaged-state.ts";
+import type { SalvagedState } from "./salvaged-state.ts";
 
 /** The metadata salvaged from a controller's directory. */
 export interface ReadMetadata {
@@ -24,7 +24,7 @@ export interface ReadMetadata {
  * NewerRecordError for records from a newer release and MalformedError for an undecodable snapshot,
  * because dropping either would lose valid metadata.
  */
-export function readMetadata({ snapshotPayload, entries }: Remains): ReadMetadata {
+export function readMetadata({ snapshotPayload, entries }: SalvagedState): ReadMetadata {
   const dropped: string[] = [];
   let image = emptyImage;
   if (snapshotPayload !== null) image = replayAll(image, decodeRecords(snapshotPayload));

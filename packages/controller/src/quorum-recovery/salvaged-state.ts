@@ -12,7 +12,7 @@ import { decodeState, type StoreState } from "../raft-store/store-state.ts";
 import { consistentEntries } from "./consistent-entries.ts";
 
 /** Everything that can still be read from one controller's metadata directory. */
-export interface Remains {
+export interface SalvagedState {
   /** Null if the identity of the directory is lost. */
   readonly clusterId: Uuid | null;
   readonly directoryId: DirectoryId | null;
@@ -27,7 +27,7 @@ export interface Remains {
   /** The verified, mutually consistent entries after the snapshot, in order. */
   readonly entries: readonly Entry[];
   /** A description of each problem that was found. */
-  readonly damage: readonly string[];
+  readonly problems: readonly string[];
 }
 
 export interface SalvageOptions {
@@ -41,23 +41,30 @@ export interface SalvageOptions {
 }
 
 /** Reads all data that passes verification. Corruption is reported; other I/O errors are thrown. */
-export async function salvageState({ place, files, crc32c }: SalvageOptions): Promise<Remains> {
+export async function salvageState({
+  place,
+  files,
+  crc32c,
+}: SalvageOptions): Promise<SalvagedState> {
   const slots = await readSlots(files, crc32c);
-  const damage = [...slots.problems];
-  const keyValues = place === null ? null : await openStore(place, damage);
+  const problems = [...slots.problems];
+  const keyValues = place === null ? null : await openStore(place, problems);
   try {
-    const stored = keyValues === null ? null : await readState(keyValues, crc32c, damage);
+    const stored = keyValues === null ? null : await readState(keyValues, crc32c, problems);
     const known = [stored, slots.newest].filter((state) => state !== null);
     const state = stored ?? slots.newest ?? unknownState;
     const log = keyValues === null ? emptyLog(state) : await verifyLog(keyValues, state, crc32c);
     const verified = await verifySnapshot(readOnly(files), { state, log, crc32c });
-    if (verified.damage !== null) damage.push(verified.damage);
+    if (verified.corruption !== null) problems.push(verified.corruption);
     const snapshotPayload = verified.snapshot?.payload ?? null;
     const { entries, contradiction } = consistentEntries(snapshotPayload, verified.entries);
-    if (contradiction !== null) damage.push(contradiction);
+    if (contradiction !== null) problems.push(contradiction);
     const { index, term } = entries.at(-1) ?? verified.snapshot?.snapshot ?? nothing;
     const heldUpTo = verified.entries.at(-1)?.index ?? index;
-    const held = known.flatMap(({ last, unproven }) => [last.index, unproven?.index ?? 0]);
+    const held = known.flatMap(({ last, unverifiedUpTo }) => [
+      last.index,
+      unverifiedUpTo?.index ?? 0,
+    ]);
     return {
       clusterId: known[0]?.clusterId ?? null,
       directoryId: known[0]?.directoryId ?? null,
@@ -66,7 +73,7 @@ export async function salvageState({ place, files, crc32c }: SalvageOptions): Pr
       heldUpTo: Math.max(heldUpTo, ...held),
       snapshotPayload,
       entries,
-      damage,
+      problems,
     };
   } finally {
     await keyValues?.close();
@@ -74,7 +81,7 @@ export async function salvageState({ place, files, crc32c }: SalvageOptions): Pr
 }
 
 /** Compares two logs as an election does: by last term, and then by length. */
-export function compareLast(a: Remains, b: Remains): number {
+export function compareLast(a: SalvagedState, b: SalvagedState): number {
   return a.last.term - b.last.term || a.last.index - b.last.index;
 }
 
@@ -88,26 +95,26 @@ const unknownState: StoreState = {
   hardState: { term: Number.MAX_SAFE_INTEGER, vote: null },
   base: { ...nothing, crc: 0 },
   last: { ...nothing, crc: 0 },
-  unproven: null,
+  unverifiedUpTo: null,
   voteLost: false,
   formatting: false,
 };
 
 function emptyLog(state: StoreState): VerifiedLog {
   const chain = new Chain(state.base);
-  return { entries: [], chain, strays: [], damage: null, unreadable: false };
+  return { entries: [], chain, strays: [], corruption: null, unreadable: false };
 }
 
 async function openStore(
   place: KeyValueStoreLocation,
-  damage: string[],
+  problems: string[],
 ): Promise<KeyValueStore | null> {
   try {
     const keyValues = await place.open({ createIfMissing: false });
-    if (keyValues === null) damage.push("the store is missing");
+    if (keyValues === null) problems.push("the store is missing");
     return keyValues;
   } catch (error) {
-    damage.push(asCorruption(error).message);
+    problems.push(asCorruption(error).message);
     return null;
   }
 }
@@ -115,15 +122,15 @@ async function openStore(
 async function readState(
   keyValues: KeyValueStore,
   crc32c: Crc32c,
-  damage: string[],
+  problems: string[],
 ): Promise<StoreState | null> {
   try {
     const bytes = await keyValues.get(stateKey);
     if (bytes !== undefined) return decodeState(bytes, crc32c);
-    damage.push("the store's state record is missing");
+    problems.push("the store's state record is missing");
   } catch (error) {
     const { message } = error instanceof MalformedError ? error : asCorruption(error);
-    damage.push(`the store's state record is corrupt: ${message}`);
+    problems.push(`the store's state record is corrupt: ${message}`);
   }
   return null;
 }

@@ -5,7 +5,7 @@ import type { Voter } from "@sordini/raft";
 export class PeerLevels {
   readonly #levels = new Map<NodeId, number>();
 
-  heard(nodeId: NodeId, supportedLevel: number): void {
+  record(nodeId: NodeId, supportedLevel: number): void {
     this.#levels.set(nodeId, supportedLevel);
   }
 
@@ -20,8 +20,19 @@ export class PeerLevels {
         return `Controller ${nodeId} has not reported its metadata.version: start it first`;
       }
       if (known >= level) continue;
-      return `Controller ${nodeId} supports metadata.version up to ${known}, not ${level}: upgrade it`;
+      return unsupportedLevelMessage({ nodeId, supportedLevel: known }, level);
     }
     return null;
   }
+}
+
+/** Returns the error message for a controller that is too old for `level`. */
+export function unsupportedLevelMessage(
+  { nodeId, supportedLevel }: { readonly nodeId: NodeId; readonly supportedLevel: number },
+  level: number,
+): string {
+  return (
+    `Controller ${nodeId} supports metadata.version up to ${supportedLevel}, not ${level}: ` +
+    "upgrade it"
+  );
 }

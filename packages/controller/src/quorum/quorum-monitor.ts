@@ -68,7 +68,7 @@ export class QuorumMonitor {
   }
 
   /** Records a message from a controller. Messages from non-voters are ignored. */
-  heard({ nodeId, directoryId }: Peer): void {
+  recordMessage({ nodeId, directoryId }: Peer): void {
     const { clock, quorum } = this.#options;
     const isKnown = this.#heard.has(nodeId);
     if (!isKnown && !quorum().voters.some((voter) => voter.nodeId === nodeId)) return;

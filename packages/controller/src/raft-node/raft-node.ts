@@ -442,9 +442,9 @@ export class RaftNode {
    * applied an entry of a later term, whose leader had all entries committed earlier (I4).
    */
   #checkRepaired(): void {
-    const { unproven } = this.#store;
-    if (unproven === null) return;
-    const complete = this.#applied >= unproven.index || this.#appliedTerm > unproven.term;
+    const { unverifiedUpTo } = this.#store;
+    if (unverifiedUpTo === null) return;
+    const complete = this.#applied >= unverifiedUpTo.index || this.#appliedTerm > unverifiedUpTo.term;
     if (complete) this.#disk.markRepaired();
   }
 

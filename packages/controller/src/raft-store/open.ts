@@ -44,7 +44,7 @@ export interface OpenedRaftStore {
   /** True if the directory was formatted with a new id, so it is not an existing voter (I14). */
   readonly formatted: boolean;
   /** The paths to which corrupt files were moved. It is normally empty. */
-  readonly keptAside: readonly string[];
+  readonly quarantined: readonly string[];
 }
 
 /**
@@ -82,16 +82,19 @@ async function verifyAndRepair(
   const { keyValues, state, formatted } = found;
   const log = await verifyLog(keyValues, state, crc32c);
   const verified = await verifySnapshot(files, { state, log, crc32c });
-  const problems = [...found.problems, ...(verified.damage === null ? [] : [verified.damage])];
-  const damaged = problems.length > 0;
+  const problems = [
+    ...found.problems,
+    ...(verified.corruption === null ? [] : [verified.corruption]),
+  ];
+  const isCorrupt = problems.length > 0;
   const next: StoreState = {
     ...state,
-    unproven: damaged ? lostUpTo(state) : state.unproven,
-    voteLost: state.voteLost || (damaged && slots.problems.length > 0 && !formatted),
+    unverifiedUpTo: isCorrupt ? lostUpTo(state) : state.unverifiedUpTo,
+    voteLost: state.voteLost || (isCorrupt && slots.problems.length > 0 && !formatted),
   };
   const strays = [...log.strays, ...dropped(log.entries, verified)];
   // Entries after corruption are not a torn tail, so the store is kept for investigation.
-  const isReplaced = log.unreadable || (damaged && strays.length > 0);
+  const isReplaced = log.unreadable || (isCorrupt && strays.length > 0);
   const store = new RaftStore({
     keyValues: isReplaced ? await opening.replace() : keyValues,
     files,
@@ -112,10 +115,10 @@ async function verifyAndRepair(
     }),
     entries: verified.entries,
     snapshotPayload: verified.snapshot?.payload ?? null,
-    canVote: next.unproven === null && !next.voteLost,
+    canVote: next.unverifiedUpTo === null && !next.voteLost,
     reason: reasonNotToVote(next, problems),
     formatted,
-    keptAside: opening.keptAside,
+    quarantined: opening.quarantined,
   };
 }
 
@@ -184,7 +187,7 @@ async function findWithoutSlots(options: Opening, slots: SlotsFound): Promise<Fo
   const { opening } = options;
   const opened = await opening.tryOpen({ createIfMissing: false });
   if (opened.keyValues === null) {
-    const wasUsed = opened.isDamaged || !slots.areBlank || (await opening.hasLeftoverFiles());
+    const wasUsed = opened.isCorrupt || !slots.areBlank || (await opening.hasLeftoverFiles());
     return format(options, newState(options, wasUsed), wasUsed ? [opened.problem] : []);
   }
   const { keyValues } = opened;
@@ -205,7 +208,7 @@ function newState({ clusterId, rng }: Opening, wasUsed: boolean): StoreState {
     hardState: { term: 0, vote: null },
     base: start,
     last: start,
-    unproven: wasUsed ? { index: 1, term: 0 } : null,
+    unverifiedUpTo: wasUsed ? { index: 1, term: 0 } : null,
     voteLost: false,
     formatting: true,
   };
@@ -253,7 +256,7 @@ async function readState(keyValues: KeyValueStore, crc32c: Crc32c): Promise<Stor
 // ---------------------------------------------------------------------------------------- results
 
 function lostUpTo(state: StoreState): { index: Index; term: number } {
-  const index = Math.max(state.last.index, state.unproven?.index ?? 0);
+  const index = Math.max(state.last.index, state.unverifiedUpTo?.index ?? 0);
   return { index, term: state.hardState.term };
 }
 
@@ -271,7 +274,7 @@ function dropped(before: readonly Entry[], { entries }: VerifiedState): Index[] 
 }
 
 function reasonNotToVote(state: StoreState, problems: readonly string[]): string | null {
-  if (problems.length === 0 && state.unproven === null && !state.voteLost) return null;
+  if (problems.length === 0 && state.unverifiedUpTo === null && !state.voteLost) return null;
   const found =
     problems.length > 0
       ? `The Raft log is corrupt (${problems.join("; ")})`
@@ -282,6 +285,6 @@ function reasonNotToVote(state: StoreState, problems: readonly string[]): string
       "never vote again: replace it to restore the voter"
     );
   }
-  const index = state.unproven?.index ?? 0;
+  const index = state.unverifiedUpTo?.index ?? 0;
   return `${found}. This node will not vote until it has replicated the log up to entry ${index}`;
 }

@@ -11,7 +11,7 @@ import { snapshotIdOf } from "./snapshot-file.ts";
 /** The result of opening the store. `keyValues` is null if the store is missing or corrupt. */
 export type Attempt =
   | { readonly keyValues: KeyValueStore }
-  | { readonly keyValues: null; readonly problem: string; readonly isDamaged: boolean };
+  | { readonly keyValues: null; readonly problem: string; readonly isCorrupt: boolean };
 
 /** Returns the error if it proves that the store is corrupt, and rethrows any other error. */
 export function asCorruption(error: unknown): KeyValueStoreError {
@@ -25,7 +25,7 @@ export function asCorruption(error: unknown): KeyValueStoreError {
  * another process or a full disk, is thrown, because it says nothing about the store's content.
  */
 export class OpeningStore {
-  readonly keptAside: string[] = [];
+  readonly quarantined: string[] = [];
   readonly #place: KeyValueStoreLocation;
   readonly #files: RaftFiles;
   #open: KeyValueStore | null = null;
@@ -39,20 +39,20 @@ export class OpeningStore {
     try {
       const keyValues = await this.#place.open(options);
       if (keyValues === null) {
-        return { keyValues, problem: "the store is missing", isDamaged: false };
+        return { keyValues, problem: "the store is missing", isCorrupt: false };
       }
       this.#open = keyValues;
       return { keyValues };
     } catch (error) {
-      return { keyValues: null, problem: asCorruption(error).message, isDamaged: true };
+      return { keyValues: null, problem: asCorruption(error).message, isCorrupt: true };
     }
   }
 
   /** Quarantines the existing store, if there is one, and creates an empty store. */
   async replace(): Promise<KeyValueStore> {
     await this.close();
-    const aside = await this.#place.quarantine();
-    if (aside !== null) this.keptAside.push(aside);
+    const path = await this.#place.quarantine();
+    if (path !== null) this.quarantined.push(path);
     this.#open = await this.#place.open({ createIfMissing: true });
     assert(this.#open !== null, "the store was not created");
     return this.#open;
@@ -77,7 +77,7 @@ export class OpeningStore {
 
   async quarantineSnapshots(): Promise<void> {
     for (const name of await this.snapshots()) {
-      this.keptAside.push(await this.#files.quarantine(name));
+      this.quarantined.push(await this.#files.quarantine(name));
     }
   }
 

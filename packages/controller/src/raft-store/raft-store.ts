@@ -54,8 +54,8 @@ export class RaftStore {
   }
 
   /** The position up to which entries may have been lost, or null if the log is intact. */
-  get unproven(): LogId | null {
-    return this.#state.unproven;
+  get unverifiedUpTo(): LogId | null {
+    return this.#state.unverifiedUpTo;
   }
 
   /** True if the stored vote is uncertain, so this directory must never vote again. */
@@ -95,10 +95,10 @@ export class RaftStore {
 
   /** Records durably that the leader has resent all lost entries. */
   async markRepaired(): Promise<void> {
-    await this.#write({ ...this.#state, unproven: null }, new Map());
+    await this.#write({ ...this.#state, unverifiedUpTo: null }, new Map());
   }
 
-  /** Writes the state twice, so that neither slot holds an older or damaged one. */
+  /** Writes the state twice, so that neither slot holds an older or corrupt one. */
   async refreshSlots(changes: ReadonlyMap<Index, Uint8Array | null>): Promise<void> {
     await this.#write(this.#state, changes);
     await this.#write(this.#state, new Map());

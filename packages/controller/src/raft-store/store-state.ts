@@ -38,7 +38,7 @@ export interface StoreState {
    * Set after corruption to the position up to which entries may have been lost. The node does not
    * vote until it has applied up to this index, or an entry of a later term (I13).
    */
-  readonly unproven: LogId | null;
+  readonly unverifiedUpTo: LogId | null;
   /** True if a later vote may have been lost, so this directory must never vote again (I1). */
   readonly voteLost: boolean;
   /** True until the key-value store has been created. The node sends nothing before that. */
@@ -48,10 +48,10 @@ export interface StoreState {
 const magic = 0x534f5256; // "SORV"
 const version = 1;
 const crcBytes = 4;
-const flag = { voteLost: 1, formatting: 2, unproven: 4, voted: 8 } as const;
+const flag = { voteLost: 1, formatting: 2, unverified: 4, voted: 8 } as const;
 
 export function encodeState(state: StoreState, crc32c: Crc32c): Uint8Array {
-  const { hardState, unproven } = state;
+  const { hardState, unverifiedUpTo } = state;
   const writer = new ByteWriter(slotBytesMax);
   writer.uint32(0).int16(0).uint32(magic).int16(version).int64(state.generation);
   writeText(writer, state.clusterId);
@@ -59,14 +59,14 @@ export function encodeState(state: StoreState, crc32c: Crc32c): Uint8Array {
   writer.int8(
     (state.voteLost ? flag.voteLost : 0) |
       (state.formatting ? flag.formatting : 0) |
-      (unproven === null ? 0 : flag.unproven) |
+      (unverifiedUpTo === null ? 0 : flag.unverified) |
       (hardState.vote === null ? 0 : flag.voted),
   );
   writer.int64(hardState.term);
   if (hardState.vote !== null) writeVoter(writer, hardState.vote);
   writeLink(writer, state.base);
   writeLink(writer, state.last);
-  if (unproven !== null) writer.int64(unproven.index).int64(unproven.term);
+  if (unverifiedUpTo !== null) writer.int64(unverifiedUpTo.index).int64(unverifiedUpTo.term);
   const bytes = writer.written;
   assert(bytes.length <= slotBytesMax, `a slot of ${bytes.length} bytes can be torn`);
   const view = viewOf(bytes);
@@ -93,7 +93,8 @@ export function decodeState(bytes: Uint8Array, crc32c: Crc32c): StoreState {
   const vote = flags & flag.voted ? readPeer(reader) : null;
   const base = readLink(reader);
   const last = readLink(reader);
-  const unproven = flags & flag.unproven ? { index: reader.int64(), term: reader.int64() } : null;
+  const unverifiedUpTo =
+    flags & flag.unverified ? { index: reader.int64(), term: reader.int64() } : null;
   return {
     generation,
     clusterId,
@@ -101,7 +102,7 @@ export function decodeState(bytes: Uint8Array, crc32c: Crc32c): StoreState {
     hardState: { term, vote },
     base,
     last,
-    unproven,
+    unverifiedUpTo,
     voteLost: (flags & flag.voteLost) !== 0,
     formatting: (flags & flag.formatting) !== 0,
   };

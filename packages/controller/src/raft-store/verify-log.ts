@@ -14,7 +14,7 @@ export interface VerifiedLog {
   /** The indexes of stored entries outside that prefix, which must be removed. */
   readonly strays: readonly Index[];
   /** The problem found at or before the last synced entry, or null if the log is intact. */
-  readonly damage: string | null;
+  readonly corruption: string | null;
   /** True if the key-value store failed to read and must be rebuilt. */
   readonly unreadable: boolean;
 }
@@ -39,7 +39,7 @@ export async function verifyLog(
     lost === null && chain.at(state.last.index).crc !== state.last.crc
       ? `entry ${state.last.index} is not the one that was synced`
       : null;
-  return { ...scan, damage: lost ?? foreign };
+  return { ...scan, corruption: lost ?? foreign };
 }
 
 interface Scan {

@@ -19,7 +19,7 @@ export interface VerifiedState {
   readonly snapshot: VerifiedSnapshot | null;
   readonly entries: readonly Entry[];
   readonly chain: Chain;
-  readonly damage: string | null;
+  readonly corruption: string | null;
 }
 
 /**
@@ -32,12 +32,12 @@ export async function verifySnapshot(
   { state, log, crc32c }: { state: StoreState; log: VerifiedLog; crc32c: Crc32c },
 ): Promise<VerifiedState> {
   const { newest, problems } = await newestSnapshot(files, state, crc32c);
-  const { chain, entries, damage } = log;
+  const { chain, entries, corruption } = log;
   if (newest === null || newest.snapshot.index < state.base.index) {
-    if (state.base.index === 0) return { snapshot: null, entries, chain, damage };
+    if (state.base.index === 0) return { snapshot: null, entries, chain, corruption };
     const lost = [`no snapshot covers the start of the log`, ...problems].join("; ");
     const empty = new Chain({ index: 0, term: 0, crc: 0 });
-    return { snapshot: null, entries: [], chain: empty, damage: damage ?? lost };
+    return { snapshot: null, entries: [], chain: empty, corruption: corruption ?? lost };
   }
   const { index, term } = newest.snapshot;
   // If the process was killed while writing the file, it may exist only in the page cache. The
@@ -47,7 +47,7 @@ export async function verifySnapshot(
   if (isInLog) chain.compactTo(index);
   else chain.restartAfter({ index, term });
   const following = isInLog ? entries.filter((entry) => entry.index > index) : [];
-  return { snapshot: newest, entries: following, chain, damage };
+  return { snapshot: newest, entries: following, chain, corruption };
 }
 
 async function newestSnapshot(

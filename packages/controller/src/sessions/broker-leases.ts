@@ -12,7 +12,7 @@ export interface BrokerLeasesOptions {
 
 export interface ExpiredLease {
   readonly brokerEpoch: BrokerEpoch;
-  readonly why: "disconnected" | "silent" | "refused";
+  readonly reason: "disconnected" | "silent" | "refused";
 }
 
 interface Lease {
@@ -92,8 +92,8 @@ export class BrokerLeases {
     const expired = [...this.#leases].filter(([, lease]) => lease.deadline <= now);
     for (const [brokerId, { brokerEpoch, connected }] of expired.sort((a, b) => a[0] - b[0])) {
       this.#leases.delete(brokerId);
-      const why = connected ? "silent" : "disconnected";
-      this.#options.onExpired(brokerId, { brokerEpoch, why });
+      const reason = connected ? "silent" : "disconnected";
+      this.#options.onExpired(brokerId, { brokerEpoch, reason });
     }
     this.#schedule();
   }

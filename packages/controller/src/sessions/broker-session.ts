@@ -161,7 +161,7 @@ export class BrokerSession implements SessionHandle {
     const { brokerId } = this.registration;
     const broker = this.#host.committed().image.brokers.get(brokerId);
     if (broker?.brokerEpoch === this.#brokerEpoch) return broker;
-    const message = `Broker epoch ${this.#brokerEpoch} of broker ${brokerId} is stale: register again`;
+    const message = `Epoch ${this.#brokerEpoch} of broker ${brokerId} is stale: register again`;
     this.end({ ...failure("STALE_BROKER_EPOCH", message), controllerId: -1 });
     return null;
   }

@@ -65,7 +65,7 @@ export class BrokerSessions implements SessionHost {
       absent: (brokerId) => this.#whileAbsent(brokerId),
       onGone: ({ brokerId, brokerEpoch }) => {
         this.#leases.drop(brokerId);
-        this.#expire(brokerId, { brokerEpoch, why: "refused" });
+        this.#expire(brokerId, { brokerEpoch, reason: "refused" });
       },
     });
   }
@@ -183,7 +183,7 @@ export class BrokerSessions implements SessionHost {
         `${recordedBrokerEpoch}, but this quorum has only assigned epochs up to ` +
         `${image.lastBrokerEpoch}, so it has lost its metadata. Restore the controllers' ` +
         "directories, or rebuild the topics from the brokers' logs with `sordini quorum recover " +
-        "DIRECTORY... --rebuild-topics`. Emptying the broker's directories discards all its records";
+        "DIRECTORY... --rebuild-topics`. Emptying this broker would discard all its records";
       return { ...failure("INVALID_REQUEST", message), controllerId: nodeId };
     }
     if (this.#sessions.size >= registeredBrokersMax && !this.#sessions.has(brokerId)) {
@@ -217,11 +217,11 @@ export class BrokerSessions implements SessionHost {
     before.end({ ...failure(error, message), controllerId: this.#options.nodeId });
   }
 
-  #expire(brokerId: NodeId, { brokerEpoch, why }: ExpiredLease): void {
+  #expire(brokerId: NodeId, { brokerEpoch, reason }: ExpiredLease): void {
     // This is expected for a broker in controlled shutdown.
     const broker = this.committed().image.brokers.get(brokerId);
     const level = broker?.inControlledShutdown === true ? "info" : "warn";
-    this.log[level]("Fencing a broker whose session has ended", { brokerId, brokerEpoch, why });
+    this.log[level]("Fencing a broker whose session has ended", { brokerId, brokerEpoch, reason });
     const message = `No heartbeat from broker ${brokerId} for ${this.sessionTimeoutMs} ms`;
     const session = this.#sessions.get(brokerId);
     session?.end({ ...failure("REQUEST_TIMED_OUT", message), controllerId: this.#options.nodeId });

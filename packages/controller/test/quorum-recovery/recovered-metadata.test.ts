@@ -55,7 +55,7 @@ test("drops and reports undecodable entries, and keeps the others", async () => 
     ...(await write(topic, unreadable, partition, foreign)),
     crc32c,
   });
-  expect(salvaged).toMatchObject({ clusterId, last: { index: 4, term: 2 }, damage: [] });
+  expect(salvaged).toMatchObject({ clusterId, last: { index: 4, term: 2 }, problems: [] });
   const { image, dropped } = readMetadata(salvaged);
   expect(dropped).toEqual([
     expect.stringMatching(/^entry 2: Invalid metadata record 0 \(configSet\): resource/),
@@ -68,7 +68,7 @@ test("drops a contradicting entry and everything after it", async () => {
   const disk = await write(topic, partition, partition, topic);
   const salvaged = await salvageState({ ...disk, crc32c });
   expect(salvaged).toMatchObject({ last: { index: 2, term: 2 }, heldUpTo: 4 });
-  expect(salvaged.damage).toEqual([
+  expect(salvaged.problems).toEqual([
     "entry 3 contradicts the entries before it (partition 0 of t does not follow 0)",
   ]);
   const { image } = readMetadata(salvaged);
@@ -94,7 +94,7 @@ test("stops reading at corruption and reports how far the log once reached", asy
   disk.files.durable.clear();
   const salvaged = await salvageState({ ...disk, crc32c });
   expect(salvaged).toMatchObject({ last: { index: 1, term: 2 }, heldUpTo: 3 });
-  expect(salvaged.damage.join()).toMatch(/raft-state-0 is missing.*entry 2 of 3: it is missing/);
+  expect(salvaged.problems.join()).toMatch(/raft-state-0 is missing.*entry 2 of 3: it is missing/);
 });
 
 test("a recovered directory can vote, and all epochs skip a gap", async () => {

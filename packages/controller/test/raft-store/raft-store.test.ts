@@ -73,7 +73,7 @@ describe("an intact store", () => {
     expect(ended).toEqual(["it", "the store"]);
   });
 
-  test("does not remove a snapshot that is being verified when it compacts to a later one", async () => {
+  test("compaction does not remove a snapshot that is being verified", async () => {
     const disk = newDisk();
     await tenEntries(disk);
     const { store } = await openDisk(disk);

@@ -44,7 +44,7 @@ describe("a store is replaced only if it is proven to be corrupt", () => {
     expect({ pairs: disk.place.durable, slots: new Map(disk.files.durable) }).toEqual(before);
     disk.refusal = null;
     const opened = await openDisk(disk);
-    expect(opened).toMatchObject({ canVote: true, reason: null, keptAside: [] });
+    expect(opened).toMatchObject({ canVote: true, reason: null, quarantined: [] });
     expect(logOf(opened)).toBe(textOf(1, 10, 2));
   });
 
@@ -70,7 +70,7 @@ describe("a store is replaced only if it is proven to be corrupt", () => {
     }
     disk.refusal = null;
     const opened = await openDisk(disk);
-    expect(opened).toMatchObject({ canVote: true, formatted: true, keptAside: [] });
+    expect(opened).toMatchObject({ canVote: true, formatted: true, quarantined: [] });
   });
 
   test("a corrupt store is quarantined and its new path is reported", async () => {
@@ -78,7 +78,7 @@ describe("a store is replaced only if it is proven to be corrupt", () => {
     await tenEntries(disk);
     disk.place.failOpening("Corruption: 1 missing files");
     const opened = await openDisk(disk);
-    expect(opened).toMatchObject({ canVote: false, keptAside: ["the store.damaged-1"] });
+    expect(opened).toMatchObject({ canVote: false, quarantined: ["the store.damaged-1"] });
   });
 });
 
@@ -96,7 +96,7 @@ describe("a directory that lost both slots and its store", () => {
     disk.place.failOpening("Corruption: 1 missing files");
     const opened = await open(disk);
     expect(opened).toMatchObject({ formatted: true, canVote: false });
-    expect(opened.keptAside).toEqual(["the store.damaged-1"]);
+    expect(opened.quarantined).toEqual(["the store.damaged-1"]);
     await opened.store.close();
     expect(await open(disk)).toMatchObject({ formatted: false, canVote: false });
   });

@@ -64,7 +64,7 @@ export function* planRegisterBroker(
   } else if (image.brokers.size >= registeredBrokersMax) {
     return failure(
       "POLICY_VIOLATION",
-      `Cannot register broker ${brokerId}: the limit of ${registeredBrokersMax} registered brokers ` +
+      `Cannot register broker ${brokerId}: the limit of ${registeredBrokersMax} brokers ` +
         "has been reached. Remove an unused broker with `sordini cluster unregister`",
     );
   }
@@ -240,7 +240,7 @@ export function registeredProcess(
   const broker = registeredBroker(image, sender);
   if (isFailure(broker) || broker.incarnationId === sender.incarnationId) return broker;
   const { brokerId, brokerEpoch } = sender;
-  const message = `The sender is not the process registered as broker ${brokerId} in epoch ${brokerEpoch}`;
+  const message = `Another process is registered as broker ${brokerId} in epoch ${brokerEpoch}`;
   return failure("STALE_BROKER_EPOCH", message);
 }
 

@@ -60,7 +60,7 @@ export function planDeleteTopics(
     // exempt, because a topic above the limit could otherwise never be deleted.
     const { size } = topic.partitions;
     if (partitions > 0 && partitions + size > partitionsPerPlanMax) {
-      const message = `The request deletes too many partitions: delete topic '${topic.name}' separately`;
+      const message = `Too many partitions in one request: delete '${topic.name}' separately`;
       return { ...failure("POLICY_VIOLATION", message), name, topicId };
     }
     partitions += size;

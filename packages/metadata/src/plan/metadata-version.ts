@@ -20,14 +20,15 @@ export function planFinalizeMetadataVersion(
 ): Plan<FinalizeMetadataVersionReply> | Failure {
   const finalized = metadataVersionOf(image);
   if (!Number.isSafeInteger(level) || level < finalized) {
-    const message = `Cannot change metadata.version from ${finalized} to ${level}: it can only be raised`;
+    const message = `metadata.version can only be raised: it is ${finalized}, requested ${level}`;
     return failure("INVALID_UPDATE_VERSION", message);
   }
   const outdated = brokersOf(image).find((broker) => supportedLevelOf(broker) < level);
   if (outdated !== undefined) {
     const message =
-      `Broker ${outdated.brokerId} supports metadata.version up to ${supportedLevelOf(outdated)}, not ` +
-      `${level}: upgrade it first, or unregister it if it is no longer used`;
+      `Broker ${outdated.brokerId} supports metadata.version up to ` +
+      `${supportedLevelOf(outdated)}, not ${level}: upgrade it first, or unregister it if it is ` +
+      "no longer used";
     return failure("INVALID_UPDATE_VERSION", message);
   }
   const draft = new Draft(image);

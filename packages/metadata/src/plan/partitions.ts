@@ -129,7 +129,7 @@ function unknownPartition(image: Image, { topicId, partition }: IsrChange): Fail
   }
   return failure(
     "UNKNOWN_TOPIC_OR_PARTITION",
-    `Topic '${topic.name}' has no partition ${partition}: its partition count is ${topic.partitions.size}`,
+    `Topic '${topic.name}' has no partition ${partition}: it has only ${topic.partitions.size}`,
   );
 }
 

@@ -100,7 +100,7 @@ function checkNewTopic(image: Image, topic: NewTopic): Failure | null {
     return failure("TOPIC_ALREADY_EXISTS", `Topic '${name}' already exists.`);
   }
   if (isInternalTopic(name) && !isCompacted(topic)) {
-    const message = `Cannot create the internal topic '${name}': brokers create it when it is needed`;
+    const message = `Cannot create the internal topic '${name}': brokers create it on demand`;
     return failure("INVALID_TOPIC_EXCEPTION", message);
   }
   const colliding = checkNameCollision(image, name);
@@ -159,7 +159,7 @@ function orDefault(requested: number, defaultCount: number): number {
 function tooManyPartitions(): Failure {
   return failure(
     "POLICY_VIOLATION",
-    `A request can create at most ${partitionsPerPlanMax} partitions: split it into several requests`,
+    `A request can create at most ${partitionsPerPlanMax} partitions: split the request`,
   );
 }
 
@@ -212,7 +212,7 @@ function* growTopic(
   if (topic.internal) {
     return failure(
       "INVALID_TOPIC_EXCEPTION",
-      `Cannot add partitions to the internal topic '${name}': its keys are mapped by partition count`,
+      `Cannot add partitions to the internal topic '${name}': its keys would move`,
     );
   }
   const firstPartition = topic.partitions.size;
@@ -220,8 +220,8 @@ function* growTopic(
   if (!isAtLeastOne(added)) {
     return failure(
       "INVALID_PARTITIONS",
-      `Topic '${name}' already has ${counted(firstPartition, "partition")}: the new total must be ` +
-        `larger, not ${count}`,
+      `Topic '${name}' already has ${counted(firstPartition, "partition")}: the new total ` +
+        `must be larger, not ${count}`,
     );
   }
   if (added > draft.partitionsLeft) return tooManyPartitions();

@@ -2,7 +2,12 @@ import { cp, mkdtemp } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { isFailure } from "@sordini/base";
-import { compareLast, DirectoryRaftFiles, type Remains, salvageState } from "@sordini/controller";
+import {
+  compareLast,
+  DirectoryRaftFiles,
+  type SalvagedState,
+  salvageState,
+} from "@sordini/controller";
 import {
   adviceFor,
   FileError,
@@ -26,7 +31,7 @@ export interface ExaminedFolder {
   /** What the log directory says: null for a metadata folder alone. */
   readonly nodeId: number | null;
   readonly brokerEpoch: number;
-  readonly remains: Remains;
+  readonly remains: SalvagedState;
   readonly logs: readonly FoundLog[];
 }
 
@@ -101,7 +106,7 @@ async function examine(path: string, metadata: string): Promise<ExaminedFolder> 
  * an earlier recovery. Not the unfinished `recovered-*` of one that was given up: its entries count
  * from behind the gap, and would go further than what the cluster has decided since.
  */
-async function readBest(metadata: string): Promise<Remains> {
+async function readBest(metadata: string): Promise<SalvagedState> {
   const names = (await files.list(metadata)).map(({ name }) => name);
   const earlier = names.filter((name) => name.startsWith(keptByRecovery));
   const own = await readFolder(metadata);
@@ -109,27 +114,27 @@ async function readBest(metadata: string): Promise<Remains> {
   for (const name of earlier.toSorted()) {
     const kept = await readFolder(join(metadata, name));
     const isBetter = compareLast(kept, best) > 0;
-    const damage = isBetter ? [...own.damage, `read from ${name}`] : best.damage;
+    const damage = isBetter ? [...own.problems, `read from ${name}`] : best.problems;
     best = merged([best, kept], { best: isBetter ? kept : best, damage });
   }
   return best;
 }
 
-async function readFolder(folder: string): Promise<Remains> {
+async function readFolder(folder: string): Promise<SalvagedState> {
   const names = (await files.list(folder)).map(({ name }) => name);
   const stores = names.filter((name) => /^log(\.damaged-.*)?$/.test(name));
-  const all: Remains[] = [];
+  const all: SalvagedState[] = [];
   for (const store of [null, ...stores.toSorted()]) all.push(await readCopy(folder, store));
-  const best = all.toSorted(compareLast).at(-1) as Remains;
-  const own = all[Math.max(stores.toSorted().indexOf("log") + 1, 0)] as Remains;
-  return merged([own, ...all], { best, damage: own.damage });
+  const best = all.toSorted(compareLast).at(-1) as SalvagedState;
+  const own = all[Math.max(stores.toSorted().indexOf("log") + 1, 0)] as SalvagedState;
+  return merged([own, ...all], { best, damage: own.problems });
 }
 
 /** What `best` holds, behind everything that any of them is known to have held. */
 function merged(
-  all: readonly Remains[],
-  { best, damage }: { readonly best: Remains; readonly damage: readonly string[] },
-): Remains {
+  all: readonly SalvagedState[],
+  { best, damage }: { readonly best: SalvagedState; readonly damage: readonly string[] },
+): SalvagedState {
   const [first] = all;
   return {
     ...best,
@@ -137,12 +142,12 @@ function merged(
     heldUpTo: Math.max(...all.map(({ heldUpTo }) => heldUpTo)),
     clusterId: best.clusterId ?? first?.clusterId ?? null,
     directoryId: best.directoryId ?? first?.directoryId ?? null,
-    damage,
+    problems: damage,
   };
 }
 
 /** LevelDB writes whenever it opens: it gets a copy. */
-async function readCopy(metadata: string, store: string | null): Promise<Remains> {
+async function readCopy(metadata: string, store: string | null): Promise<SalvagedState> {
   const raftFiles = new DirectoryRaftFiles(files, metadata);
   const rest = { files: raftFiles, crc32c: systemCrc32c };
   if (store === null) return salvageState({ ...rest, place: null });

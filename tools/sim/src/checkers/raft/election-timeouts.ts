@@ -30,7 +30,7 @@ export class ElectionTimeouts implements RaftRule {
     const { nowMs } = this.#cluster;
     const heard = before === null ? undefined : this.#heard.get(name);
     if (role.kind === "follower" && role.leader !== null) {
-      const { heardAt } = role;
+      const { leaderContactAt: heardAt } = role;
       if (heard?.heardAt !== heardAt) this.#heard.set(name, { heardAt, atMs: nowMs });
       return;
     }

@@ -7,8 +7,9 @@ export default {
   edits: [
     {
       file: "packages/raft/src/follower.ts",
-      fragment: "role.heardAt = now;\n  role.electionAt = now + randomElectionTimeout(state);",
-      replacement: "role.heardAt = now;",
+      fragment:
+        "role.leaderContactAt = now;\n  role.electionAt = now + randomElectionTimeout(state);",
+      replacement: "role.leaderContactAt = now;",
     },
   ],
 } satisfies Mutant;

@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/controller/src/raft-store/open.ts",
-      fragment: "unproven: damaged ? lostUpTo(state) : state.unproven,",
-      replacement: "unproven: state.unproven,",
+      fragment: "unverifiedUpTo: isCorrupt ? lostUpTo(state) : state.unverifiedUpTo,",
+      replacement: "unverifiedUpTo: state.unverifiedUpTo,",
     },
   ],
 } satisfies Mutant;
