@@ -147,7 +147,8 @@ function startReading(controller: Controller, directory: string): void {
 
 function tellOfDamage({ log, config }: ControllerNodeOptions, opened: OpenedRaftStore): void {
   const { reason, quarantined } = opened;
-  if (quarantined.length > 0) log.warn("what was damaged is kept", { where: quarantined.join(", ") });
+  if (quarantined.length > 0)
+    log.warn("what was damaged is kept", { where: quarantined.join(", ") });
   if (reason === null) return;
   log.warn("this controller cannot vote", { reason });
   const others = config.voters.filter(({ nodeId }) => nodeId !== config.nodeId).length;

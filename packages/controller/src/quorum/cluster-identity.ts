@@ -27,7 +27,9 @@ export function nextIdentityStep({
   readonly voters: readonly NodeId[];
   readonly responses: ReadonlyMap<NodeId, Uuid | null>;
 }): IdentityStep {
-  const known = [...responses].filter((response): response is [NodeId, Uuid] => response[1] !== null);
+  const known = [...responses].filter(
+    (response): response is [NodeId, Uuid] => response[1] !== null,
+  );
   const [first] = known;
   if (first !== undefined) {
     const other = known.find(([, clusterId]) => clusterId !== first[1]);

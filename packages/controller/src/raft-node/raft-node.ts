@@ -444,7 +444,8 @@ export class RaftNode {
   #checkRepaired(): void {
     const { unverifiedUpTo } = this.#store;
     if (unverifiedUpTo === null) return;
-    const complete = this.#applied >= unverifiedUpTo.index || this.#appliedTerm > unverifiedUpTo.term;
+    const complete =
+      this.#applied >= unverifiedUpTo.index || this.#appliedTerm > unverifiedUpTo.term;
     if (complete) this.#disk.markRepaired();
   }
 
