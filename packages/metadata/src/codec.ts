@@ -100,7 +100,7 @@ function describeValue(value: unknown): string {
   if (value === undefined) return "missing";
   if (Array.isArray(value)) return `a list of ${value.length}`;
   if (isObject(value)) return "an invalid object";
-  return typeof value === "string" ? quoted(value) : String(value);
+  return typeof value === "string" ? quoted(value) : JSON.stringify(value);
 }
 
 // Never tighten these validation rules: every later release must be able to read what an earlier
