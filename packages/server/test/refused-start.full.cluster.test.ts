@@ -43,7 +43,7 @@ function run({ overrides = [], by = [], timeoutMs = 20_000 }: Surroundings) {
 function sentenceOf(ended: { readonly code: number | null; readonly stderr: string }): string {
   const lines = ended.stderr.split("\n").filter((line) => line !== "");
   expect(lines.filter((line) => !line.startsWith("{"))).toHaveLength(1);
-  expect(ended.stderr).not.toMatch(/damaged|\n {4}at /);
+  expect(ended.stderr).not.toMatch(/damaged|corrupt|\n {4}at /);
   expect(ended.code).toBe(1);
   return lines.at(-1) ?? "";
 }
@@ -258,7 +258,7 @@ test("too few descriptors", async () => {
   for (const descriptors of [24, 28, 30, 32, 34, 36]) {
     const by = ["sh", "-c", `ulimit -n ${descriptors}; exec "$@"`, "sh"];
     const { stderr } = run({ by, timeoutMs: 3_000 }); // with enough of them it serves
-    expect(stderr).not.toMatch(/damaged|cannot vote/);
+    expect(stderr).not.toMatch(/damaged|corrupt|cannot vote/);
   }
   await node().start();
   expect(await readAll()).toEqual(["one"]);

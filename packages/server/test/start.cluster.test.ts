@@ -144,7 +144,7 @@ describe("a start is refused with a sentence", () => {
       `log.dirs=${join(folder(), "other")}`,
       `metadata.log.dir=${metadata}`,
     );
-    expect(moved.words).toContain(`${metadata}: the metadata log belongs to cluster ${own}`);
+    expect(moved.words).toContain(`${metadata}: The metadata log belongs to cluster ${own}`);
     expect(moved.words).toMatch(/CLUSTER_ID.*metadata\.log\.dir/);
   });
 

@@ -109,7 +109,7 @@ test("what an earlier recovery has put aside is looked into", async () => {
     expect(locked.folders[0]?.remains).toMatchObject({
       clusterId: "cluster",
       last: { index: 7, term: 3 },
-      damage: expect.arrayContaining(["read from before-recovery-now"]),
+      problems: expect.arrayContaining(["read from before-recovery-now"]),
     });
   }
 });

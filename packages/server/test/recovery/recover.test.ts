@@ -113,7 +113,7 @@ test("what a newer version wrote is not given up, in no folder", async () => {
   );
   const foreign = withSnapshot(one, "no batch");
   expect(() => planRecovery([foreign, two], choices)).toThrow(
-    /^\S+one: its snapshot cannot be read: .*not JSON.*leave it out/,
+    /^\S+one: its snapshot cannot be read: .*not valid JSON.*leave it out/,
   );
   expect(planRecovery([withSnapshot(two, "no batch"), one], choices).chosen).toBe(one);
 });
