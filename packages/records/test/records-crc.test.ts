@@ -18,8 +18,8 @@ function crcOf(bytes: Uint8Array): number {
   return recordsCrcOf(readBatchHeader(bytes, 0));
 }
 
-test.each(["is the CRC of the bytes after the header (%#)", "x", "x".repeat(70_000)])(
-  "is that of the bytes after the header (%#)",
+test.each(["", "x", "x".repeat(70_000)])(
+  "is the CRC of the bytes after the header (%#)",
   (value) => {
     const bytes = batchOf(value, 1_700_000_000_000);
     expect(crcOf(bytes)).toBe(crc32c(bytes.subarray(batchOverheadBytes)));

@@ -1,17 +1,17 @@
-import { setImmediate as turn } from "node:timers/promises";
+import { setImmediate as nextTick } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { lastCheckpointSyncsMax } from "../src/limits.ts";
 import { appendMany, createLog, logId, memoryFiles, openOn, tinyLimits } from "./world.ts";
 
-// A broker of 10,000 partitions stops in seconds because of two numbers: how many files are synced
-// at a time, and that logs with little in them get no index.
+// A broker with 10,000 partitions shuts down in seconds because it syncs many files concurrently
+// and writes no index for small logs.
 
-const roomy = { journalFileBytes: 1 << 22, checkpointBytes: 1 << 22, openFilesMax: 1000 };
+const largeLimits = { journalFileBytes: 1 << 22, checkpointBytes: 1 << 22, openFilesMax: 1000 };
 
-test("a clean stop syncs many small logs together, and writes no index for them", async () => {
+test("a clean shutdown syncs small logs concurrently and writes no index for them", async () => {
   const files = memoryFiles();
   const opened = await openOn(files, {
-    limits: { ...tinyLimits, ...roomy, indexedBytesMin: 1000 },
+    limits: { ...tinyLimits, ...largeLimits, indexedBytesMin: 1000 },
   });
   const small = 5 * lastCheckpointSyncsMax;
   for (let i = 0; i < small; i++) appendMany(await createLog(opened, logId(i)), 1);
@@ -30,7 +30,7 @@ test("a clean stop syncs many small logs together, and writes no index for them"
     stop.isOver = true;
   });
   while (!stop.isOver) {
-    await turn(); // all that can begin without the end of a sync has begun
+    await nextTick(); // This lets every sync start that does not wait for another.
     most = Math.max(most, syncs.length);
     for (const end of syncs.splice(0)) end();
   }

@@ -6,8 +6,11 @@ import { config, createLog, logId, memoryFiles, openOn, TestClock } from "./worl
 
 const settings = { ...config, compaction, segmentBytesMax: 200 };
 
-/** The disk before each operation of cutting a cleaned log of k0 to k19 at offset 4. */
-async function disksDuringCut(): Promise<MemoryFiles[]> {
+/**
+ * Truncates a cleaned log of keys k0 to k19 at offset 4, and returns the disk before each
+ * operation.
+ */
+async function disksDuringTruncation(): Promise<MemoryFiles[]> {
   const files = memoryFiles();
   const first = await openOn(files, { clock: new TestClock() });
   const log = await createLog(first, logId(0), settings);
@@ -22,8 +25,8 @@ async function disksDuringCut(): Promise<MemoryFiles[]> {
   return disks;
 }
 
-test("wherever the cut of a cleaned log is killed, a key deleted later stays deleted", async () => {
-  for (const [operation, disk] of (await disksDuringCut()).entries()) {
+test("a key deleted after an interrupted truncation of a cleaned log stays deleted", async () => {
+  for (const [operation, disk] of (await disksDuringTruncation()).entries()) {
     const clock = new TestClock();
     const { directory } = await openOn(disk, { clock });
     const log = directory.get(logId(0)) as PartitionLog;

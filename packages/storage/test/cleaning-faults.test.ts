@@ -13,12 +13,12 @@ import {
 } from "./cleaning-world.ts";
 import { createLog, logId, memoryFiles, readAll, TestClock } from "./world.ts";
 
-// What may happen to a log, or to its disk, while a cleaner works on it.
+// Tests faults of the log and its disk during a cleaning pass.
 
-/** Every other record has a key of its own: each segment loses some records, and keeps some. */
+/** Every second record has a unique key, so that cleaning changes each segment but empties none. */
 function fill(log: PartitionLog, { epoch, end }: { epoch: number; end: number }): void {
   for (let offset = log.logEnd; offset < end; offset++) {
-    // All batches have one size, so that a stale position is that of another batch.
+    // All batches have the same size, so that a stale position points at another valid batch.
     const name = String(offset).padStart(2, "0");
     const key = offset % 2 === 0 ? "aa" : name;
     appendKeyed(log, [[key, `${epoch}/${name}`]], { timestamp: offset, epoch });
@@ -60,7 +60,7 @@ test("whichever operation of a cleaning pass fails, the next start finds every k
   }
 });
 
-test("a cleaned segment stays when its directory fails while the journal names it", async () => {
+test("a journaled cleaned segment is kept if the directory fails during the swap", async () => {
   const { files, opened, log } = await dirtyLog();
   const neighbour = await createLog(opened, logId(1));
   const before = await lastValues(log);
@@ -73,20 +73,20 @@ test("a cleaned segment stays when its directory fails while the journal names i
   expect(await lastValues(await restarted(files))).toEqual(before);
 });
 
-/** Resolves when such an operation begins, which never ends. */
+/** Blocks the matching operation forever, and resolves when it begins. */
 function haltAt(files: MemoryFiles, kind: string, name: string): Promise<void> {
   return new Promise((resolve) => {
     files.onOperation = (operation) => {
-      const isIt = operation.kind === kind && operation.path.includes(name);
-      return isIt ? new Promise(() => resolve()) : undefined;
+      const isMatch = operation.kind === kind && operation.path.includes(name);
+      return isMatch ? new Promise(() => resolve()) : undefined;
     };
   });
 }
 
-test("a swap that recovery found in the page cache survives a loss of power in it", async () => {
+test("a swap that recovery finds unsynced survives a power loss in recovery", async () => {
   for (let seed = 1; seed <= 30; seed++) {
     const { files, opened } = await dirtyLog();
-    await opened.directory.close(); // so that the journal cannot write the sources again
+    await opened.directory.close(); // The journal can then no longer restore the sources.
     const { directory } = await openUntailed(files, new TestClock());
     const log = directory.get(logId(0)) as PartitionLog;
     log.reconfigure({ ...log.config, compaction });
@@ -99,9 +99,9 @@ test("a swap that recovery found in the page cache survives a loss of power in i
   }
 });
 
-// After an unclean election a replica is truncated below what it took for committed.
+// After an unclean election, a replica is truncated below its former high watermark.
 test.each([3, 12])("a pass ends when its log is truncated and refilled up to %i", async (end) => {
-  for (let cutAt = 1; ; cutAt++) {
+  for (let truncateAt = 1; ; truncateAt++) {
     const { opened, log } = await dirtyLog();
     let refilled = Promise.resolve(await lastValues(log));
     const refill = async () => {
@@ -113,20 +113,20 @@ test.each([3, 12])("a pass ends when its log is truncated and refilled up to %i"
     let count = 0;
     // The truncation ends only if it interrupts the wait for the rate limit.
     const pace = async (): Promise<boolean> => {
-      if (++count !== cutAt) return true;
+      if (++count !== truncateAt) return true;
       refilled = refill();
       await refilled;
       return true;
     };
     const report = await log.clean(cleaningUpTo(log.logEnd, { pace }));
     const expected = await refilled;
-    expect(report === null).toBe(count === cutAt);
+    expect(report === null).toBe(count === truncateAt);
     expect(await lastValues(log)).toEqual(expected);
-    if (count < cutAt) break;
+    if (count < truncateAt) break;
   }
 });
 
-test("a snapshot's position in a segment that was cleaned since hides no record", async () => {
+test("a snapshot's position in a segment that has since been cleaned is ignored", async () => {
   for (let end = 1; end < 20; end++) {
     const { files, log } = await dirtyLog({ segmentBytesMax: 2_000, end: 30 });
     await log.storeSnapshot(end, [new Uint8Array(1)]);
@@ -138,15 +138,15 @@ test("a snapshot's position in a segment that was cleaned since hides no record"
   }
 });
 
-test("a log in the place of a damaged one is not read from that one's files", async () => {
-  const { files, opened, log: damaged } = await dirtyLog();
-  await damaged.clean(cleaningUpTo(12));
+test("a log that replaces a corrupt one never reads the old log's files", async () => {
+  const { files, opened, log: corrupt } = await dirtyLog();
+  await corrupt.clean(cleaningUpTo(12));
   const cleaned = files.paths().find((path) => path.endsWith("0.1.log")) as string;
   const file = await files.open(cleaned, "write");
   await file.write([new Uint8Array(100)], 0);
   await file.close();
-  await expect(readAll(damaged)).rejects.toThrow(LogCorruptError);
-  await opened.directory.quarantine(damaged.id, "damaged");
+  await expect(readAll(corrupt)).rejects.toThrow(LogCorruptError);
+  await opened.directory.quarantine(corrupt.id, "damaged");
 
   const log = await createLog(opened, logId(0), { compaction, segmentBytesMax: 400 });
   fill(log, { epoch: 0, end: 12 });

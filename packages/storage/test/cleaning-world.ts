@@ -12,7 +12,7 @@ import {
 import type { CleaningOptions, CompactionConfig, Files, PartitionLog } from "../src/index.ts";
 import { type Opened, openOn, readAll, type TestClock, tinyLimits } from "./world.ts";
 
-// Logs of records with keys, and what a cleaner leaves of them, for people.
+// Helpers that fill logs with keyed records and render them for comparison.
 
 export const compaction: CompactionConfig = {
   dirtyRatioMin: 0,
@@ -21,12 +21,12 @@ export const compaction: CompactionConfig = {
   deleteRetentionMs: 500,
 };
 
-/** Readers are given what the segments hold, and not what was appended. */
+/** Opens a directory without a tail cache, so that reads return what the segments hold. */
 export function openUntailed(files: Files, clock: TestClock): Promise<Opened> {
   return openOn(files, { clock, limits: { ...tinyLimits, tailBytesMax: 0 } });
 }
 
-/** A pass that nothing holds up. */
+/** Returns the options for an unthrottled pass. */
 export function cleaningUpTo(
   highWatermark: Offset,
   options: Partial<CleaningOptions> = {},
@@ -42,7 +42,7 @@ export function cleaningUpTo(
   };
 }
 
-/** A key and its value; null: a tombstone. */
+/** A key and its value. A null value is a tombstone. */
 export type Keyed = readonly [key: string | null, value: string | null];
 
 /** Appends one batch at the log's end. */
@@ -68,7 +68,7 @@ export interface FoundRecord {
   readonly value: string | null;
 }
 
-/** What a reader from the start is given. */
+/** Returns all records of the log. */
 export async function recordsIn(log: PartitionLog): Promise<FoundRecord[]> {
   return recordsOf(await readAll(log));
 }
@@ -86,7 +86,7 @@ export function recordsOf(bytes: Uint8Array): FoundRecord[] {
   );
 }
 
-/** A line for each batch. */
+/** Renders the log with one line per batch. */
 export async function renderLog(log: PartitionLog): Promise<string> {
   const bytes = await readAll(log);
   const lines = [...iterateBatches(bytes)].map((batch) => {

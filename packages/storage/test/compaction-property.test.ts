@@ -13,8 +13,8 @@ import {
 } from "./cleaning-world.ts";
 import { createLog, logId, openOn, TestClock, tinyLimits } from "./world.ts";
 
-// The law of I44: whatever a cleaner did, in however many passes, with however little memory, each
-// key has its last value where it was written, and what is left was written so.
+// After any number of passes with any amount of memory, each key's latest value is still at its
+// offset, and every remaining record is unchanged (I44).
 
 type Step =
   | { readonly kind: "append"; readonly records: readonly Keyed[] }
@@ -48,7 +48,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 1, arbitrary: fc.record({ kind: fc.constant("wait" as const), ms: fc.nat(600) }) },
 );
 
-test("each key has its last value, and all that is left was written there", async () => {
+test("compaction keeps the latest value of each key and changes no record", async () => {
   const check = async (steps: readonly Step[], tailBytesMax: number): Promise<void> => {
     const clock = new TestClock();
     const files = new MemoryFiles();
@@ -67,11 +67,11 @@ test("each key has its last value, and all that is left was written there", asyn
         const pace = () => Promise.resolve(--stepsLeft > 0);
         const { mapBytesMax } = each;
         await log.clean(cleaningUpTo(committed, { mapBytesMax, pace }));
-        await expectWhole(log);
+        await expectConsistent(log);
       }
     }
     await world.directory.flush();
-    await expectWhole(log);
+    await expectConsistent(log);
     const again = await openUntailed(new MemoryFiles(files.image()), clock);
     expect(again.directory.corruptLogs()).toEqual([]);
     const recovered = again.directory.get(logId(0)) as PartitionLog;
@@ -79,7 +79,7 @@ test("each key has its last value, and all that is left was written there", asyn
     expect(recovered.epochs.entries).toEqual(log.epochs.entries);
   };
   const written: { readonly name: string | null; readonly value: string | null }[] = [];
-  const expectWhole = async (log: PartitionLog): Promise<void> => {
+  const expectConsistent = async (log: PartitionLog): Promise<void> => {
     const left = await recordsIn(log);
     expect(left.map(({ offset }) => offset)).toEqual(
       left.map(({ offset }) => offset).toSorted((a, b) => a - b),
@@ -101,7 +101,7 @@ test("each key has its last value, and all that is left was written there", asyn
   });
 });
 
-/** What a reader from the start ends up with: the place of each key's last value. */
+/** Returns the offset of each key's latest value, as a consumer of the whole log would see it. */
 function view(records: readonly FoundRecord[]): ReadonlyMap<string | null, number> {
   const found = new Map<string | null, number>();
   for (const { key: name, value, offset } of records) {

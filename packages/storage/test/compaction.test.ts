@@ -23,7 +23,7 @@ import {
 const script = new URL("../testdata/compaction.txt", import.meta.url);
 
 /** Runs the lines of a golden script on one log. */
-class Story {
+class Script {
   readonly #clock = new TestClock();
   #world: Opened | undefined;
   #log: PartitionLog | undefined;
@@ -68,7 +68,7 @@ class Story {
     }
   }
 
-  /** `id/sequence:key=value,key=value`; a dash is null. */
+  /** Appends a batch written as `id/sequence:key=value,key=value`, where a dash means null. */
   #append(log: PartitionLog, word: string): void {
     const [, id, sequence, text = ""] = /^(?:(\d+)\/(\d+):)?(.*)$/.exec(word) ?? [];
     const records = text.split(",").map((record): Keyed => {
@@ -84,7 +84,7 @@ class Story {
   }
 }
 
-/** A log of which half can go, on a disk that a test may fill. */
+/** Returns a log whose records all have the same key. */
 async function dirtyLog(files: MemoryFiles): Promise<PartitionLog> {
   const world = await openUntailed(files, new TestClock());
   const log = await createLog(world, logId(0), { compaction, segmentBytesMax: 400 });
@@ -93,7 +93,7 @@ async function dirtyLog(files: MemoryFiles): Promise<PartitionLog> {
   return log;
 }
 
-test("on a disk that is full, or almost, a log stays as it was, and is cleaned later", async () => {
+test("cleaning on a full disk leaves the log unchanged, and can be retried", async () => {
   const files = memoryFiles();
   const log = await dirtyLog(files);
   const before = await renderLog(log);
@@ -113,9 +113,9 @@ test("on a disk that is full, or almost, a log stays as it was, and is cleaned l
   expect((await renderLog(log)).length).toBeLessThan(before.length);
 });
 
-test("a cleaned log keeps what the story says", async () => {
-  const story = new Story();
-  await story.begin();
+test("compaction matches the golden script", async () => {
+  const runner = new Script();
+  await runner.begin();
   const rendered: string[] = [];
   let isOutput = false;
   for (const line of readFileSync(script, "utf8").trimEnd().split("\n")) {
@@ -123,17 +123,17 @@ test("a cleaned log keeps what the story says", async () => {
     if (isOutput || line === "----") continue;
     rendered.push(line);
     if (line === "" || line.startsWith("#")) continue;
-    rendered.push("----", await story.run(line));
+    rendered.push("----", await runner.run(line));
     isOutput = true;
   }
   await expect(`${rendered.join("\n")}\n`).toMatchFileSnapshot(script.pathname);
 });
 
 test.each([
-  { what: "is kept for ever", deleteRetentionMs: Number.MAX_SAFE_INTEGER, timestamp: 1000 },
-  { what: "is ages old", deleteRetentionMs: 500, timestamp: 1000 - Number.MAX_SAFE_INTEGER },
+  { what: "is retained forever", deleteRetentionMs: Number.MAX_SAFE_INTEGER, timestamp: 1000 },
+  { what: "is extremely old", deleteRetentionMs: 500, timestamp: 1000 - Number.MAX_SAFE_INTEGER },
 ])(
-  "a tombstone that $what stays, without a time to go",
+  "a tombstone that $what is kept without a delete horizon",
   async ({ deleteRetentionMs, timestamp }) => {
     const clock = new TestClock();
     clock.nowMs = 1000;
@@ -149,7 +149,7 @@ test.each([
   },
 );
 
-test("a deleted key stays deleted that was in memory when it was cleaned", async () => {
+test("a deleted key does not reappear from the tail cache", async () => {
   const clock = new TestClock();
   const limits = { ...tinyLimits, tailBytesMax: 1 << 20 };
   const world = await openOn(memoryFiles(), { clock, limits });
@@ -173,7 +173,7 @@ test("a deleted key stays deleted that was in memory when it was cleaned", async
   expect(await renderLog(log)).not.toContain("user");
 });
 
-test("a tombstone gets its whole time when compaction is switched off in the pass", async () => {
+test("a tombstone keeps its retention time if compaction is turned off mid-pass", async () => {
   const clock = new TestClock();
   const world = await openUntailed(memoryFiles(), clock);
   const log = await createLog(world, logId(0), { compaction, segmentAgeMsMax: -1 });

@@ -3,10 +3,10 @@ import { directory, logId } from "./world.ts";
 
 /** The first segment of the first log. */
 export const path = `${directory}/${logId(0).topicId}-0/${"0".repeat(20)}.log`;
-/** Everything fits into one segment. */
-export const wide = { segmentBytesMax: 1 << 20 };
+/** Makes the whole log fit into one segment. */
+export const oneSegment = { segmentBytesMax: 1 << 20 };
 
-/** A copy of the disk with one file replaced. */
+/** Returns a copy of the disk with the given files replaced. */
 export function withFileChanged(
   files: MemoryFiles,
   changes: Record<string, Uint8Array>,

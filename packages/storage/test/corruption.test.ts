@@ -14,7 +14,7 @@ import {
 import { describe, expect, test } from "vitest";
 import { LogCorruptError, type PartitionLog } from "../src/index.ts";
 import { MemoryFiles } from "../src/testing.ts";
-import { path, wide, withFileChanged } from "./corruption-world.ts";
+import { path, oneSegment, withFileChanged } from "./corruption-world.ts";
 import {
   appendMany,
   batchAt,
@@ -26,7 +26,7 @@ import {
   memoryFiles,
   openOn,
   readAll,
-  runAt,
+  recordSetAt,
 } from "./world.ts";
 
 describe("bit flips", () => {
@@ -41,7 +41,7 @@ describe("bit flips", () => {
     return { files, expected };
   }
 
-  test("in index files, or their loss, change no answer (I45)", async () => {
+  test("in index files, or the loss of those files, change no result (I45)", async () => {
     const { files, expected } = await twoSegments();
     const indexes = files.paths().filter((each) => each.endsWith("index"));
     expect(indexes.length).toBeGreaterThanOrEqual(4);
@@ -65,7 +65,7 @@ describe("bit flips", () => {
     expect(await readAll(log)).toEqual(expected);
   });
 
-  test("an index of earlier bytes at the same place is not believed", async () => {
+  test("a stale index from before a truncation is not trusted", async () => {
     const files = memoryFiles();
     const opened = await openOn(files);
     const log = await createLog(opened, logId(0), { segmentBytesMax: 1000 });
@@ -84,11 +84,11 @@ describe("bit flips", () => {
     expect(await third.offsetForTimestamp(1015)).toEqual({ offset: 15, timestampMs: 1015 });
   });
 
-  test("in a synced segment are never read: the log goes out of service (F15, B41)", async () => {
+  test("in a synced segment are never served, and take the log offline (F15, B41)", async () => {
     const { files, expected } = await twoSegments();
     const bytes = files.bytesOf(path);
     let refused = 0;
-    // Every third byte, and the format of a batch, which is not under the CRC.
+    // This flips every third byte, and one magic byte, which the CRC does not cover.
     const magicAt = batchSizeAt(bytes, 0) + 16;
     for (const at of [magicAt, ...range(0, bytes.length, 3)]) {
       const flipped = bytes.slice();
@@ -102,7 +102,7 @@ describe("bit flips", () => {
           /expected offset|ends at offset|CRC|leader epoch|magic/.test(read.message),
           read.message,
         );
-        assert(!log.online, "a damaged log is in service");
+        assert(!log.online, "a corrupt log is still online");
         refused += 1;
         continue;
       }
@@ -111,12 +111,12 @@ describe("bit flips", () => {
     expect(refused).toBeGreaterThan(bytes.length / 6);
   });
 
-  // Only a reader told of it: the replica stayed where it was, and could not be mended.
+  // Once only reads reported corruption, so a replica that found it otherwise was never replaced.
   test.each([
     ["a truncation", (log: PartitionLog) => log.truncateTo(5)],
-    ["a look-up by time", (log: PartitionLog) => log.offsetForTimestamp(1010)],
-    ["one for the largest time", (log: PartitionLog) => log.offsetOfLargestTimestamp({ end: 9 })],
-  ])("that %s meets take the log out of service", async (_, look) => {
+    ["a timestamp lookup", (log: PartitionLog) => log.offsetForTimestamp(1010)],
+    ["a max timestamp lookup", (log: PartitionLog) => log.offsetOfLargestTimestamp({ end: 9 })],
+  ])("that %s finds take the log offline", async (_, operation) => {
     const { files } = await twoSegments();
     const bytes = files.bytesOf(path).slice();
     const second = batchSizeAt(bytes, 0) + batchLengthAtByte + 3;
@@ -127,16 +127,16 @@ describe("bit flips", () => {
     }
     const opened = await openOn(changed);
     const log = opened.directory.get(logId(0)) as PartitionLog;
-    await expect(look(log)).rejects.toThrow(LogCorruptError);
+    await expect(operation(log)).rejects.toThrow(LogCorruptError);
     expect([log.online, opened.directory.corruptLogs()]).toMatchObject([false, [{ id: logId(0) }]]);
   });
 
   describe("in a batch's offsets", () => {
-    /** Four batches of four records; one bit of the second one is wrong. */
-    async function rotten({ at, bit }: { readonly at: number; readonly bit: number }) {
+    /** Returns a log of four batches of four records, with one bit flipped in the second batch. */
+    async function corrupted({ at, bit }: { readonly at: number; readonly bit: number }) {
       const files = memoryFiles();
       const opened = await openOn(files);
-      appendMany(await createLog(opened, logId(0), wide), 4, { records: 4, valueBytes: 1 });
+      appendMany(await createLog(opened, logId(0), oneSegment), 4, { records: 4, valueBytes: 1 });
       await opened.directory.close();
       const bytes = files.bytesOf(path);
       bytes[batchSizeAt(bytes, 0) + at]! ^= bit;
@@ -145,80 +145,81 @@ describe("bit flips", () => {
     }
     const shorter = { at: lastOffsetDeltaAtByte + 3, bit: 2 };
 
-    test("make no truncation take more than it should (seed 3501)", async () => {
+    test("never make a truncation remove too much (seed 3501)", async () => {
       for (const flip of [shorter, { ...shorter, bit: 64 }, { at: 7, bit: 64 }]) {
-        await expect((await rotten(flip)).truncateTo(8)).rejects.toThrow(LogCorruptError);
+        await expect((await corrupted(flip)).truncateTo(8)).rejects.toThrow(LogCorruptError);
       }
     });
 
-    test("make no reader pass over records", async () => {
-      const reading = readAll(await rotten(shorter), { from: 6 });
+    test("never make a reader skip records", async () => {
+      const reading = readAll(await corrupted(shorter), { from: 6 });
       await expect(reading).rejects.toThrow(LogCorruptError);
     });
   });
 
-  test("are not what a reader sees whose records are truncated meanwhile", async () => {
+  test("are not reported when a read races with a truncation", async () => {
     const { files } = await twoSegments();
     const opened = await openOn(files);
     const log = opened.directory.get(logId(0)) as PartitionLog;
-    let readOn: () => void = () => undefined;
+    let resumeRead: () => void = () => undefined;
     files.onOperation = ({ kind, path: target }) => {
       if (kind !== "read" || target !== path) return;
       files.onOperation = undefined;
       return new Promise((resolve) => {
-        readOn = resolve;
+        resumeRead = resolve;
       });
     };
     const reading = log.read({ offset: 5, bytesMax: 1000, end: 40 });
-    for (let turn = 0; turn < 60; turn++) await Promise.resolve();
+    for (let tick = 0; tick < 60; tick++) await Promise.resolve();
     const truncating = log.truncateTo(5);
     await new Promise(setImmediate);
     const later = log.read({ offset: 5, bytesMax: 1000, end: 40 });
-    expect(log.logEnd).toBe(40); // The truncation waits for the first read, and the second for it.
-    readOn();
+    // The truncation waits for the first read, and the second read waits for the truncation.
+    expect(log.logEnd).toBe(40);
+    resumeRead();
     await truncating;
     expect((await reading).nextOffset).toBeGreaterThan(5);
     expect(await later).toMatchObject({ runs: [], nextOffset: 5 });
     expect([log.online, opened.directory.corruptLogs()]).toEqual([true, []]);
   });
 
-  /** A log with a flipped bit in its first batch, and a step of its next change that takes long. */
-  async function rottenLog(isLong: (kind: string, target: string) => boolean) {
+  /** Returns a log whose first batch is corrupt. The first matching file operation is held. */
+  async function corruptedLog(isHeld: (kind: string, target: string) => boolean) {
     const { files } = await twoSegments();
     const bytes = files.bytesOf(path).slice();
     bytes[crcAtByte] = (bytes[crcAtByte] as number) ^ 1;
     const disk = withFileChanged(files, { [path]: bytes });
     const opened = await openOn(disk);
     const log = opened.directory.get(logId(0)) as PartitionLog;
-    const gate = { goOn: (): void => undefined };
+    const gate = { resume: (): void => undefined };
     const reached = new Promise<void>((resolve) => {
       disk.onOperation = ({ kind, path: target }) => {
-        if (!isLong(kind, target)) return;
+        if (!isHeld(kind, target)) return;
         disk.onOperation = undefined;
         resolve();
-        return new Promise((goOn) => (gate.goOn = goOn));
+        return new Promise((resume) => (gate.resume = resume));
       };
     });
-    const findDamage = () => expect(readAll(log, { from: 0 })).rejects.toThrow(LogCorruptError);
-    return { disk, opened, log, reached, gate, findDamage };
+    const findCorruption = () => expect(readAll(log, { from: 0 })).rejects.toThrow(LogCorruptError);
+    return { disk, opened, log, reached, gate, findCorruption };
   }
 
-  test("leave all files to a repair", async () => {
-    const { disk, log, findDamage } = await rottenLog(() => false);
+  test("block all changes, so that the files stay available for a repair", async () => {
+    const { disk, log, findCorruption } = await corruptedLog(() => false);
     const before = disk.paths();
-    await findDamage();
+    await findCorruption();
     await expect(log.raiseLogStart(40)).rejects.toThrow(LogCorruptError);
     await expect(log.truncateFullyAndStartAt(40)).rejects.toThrow(LogCorruptError);
     expect([log.logStart, disk.paths()]).toEqual([0, before]);
   });
 
-  test("that are found while the start rises are recorded with the files that remain", async () => {
+  test("found while the log start advances are recorded with the remaining files", async () => {
     const isJournal = (kind: string, target: string) => kind === "sync" && /journal/.test(target);
-    const { disk, opened, log, reached, gate, findDamage } = await rottenLog(isJournal);
+    const { disk, opened, log, reached, gate, findCorruption } = await corruptedLog(isJournal);
     const raising = log.raiseLogStart(30);
     await reached;
-    await findDamage();
-    gate.goOn();
+    await findCorruption();
+    gate.resume();
     await raising;
     await new Promise(setImmediate); // The corruption is journaled after the change has ended.
     await opened.directory.flush();
@@ -227,13 +228,14 @@ describe("bit flips", () => {
     expect(await restarted.previewRepair(logId(0))).toMatchObject({ logStart: 30, lostRanges: [] });
   });
 
-  test("that a read finds after waiting for a truncation are known after a crash", async () => {
-    const isCut = (kind: string, target: string) => kind === "truncate" && target.endsWith(".log");
-    const { disk, opened, log, reached, gate, findDamage } = await rottenLog(isCut);
+  test("found by a read that waited for a truncation are remembered after a crash", async () => {
+    const isTruncation = (kind: string, target: string) =>
+      kind === "truncate" && target.endsWith(".log");
+    const { disk, opened, log, reached, gate, findCorruption } = await corruptedLog(isTruncation);
     const truncating = log.truncateTo(30);
     await reached;
-    const finding = findDamage();
-    gate.goOn();
+    const finding = findCorruption();
+    gate.resume();
     await Promise.all([truncating, finding]);
     await opened.directory.flush();
     expect((await openOn(disk.kill())).directory.corruptLogs()).toMatchObject([{ id: logId(0) }]);
@@ -243,15 +245,15 @@ describe("bit flips", () => {
     return Array.from({ length: Math.ceil((to - from) / step) }, (_, i) => from + i * step);
   }
 
-  test("below the durable point are reported, not cut away", async () => {
+  test("in durable data never cause a truncation", async () => {
     const files = memoryFiles();
     const opened = await openOn(files);
-    const log = await createLog(opened, logId(0), wide);
+    const log = await createLog(opened, logId(0), oneSegment);
     for (let i = 0; i < 3; i++) {
-      log.append(runAt(i, { valueBytes: 3000 })); // too large for the journal: synced directly
+      log.append(recordSetAt(i, { valueBytes: 3000 })); // This is too large to be journaled.
       await opened.directory.flush();
     }
-    log.append(runAt(3));
+    log.append(recordSetAt(3));
     await opened.directory.flush();
     const disk = files.kill();
     for (const byte of [100, 4000, 7000]) {
@@ -259,22 +261,22 @@ describe("bit flips", () => {
       bytes[byte] = (bytes[byte] as number) ^ 0x10;
       const changed = withFileChanged(disk, { [path]: bytes });
       const again = await openOn(changed);
-      // Synced and not scanned: found by the reader. Nothing is ever cut away.
+      // Recovery does not scan synced data, so a read finds the corruption later.
       expect(changed.bytesOf(path).length).toBe(bytes.length);
       expect(again.directory.get(logId(0))?.logEnd).toBe(4);
     }
-    const cut = withFileChanged(disk, { [path]: disk.bytesOf(path).subarray(0, 5000) });
-    const again = await openOn(cut);
+    const truncated = withFileChanged(disk, { [path]: disk.bytesOf(path).subarray(0, 5000) });
+    const again = await openOn(truncated);
     expect(again.directory.corruptLogs()).toMatchObject([{ id: logId(0) }]);
-    expect(cut.bytesOf(path).length).toBeGreaterThanOrEqual(5000);
+    expect(truncated.bytesOf(path).length).toBeGreaterThanOrEqual(5000);
   });
 
-  test("in the middle of the journal are noticed: what follows was durable too (I13)", async () => {
+  test("in the middle of the journal are detected, because later groups exist (I13)", async () => {
     const files = memoryFiles();
     const opened = await openOn(files);
-    const log = await createLog(opened, logId(0), wide);
+    const log = await createLog(opened, logId(0), oneSegment);
     for (let i = 0; i < 5; i++) {
-      log.append(runAt(i));
+      log.append(recordSetAt(i));
       await opened.directory.flush();
     }
     const disk = files.kill();
@@ -285,41 +287,42 @@ describe("bit flips", () => {
       flipped[sector * 512 + 20] = (flipped[sector * 512 + 20] as number) ^ 1;
       const changed = withFileChanged(disk, { [journalPath]: flipped });
       const { directory: again } = await openOn(changed);
-      const isLast = sector === 5; // nothing shows that it was durable, but the segment has it
+      const isLast = sector === 5; // The last group counts as torn, but its segment has the batch.
       expect(again.corruptLogs()).toHaveLength(isLast ? 0 : 1);
       expect(again.get(logId(0))?.logEnd).toBe(isLast ? 5 : undefined);
     }
   });
 
-  // Seed 2480: no CRC of a batch covers its leader epoch, and the log claimed one that never was.
-  test("in a run's journal and in its segment are noticed wherever they are (I13)", async () => {
+  // Seed 2480: no batch CRC covers the leader epoch, so the log accepted an epoch that never
+  // existed.
+  test("in both the journal and the segment are detected at any byte (I13)", async () => {
     const files = memoryFiles();
     const opened = await openOn(files);
-    const log = await createLog(opened, logId(0), wide);
+    const log = await createLog(opened, logId(0), oneSegment);
     for (let i = 0; i < 4; i++) {
-      log.append(runAt(i, { epoch: 3 }));
+      log.append(recordSetAt(i, { epoch: 3 }));
       await opened.directory.flush();
     }
     const disk = files.kill();
-    const run = batchAt(2, { epoch: 3 });
+    const batch = batchAt(2, { epoch: 3 });
     const flippedIn = (target: string, byte: number): Uint8Array => {
       const bytes = disk.bytesOf(target).slice();
-      const at = Buffer.from(bytes).indexOf(run) + byte;
+      const at = Buffer.from(bytes).indexOf(batch) + byte;
       bytes[at] = (bytes[at] as number) ^ 0x20;
       return bytes;
     };
     const journalPath = `${directory}/journal-0`;
-    const journal = flippedIn(journalPath, run.length - 1);
-    const sound = await openOn(withFileChanged(disk, { [journalPath]: journal }));
-    expect(sound.directory.get(logId(0))?.logEnd).toBe(4);
-    for (let byte = 0; byte < run.length; byte++) {
+    const journal = flippedIn(journalPath, batch.length - 1);
+    const intact = await openOn(withFileChanged(disk, { [journalPath]: journal }));
+    expect(intact.directory.get(logId(0))?.logEnd).toBe(4);
+    for (let byte = 0; byte < batch.length; byte++) {
       const changes = { [journalPath]: journal, [path]: flippedIn(path, byte) };
       const again = await openOn(withFileChanged(disk, changes));
       expect(again.directory.corruptLogs()).toMatchObject([{ id: logId(0) }]);
     }
   });
 
-  test("in what a half-done truncation leaves are noticed wherever they are (I13)", async () => {
+  test("in the batches that an interrupted truncation keeps are detected (I13)", async () => {
     const { files } = await twoSegments();
     const log = (await openOn(files)).directory.get(logId(0)) as PartitionLog;
     const disk = await new Promise<MemoryFiles>((resolve) => {
@@ -331,7 +334,7 @@ describe("bit flips", () => {
     expect((await openOn(new MemoryFiles(disk.image()))).directory.get(logId(0))?.logEnd).toBe(5);
     const sizeBytes = batchSizeAt(disk.bytesOf(path), 0);
     for (let byte = 0; byte < sizeBytes; byte++) {
-      if (byte === magicAtByte) continue; // whoever reads there notices it
+      if (byte === magicAtByte) continue; // A later read detects this one.
       const bytes = disk.bytesOf(path).slice();
       bytes[2 * sizeBytes + byte] = (bytes[2 * sizeBytes + byte] as number) ^ 0x20;
       const again = await openOn(withFileChanged(disk, { [path]: bytes }));
@@ -340,10 +343,9 @@ describe("bit flips", () => {
   });
 });
 
-// Version 0.1 believed record counts: 61 bytes took 2^31 - 1 offsets, a thousand of them in one run
-// more than the index could say, and a sound partition was taken out of service as damaged.
-describe("a log whose offsets span more than an index can say", () => {
-  test("is read as it is, also after a start", async () => {
+// A repair that fills large gaps with empty batches can create such a segment.
+describe("a segment whose offsets span more than its index can store", () => {
+  test("is readable after a restart", async () => {
     const files = memoryFiles();
     const opened = await openOn(files);
     const log = await createLog(opened, logId(0), { segmentBytesMax: 1 << 20 });

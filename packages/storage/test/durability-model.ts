@@ -15,38 +15,41 @@ import {
   tinyLimits,
 } from "./world.ts";
 
-// The law of recovery: whatever was done, wherever the crash fell, whichever unsynced sectors were
-// lost, the reopened logs hold every batch that was reported durable and are prefixes of what was
-// appended. A `Life` runs one seed: several times open, random work, crash; between them the check.
+// Checks recovery against a model. After any operations, a crash at any point and the loss of any
+// unsynced sectors, each reopened log must be a prefix of what was appended and contain every batch
+// that was reported durable. A `CrashScenario` runs one seed: it repeatedly opens, checks, works
+// and crashes.
 
 interface Batch {
   /** The log learns of its leader epoch from this batch, and not from `beginEpoch`. */
   readonly startsEpoch: boolean;
-  /** Where the log ended before it. */
+  /** The log end offset before the append. */
   readonly from: Offset;
   readonly base: Offset;
   readonly next: Offset;
   readonly bytes: Uint8Array;
 }
 
-/** What is known of one log beside the product. */
+/** The expected state of one log. */
 interface Model {
   readonly index: number;
   batches: Batch[];
-  /** Nothing below may be lost, if the crash is a power loss, or only a kill. */
+  /** The offsets below which nothing may be lost in a power loss, and in a kill. */
   floorOnPowerLoss: Offset;
   floorOnKill: Offset;
   logStart: Offset;
   epoch: number;
-  /** Epochs begun, and those of them that a flush made durable. */
+  /** The epochs that were started, and those of them that a flush has made durable. */
   begun: readonly EpochStart[];
   durablyBegun: readonly EpochStart[];
   durability: LogConfig["durability"];
-  /** What was appended as page-cache is promised only by a sync of something behind it. */
+  /**
+   * Appends in page-cache mode end here. They are guaranteed only after a later append is synced.
+   */
   cachedEnd: Offset;
-  /** What is missing below has a later record of its key: a truncation would take that. */
+  /** Truncations stay above this offset, or they could remove the only record left for a key. */
   cleanedEnd: Offset;
-  /** Begun and not yet resolved: either outcome is right. */
+  /** An operation in flight, which may or may not take effect in a crash. */
   pending: { kind: "truncate" | "reset" | "log-start"; offset: Offset } | undefined;
   isDeleting: boolean;
   isCreating: boolean;
@@ -54,17 +57,17 @@ interface Model {
 
 const logCount = 3;
 
-/** Recovery finds there what was appended to segments that a cleaner has replaced since. */
-const roomyJournal = {
+/** With this larger journal, recovery finds appends to segments that the cleaner has replaced. */
+const largeJournal = {
   journalFileBytes: 1 << 16,
   checkpointBytes: 1 << 17,
   checkpointBytesPerLog: 1 << 16,
 };
-export class Life {
+export class CrashScenario {
   readonly #rng: Prng;
-  /** Leaves out offsets, as the log of a compacted topic does; null: there is a record at each. */
-  readonly #holes: Prng | null;
-  /** Gives records keys, and cleans the logs; null: all is kept. */
+  /** Generates offset gaps, as in a compacted topic. Null disables them. */
+  readonly #gaps: Prng | null;
+  /** Generates keys and triggers cleaning. Null disables both. */
   readonly #keys: Prng | null;
   readonly #limits: Partial<StorageLimits>;
   #files: MemoryFiles = memoryFiles();
@@ -73,26 +76,26 @@ export class Life {
   #wasKilled = false;
   #crashesAfter = 0;
   #onCrash: () => void = () => undefined;
-  /** What happened, for proving that the test reaches what it means to. */
+  /** The situations that occurred, so that the test can assert its coverage. */
   readonly seen = new Set<string>();
 
-  constructor(seed: number, { hasHoles = false, isCleaned = false } = {}) {
+  constructor(seed: number, { hasGaps = false, isCleaned = false } = {}) {
     this.#rng = new Prng(seed);
-    this.#holes = hasHoles ? new Prng(seed) : null;
+    this.#gaps = hasGaps ? new Prng(seed) : null;
     this.#keys = isCleaned ? new Prng(seed) : null;
-    const hasRoom = this.#keys !== null && randomBelow(this.#keys, 2) === 0;
-    this.#limits = hasRoom ? { ...tinyLimits, ...roomyJournal } : tinyLimits;
+    const isLarge = this.#keys !== null && randomBelow(this.#keys, 2) === 0;
+    this.#limits = isLarge ? { ...tinyLimits, ...largeJournal } : tinyLimits;
   }
 
-  async run(lives: number): Promise<void> {
-    for (let life = 0; life < lives; life++) {
+  async run(crashCount: number): Promise<void> {
+    for (let crash = 0; crash < crashCount; crash++) {
       await this.#openAndCheck();
       await this.#untilCrash(this.#below(400), () => this.#work());
     }
     await this.#openAndCheck();
     await this.#opened?.directory.close();
     await this.#openAndCheck({ crashesFirst: false });
-    assert(this.#opened?.directory.wasCleanShutdown === true, "closed, and yet not clean");
+    assert(this.#opened?.directory.wasCleanShutdown === true, "the shutdown was not clean");
   }
 
   #below(bound: number): number {
@@ -107,8 +110,8 @@ export class Life {
     this.#files.onOperation = () => {
       this.#crashesAfter -= 1;
       if (this.#crashesAfter === 0) this.#crash();
-      // Some operations take long, so that those which are under way together change their order.
-      return this.#below(8) === 0 ? turns(this.#below(60)) : undefined;
+      // Some operations are delayed, so that concurrent ones complete out of order.
+      return this.#below(8) === 0 ? microtasks(this.#below(60)) : undefined;
     };
     const files = this.#files;
     const done = action().then(() => {
@@ -131,13 +134,13 @@ export class Life {
     while (isCrashing()) {
       this.seen.add("crash during recovery");
       await this.#untilCrash(this.#below(40), async () => void (await this.#open()));
-      wasOnlyKilled &&= this.#wasKilled; // what recovery has not synced, a power loss may take
+      wasOnlyKilled &&= this.#wasKilled; // A power loss may take what recovery has not synced.
     }
     this.#wasKilled = wasOnlyKilled;
     this.#files.onOperation = undefined;
     this.#opened = await this.#open();
-    const [damaged] = this.#opened.directory.corruptLogs();
-    assert(damaged === undefined, `damaged: ${damaged?.reason}`);
+    const [corrupt] = this.#opened.directory.corruptLogs();
+    assert(corrupt === undefined, `corrupt: ${corrupt?.reason}`);
     for (const index of [...this.#models.keys()]) await this.#check(index);
     for (const { id } of this.#opened.directory.logs()) {
       assert(this.#models.has(id.partition), `log ${id.partition} has come back`);
@@ -180,7 +183,7 @@ export class Life {
     const { pending } = model;
     const wasReset =
       (pending?.kind === "reset" && log.logStart === pending.offset) ||
-      pending?.kind === "truncate"; // inside of the batch where the log starts: all of it went
+      pending?.kind === "truncate"; // Truncating within the log's first batch empties the log.
     if (wasReset && log.logEnd === log.logStart) model.batches = [];
     else await this.#checkBytes(model, log);
     this.#checkEpochs(model, log);
@@ -205,14 +208,15 @@ export class Life {
     let floor = this.#wasKilled ? model.floorOnKill : model.floorOnPowerLoss;
     let startMax = model.logStart;
     if (pending?.kind === "truncate") {
-      const cut = model.batches.find((batch) => batch.next > pending.offset)?.from ?? floor;
-      floor = Math.min(floor, cut);
+      const truncatedEnd =
+        model.batches.find((batch) => batch.next > pending.offset)?.from ?? floor;
+      floor = Math.min(floor, truncatedEnd);
     }
     if (pending?.kind === "log-start") startMax = Math.max(startMax, pending.offset);
     assert(log.logEnd >= floor, `log ${model.index} ends at ${log.logEnd}, not at ${floor}`);
     assert(log.logStart >= model.logStart, `log start ${log.logStart} < ${model.logStart}`);
     assert(log.logStart <= startMax, `log start ${log.logStart} > ${startMax}`);
-    if (log.logStart === log.logEnd) return; // perhaps inside a batch that a power loss took
+    if (log.logStart === log.logEnd) return; // The start may be within a lost batch.
     const expected = model.batches.filter(
       ({ base, next }) => next > log.logStart && base < log.logEnd,
     );
@@ -250,7 +254,7 @@ export class Life {
         await this.#step(model, log);
         await this.#clean(model, log);
       }
-      if (files === this.#files) await turns(this.#below(12));
+      if (files === this.#files) await microtasks(this.#below(12));
     }
   }
 
@@ -268,7 +272,7 @@ export class Life {
     else await readAll(log);
   }
 
-  /** Now and then, and mostly while everything else goes on. */
+  /** Occasionally starts a cleaning pass, which usually runs concurrently with later steps. */
   async #clean(model: Model, log: PartitionLog): Promise<void> {
     if (this.#keys === null || randomBelow(this.#keys, 6) > 0 || !log.online) return;
     const files = this.#files;
@@ -313,27 +317,27 @@ export class Life {
     for (let count = 1 + this.#below(3); count > 0; count--) {
       const records = 1 + this.#below(3);
       const valueBytes = this.#below(30) === 0 ? 2500 : this.#below(200);
-      const base = next + this.#hole();
-      const holes = this.#hole();
-      const options = { records, holes, valueBytes, epoch: model.epoch };
+      const base = next + this.#nextGap();
+      const gapOffsets = this.#nextGap();
+      const options = { records, gapOffsets, valueBytes, epoch: model.epoch };
       const keys = this.#keys;
       const key = () => `${keys === null ? 0 : randomBelow(keys, 12)}`;
       const bytes = batchAt(base, keys === null ? options : { ...options, key });
       const startsEpoch = next === baseOffset && log.epochs.lastEpoch !== model.epoch;
-      batches.push({ from: next, base, next: base + records + holes, bytes, startsEpoch });
-      next = base + records + holes;
+      batches.push({ from: next, base, next: base + records + gapOffsets, bytes, startsEpoch });
+      next = base + records + gapOffsets;
     }
     model.batches.push(...batches);
     const bytes = concatenated(batches.map((batch) => batch.bytes));
-    if (bytes.length > 2048) this.seen.add("run larger than the journal takes");
+    if (bytes.length > 2048) this.seen.add("append too large for the journal");
     log.append({ bytes, baseOffset, nextOffset: next });
   }
 
-  /** A number of offsets to leave out. */
-  #hole(): number {
-    if (this.#holes === null || randomBelow(this.#holes, 3) > 0) return 0;
-    this.seen.add("hole");
-    return randomBelow(this.#holes, 20);
+  /** Returns the size of the next offset gap. */
+  #nextGap(): number {
+    if (this.#gaps === null || randomBelow(this.#gaps, 3) > 0) return 0;
+    this.seen.add("gap");
+    return randomBelow(this.#gaps, 20);
   }
 
   async #flush(): Promise<void> {
@@ -352,7 +356,7 @@ export class Life {
   async #truncate(model: Model, log: PartitionLog): Promise<void> {
     const drawn = log.logStart + this.#below(log.logEnd - log.logStart + 1);
     const offset = Math.max(drawn, model.cleanedEnd);
-    if (offset >= log.logEnd) return; // cuts nothing, and promises nothing
+    if (offset >= log.logEnd) return; // This would be a no-op, which guarantees nothing.
     model.pending = { kind: "truncate", offset };
     await log.truncateTo(offset);
     model.batches = model.batches.filter((batch) => batch.next <= offset);
@@ -378,7 +382,7 @@ export class Life {
     model.pending = undefined;
   }
 
-  /** Retention takes all that it may, down to an empty log. */
+  /** Lets retention delete everything that is durable. */
   async #expire(model: Model, log: PartitionLog): Promise<void> {
     const offset = log.durableEnd;
     model.pending = { kind: "log-start", offset };
@@ -390,7 +394,7 @@ export class Life {
     model.pending = undefined;
   }
 
-  /** After a truncation all that is left is durable, whatever the log's setting. */
+  /** After a truncation, the remaining records are durable in either mode. */
   #settle(model: Model, log: PartitionLog): void {
     model.logStart = log.logStart;
     model.floorOnPowerLoss = log.logEnd;
@@ -422,11 +426,11 @@ export class Life {
   }
 }
 
-async function turns(count: number): Promise<void> {
-  for (let turn = 0; turn < count; turn++) await Promise.resolve();
+async function microtasks(count: number): Promise<void> {
+  for (let i = 0; i < count; i++) await Promise.resolve();
 }
 
-/** I44: what is left was appended there, and what is not has a later record of its key. */
+/** Asserts that each remaining record is unchanged, and each removed one is superseded (I44). */
 function checkKeys(
   appended: readonly FoundRecord[],
   left: readonly FoundRecord[],
@@ -437,12 +441,12 @@ function checkKeys(
   for (const record of left) {
     const was = known.get(record.offset);
     const is = JSON.stringify(record);
-    assert(was === is, `${is} stands where ${was} was appended`);
+    assert(was === is, `found ${is}, but ${was} was appended`);
     last.set(record.key, record.offset);
   }
   for (const { key, offset } of appended) {
     const isThere = offset < logStart || (last.get(key) ?? -1) >= offset;
-    assert(isThere, `key ${key} at ${offset} is gone, and nothing came after it (I44)`);
+    assert(isThere, `key ${key} at ${offset} was removed without a later record (I44)`);
   }
 }
 

@@ -1,35 +1,38 @@
 import { expect, test } from "vitest";
-import { Life } from "./durability-model.ts";
+import { CrashScenario } from "./durability-model.ts";
 
-const lifeCount = 60;
-/** 4128: a checkpoint's sync that was under way vouched for a truncation that came during it. */
+const seedCount = 60;
+/** In seed 4128, a checkpoint's in-flight sync marked a concurrent truncation as durable. */
 const seedsOfFoundBugs = [4128];
 
-test("a crash at any point loses nothing that was durable, and leaves prefixes", async () => {
+test("after any crash, each log is a prefix that contains all durable records", async () => {
   const seen = new Set<string>();
-  for (const seed of [...Array(lifeCount).keys(), ...seedsOfFoundBugs]) {
-    const life = new Life(seed, { hasHoles: seed % 2 === 1, isCleaned: seed % 3 === 2 });
+  for (const seed of [...Array(seedCount).keys(), ...seedsOfFoundBugs]) {
+    const scenario = new CrashScenario(seed, {
+      hasGaps: seed % 2 === 1,
+      isCleaned: seed % 3 === 2,
+    });
     try {
-      await life.run(3);
+      await scenario.run(3);
     } catch (error) {
       throw new Error(`seed ${seed}: ${error instanceof Error ? error.stack : String(error)}`, {
         cause: error,
       });
     }
-    for (const each of life.seen) seen.add(each);
+    for (const each of scenario.seen) seen.add(each);
   }
   expect([...seen].toSorted()).toEqual([
     "all expired",
+    "append too large for the journal",
     "cleaned",
     "crash during recovery",
     "deletion",
     "durability switched",
     "epoch",
-    "hole",
+    "gap",
     "kill",
     "power loss",
     "reset",
-    "run larger than the journal takes",
     "truncation",
   ]);
 }, 60_000);

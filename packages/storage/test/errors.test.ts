@@ -6,13 +6,13 @@ test.each([
   new FileError("EIO", "input/output error"),
   new LogCorruptError("a batch is not what was written"),
   new DirectoryOfflineError("the disk failed"),
-  new MalformedError("a batch of an earlier version"),
-])("%s is trouble with a log", (error) => {
+  new MalformedError("a malformed batch"),
+])("%s is a storage error", (error) => {
   expect(storageErrorOr(error)).toBe(error);
 });
 
 test.each([new AssertionError("I15"), new TypeError("x is undefined"), "a string"])(
-  "%s is a fault of ours, which nobody may go on after",
+  "%s is a bug and is rethrown",
   (error) => {
     expect(() => storageErrorOr(error)).toThrow(error);
   },

@@ -15,9 +15,9 @@ import {
   tinyLimits,
 } from "./world.ts";
 
-const untilNextTurn = (): Promise<void> => new Promise(setImmediate);
+const nextTick = (): Promise<void> => new Promise(setImmediate);
 
-/** No write finds room until the test says so; reading, removing and renaming go on. */
+/** Makes writes (ENOSPC) or opens (EMFILE) fail until `free` is called. */
 function fill(files: MemoryFiles, code: "ENOSPC" | "EMFILE" = "ENOSPC"): { free(): void } {
   const failing: FileOperation["kind"] = code === "ENOSPC" ? "write" : "open";
   files.free = code === "ENOSPC" ? 0 : files.free;
@@ -35,8 +35,8 @@ function fill(files: MemoryFiles, code: "ENOSPC" | "EMFILE" = "ENOSPC"): { free(
 async function fullDirectory() {
   const files = new MemoryFiles();
   const clock = new TestClock();
-  const said: unknown[] = [];
-  const note = (fact: string, fields?: object): void => void said.push([fact, fields]);
+  const logged: unknown[] = [];
+  const note = (message: string, fields?: object): void => void logged.push([message, fields]);
   const log = { debug: note, info: note, warn: note, error: note };
   await files.makeDirectory(directory);
   const world = await openOn(files, { ports: { ...portsWith(files, clock), log } });
@@ -48,11 +48,11 @@ async function fullDirectory() {
   const disk = fill(files);
   appendMany(first, 1);
   await world.directory.flush().catch(() => undefined);
-  await untilNextTurn();
-  return { files, world, log: first, other, disk, clock, said };
+  await nextTick();
+  return { files, world, log: first, other, disk, clock, logged };
 }
 
-test("what was being written down when something else failed is left to recovery", async () => {
+test("an entry that is being journaled when the directory fails is left to recovery", async () => {
   const files = new MemoryFiles();
   await files.makeDirectory(directory);
   const world = await openOn(files);
@@ -67,19 +67,19 @@ test("what was being written down when something else failed is left to recovery
     isWriting.resolve();
     await isFull.promise;
   };
-  const cut = log.truncateFullyAndStartAt(20);
-  cut.catch(() => undefined);
+  const truncating = log.truncateFullyAndStartAt(20);
+  truncating.catch(() => undefined);
   await isWriting.promise;
   await expect(other.storeSnapshot(3, [])).rejects.toThrow(FileError);
   isFull.resolve();
-  await expect(cut).rejects.toThrow("the log directory is offline");
+  await expect(truncating).rejects.toThrow("the log directory is offline");
   expect(log.logEnd).toBe(3);
   files.onOperation = undefined;
   expect((await openOn(files.kill())).directory.get(logId(0))?.logEnd).toBe(20);
 });
 
 describe("a directory whose disk is full", () => {
-  test("is exhausted, not failed; what was durable is read, from files too", async () => {
+  test("is exhausted rather than failed, and still serves durable records from disk", async () => {
     const { world, log } = await fullDirectory();
     expect(world.directory).toMatchObject({ online: false, outage: "exhausted" });
     expect(world.offline).toEqual([expect.stringContaining("ENOSPC")]);
@@ -100,12 +100,12 @@ describe("a directory whose disk is full", () => {
     };
     do {
       appendMany(log, 3);
-      for (let turn = 0; turn < 20 && log.durableEnd < log.logEnd; turn++) await untilNextTurn();
+      for (let tick = 0; tick < 20 && log.durableEnd < log.logEnd; tick++) await nextTick();
     } while (log.durableEnd === log.logEnd);
     const flushed = world.directory.flush();
     diskFills.resolve();
     await expect(flushed).rejects.toThrow("no space left on device");
-    await untilNextTurn();
+    await nextTick();
     expect(world.directory.outage).toBe("exhausted");
     expect(world.offline).toHaveLength(1);
   });
@@ -129,7 +129,7 @@ describe("a directory whose disk is full", () => {
     const creating = world.directory.create(logId(1), config);
     await isSyncing.promise;
     await expect(log.storeSnapshot(3, [])).rejects.toThrow(FileError);
-    await untilNextTurn();
+    await nextTick();
     deviceFails.resolve();
     await creating;
     expect(world.directory.outage).toBe("failed");
@@ -139,32 +139,32 @@ describe("a directory whose disk is full", () => {
     ]);
   });
 
-  test("gives up its reserve, so that others can write what leads out of it", async () => {
+  test("deletes its reserve, so that the metadata log can still be written", async () => {
     const { files } = await fullDirectory();
     expect(files.paths()).not.toContain(`${directory}/reserve`);
   });
 
-  test("once it is closed, and may be another's, it is looked at for room no more", async () => {
+  test("does not touch the disk to check for free space after it is closed", async () => {
     const { files, world, disk } = await fullDirectory();
     disk.free();
     let isClosed = false;
     const late: string[] = [];
     files.onOperation = async ({ kind, path }) => {
       if (isClosed) late.push(`${kind} ${path}`);
-      await untilNextTurn();
+      await nextTick();
     };
-    const asked = world.directory.hasFreeSpace();
+    const checking = world.directory.hasFreeSpace();
     await world.directory.close();
     isClosed = true;
-    await asked;
+    await checking;
     expect(await world.directory.hasFreeSpace()).toBe(false);
     expect(late).toEqual([]);
   });
 
-  test("knows when there is room again, and a new start recovers everything durable", async () => {
+  test("detects that space was freed, and recovers all durable records on reopening", async () => {
     const { files, world, log, disk } = await fullDirectory();
     expect(await world.directory.hasFreeSpace()).toBe(false);
-    files.free = 1 << 30; // somebody's quota is used up: the system counts bytes that we get not
+    files.free = 1 << 30; // This simulates a quota: space is reported free, but writes fail.
     expect(await world.directory.hasFreeSpace()).toBe(false);
     expect(files.paths()).not.toContain(`${directory}/reserve`);
     disk.free();
@@ -178,8 +178,8 @@ describe("a directory whose disk is full", () => {
     expect(files.paths()).toContain(`${directory}/reserve`);
   });
 
-  test("says how much room it waits for while there is too little", async () => {
-    const { files, world, clock, said, disk } = await fullDirectory();
+  test("logs how much free space it is waiting for", async () => {
+    const { files, world, clock, logged, disk } = await fullDirectory();
     for (let second = 0; second < 5; second++) {
       files.free = 3000;
       expect(await world.directory.hasFreeSpace()).toBe(false);
@@ -189,13 +189,13 @@ describe("a directory whose disk is full", () => {
     expect(await world.directory.hasFreeSpace()).toBe(true);
     expect(world.directory.requiredFreeBytes).toBe(5120);
     const { freeBytes, wantedBytes } = { freeBytes: 3000, wantedBytes: 5120 };
-    expect(said.slice(-2)).toEqual([
+    expect(logged.slice(-2)).toEqual([
       ["Waiting for free disk space", { directory, freeBytes, wantedBytes, forMs: 2000 }],
       ["The disk has enough free space again", { afterMs: 5000 }],
     ]);
   });
 
-  test("a sync that finds no room is not tried again: recovery knows what it kept", async () => {
+  test("does not retry a sync that failed with ENOSPC", async () => {
     const files = new MemoryFiles();
     const world = await openOn(files);
     const log = await createLog(world, logId(0));
@@ -207,11 +207,11 @@ describe("a directory whose disk is full", () => {
     };
     appendMany(log, 1);
     await expect(world.directory.flush()).rejects.toThrow("offline: quota exceeded");
-    await untilNextTurn();
+    await nextTick();
     expect([world.directory.outage, syncs]).toEqual(["exhausted", 1]);
   });
 
-  test("is failed once the device fails too", async () => {
+  test("becomes failed if the device then fails too", async () => {
     const { files, world } = await fullDirectory();
     files.onOperation = ({ kind, path }) => {
       if (kind === "rename") throw new FileError("EIO", `${path}: input/output error`);
@@ -220,21 +220,24 @@ describe("a directory whose disk is full", () => {
     expect(world.directory.outage).toBe("failed");
   });
 
-  test.each(["kill", "power loss"] as const)("deletes logs, before a %s too", async (end) => {
-    const { files, world, other } = await fullDirectory();
-    await world.directory.delete(other.id);
-    expect(world.directory.get(other.id)).toBeUndefined();
-    expect(files.paths().filter((path) => path.includes(other.id.topicId))).toEqual([]);
-    const left = end === "kill" ? files.kill() : files.losePower(new Prng(1));
-    const again = await openOn(left);
-    expect(again.directory.get(other.id)).toBeUndefined();
-    expect(again.directory.corruptLogs()).toEqual([]);
-    const anew = await createLog(again, other.id);
-    appendMany(anew, 2);
-    await again.directory.flush();
-    const last = await openOn(left.losePower(new Prng(2)));
-    expect(last.directory.get(other.id)?.logEnd).toBe(2);
-  });
+  test.each(["kill", "power loss"] as const)(
+    "deletes logs durably, even if a %s follows",
+    async (end) => {
+      const { files, world, other } = await fullDirectory();
+      await world.directory.delete(other.id);
+      expect(world.directory.get(other.id)).toBeUndefined();
+      expect(files.paths().filter((path) => path.includes(other.id.topicId))).toEqual([]);
+      const left = end === "kill" ? files.kill() : files.losePower(new Prng(1));
+      const again = await openOn(left);
+      expect(again.directory.get(other.id)).toBeUndefined();
+      expect(again.directory.corruptLogs()).toEqual([]);
+      const recreated = await createLog(again, other.id);
+      appendMany(recreated, 2);
+      await again.directory.flush();
+      const last = await openOn(left.losePower(new Prng(2)));
+      expect(last.directory.get(other.id)?.logEnd).toBe(2);
+    },
+  );
 
   test("does not fail for a snapshot that is read while its log is deleted", async () => {
     const files = new MemoryFiles();
@@ -248,14 +251,14 @@ describe("a directory whose disk is full", () => {
     let loading: Promise<unknown> | undefined;
     files.onOperation = async ({ kind }) => {
       if (kind === "rename") loading = log.loadSnapshot().catch(() => null);
-      if (kind === "rename" || kind === "open") await untilNextTurn();
+      if (kind === "rename" || kind === "open") await nextTick();
     };
     await world.directory.delete(log.id);
     await loading;
     expect(world.directory.outage).toBe("exhausted");
   });
 
-  test("at the start: a sentence, and nothing is changed", async () => {
+  test("fails to open with advice, and changes nothing", async () => {
     const files = new MemoryFiles();
     const world = await openOn(files);
     appendMany(await createLog(world, logId(0)), 3);
@@ -273,7 +276,7 @@ describe("a directory whose disk is full", () => {
 });
 
 test.each(["EACCES", "EROFS", "EMFILE"] as const)(
-  "%s at any operation of a start condemns no log",
+  "%s at any operation of a start marks no log as corrupt",
   async (code) => {
     const files = new MemoryFiles();
     const world = await openOn(files);
@@ -298,8 +301,8 @@ test.each(["EACCES", "EROFS", "EMFILE"] as const)(
   },
 );
 
-describe("too few descriptors", () => {
-  test("open files that nobody uses are closed, and it is tried again", async () => {
+describe("when file descriptors run out", () => {
+  test("idle files are closed and the open is retried", async () => {
     const files = new MemoryFiles();
     const world = await openOn(files, { limits: { ...tinyLimits, openFilesMax: 100 } });
     const logs: PartitionLog[] = [];
@@ -319,7 +322,7 @@ describe("too few descriptors", () => {
     for (const log of logs) expect((await readAll(log)).length).toBeGreaterThan(100);
   });
 
-  test("what needs no new file goes on; what does ends in a state that a start mends", async () => {
+  test("appends to open files continue, and a segment roll exhausts the directory", async () => {
     const files = new MemoryFiles();
     const world = await openOn(files);
     const log = await createLog(world, logId(0), { segmentBytesMax: 1000 });
@@ -330,7 +333,7 @@ describe("too few descriptors", () => {
     await world.directory.flush();
     appendMany(log, 30);
     await world.directory.flush().catch(() => undefined);
-    await untilNextTurn();
+    await nextTick();
     expect(world.directory.outage).toBe("exhausted");
     expect(await world.directory.hasFreeSpace()).toBe(false);
     disk.free();
@@ -338,7 +341,7 @@ describe("too few descriptors", () => {
   });
 });
 
-describe("what is left of a log", () => {
+describe("removed logs", () => {
   async function withRecords() {
     const files = new MemoryFiles();
     const world = await openOn(files);
@@ -348,41 +351,41 @@ describe("what is left of a log", () => {
     return { files, world, log };
   }
 
-  const folders = (files: MemoryFiles): string[] =>
+  const segmentPaths = (files: MemoryFiles): string[] =>
     files.paths().filter((path) => path.endsWith(".log"));
 
-  test("a stray is moved aside with its files, and its id may be created anew", async () => {
+  test("a stray log is quarantined with its files, and its id can be reused", async () => {
     const { files, world, log } = await withRecords();
     const path = await world.directory.quarantine(log.id, "stray");
     expect(path).toMatch(/-0\.\d+-stray$/);
-    expect(folders(files)).toEqual([`${path}/${"0".repeat(20)}.log`]);
+    expect(segmentPaths(files)).toEqual([`${path}/${"0".repeat(20)}.log`]);
     await createLog(world, log.id);
     await world.directory.close();
     const again = await openOn(files);
     expect(again.directory.get(log.id)?.logEnd).toBe(0);
-    expect(folders(files)).toEqual([`${path}/${"0".repeat(20)}.log`]);
+    expect(segmentPaths(files)).toEqual([`${path}/${"0".repeat(20)}.log`]);
   });
 
-  test("a damaged log is moved aside under its snapshot, and the directory goes on", async () => {
+  test("a quarantine during a snapshot write keeps the directory online", async () => {
     const { files, world, log: written } = await withRecords();
     await world.directory.close();
     const again = await openOn(files);
     const log = again.directory.get(written.id) as PartitionLog;
-    const isAside = Promise.withResolvers<void>();
+    const mayFinishSync = Promise.withResolvers<void>();
     files.onOperation = ({ kind, path }) =>
-      kind === "sync" && path.endsWith(".producers") ? isAside.promise : undefined;
+      kind === "sync" && path.endsWith(".producers") ? mayFinishSync.promise : undefined;
     const storing = log.storeSnapshot(5, []).catch(() => undefined);
-    const [segment] = folders(files) as [string];
+    const [segment] = segmentPaths(files) as [string];
     files.plant(segment, new Uint8Array(files.bytesOf(segment).length));
     await expect(readAll(log)).rejects.toThrow(LogCorruptError);
     const quarantining = again.directory.quarantine(log.id, "damaged");
-    await untilNextTurn();
-    isAside.resolve();
+    await nextTick();
+    mayFinishSync.resolve();
     await Promise.all([storing, quarantining]);
     expect(again.directory.outage).toBeNull();
   });
 
-  test("a crash while it is moved aside loses none of its files", async () => {
+  test("a crash during a quarantine loses no file", async () => {
     for (let k = 1; k < 12; k++) {
       const { files, world, log } = await withRecords();
       let count = 0;
@@ -392,16 +395,16 @@ describe("what is left of a log", () => {
         if (count === k) left = files.losePower(new Prng(k));
       };
       void world.directory.quarantine(log.id, "damaged").catch(() => undefined);
-      for (let turn = 0; turn < 5; turn++) await untilNextTurn();
+      for (let tick = 0; tick < 5; tick++) await nextTick();
       left ??= files.losePower(new Prng(k));
       const again = await openOn(left);
       const inService = again.directory.get(log.id)?.logEnd === 5;
-      const aside = folders(left).find((path) => /-(stray|damaged)\//.test(path));
-      expect(inService || left.bytesOf(aside as string).length > 5 * 40).toBe(true);
+      const quarantined = segmentPaths(left).find((path) => /-(stray|damaged)\//.test(path));
+      expect(inService || left.bytesOf(quarantined as string).length > 5 * 40).toBe(true);
     }
   });
 
-  test("a log whose folder is gone is moved aside like any other, and filled anew", async () => {
+  test("a log whose directory is missing can be quarantined and created again", async () => {
     const { files, world, log } = await withRecords();
     await world.directory.close();
     await files.remove(`${directory}/${log.id.topicId}-0`);
@@ -413,25 +416,27 @@ describe("what is left of a log", () => {
     await again.directory.flush();
   });
 
-  test("a deletion that a crash cut short is carried out, and nothing is left", async () => {
+  test("recovery finishes a deletion that a crash interrupted", async () => {
     const { files, world, log } = await withRecords();
     files.onOperation = ({ kind }) =>
       kind === "remove" ? new Promise(() => undefined) : undefined;
     void world.directory.delete(log.id);
-    for (let turn = 0; turn < 5; turn++) await untilNextTurn();
-    expect(folders(files)).toHaveLength(1);
+    for (let tick = 0; tick < 5; tick++) await nextTick();
+    expect(segmentPaths(files)).toHaveLength(1);
     const left = files.kill();
     await openOn(left);
-    expect(folders(left)).toEqual([]);
+    expect(segmentPaths(left)).toEqual([]);
   });
 
-  test("a folder that nothing explains is kept, not taken for our own", async () => {
+  test("an unknown log directory is quarantined instead of being adopted", async () => {
     const { files, world } = await withRecords();
     await world.directory.close();
-    const brought = `${directory}/${logId(7).topicId}-7`;
-    await files.makeDirectory(brought);
-    await withFile(files, { path: `${brought}/${"0".repeat(20)}.log`, mode: "create" }, (file) =>
-      Promise.resolve(file.write([new Uint8Array(100)], 0)),
+    const unknownPath = `${directory}/${logId(7).topicId}-7`;
+    await files.makeDirectory(unknownPath);
+    await withFile(
+      files,
+      { path: `${unknownPath}/${"0".repeat(20)}.log`, mode: "create" },
+      (file) => Promise.resolve(file.write([new Uint8Array(100)], 0)),
     );
     const again = await openOn(files);
     expect(isFailure(await again.directory.create(logId(7), config))).toBe(false);

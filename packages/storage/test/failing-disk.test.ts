@@ -1,7 +1,7 @@
 import { assert, isFailure, Prng } from "@sordini/base";
 import { describe, expect, test } from "vitest";
 import { FileError, type PartitionLog } from "../src/index.ts";
-import { path, wide } from "./corruption-world.ts";
+import { path, oneSegment } from "./corruption-world.ts";
 import {
   appendMany,
   batchAt,
@@ -12,13 +12,13 @@ import {
   memoryFiles,
   openOn,
   readAll,
-  runAt,
+  recordSetAt,
   tinyLimits,
 } from "./world.ts";
 
 describe("a failing disk (I26)", () => {
-  // Found by simulation: the directory stayed online, and the replica between two roles.
-  test.each(["truncate", "remove"] as const)("%s in a truncation", async (failing) => {
+  // The simulator found that the directory stayed online, with the replica stuck between two roles.
+  test.each(["truncate", "remove"] as const)("a failed %s during a truncation", async (failing) => {
     const files = memoryFiles();
     const world = await openOn(files);
     const log = await createLog(world, logId(0), { segmentBytesMax: 1000 });
@@ -33,10 +33,10 @@ describe("a failing disk (I26)", () => {
     expect(again.directory.get(logId(0))?.logEnd).toBe(3);
   });
 
-  // Seed 1565: a checkpoint taken meanwhile had the end of after and the bytes of before, where the
-  // cut began with a segment; what was cut away came back behind what came next.
+  // Seed 1565: for a truncation at a segment boundary, a concurrent checkpoint recorded the new end
+  // offset with the old segment size. The truncated records then reappeared after later appends.
   test.each(["fsync", "page-cache"] as const)(
-    "truncate in a truncation while a checkpoint is taken (%s)",
+    "a truncation that fails during a checkpoint is finished by recovery (%s)",
     async (durability) => {
       const limits = { ...tinyLimits, checkpointBytes: 1 };
       for (let end = 1; end < 30; end++) {
@@ -48,13 +48,13 @@ describe("a failing disk (I26)", () => {
         await world.directory.flush();
         files.onOperation = async ({ kind, path }) => {
           if (kind !== "truncate") return;
-          appendMany(other, 1); // its group brings the checkpoint
-          for (let turn = 0; turn < 20; turn++) await new Promise(setImmediate);
+          appendMany(other, 1); // This triggers a checkpoint.
+          for (let tick = 0; tick < 20; tick++) await new Promise(setImmediate);
           throw new FileError("EIO", `${path}: input/output error`);
         };
         await expect(log.truncateTo(end)).rejects.toThrow("input/output error");
-        const harmed = files.kill();
-        const again = await openOn(harmed, { limits });
+        const killed = files.kill();
+        const again = await openOn(killed, { limits });
         const recovered = again.directory.get(logId(0)) as PartitionLog;
         expect(recovered.logEnd).toBe(end);
         appendMany(recovered, 30 - end, { epoch: 7 });
@@ -64,7 +64,7 @@ describe("a failing disk (I26)", () => {
           batchAt(at, { epoch: at < end ? 0 : 7 }),
         );
         expect(await readAll(recovered)).toEqual(concatenated(sent));
-        const last = await openOn(harmed.kill());
+        const last = await openOn(killed.kill());
         expect(await readAll(last.directory.get(logId(0)) as PartitionLog)).toEqual(
           concatenated(sent),
         );
@@ -72,32 +72,35 @@ describe("a failing disk (I26)", () => {
     },
   );
 
-  // A checkpoint had found the log in the middle of the cut, and the next ones took the log as it
-  // was then, since nothing had changed in it: recovery cut off what came later.
-  test.each(["truncate", "reset"])("a %s that a checkpoint has seen is over", async (kind) => {
-    const limits = { ...tinyLimits, checkpointBytes: 1 };
-    const files = memoryFiles();
-    const world = await openOn(files, { limits });
-    const log = await createLog(world, logId(0), { segmentBytesMax: 1000 });
-    const other = await createLog(world, logId(1));
-    appendMany(log, 30);
-    await world.directory.flush();
-    const checkpoint = async (): Promise<void> => {
-      appendMany(other, 1); // its group brings one
-      for (let turn = 0; turn < 20; turn++) await new Promise(setImmediate);
-    };
-    files.onOperation = async (operation) => {
-      if (operation.kind !== (kind === "reset" ? "remove" : "truncate")) return;
-      files.onOperation = undefined;
+  // A checkpoint recorded a pending truncation, and later ones kept it because the log was not
+  // dirty. Recovery then truncated the records that had been appended since.
+  test.each(["truncate", "reset"])(
+    "a checkpointed %s is not repeated by recovery",
+    async (kind) => {
+      const limits = { ...tinyLimits, checkpointBytes: 1 };
+      const files = memoryFiles();
+      const world = await openOn(files, { limits });
+      const log = await createLog(world, logId(0), { segmentBytesMax: 1000 });
+      const other = await createLog(world, logId(1));
+      appendMany(log, 30);
+      await world.directory.flush();
+      const checkpoint = async (): Promise<void> => {
+        appendMany(other, 1); // This triggers a checkpoint.
+        for (let tick = 0; tick < 20; tick++) await new Promise(setImmediate);
+      };
+      files.onOperation = async (operation) => {
+        if (operation.kind !== (kind === "reset" ? "remove" : "truncate")) return;
+        files.onOperation = undefined;
+        await checkpoint();
+      };
+      await (kind === "reset" ? log.truncateFullyAndStartAt(5) : log.truncateTo(5));
       await checkpoint();
-    };
-    await (kind === "reset" ? log.truncateFullyAndStartAt(5) : log.truncateTo(5));
-    await checkpoint();
-    appendMany(log, 3, { epoch: 7 });
-    await world.directory.flush();
-    const again = await openOn(files.kill(), { limits });
-    expect(again.directory.get(logId(0))?.logEnd).toBe(8);
-  });
+      appendMany(log, 3, { epoch: 7 });
+      await world.directory.flush();
+      const again = await openOn(files.kill(), { limits });
+      expect(again.directory.get(logId(0))?.logEnd).toBe(8);
+    },
+  );
 
   const kinds = ["write", "sync", "open", "syncDirectory", "rename", "makeDirectory"] as const;
 
@@ -118,7 +121,7 @@ describe("a failing disk (I26)", () => {
       files.onOperation = (operation) => {
         if (operation.kind !== kind || isBroken) return;
         count += 1;
-        isBroken = count === k; // once: a retry would succeed, and must not be made
+        isBroken = count === k; // It fails only once, so a forbidden retry would succeed.
         if (isBroken) throw new FileError(code, `${operation.path}: ${code}`);
       };
       const opened = await openOn(files).catch((error: Error) => error);
@@ -145,7 +148,7 @@ describe("a failing disk (I26)", () => {
       const isOffline = !log.online;
       const flushed = String(await opened.directory.flush().catch(String));
       assert(!isOffline || flushed.includes("offline"), flushed);
-      await new Promise(setImmediate); // a full directory gives up its reserve first
+      await new Promise(setImmediate); // A full directory first releases its reserve.
       assert(opened.offline.length === (log.online ? 0 : 1), "offline is not reported once");
       assert(
         opened.offline.every((reason) => reason.includes(code)),
@@ -159,25 +162,25 @@ describe("a failing disk (I26)", () => {
     }
   });
 
-  test("what is appended between the error and the end never counts (B37)", async () => {
+  test("records appended after an I/O error never become durable (B37)", async () => {
     for (const kind of ["write", "sync"] as const) {
       const files = memoryFiles();
       const opened = await openOn(files);
-      const log = await createLog(opened, logId(0), wide);
+      const log = await createLog(opened, logId(0), oneSegment);
       appendMany(log, 3);
       await opened.directory.flush();
       let failing: (error: Error) => void = () => undefined;
       files.onOperation = (operation) => {
         if (operation.kind !== kind) return;
-        files.onOperation = undefined; // whoever tried again would succeed
+        files.onOperation = undefined; // A forbidden retry would succeed.
         return new Promise((_, reject) => {
           failing = reject;
         });
       };
       appendMany(log, 2);
       const flushed = opened.directory.flush().catch(String);
-      for (let turn = 0; turn < 50; turn++) await Promise.resolve();
-      appendMany(log, 2); // the disk has failed, and nobody knows yet
+      for (let tick = 0; tick < 50; tick++) await Promise.resolve();
+      appendMany(log, 2); // The disk has failed, but has not reported it yet.
       failing(new FileError("EIO", "it broke"));
       expect(await flushed).toContain("it broke");
       expect(() => appendMany(log, 1)).toThrow("offline (I26)");
@@ -190,28 +193,28 @@ describe("a failing disk (I26)", () => {
     }
   });
 
-  // The pages of a failed sync look clean: another sync finds nothing to do (ATC'20).
+  // The pages of a failed sync are marked clean, so another sync would skip them (ATC'20).
   test.each([
     { how: "is synced", unsyncedTailsTotalBytesMax: 0 },
     { how: "is journaled", unsyncedTailsTotalBytesMax: 8192 },
   ])(
-    "of a sync leaves nothing that the next process, where it $how, takes for durable (B37)",
+    "data from a failed sync is really durable after recovery if it $how (B37)",
     async ({ unsyncedTailsTotalBytesMax }) => {
       const limits = { ...tinyLimits, unsyncedTailsTotalBytesMax };
       for (let seed = 0; seed < 20; seed++) {
         const files = memoryFiles();
         const opened = await openOn(files);
-        const log = await createLog(opened, logId(0), wide);
+        const log = await createLog(opened, logId(0), oneSegment);
         log.beginEpoch(0);
         files.onOperation = ({ kind, path: of }) => {
           if (kind === "sync" && of === path) throw new FileError("EIO", "the disk is failing");
         };
-        log.append(runAt(0, { valueBytes: 3000 })); // too large for the journal: synced directly
+        log.append(recordSetAt(0, { valueBytes: 3000 })); // This is too large to be journaled.
         await expect(opened.directory.flush()).rejects.toThrow("the disk is failing");
         const disk = files.kill();
         const { directory: successor } = await openOn(disk, { limits });
         const next = successor.get(logId(0)) as PartitionLog;
-        expect(next.durableEnd).toBe(1); // it is there, as far as anybody can see
+        expect(next.durableEnd).toBe(1); // The batch is still in the page cache.
         const whole = await readAll(next);
         if (seed % 2 === 0) await successor.close();
         const recovered = await openOn(disk.losePower(new Prng(seed)), { limits });
@@ -220,7 +223,7 @@ describe("a failing disk (I26)", () => {
     },
   );
 
-  test("an index that cannot be written costs no offset and doubles none (B37)", async () => {
+  test("a failed index write neither loses nor duplicates offsets (B37)", async () => {
     const files = memoryFiles();
     const opened = await openOn(files);
     const log = await createLog(opened, logId(0), { segmentBytesMax: 500 });
@@ -242,10 +245,10 @@ describe("a failing disk (I26)", () => {
     expect(await readAll(again)).toEqual(whole);
   });
 
-  test("reads go on, from memory and from disk", async () => {
+  test("reads continue from memory and from disk", async () => {
     const files = memoryFiles();
     const opened = await openOn(files);
-    const log = await createLog(opened, logId(0), wide);
+    const log = await createLog(opened, logId(0), oneSegment);
     appendMany(log, 60);
     await opened.directory.flush();
     files.onOperation = ({ kind }) => {
@@ -254,7 +257,7 @@ describe("a failing disk (I26)", () => {
     appendMany(log, 1);
     await expect(opened.directory.flush()).rejects.toThrow("the disk is failing");
     expect(opened.offline).toEqual(["the disk is failing"]);
-    expect(() => log.append(runAt(log.logEnd))).toThrow("offline (I26)");
+    expect(() => log.append(recordSetAt(log.logEnd))).toThrow("offline (I26)");
     expect((await readAll(log)).length).toBeGreaterThan(60 * 61);
     await opened.directory.close();
     expect((await openOn(files.kill())).directory.wasCleanShutdown).toBe(false);

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { FileCache } from "../src/ports/file-cache.ts";
 import { memoryFiles } from "./world.ts";
 
-/** A cache over two files that are there, of which `sizeMax` stay open. */
+/** Returns a cache over two existing files that keeps `sizeMax` of them open. */
 async function openCache(sizeMax: number): Promise<FileCache> {
   const files = memoryFiles();
   for (const path of ["/a", "/b"]) {
@@ -18,19 +18,18 @@ async function contentOf(cache: FileCache, path: string): Promise<string> {
   return new TextDecoder().decode(bytes);
 }
 
-// A closed file is asked nothing, which the files in memory assert: its descriptor may be that of
-// another one by then.
-test("a file that is forgotten while it is opened stays open for who waits for it", async () => {
+// MemoryFiles asserts that a closed file is never used.
+test("a file that is forgotten while it is being opened stays open for its waiters", async () => {
   const cache = await openCache(2);
-  for (const delay of Array.from({ length: 12 }, (_, turns) => turns)) {
+  for (const delay of Array.from({ length: 12 }, (_, index) => index)) {
     const reading = [contentOf(cache, "/a"), contentOf(cache, "/a")];
-    for (let turn = 0; turn < delay; turn++) await Promise.resolve();
+    for (let tick = 0; tick < delay; tick++) await Promise.resolve();
     await cache.forget("/a");
     expect(await Promise.all(reading)).toEqual(["/a", "/a"]);
   }
 });
 
-test("what is too much is closed, and opened again when it is used", async () => {
+test("evicted files are reopened on use", async () => {
   const cache = await openCache(1);
   const reads = ["/a", "/b", "/a", "/a", "/b"].map((path) => contentOf(cache, path));
   expect(await Promise.all(reads)).toEqual(["/a", "/b", "/a", "/a", "/b"]);

@@ -4,35 +4,38 @@ import { openLogDirectory } from "../src/index.ts";
 import { MemoryFiles } from "../src/testing.ts";
 import { clusterId, config, directory, openOn, optionsOn } from "./world.ts";
 
-const kafkas: readonly (readonly [string, readonly string[]])[] = [
+const kafkaDirectories: readonly (readonly [string, readonly string[]])[] = [
   ["topics", ["/data/meta.properties", "/data/orders-0/00000000000000000000.log"]],
   ["metadata", ["/data/__cluster_metadata-0/00000000000000000000.log"]],
-  ["a folder just formatted", ["/data/meta.properties", "/data/bootstrap.checkpoint"]],
+  ["a newly formatted directory", ["/data/meta.properties", "/data/bootstrap.checkpoint"]],
   ["checkpoints", ["/data/recovery-point-offset-checkpoint"]],
 ];
 
-test.each(kafkas)("Kafka's folder is refused and left as it is: %s", async (_, paths) => {
-  const files = new MemoryFiles();
-  await plant(files, paths);
-  const before = files.paths();
-  const opened = await openLogDirectory(optionsOn(files));
-  expect(isFailure(opened) && opened.message).toMatch(
-    /^\/data contains Apache Kafka's logs \(\/data\/\S+\)/,
-  );
-  expect(files.paths()).toEqual(before);
-});
+test.each(kafkaDirectories)(
+  "a Kafka log directory is rejected and left unchanged: %s",
+  async (_, paths) => {
+    const files = new MemoryFiles();
+    await plant(files, paths);
+    const before = files.paths();
+    const opened = await openLogDirectory(optionsOn(files));
+    expect(isFailure(opened) && opened.message).toMatch(
+      /^\/data contains Apache Kafka's logs \(\/data\/\S+\)/,
+    );
+    expect(files.paths()).toEqual(before);
+  },
+);
 
-test("strangers are passed over: they are neither read nor touched", async () => {
+test("unknown files and directories are neither read nor changed", async () => {
   const files = new MemoryFiles();
-  const strangers = ["/data/lost+found/1", "/data/orders-0/notes.txt", "/data/backup.tar"];
-  await plant(files, strangers);
+  const unknownFiles = ["/data/lost+found/1", "/data/orders-0/notes.txt", "/data/backup.tar"];
+  await plant(files, unknownFiles);
   files.onOperation = ({ kind, path }) => {
     const isInside = path.startsWith("/data/orders-0") || path.startsWith("/data/lost+found");
     if (isInside && kind !== "list") throw new Error(`${kind} of ${path}`);
   };
   const opened = await openOn(files, { directory, clusterId, config });
   await opened.directory.close();
-  expect(files.paths()).toEqual(expect.arrayContaining(strangers));
+  expect(files.paths()).toEqual(expect.arrayContaining(unknownFiles));
 });
 
 async function plant(files: MemoryFiles, paths: readonly string[]): Promise<void> {

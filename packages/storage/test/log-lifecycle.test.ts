@@ -119,7 +119,7 @@ describe.each(Object.entries(jobs))("%s, held at each file operation,", (_, job)
   });
 });
 
-/** Happens while a job is held. It resolves to the check to make once the job has ended. */
+/** An event that happens while a job is held. It resolves to a check to run after the job. */
 type Event = (world: World) => Promise<() => Promise<void>>;
 
 /** Runs one schedule for each file operation of `job` and describes those that failed. */
@@ -158,7 +158,7 @@ beforeAll(async () => {
   await opened.directory.close();
 });
 
-/** Opens a copy of the filled disk, so that nothing of the log is in memory. */
+/** Opens a copy of the filled disk, so that none of the log is cached. */
 async function filledLog(): Promise<World> {
   const files = new MemoryFiles(filledDisk.image());
   const opened = await openUntailed(files, new TestClock());
@@ -216,7 +216,7 @@ async function corrupt({ files, log }: World, index: number): Promise<void> {
   await readFrom(log, log.logStart).catch(storageErrorOr);
 }
 
-/** Fills the disk, and lets a write to another log find that out. */
+/** Fills the disk, and triggers the outage with a write to another log. */
 async function exhaust({ files, opened }: World): Promise<void> {
   files.onOperation = ({ kind, path }) => {
     if (kind === "write") throw new FileError("ENOSPC", path);

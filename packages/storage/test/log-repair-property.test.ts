@@ -5,14 +5,14 @@ import { FileError, type PartitionLog } from "../src/index.ts";
 import { MemoryFiles } from "../src/testing.ts";
 import { appendMany, createLog, directory, logId, openOn, readAll, TestClock } from "./world.ts";
 
-// A repair that is killed at its first operation on the disk, its second, and so on: whoever does
-// what he is told then, and repeats it, has every record that was sound before.
+// Kills a repair at each of its file operations in turn. An operator who then follows the error's
+// advice and repeats the repair must get every record that was intact before.
 
 const name = `${logId(0).topicId}-0`;
-const damages = ["a bad byte", "a torn segment", "a lost segment"] as const;
+const corruptions = ["a bad byte", "a torn segment", "a lost segment"] as const;
 
-/** A log of 20 one-record batches in several segments, of which one was damaged after the end. */
-async function damaged(how: (typeof damages)[number]): Promise<MemoryFiles> {
+/** Returns a cleanly closed log of 20 batches, with one of its segments corrupted. */
+async function corrupted(how: (typeof corruptions)[number]): Promise<MemoryFiles> {
   const files = new MemoryFiles();
   const world = await openOn(files);
   appendMany(await createLog(world, logId(0), { segmentBytesMax: 500 }), 20);
@@ -28,14 +28,14 @@ async function damaged(how: (typeof damages)[number]): Promise<MemoryFiles> {
   return files;
 }
 
-/** Each repair is at another time, as names of what is moved aside are. */
+/** The clock advances for each repair, because quarantine names contain the time. */
 const clock = new TestClock();
 const openLater = (files: MemoryFiles) => {
   clock.nowMs += 1;
   return openOn(files, { clock });
 };
 
-/** Values by offset, of the log's records. */
+/** Returns the encoded records of each non-empty batch, by offset. */
 async function recordsOf(log: PartitionLog): Promise<Map<number, string>> {
   const records = new Map<number, string>();
   const bytes = await readAll(log);
@@ -47,7 +47,7 @@ async function recordsOf(log: PartitionLog): Promise<Map<number, string>> {
   return records;
 }
 
-/** Repairs, and does what the command says as often as it says so. */
+/** Repeats the repair, following the advice in each error, until it succeeds. */
 async function repairUntilDone(files: MemoryFiles): Promise<PartitionLog> {
   for (;;) {
     const { directory: opened } = await openLater(files);
@@ -64,7 +64,7 @@ async function repairUntilDone(files: MemoryFiles): Promise<PartitionLog> {
   return again.directory.get(logId(0)) as PartitionLog;
 }
 
-/** Null when the repair was over before its operation `survived` came. */
+/** Crashes a repair after `survived` operations. Returns null if it finished earlier. */
 async function killedAt(
   disk: MemoryFiles,
   survived: number,
@@ -81,9 +81,9 @@ async function killedAt(
   return Promise.race([opened.repair(logId(0)).then(() => null), died]);
 }
 
-for (const how of damages) {
-  test.each(["kill", "power loss"] as const)(`${how}, and a %s anywhere`, async (end) => {
-    const disk = await damaged(how);
+for (const how of corruptions) {
+  test.each(["kill", "power loss"] as const)(`a repair of ${how} survives a %s`, async (end) => {
+    const disk = await corrupted(how);
     const expected = await recordsOf(await repairUntilDone(new MemoryFiles(disk.image())));
     expect(expected.size).toBeGreaterThan(14);
     let operations = 0;
@@ -100,9 +100,9 @@ for (const how of damages) {
   });
 }
 
-test("a repair that finds no room says so, and leaves none of its own files", async () => {
+test("a repair on a full disk reports the error and leaves no temporary files", async () => {
   for (let writes = 0; writes < 4; writes++) {
-    const disk = await damaged("a bad byte");
+    const disk = await corrupted("a bad byte");
     const { directory: opened } = await openLater(disk);
     let left = writes;
     disk.onOperation = ({ kind, path }) => {
@@ -116,8 +116,8 @@ test("a repair that finds no room says so, and leaves none of its own files", as
     );
     disk.onOperation = undefined;
     await opened.close();
-    const folders = (await disk.list(directory)).map((entry) => entry.name);
-    expect(folders.filter((each) => each.startsWith(name))).toEqual([name]);
+    const names = (await disk.list(directory)).map((entry) => entry.name);
+    expect(names.filter((each) => each.startsWith(name))).toEqual([name]);
     expect((await recordsOf(await repairUntilDone(disk))).size).toBe(19);
   }
 });

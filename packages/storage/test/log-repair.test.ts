@@ -10,12 +10,12 @@ import {
   logId,
   openOn,
   readAll,
-  runAt,
+  recordSetAt,
   tinyLimits,
 } from "./world.ts";
 
-const segment = (base: number, folder = `${logId(0).topicId}-0`): string =>
-  `${directory}/${folder}/${String(base).padStart(20, "0")}.log`;
+const segment = (base: number, logName = `${logId(0).topicId}-0`): string =>
+  `${directory}/${logName}/${String(base).padStart(20, "0")}.log`;
 
 /** A log of 40 one-record batches in several segments, closed cleanly. */
 async function written(): Promise<{ files: MemoryFiles; bases: number[] }> {
@@ -39,15 +39,15 @@ async function repaired(
   return result;
 }
 
-/** Offsets of the records that a reader gets, and of the batches that stand for none. */
-async function offsetsOf(log: PartitionLog): Promise<{ records: number[]; holes: number[] }> {
+/** Returns the base offsets of the batches with records, and of the empty ones. */
+async function offsetsOf(log: PartitionLog): Promise<{ records: number[]; empty: number[] }> {
   const records: number[] = [];
-  const holes: number[] = [];
+  const empty: number[] = [];
   for (const { header } of iterateBatches(await readAll(log, { bytesMax: 300 }))) {
     if (header.recordCount > 0) records.push(header.baseOffset);
-    else holes.push(header.baseOffset);
+    else empty.push(header.baseOffset);
   }
-  return { records, holes };
+  return { records, empty };
 }
 
 function flip(files: MemoryFiles, path: string, at: number): void {
@@ -57,10 +57,10 @@ function flip(files: MemoryFiles, path: string, at: number): void {
 }
 
 const all = Array.from({ length: 40 }, (_, i) => i);
-const without = (gone: readonly number[]): number[] => all.filter((each) => !gone.includes(each));
+const without = (lost: readonly number[]): number[] => all.filter((each) => !lost.includes(each));
 
 describe("one bad byte", () => {
-  test("costs at most its batch, wherever it is, and no other offset moves", async () => {
+  test("loses at most its batch, wherever it is, and moves no other offset", async () => {
     const { files, bases } = await written();
     const base = bases[1] as number;
     const size = batchSizeAt(files.bytesOf(segment(base)), 0);
@@ -68,9 +68,9 @@ describe("one bad byte", () => {
       const disk = new MemoryFiles(files.image());
       flip(disk, segment(base), at);
       const opened = await openOn(disk);
-      const survey = await opened.directory.previewRepair(logId(0));
+      const preview = await opened.directory.previewRepair(logId(0));
       const { report } = await repaired(opened.directory);
-      expect(survey).toEqual(report);
+      expect(preview).toEqual(report);
       const hit = base + Math.floor(at / size);
       expect(report.lostRanges).toEqual(
         report.lostRanges.length > 0 ? [{ from: hit, to: hit + 1 }] : [],
@@ -78,13 +78,13 @@ describe("one bad byte", () => {
       await opened.directory.close();
       const again = await openOn(disk);
       const log = again.directory.get(logId(0)) as PartitionLog;
-      const gone = report.lostRanges.map(({ from }) => from);
-      expect(await offsetsOf(log)).toEqual({ records: without(gone), holes: gone });
+      const lost = report.lostRanges.map(({ from }) => from);
+      expect(await offsetsOf(log)).toEqual({ records: without(lost), empty: lost });
       expect(again.directory.corruptLogs()).toEqual([]);
     }
   });
 
-  test("in front of what the CRC covers costs nothing", async () => {
+  test("in the base offset, leader epoch or magic loses nothing", async () => {
     const { files, bases } = await written();
     const base = bases[1] as number;
     for (const at of [7, 3, 15, 12, 16]) {
@@ -96,7 +96,7 @@ describe("one bad byte", () => {
   });
 });
 
-test("a lost segment, a torn end and a lost beginning are holes of the right size", async () => {
+test("lost first segments and a torn last segment are reported with the right ranges", async () => {
   const { files, bases } = await written();
   const [, second, third] = bases as [number, number, number];
   const last = bases.at(-1) as number;
@@ -114,14 +114,14 @@ test("a lost segment, a torn end and a lost beginning are holes of the right siz
   expect([log.logStart, log.logEnd]).toEqual([third, 40]);
 });
 
-test("the old files are kept, and the log goes on where it ended", async () => {
+test("a repair keeps the old files, and appends continue at the old log end", async () => {
   const { files, bases } = await written();
   const base = bases[2] as number;
   flip(files, segment(base), 80);
   const before = files.bytesOf(segment(base)).slice();
   const opened = await openOn(files);
-  const { quarantinePath: aside } = await repaired(opened.directory);
-  expect(files.bytesOf(segment(base, aside.slice(directory.length + 1)))).toEqual(before);
+  const { quarantinePath } = await repaired(opened.directory);
+  expect(files.bytesOf(segment(base, quarantinePath.slice(directory.length + 1)))).toEqual(before);
   const log = opened.directory.get(logId(0)) as PartitionLog;
   expect(log.epochs.entries).toEqual([
     { epoch: 1, start: 0 },
@@ -133,11 +133,11 @@ test("the old files are kept, and the log goes on where it ended", async () => {
   expect((again.directory.get(logId(0)) as PartitionLog).logEnd).toBe(43);
 });
 
-test("records that look like batches are not taken for ones", async () => {
+test("a record value that looks like a batch is not salvaged as one", async () => {
   const { files } = await written();
   const bytes = files.bytesOf(segment(0));
   const inner = bytes.slice(0, batchSizeAt(bytes, 0));
-  inner[7] = 30; // claims a later offset, which its CRC does not cover
+  inner[7] = 30; // The CRC does not cover this higher base offset.
   const outer = await withValue(inner);
   const world = await openOn(outer.files);
   flip(outer.files, segment(0), 61);
@@ -145,7 +145,7 @@ test("records that look like batches are not taken for ones", async () => {
   expect(report.lostRanges).toEqual([{ from: 0, to: 1 }]);
 });
 
-/** A log whose first batch holds `value` in its record, and two more. */
+/** Returns a log of three batches, with `value` written into the first record. */
 async function withValue(value: Uint8Array): Promise<{ files: MemoryFiles }> {
   const files = new MemoryFiles();
   const world = await openOn(files);
@@ -177,7 +177,7 @@ test("an epoch that began at the log's end and wrote nothing is kept", async () 
   ]);
 });
 
-test("a log that was repaired before still names what is gone", async () => {
+test("a preview of an already repaired log still reports the lost ranges", async () => {
   const { files, bases } = await written();
   flip(files, segment(bases[1] as number), 80);
   const { directory: opened } = await openOn(files);
@@ -186,13 +186,13 @@ test("a log that was repaired before still names what is gone", async () => {
   expect(await opened.previewRepair(logId(0))).toEqual(report);
 });
 
-// No CRC of a batch covers its leader epoch, so one that nobody vouches for is not to be believed:
-// the next leader's epoch would lie below it. As seed 2480 was for recovery.
-describe("a wrong leader epoch behind the last checkpoint", () => {
+// No batch CRC covers the leader epoch, so a repair must not trust one without other evidence. A
+// corrupt, higher epoch would exceed the next leader's. Seed 2480 found the same bug in recovery.
+describe("a corrupt leader epoch after the last checkpoint", () => {
   const epochAtByte = 12;
 
-  /** Seven batches that only the journal knows; the fourth is bad in it and in its segment. */
-  async function damaged({
+  /** Writes seven batches after the checkpoint, and corrupts the fourth in journal and segment. */
+  async function corrupted({
     wrongAt,
     isCheckpointLost = false,
   }: {
@@ -203,7 +203,7 @@ describe("a wrong leader epoch behind the last checkpoint", () => {
     const world = await openOn(files, { limits: { ...tinyLimits, journalFileBytes: 1 << 20 } });
     const log = await createLog(world, logId(0));
     for (let i = 0; i < 7; i++) {
-      log.append(runAt(i, { epoch: i < 2 ? 3 : 4 }));
+      log.append(recordSetAt(i, { epoch: i < 2 ? 3 : 4 }));
       await world.directory.flush();
     }
     const disk = files.kill();
@@ -212,7 +212,7 @@ describe("a wrong leader epoch behind the last checkpoint", () => {
     const journal = `${directory}/journal-0`;
     flip(disk, journal, Buffer.from(disk.bytesOf(journal)).indexOf(bad) + 80);
     flip(disk, segment(0), 3 * size + 80);
-    // Recovery may write the runs again, so the epoch rots once the log is out of service.
+    // Recovery may rewrite the batches, so the epoch is corrupted after the log has lost offline.
     const found = await openOn(disk);
     expect(found.directory.corruptLogs()).toHaveLength(1);
     await found.directory.close();
@@ -221,23 +221,20 @@ describe("a wrong leader epoch behind the last checkpoint", () => {
     return (await openOn(disk)).directory;
   }
 
-  test.each([1, 2, 4, 5, 6])(
-    "in batch %i is put right by what the journal knew",
-    async (wrongAt) => {
-      const opened = await damaged({ wrongAt });
-      const { report } = await repaired(opened);
-      expect(report).toMatchObject({ endOffset: 7, lostRanges: [{ from: 3, to: 4 }] });
-      expect((opened.get(logId(0)) as PartitionLog).epochs.entries).toEqual([
-        { epoch: 3, start: 0 },
-        { epoch: 4, start: 2 },
-      ]);
-    },
-  );
+  test.each([1, 2, 4, 5, 6])("in batch %i is corrected from the journal", async (wrongAt) => {
+    const opened = await corrupted({ wrongAt });
+    const { report } = await repaired(opened);
+    expect(report).toMatchObject({ endOffset: 7, lostRanges: [{ from: 3, to: 4 }] });
+    expect((opened.get(logId(0)) as PartitionLog).epochs.entries).toEqual([
+      { epoch: 3, start: 0 },
+      { epoch: 4, start: 2 },
+    ]);
+  });
 
   test.each([0, 1, 2, 4, 5, 6])(
-    "in batch %i is not believed where nothing is known",
+    "in batch %i is corrected from its neighbours if the checkpoint is lost",
     async (at) => {
-      const opened = await damaged({ wrongAt: at, isCheckpointLost: true });
+      const opened = await corrupted({ wrongAt: at, isCheckpointLost: true });
       await repaired(opened);
       const { epochs } = opened.get(logId(0)) as PartitionLog;
       expect(epochs.lastEpoch).toBe(4);
@@ -246,7 +243,7 @@ describe("a wrong leader epoch behind the last checkpoint", () => {
   );
 });
 
-test("a log that recovery finds damaged keeps the start that only the journal knew", async () => {
+test("a corrupt log keeps a log start that only the journal recorded", async () => {
   const { files, bases } = await written();
   const start = (bases[1] as number) + 1;
   const world = await openOn(files);
@@ -258,14 +255,14 @@ test("a log that recovery finds damaged keeps the start that only the journal kn
   expect(report).toMatchObject({ logStart: start, lostRanges: [{ from: bases[2] }] });
 });
 
-test.each([1, 2, 3, 4])("a repair finds what only the journal had (%i)", async (seed) => {
+test.each([1, 2, 3, 4])("a repair keeps batches that only the journal held (%i)", async (seed) => {
   const { files, bases } = await written();
   const world = await openOn(files);
   appendMany(world.directory.get(logId(0)) as PartitionLog, 20, { epoch: 3 });
   await world.directory.flush();
   const disk = files.losePower(new Prng(seed));
   await disk.remove(segment(bases[1] as number));
-  await openOn(disk); // which begins another journal
+  await openOn(disk); // This starts a new journal.
   const again = await openOn(disk.losePower(new Prng(seed)));
   const { report } = await repaired(again.directory);
   expect(report).toMatchObject({ lostRanges: [{ from: bases[1], to: bases[2] }], endOffset: 60 });

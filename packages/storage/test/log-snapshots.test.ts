@@ -6,7 +6,7 @@ import { appendMany, createLog, logId, memoryFiles, openOn, readAll } from "./wo
 
 const valueBytes = 100_000;
 
-test("after a crash only that is read which the snapshot does not cover", async () => {
+test("after a crash, only the records after the snapshot are read", async () => {
   const files = memoryFiles();
   const opened = await openOn(files);
   const log = await createLog(opened, logId(0), { segmentBytesMax: 1 << 24 });
@@ -29,12 +29,12 @@ test("after a crash only that is read which the snapshot does not cover", async 
   expect(reads).toBe(1);
 });
 
-test("a snapshot outlives the records that it was made of, and a loss of power", async () => {
+test("a snapshot survives the deletion of its records and a power loss", async () => {
   const files = memoryFiles();
   const opened = await openOn(files);
   const log = await createLog(opened, logId(0));
   appendMany(log, 5);
-  await log.storeSnapshot(5, [utf8Encode("five")]); // waits until they are durable
+  await log.storeSnapshot(5, [utf8Encode("five")]); // This waits until the records are durable.
   await log.raiseLogStart(5);
   const again = (await openOn(files.losePower(new Prng(1)))).directory.get(logId(0));
   expect(again?.logStart).toBe(5);
@@ -45,7 +45,7 @@ test("a snapshot outlives the records that it was made of, and a loss of power",
   expect(await again?.loadSnapshot()).toBeNull();
 });
 
-test("where a snapshot says that the rest begins, another segment may hold others", async () => {
+test("a snapshot's file position is ignored if the next offset is in another segment", async () => {
   const opened = await openOn(memoryFiles());
   const log = await createLog(opened, logId(0), { segmentBytesMax: 1 << 24 });
   appendMany(log, 50);
@@ -62,7 +62,7 @@ test("where a snapshot says that the rest begins, another segment may hold other
   expect(await readAll(log, { from: 50, end: 55 })).toEqual(rest);
 });
 
-test("a snapshot of the whole log does not say in which segment the rest will be", async () => {
+test("a snapshot at the log end does not point reads at the wrong segment", async () => {
   const files = memoryFiles();
   const opened = await openOn(files);
   const log = await createLog(opened, logId(0), { segmentBytesMax: 1 });
@@ -98,7 +98,7 @@ test("a snapshot is loaded while deleted segments are still being removed", asyn
   await raised;
 });
 
-test("a snapshot of what was cut away is not ahead of a log that went on otherwise", async () => {
+test("a snapshot of truncated records is not loaded after the log has diverged", async () => {
   const opened = await openOn(memoryFiles());
   const log = await createLog(opened, logId(0));
   appendMany(log, 50, { epoch: 1 });

@@ -3,7 +3,7 @@ import { crcAtByte } from "@sordini/records";
 import { describe, expect, test } from "vitest";
 import { type PartitionLog } from "../src/index.ts";
 import { MemoryFiles } from "../src/testing.ts";
-import { path, wide, withFileChanged } from "./corruption-world.ts";
+import { path, oneSegment, withFileChanged } from "./corruption-world.ts";
 import {
   appendMany,
   batchAt,
@@ -13,11 +13,11 @@ import {
   memoryFiles,
   openOn,
   readAll,
-  runAt,
+  recordSetAt,
   tinyLimits,
 } from "./world.ts";
 
-/** Copies of a disk as a start leaves them that is killed at its first operation, its second... */
+/** Kills a start at each of its file operations in tick, and yields each resulting disk. */
 async function* killedStarts(files: MemoryFiles): AsyncGenerator<MemoryFiles> {
   for (let operations = 0, hasOpened = false; !hasOpened; operations++) {
     const dying = new MemoryFiles(files.image());
@@ -33,24 +33,24 @@ async function* killedStarts(files: MemoryFiles): AsyncGenerator<MemoryFiles> {
   }
 }
 
-describe("cut at every byte", () => {
+describe("with files truncated at every byte", () => {
   const batches = Array.from({ length: 8 }, (_, index) => batchAt(index, { valueBytes: 10 }));
 
-  test("a page-cache segment gives the longest valid prefix", async () => {
+  test("a page-cache segment recovers its longest valid prefix", async () => {
     const files = memoryFiles();
     const opened = await openOn(files);
-    const log = await createLog(opened, logId(0), { ...wide, durability: "page-cache" });
-    appendMany(log, 1, { valueBytes: 10 }); // begins the epoch, so the journal has it
+    const log = await createLog(opened, logId(0), { ...oneSegment, durability: "page-cache" });
+    appendMany(log, 1, { valueBytes: 10 }); // This starts the epoch, so it is journaled.
     await opened.directory.flush();
     appendMany(log, batches.length - 1, { valueBytes: 10 });
     await opened.directory.flush();
     const disk = files.kill();
     const bytes = disk.bytesOf(path);
     let previousEnd = 0;
-    for (let cut = sizeOf(1); cut <= bytes.length; cut++) {
-      const changed = withFileChanged(disk, { [path]: bytes.subarray(0, cut) });
+    for (let length = sizeOf(1); length <= bytes.length; length++) {
+      const changed = withFileChanged(disk, { [path]: bytes.subarray(0, length) });
       const again = (await openOn(changed)).directory.get(logId(0)) as PartitionLog;
-      expect(again.logEnd).toBe(batches.filter((_, index) => sizeOf(index + 1) <= cut).length);
+      expect(again.logEnd).toBe(batches.filter((_, index) => sizeOf(index + 1) <= length).length);
       expect(again.logEnd).toBeGreaterThanOrEqual(previousEnd);
       expect(await readAll(again)).toEqual(concatenated(batches.slice(0, again.logEnd)));
       previousEnd = again.logEnd;
@@ -61,11 +61,11 @@ describe("cut at every byte", () => {
     }
   });
 
-  test("a lost journal tail and a lost segment together give a valid prefix", async () => {
+  test("a truncated journal and an empty segment recover a valid prefix", async () => {
     const files = memoryFiles();
     const limits = { ...tinyLimits, journalFileBytes: 16_384 };
     const opened = await openOn(files, { limits });
-    const log = await createLog(opened, logId(0), wide);
+    const log = await createLog(opened, logId(0), oneSegment);
     for (const [index, bytes] of batches.entries()) {
       log.append({ bytes, baseOffset: index, nextOffset: index + 1 });
       await opened.directory.flush();
@@ -75,23 +75,23 @@ describe("cut at every byte", () => {
     const journal = disk.bytesOf(journalPath);
     const ends = new Set<number>();
     for (let lost = 0; lost <= journal.length; lost += 3) {
-      const cut = journal.length - lost;
-      const empty = { [path]: new Uint8Array(0), [journalPath]: journal.subarray(0, cut) };
+      const length = journal.length - lost;
+      const empty = { [path]: new Uint8Array(0), [journalPath]: journal.subarray(0, length) };
       const again = (await openOn(withFileChanged(disk, empty))).directory.get(logId(0));
       ends.add(again?.logEnd ?? -1);
       const found = again === undefined ? new Uint8Array(0) : await readAll(again);
       expect(found).toEqual(concatenated(batches.slice(0, again?.logEnd ?? 0)));
     }
-    expect(ends.size).toBe(batches.length + 2); // each prefix, and the log that is not yet created
+    expect(ends.size).toBe(batches.length + 2); // Each prefix occurs, and so does a missing log.
   });
 });
 
-describe("batches that the journal does not have", () => {
-  /** One in each epoch named, each reported durable before the next; then the process is killed. */
+describe("unjournaled batches", () => {
+  /** Appends and flushes one batch for each of `epochs`, and then kills the process. */
   async function killedAfter(epochs: readonly number[], { logStart = 0 } = {}) {
     const files = memoryFiles();
     const opened = await openOn(files);
-    const segments = logStart === 0 ? wide : { segmentBytesMax: 1 };
+    const segments = logStart === 0 ? oneSegment : { segmentBytesMax: 1 };
     const log = await createLog(opened, logId(0), { ...segments, durability: "page-cache" });
     for (const epoch of epochs) {
       appendMany(log, 1, { epoch });
@@ -101,33 +101,34 @@ describe("batches that the journal does not have", () => {
     return files.kill();
   }
 
-  // With an epoch that the cluster never reached, the replica waited for it for ever (seed 6937).
-  test("begin no epoch: no CRC would tell that it has rotted", async () => {
+  // Seed 6937: a replica waited forever for a corrupt epoch that the cluster never reached.
+  test("cannot start an epoch, because no CRC would reveal a corrupt one", async () => {
     const disk = await killedAfter([3, 3]);
-    const rotten = concatenated([disk.bytesOf(path), batchAt(2, { epoch: 3 + 64 })]);
-    const again = await openOn(withFileChanged(disk, { [path]: rotten }));
+    const corrupted = concatenated([disk.bytesOf(path), batchAt(2, { epoch: 3 + 64 })]);
+    const again = await openOn(withFileChanged(disk, { [path]: corrupted }));
     const { logEnd, epochs } = again.directory.get(logId(0)) as PartitionLog;
     expect([logEnd, epochs.lastEpoch]).toEqual([2, 3]);
   });
 
-  // A risen base offset looked like a cleaner's gap: what belonged there was never fetched.
-  test("are dropped for any wrong bit in front of their CRC", async () => {
+  // A corrupt, higher base offset looked like a compaction gap, so those records were never
+  // fetched.
+  test("are dropped if any bit before their CRC is flipped", async () => {
     const disk = await killedAfter([1, 3, 3]);
     for (let bit = 0; bit < 8 * crcAtByte; bit++) {
       const last = batchAt(3, { epoch: 3 });
       last[bit >> 3]! ^= 1 << (bit & 7);
-      const rotten = concatenated([disk.bytesOf(path), last]);
-      const again = await openOn(withFileChanged(disk, { [path]: rotten }));
+      const corrupted = concatenated([disk.bytesOf(path), last]);
+      const again = await openOn(withFileChanged(disk, { [path]: corrupted }));
       expect(again.directory.get(logId(0))?.logEnd, `bit ${bit}`).toBe(3);
     }
   });
 
-  test("are kept behind a gap that the leader's cleaner left", async () => {
+  test("are kept after a gap that the leader's cleaner left", async () => {
     const files = memoryFiles();
     const opened = await openOn(files);
-    const log = await createLog(opened, logId(0), { ...wide, durability: "page-cache" });
+    const log = await createLog(opened, logId(0), { ...oneSegment, durability: "page-cache" });
     for (const offset of [0, 1, 5, 6]) {
-      log.append({ ...runAt(offset), baseOffset: log.logEnd });
+      log.append({ ...recordSetAt(offset), baseOffset: log.logEnd });
       await opened.directory.flush();
     }
     expect((await openOn(files.kill())).directory.get(logId(0))?.logEnd).toBe(7);
@@ -142,46 +143,47 @@ describe("batches that the journal does not have", () => {
   });
 });
 
-describe("a loss of power", () => {
-  // Found by simulation: the log was forgotten, and its broker began an empty one as if it had
-  // never been, although it counted as in sync.
-  test("and rot, of journal or checkpoint, leave out no log that was just made (I13)", async () => {
+describe("a power loss", () => {
+  // The simulator found that the log was forgotten, and that its broker started an empty one while
+  // it still counted as in sync.
+  test("with a corrupt journal or checkpoint does not hide a new log (I13)", async () => {
     for (let seed = 1; seed <= 20; seed++) {
       const files = memoryFiles();
       const world = await openOn(files);
       const log = await createLog(world, logId(0));
       for (let i = 0; i < 5; i++) {
-        log.append(runAt(i));
+        log.append(recordSetAt(i));
         await world.directory.flush();
       }
       const disk = files.losePower(new Prng(seed));
-      const rotten = seed % 6 === 0 ? "/data/checkpoint" : "/data/journal-0";
-      const bytes = disk.bytesOf(rotten);
-      const at = (seed % 5) * 512 + 20; // any group but the last, also the one that made the log
+      const corrupted = seed % 6 === 0 ? "/data/checkpoint" : "/data/journal-0";
+      const bytes = disk.bytesOf(corrupted);
+      // This hits any group but the last, including the log's creation.
+      const at = (seed % 5) * 512 + 20;
       bytes[at % bytes.length] = (bytes[at % bytes.length] as number) ^ 1;
-      disk.plant(rotten, bytes);
+      disk.plant(corrupted, bytes);
       const again = await openOn(disk);
       expect(again.directory.corruptLogs()).toMatchObject([{ id: logId(0) }]);
     }
   });
 
-  test("takes no epoch that was durable, and leaves none ahead of the log (B32, I21)", async () => {
+  test("loses no durable epoch, and leaves none beyond the log end (B32, I21)", async () => {
     const kept = new Set<number>();
     for (let seed = 1; seed <= 60; seed++) {
       const files = memoryFiles();
       const opened = await openOn(files);
       const log = await createLog(opened, logId(0), { segmentBytesMax: 1000 });
       for (const epoch of [1, 2, 3, 5]) appendMany(log, 6, { epoch });
-      await log.truncateTo(20); // cuts into epoch 5
+      await log.truncateTo(20); // This offset is within epoch 5.
       log.beginEpoch(8);
       appendMany(log, 1, { epoch: 8 });
-      log.beginEpoch(9); // which writes nothing
+      log.beginEpoch(9); // This epoch has no records yet.
       await opened.directory.flush();
       const durable = log.epochs.entries.slice(0, -1);
       appendMany(log, seed % 9, { epoch: 9 });
       appendMany(log, seed % 5, { epoch: 10 });
       log.beginEpoch(11);
-      for (let turn = (seed * 7) % 100; turn > 0; turn--) await Promise.resolve();
+      for (let tick = (seed * 7) % 100; tick > 0; tick--) await Promise.resolve();
       const again = (await openOn(files.losePower(new Prng(seed)))).directory.get(logId(0));
       const { epochs, logEnd } = again as PartitionLog;
       expect(epochs.entries.slice(0, durable.length)).toEqual(durable);
@@ -189,12 +191,12 @@ describe("a loss of power", () => {
       expect(epochs.lastEpoch).toBeGreaterThanOrEqual(9);
       kept.add(logEnd);
     }
-    expect(kept.size).toBeGreaterThan(3); // the losses differ
+    expect(kept.size).toBeGreaterThan(3); // The seeds lose different amounts.
   });
 });
 
-describe("a journal file that is gone (F16)", () => {
-  // Found by simulation: the log was forgotten, and its broker went on as if it had never been.
+describe("a missing journal file (F16)", () => {
+  // The simulator found that the log was forgotten, and that its broker carried on without it.
   test.each([0, 1])("journal-%i", async (index) => {
     const files = memoryFiles();
     const world = await openOn(files);
@@ -209,22 +211,22 @@ describe("a journal file that is gone (F16)", () => {
     ]);
   });
 
-  // Found by simulation: the file was made again, empty, and the next start missed nothing.
-  test("stays noticed when the start that makes it again does not come to its end", async () => {
+  // The simulator found that the file was recreated empty, so the next start noticed no loss.
+  test("is still detected if the start that recreates it is killed", async () => {
     const files = memoryFiles();
     const world = await openOn(files);
     const log = await createLog(world, logId(0));
     appendMany(log, 3);
     await world.directory.flush();
-    const harmed = files.kill();
-    harmed.unlink("/data/journal-0");
-    for await (const disk of killedStarts(harmed)) {
+    const killedDisk = files.kill();
+    killedDisk.unlink("/data/journal-0");
+    for await (const disk of killedStarts(killedDisk)) {
       const again = await openOn(disk);
       expect(again.directory.corruptLogs()).toMatchObject([{ id: logId(0) }]);
     }
   });
 
-  test("costs nothing after a clean shutdown, wherever the next start dies", async () => {
+  test("is harmless after a clean shutdown, wherever the next start is killed", async () => {
     const files = memoryFiles();
     const world = await openOn(files);
     appendMany(await createLog(world, logId(0)), 3);

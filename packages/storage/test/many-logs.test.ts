@@ -3,12 +3,12 @@ import { concurrentLogJobsMax } from "../src/limits.ts";
 import type { MemoryFiles } from "../src/testing.ts";
 import { appendMany, createLog, logId, memoryFiles, openOn, tinyLimits } from "./world.ts";
 
-// What is asked of the disk follows what has changed, and not how many logs there are.
+// Disk work must be proportional to what has changed, and not to the number of logs.
 
 const logCount = 100;
 const limits = { ...tinyLimits, journalFileBytes: 1 << 20, checkpointBytes: 1 << 20 };
 
-/** Paths below which something is synced from now on. */
+/** Collects the paths that are synced from now on. */
 function syncsOf(files: MemoryFiles): string[] {
   const synced: string[] = [];
   files.onOperation = ({ kind, path }) => {
@@ -17,7 +17,7 @@ function syncsOf(files: MemoryFiles): string[] {
   return synced;
 }
 
-test("who has not been written to is not synced, at a stop or after a kill", async () => {
+test("unchanged logs are not synced at shutdown or after a kill", async () => {
   const files = memoryFiles();
   const opened = await openOn(files, { limits });
   for (let i = 0; i < logCount; i++) await createLog(opened, logId(i));
@@ -29,15 +29,15 @@ test("who has not been written to is not synced, at a stop or after a kill", asy
   const atStart = syncsOf(afterKill);
   const again = await openOn(afterKill, { limits });
   expect([...again.directory.logs()]).toHaveLength(logCount + 1);
-  expect(ofLogs(atStart)).toHaveLength(0); // what the one has is journaled again
+  expect(ofLogs(atStart)).toHaveLength(0); // The written log's tail is journaled instead.
 
   appendMany(again.directory.get(logId(logCount))!, 1);
   const atStop = syncsOf(afterKill);
   await again.directory.close();
-  expect(ofLogs(atStop)).toHaveLength(2); // the one segment and its name
+  expect(ofLogs(atStop)).toHaveLength(2); // These are one segment and its directory.
 });
 
-test("a log that is made again in the place of another one is in the next checkpoint", async () => {
+test("a log that replaces a deleted one is in the next checkpoint", async () => {
   const files = memoryFiles();
   const opened = await openOn(files, { limits });
   appendMany(await createLog(opened, logId(1)), 2);
@@ -57,14 +57,14 @@ test("the journal's sync does not wait for the writes to segments", async () => 
     for (const log of logs) appendMany(log, 1);
     return opened.directory.flush();
   };
-  await appendToAll(); // makes their files
+  await appendToAll(); // This creates the segment files.
   const kinds: string[] = [];
   files.onOperation = ({ kind }) => void kinds.push(kind);
   await appendToAll();
   expect(kinds).toEqual(["write", "sync", "write", "write"]);
 });
 
-test("recovery makes the folder of an empty log only where it is missing", async () => {
+test("recovery creates the directory of an empty log only if it is missing", async () => {
   const files = memoryFiles();
   const opened = await openOn(files, { limits });
   for (let i = 0; i < 3; i++) await createLog(opened, logId(i));
@@ -79,18 +79,18 @@ test("recovery makes the folder of an empty log only where it is missing", async
   expect(ofLogs(made)).toEqual([missing]);
 });
 
-test("folders of deleted logs are removed a few at a time, all before a stop ends", async () => {
+test("deleted logs are removed a few at a time, and all before the shutdown ends", async () => {
   const files = memoryFiles();
   const opened = await openOn(files, { limits });
   const ids = Array.from({ length: logCount }, (_, i) => logId(i));
   for (const id of ids) await createLog(opened, id);
-  let underWay = 0;
+  let inFlight = 0;
   let most = 0;
   files.onOperation = async ({ kind }) => {
     if (kind !== "remove") return;
-    most = Math.max(most, ++underWay);
+    most = Math.max(most, ++inFlight);
     await new Promise(setImmediate);
-    underWay -= 1;
+    inFlight -= 1;
   };
   const deletions = ids.map((id) => opened.directory.delete(id));
   while (opened.directory.logCount > 0) await opened.directory.flush();
@@ -100,7 +100,7 @@ test("folders of deleted logs are removed a few at a time, all before a stop end
   await Promise.all(deletions);
 });
 
-/** Files and folders of logs have a longer path than those of the directory. */
+/** Keeps only the paths that belong to a log. */
 function ofLogs(paths: readonly string[]): string[] {
   return paths.filter((path) => /^\/data\/[\w-]{22}-\d+/.test(path));
 }

@@ -5,17 +5,17 @@ import { filesContractTests, MemoryFiles } from "../src/testing.ts";
 
 async function emptyDirectory(): Promise<{ files: MemoryFiles; directory: string }> {
   const files = new MemoryFiles();
-  await files.makeDirectory("/exam");
-  return { files, directory: "/exam" };
+  await files.makeDirectory("/test");
+  return { files, directory: "/test" };
 }
 
-describe("MemoryFiles passes the exam of the port", () => {
+describe("MemoryFiles passes the contract tests", () => {
   test.each(filesContractTests(emptyDirectory))("$name", async ({ run }) => {
     await expect(run()).resolves.toBeUndefined();
   });
 });
 
-test("a file without an end is not read as a whole", async () => {
+test("readWhole rejects an endless file", async () => {
   const files = new MemoryFiles();
   const chunk = new Uint8Array(1 << 20);
   const endless = { read: async () => chunk, close: async () => undefined } as unknown as File;
@@ -24,7 +24,7 @@ test("a file without an end is not read as a whole", async () => {
 });
 
 describe("a power loss", () => {
-  const path = "/exam/file";
+  const path = "/test/file";
   const seeds = Array.from({ length: 150 }, (_, index) => index);
 
   test("keeps what was synced, and any subset of the other sectors", async () => {
@@ -46,7 +46,7 @@ describe("a power loss", () => {
     );
   });
 
-  test("does not vouch for what was written while the sync ran (B9)", async () => {
+  test("may lose what was written while a sync was running (B9)", async () => {
     const outcomes = new Set<number>();
     for (const seed of seeds) {
       const { files, directory } = await emptyDirectory();
@@ -63,25 +63,25 @@ describe("a power loss", () => {
     expect(outcomes).toEqual(new Set([1, 2]));
   });
 
-  test("may undo creation and renaming without a directory sync, never after one", async () => {
+  test("may undo a creation or rename, unless the directory was synced", async () => {
     const names = new Set<string>();
     for (const seed of seeds) {
       const { files, directory } = await emptyDirectory();
       await files.syncDirectory("/");
       await replaceFile(files, { directory, name: "kept", bytes: Uint8Array.of(1) });
-      await withFile(files, { path: "/exam/new", mode: "create" }, (file) => file.sync());
-      await files.rename({ from: "/exam/new", to: "/exam/renamed" });
+      await withFile(files, { path: "/test/new", mode: "create" }, (file) => file.sync());
+      await files.rename({ from: "/test/new", to: "/test/renamed" });
       names.add(files.losePower(new Prng(seed)).paths().join(" "));
     }
     expect([...names].toSorted()).toEqual([
-      "/exam/kept",
-      "/exam/kept /exam/new",
-      "/exam/kept /exam/new /exam/renamed",
-      "/exam/kept /exam/renamed",
+      "/test/kept",
+      "/test/kept /test/new",
+      "/test/kept /test/new /test/renamed",
+      "/test/kept /test/renamed",
     ]);
   });
 
-  test("ends nothing that was under way", async () => {
+  test("never completes an operation of the dead process", async () => {
     const { files } = await emptyDirectory();
     const file = await files.open(path, "create");
     const survivor = files.kill();
@@ -93,11 +93,11 @@ describe("a power loss", () => {
 });
 
 describe("a failed sync leaves bytes that look written and may be lost", () => {
-  /** A synced 1, over which a 2 was written whose sync failed. */
+  /** Syncs the byte 1, and overwrites it with a 2 whose sync fails. */
   async function afterFailure() {
     const { files, directory } = await emptyDirectory();
     await files.syncDirectory("/");
-    const file = await files.open("/exam/file", "create");
+    const file = await files.open("/test/file", "create");
     await file.write([Uint8Array.of(1)], 0);
     await file.sync();
     await files.syncDirectory(directory);
@@ -110,7 +110,7 @@ describe("a failed sync leaves bytes that look written and may be lost", () => {
     return { files, file };
   }
 
-  /** What a power loss leaves, by chance, on the disk that `act` returns. */
+  /** Returns the values that survive random power losses on the disk that `act` returns. */
   async function outcomes(
     act: (after: { files: MemoryFiles; file: File }) => Promise<MemoryFiles>,
   ): Promise<number[]> {
@@ -118,22 +118,22 @@ describe("a failed sync leaves bytes that look written and may be lost", () => {
     for (let seed = 0; seed < 20; seed++) {
       const disk = await act(await afterFailure());
       const survivor = disk.losePower(new Prng(seed));
-      found.add((await readWhole(survivor, "/exam/file"))[0] as number);
+      found.add((await readWhole(survivor, "/test/file"))[0] as number);
     }
     return [...found].toSorted((a, b) => a - b);
   }
 
-  test("which another sync does not bring back, though it succeeds (B37)", async () => {
+  test("even after another sync succeeds (B37)", async () => {
     expect(await outcomes(async ({ files }) => files)).toEqual([1, 2]);
     const syncAgain = ({ files, file }: { files: MemoryFiles; file: File }) =>
       file.sync().then(() => files);
     expect(await outcomes(syncAgain)).toEqual([1, 2]);
   });
 
-  test("also when another process syncs the file", async () => {
+  test("even after another process syncs the file", async () => {
     const syncAgain = async ({ files }: { files: MemoryFiles }) => {
       const next = files.kill();
-      await withFile(next, { path: "/exam/file", mode: "write" }, (file) => file.sync());
+      await withFile(next, { path: "/test/file", mode: "write" }, (file) => file.sync());
       return next;
     };
     expect(await outcomes(syncAgain)).toEqual([1, 2]);
@@ -149,14 +149,14 @@ describe("a failed sync leaves bytes that look written and may be lost", () => {
   });
 });
 
-test("what a killed process did not sync, a power loss may take from the next one", async () => {
+test("a power loss can lose what an earlier, killed process did not sync", async () => {
   const outcomes = new Set<string>();
   for (let seed = 0; seed < 20; seed++) {
     const { files, directory } = await emptyDirectory();
     await files.syncDirectory("/");
-    await withFile(files, { path: "/exam/file", mode: "create" }, (file) => file.sync());
+    await withFile(files, { path: "/test/file", mode: "create" }, (file) => file.sync());
     const next = files.kill();
-    expect(next.paths()).toEqual(["/exam/file"]);
+    expect(next.paths()).toEqual(["/test/file"]);
     if (seed % 2 === 0) await next.syncDirectory(directory);
     outcomes.add(`${seed % 2} ${next.losePower(new Prng(seed)).paths().length}`);
   }

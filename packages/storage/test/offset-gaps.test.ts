@@ -12,18 +12,18 @@ import {
   type Opened,
   openOn,
   readAll,
-  runAt,
+  recordSetAt,
 } from "./world.ts";
 
-// Compaction leaves offsets without a record, between two batches and inside of one. Whatever asks
-// for such an offset is given what comes next, and nothing takes one for a loss.
+// Compaction leaves offset gaps between batches and within them. A read at such an offset returns
+// the next batch, and neither recovery nor repair may treat a gap as data loss.
 
-/** A batch, and how many offsets nobody has before and inside of it. */
+/** A batch, with the sizes of the gaps before it and within it. */
 interface Sparse {
   readonly before: number;
   readonly records: number;
   readonly inside: number;
-  readonly beginsRun: boolean;
+  readonly beginsAppend: boolean;
   readonly beginsEpoch: boolean;
 }
 
@@ -31,7 +31,7 @@ const sparse: fc.Arbitrary<Sparse> = fc.record({
   before: fc.nat(9),
   records: fc.integer({ min: 1, max: 3 }),
   inside: fc.nat(9),
-  beginsRun: fc.boolean(),
+  beginsAppend: fc.boolean(),
   beginsEpoch: fc.boolean(),
 });
 const sparseLog = fc.array(sparse, { minLength: 1, maxLength: 30 });
@@ -51,29 +51,29 @@ async function filled(layout: readonly Sparse[]): Promise<Filled> {
   const world = await openOn(files);
   const log = await createLog(world, logId(0), settings);
   const batches: Uint8Array[] = [];
-  let run: Uint8Array[] = [];
+  let pending: Uint8Array[] = [];
   let epoch = 0;
   const append = (): void => {
-    const bytes = concatenated(run);
-    const last = run.at(-1);
+    const bytes = concatenated(pending);
+    const last = pending.at(-1);
     if (last === undefined) return;
     log.append({ bytes, baseOffset: log.logEnd, nextOffset: nextOffsetAt(last, 0) });
-    run = [];
+    pending = [];
   };
-  for (const { before, records, inside: holes, beginsRun, beginsEpoch } of layout) {
-    if (beginsRun) append();
+  for (const { before, records, inside: gapOffsets, beginsAppend, beginsEpoch } of layout) {
+    if (beginsAppend) append();
     if (beginsEpoch) epoch += 1;
-    const end = run.at(-1) === undefined ? log.logEnd : nextOffsetAt(run.at(-1)!, 0);
-    const batch = batchAt(end + before, { records, holes, epoch });
+    const end = pending.at(-1) === undefined ? log.logEnd : nextOffsetAt(pending.at(-1)!, 0);
+    const batch = batchAt(end + before, { records, gapOffsets, epoch });
     batches.push(batch);
-    run.push(batch);
+    pending.push(batch);
   }
   append();
   await world.directory.flush();
   return { files, world, log, batches };
 }
 
-/** The disk as a kill in this moment would leave it. */
+/** Returns the disk as a kill would leave it now. */
 function imageOf(files: MemoryFiles): MemoryFiles {
   return new MemoryFiles(files.image());
 }
@@ -84,18 +84,18 @@ async function opened(files: MemoryFiles): Promise<PartitionLog> {
   return directory.get(logId(0)) as PartitionLog;
 }
 
-/** The log in memory, after a clean end, and recovered after a kill. */
-async function wherever({ files, log }: Filled): Promise<readonly PartitionLog[]> {
+/** Returns the running log, a copy recovered after a kill, and a copy after a clean restart. */
+async function allCopies({ files, log }: Filled): Promise<readonly PartitionLog[]> {
   const recovered = await opened(imageOf(files));
   const copy = imageOf(files);
   await (await openOn(copy)).directory.close();
   return [log, recovered, await opened(copy)];
 }
 
-test("a read from any offset begins with the first batch that ends behind it", async () => {
+test("a read at any offset starts with the first batch that ends after it", async () => {
   const check = async (layout: readonly Sparse[]): Promise<void> => {
     const whole = await filled(layout);
-    for (const log of await wherever(whole)) {
+    for (const log of await allCopies(whole)) {
       expect(log.epochs.entries).toEqual(whole.log.epochs.entries);
       for (let offset = 0; offset < log.logEnd; offset++) {
         const { runs } = await log.read({ offset, bytesMax: 1, end: log.logEnd });
@@ -106,13 +106,13 @@ test("a read from any offset begins with the first batch that ends behind it", a
   await fc.assert(fc.asyncProperty(sparseLog, check), { numRuns: 60 });
 });
 
-// A replica that still has records of epoch 1 there has some that were never committed: the leader
-// of a log that was filled after a compaction must tell it to cut them (I20).
-test("offsets that nobody has belong to the later epoch", async () => {
+// A follower with records of epoch 1 in the gap has uncommitted records. A leader that copied the
+// compacted log must be able to tell it to truncate them (I20).
+test("an offset gap belongs to the later epoch", async () => {
   const files = new MemoryFiles();
   const world = await openOn(files);
   const log = await createLog(world, logId(0));
-  log.append(runAt(0, { epoch: 1 }));
+  log.append(recordSetAt(0, { epoch: 1 }));
   log.append({ bytes: batchAt(5, { epoch: 2 }), baseOffset: 1, nextOffset: 6 });
   await world.directory.flush();
   for (const { epochs, logEnd } of [log, await opened(imageOf(files))]) {
@@ -120,10 +120,10 @@ test("offsets that nobody has belong to the later epoch", async () => {
   }
 });
 
-test("a look-up by time finds each batch", async () => {
+test("a timestamp lookup finds each batch", async () => {
   const check = async (layout: readonly Sparse[]): Promise<void> => {
     const whole = await filled(layout);
-    for (const log of await wherever(whole)) {
+    for (const log of await allCopies(whole)) {
       for (const batch of whole.batches) {
         const offset = baseOffsetAt(batch, 0);
         const found = await log.offsetForTimestamp(1000 + offset);
@@ -134,14 +134,14 @@ test("a look-up by time finds each batch", async () => {
   await fc.assert(fc.asyncProperty(sparseLog, check), { numRuns: 20 });
 });
 
-test("a truncation leaves what ends at or before its offset; the log goes on there", async () => {
+test("a truncation keeps the batches that end at or before its offset", async () => {
   const check = async (layout: readonly Sparse[], share: number): Promise<void> => {
     const { files, world, log, batches } = await filled(layout);
     const offset = Math.floor(log.logEnd * share);
     const kept = batches.filter((batch) => nextOffsetAt(batch, 0) <= offset);
     await log.truncateTo(offset);
     expect(log.logEnd).toBe(kept.length === 0 ? 0 : nextOffsetAt(kept.at(-1)!, 0));
-    const next = runAt(log.logEnd, { epoch: 99 });
+    const next = recordSetAt(log.logEnd, { epoch: 99 });
     log.append(next);
     await world.directory.flush();
     for (const each of [log, await opened(imageOf(files))]) {
@@ -153,38 +153,40 @@ test("a truncation leaves what ends at or before its offset; the log goes on the
   await fc.assert(fc.asyncProperty(sparseLog, share, check), { numRuns: 100 });
 });
 
-test("a repair takes no hole for a loss", async () => {
+test("a repair does not report a gap as a loss", async () => {
   const check = async (layout: readonly Sparse[]): Promise<void> => {
     const { files, log, batches } = await filled(layout);
     const { directory } = await openOn(imageOf(files));
     const repaired = await directory.repair(logId(0));
     if (isFailure<{ report: RepairReport; quarantinePath: string }>(repaired)) throw new Error();
     expect(repaired.report).toMatchObject({ endOffset: log.logEnd, lostRanges: [] });
-    const mended = directory.get(logId(0)) as PartitionLog;
-    expect(await readAll(mended)).toEqual(concatenated(batches));
-    expect(mended.epochs.entries).toEqual(log.epochs.entries);
+    const repairedLog = directory.get(logId(0)) as PartitionLog;
+    expect(await readAll(repairedLog)).toEqual(concatenated(batches));
+    expect(repairedLog.epochs.entries).toEqual(log.epochs.entries);
   };
   await fc.assert(fc.asyncProperty(sparseLog, check), { numRuns: 40 });
 });
 
-test("a batch that rots in a log with holes is missing alone", async () => {
+test("a repair of a log with gaps loses only the corrupt batch", async () => {
   const check = async (layout: readonly Sparse[], pick: number): Promise<void> => {
     const { files, world, batches } = await filled(layout);
     await world.directory.close();
     const at = pick % batches.length;
-    const rotten = batches[at] as Uint8Array;
+    const corrupted = batches[at] as Uint8Array;
     const path = files
       .paths()
-      .find((each) => each.endsWith(".log") && indexIn(files.bytesOf(each), rotten) >= 0) as string;
+      .find(
+        (each) => each.endsWith(".log") && indexIn(files.bytesOf(each), corrupted) >= 0,
+      ) as string;
     const bytes = files.bytesOf(path).slice();
-    const position = indexIn(bytes, rotten);
-    bytes[position + batchSizeAt(rotten, 0) - 1]! ^= 1;
+    const position = indexIn(bytes, corrupted);
+    bytes[position + batchSizeAt(corrupted, 0) - 1]! ^= 1;
     files.plant(path, bytes);
     const { directory } = await openOn(files);
     const report = (await directory.previewRepair(logId(0))) as RepairReport;
     const from = at === 0 ? 0 : nextOffsetAt(batches[at - 1]!, 0);
     expect(report).toMatchObject({ keptBatches: batches.length - 1, lostRanges: [{ from }] });
-    expect(report.lostRanges[0]?.to).toBeGreaterThanOrEqual(nextOffsetAt(rotten, 0));
+    expect(report.lostRanges[0]?.to).toBeGreaterThanOrEqual(nextOffsetAt(corrupted, 0));
   };
   await fc.assert(fc.asyncProperty(sparseLog, fc.nat(), check), { numRuns: 40 });
 });

@@ -1,4 +1,4 @@
-import { crc32c, isFailure, Prng, utf8Decode, utf8Encode } from "@sordini/base";
+import { ByteWriter, crc32c, isFailure, Prng, utf8Decode, utf8Encode } from "@sordini/base";
 import { describe, expect, test } from "vitest";
 import {
   FileError,
@@ -20,7 +20,7 @@ import {
   openOn,
   portsWith,
   readAll,
-  runAt,
+  recordSetAt,
 } from "./world.ts";
 
 const meta = `${directory}/meta.properties`;
@@ -47,7 +47,7 @@ async function written(count: number): Promise<MemoryFiles> {
 }
 
 describe("meta.properties", () => {
-  test("is Kafka's, made once, and gives the directory its identity (I14)", async () => {
+  test("is written once in Kafka's format, and identifies the directory (I14)", async () => {
     const files = memoryFiles();
     const first = await openOn(files);
     const { directoryId } = first.directory;
@@ -60,7 +60,7 @@ describe("meta.properties", () => {
     expect(second.directory.directoryId).toBe(first.directory.directoryId);
   });
 
-  test("remembers the newest broker epoch (B25), through a power loss", async () => {
+  test("keeps the latest broker epoch across a power loss (B25)", async () => {
     const files = memoryFiles();
     const { directory: opened } = await openOn(files);
     expect(opened.brokerEpoch).toBe(0);
@@ -84,7 +84,7 @@ describe("meta.properties", () => {
     expect(opened.online).toBe(false);
   });
 
-  test("of another cluster or node refuses the directory, and lets go of its lock", async () => {
+  test("of another cluster or node fails the open and releases the lock", async () => {
     const files = await written(1);
     const other = await refusal(files, { clusterId: "another-cluster" });
     expect(other.error).toBe("INCONSISTENT_CLUSTER_ID");
@@ -95,7 +95,7 @@ describe("meta.properties", () => {
   });
 
   test.each(["", "version=2\n", "version=1\ncluster.id=x\nnode.id=one\ndirectory.id=y\n"])(
-    "damaged (%j) refuses the directory",
+    "that is invalid (%j) fails the open",
     async (text) => {
       const files = await written(1);
       files.plant(meta, utf8Encode(text));
@@ -103,24 +103,24 @@ describe("meta.properties", () => {
     },
   );
 
-  test("missing beside logs refuses the directory", async () => {
+  test("that is missing although there are logs fails the open", async () => {
     const files = await written(1);
     await files.remove(meta);
     expect((await refusal(files)).message).toContain("contains logs but no meta.properties");
   });
 });
 
-test("a locked directory is refused, and free after close", async () => {
+test("a locked directory cannot be opened until it is closed", async () => {
   const files = memoryFiles();
   const { directory: opened } = await openOn(files);
   expect((await refusal(files)).message).toContain("in use by this process");
   await opened.close();
   await openOn(files);
-  await opened.close(); // Must not let go of a lock that is another's by now.
+  await opened.close(); // This must not release the new owner's lock.
   expect((await refusal(files)).message).toContain("in use by this process");
 });
 
-test("after a clean shutdown nothing is scanned and all is there (I25)", async () => {
+test("after a clean shutdown, logs are complete without being scanned (I25)", async () => {
   const files = await written(40);
   const opened: string[] = [];
   files.onOperation = ({ kind, path }) => void (kind === "read" && opened.push(path));
@@ -142,21 +142,21 @@ test("a log created while its directory closes is there afterwards, or refused (
   expect(again.get(logId(0)) !== undefined).toBe(!isFailure(created));
 });
 
-test("a directory that is closed twice is closed once (I25)", async () => {
+test("a second close waits for the first one (I25)", async () => {
   const files = memoryFiles();
   const opened = await openOn(files);
   appendMany(await createLog(opened, logId(0)), 40);
   void opened.directory.close();
-  await opened.directory.close(); // For whoever asked, the process may end now.
+  await opened.directory.close(); // The process may exit as soon as either call has resolved.
   const again = await openOn(files.kill());
   expect(again.directory.wasCleanShutdown).toBe(true);
   expect(again.directory.corruptLogs()).toEqual([]);
   expect(again.directory.get(logId(0))?.logEnd).toBe(40);
 });
 
-// Found by simulation: a damaged replica was replaced while its broker stopped; the new log came
-// after the last checkpoint, whose clean-shutdown marker says that the journal need not be read.
-test("what comes while a directory is closed is kept, or refused (I13)", async () => {
+// The simulator found this when a corrupt replica was replaced during a shutdown. The new log was
+// journaled after the final checkpoint, whose marker makes the next start skip the journal.
+test("a log created at any point of a shutdown is either kept or refused (I13)", async () => {
   const outcomes = new Set<string>();
   for (let k = 1; k <= 12; k++) {
     const files = memoryFiles();
@@ -189,11 +189,11 @@ test("without the marker the shutdown was not clean", async () => {
   expect(again.directory.get(logId(0))?.logEnd).toBe(3);
 });
 
-describe("damage that a clean start can see", () => {
+describe("corruption that is found after a clean shutdown", () => {
   test.each([
     ["missing", (bytes: Uint8Array) => bytes.subarray(0, 0)],
     ["shorter", (bytes: Uint8Array) => bytes.subarray(0, -1)],
-  ])("a segment that is %s puts the log out of service (F16)", async (_, change) => {
+  ])("a segment that is %s takes the log offline (F16)", async (_, change) => {
     const files = await written(60);
     const path = files.paths().findLast((each) => each.endsWith(".log")) as string;
     files.plant(path, change(files.bytesOf(path)));
@@ -202,7 +202,7 @@ describe("damage that a clean start can see", () => {
     expect(opened.get(logId(0))).toBeUndefined();
   });
 
-  test("a damaged log stays so until it is deleted; then its id is free", async () => {
+  test("a log stays corrupt until it is deleted, and then its id can be reused", async () => {
     const files = await written(60);
     const path = files.paths().find((each) => each.endsWith(".log")) as string;
     files.plant(path, new Uint8Array(0));
@@ -216,13 +216,13 @@ describe("damage that a clean start can see", () => {
     expect(second.directory.corruptLogs()).toEqual([]);
     const log = await createLog(second, logId(0));
     expect(log).toMatchObject({ logStart: 0, logEnd: 0 });
-    log.append(runAt(0));
+    log.append(recordSetAt(0));
     await second.directory.close();
     const third = await openOn(files);
     expect(third.directory.get(logId(0))?.logEnd).toBe(1);
   });
 
-  test("without its checkpoint a directory vouches for no log", async () => {
+  test("a corrupt checkpoint marks every log as corrupt", async () => {
     const files = await written(3);
     files.plant(`${directory}/checkpoint`, utf8Encode("garbage"));
     const { directory: opened } = await openOn(files);
@@ -230,7 +230,17 @@ describe("damage that a clean start can see", () => {
   });
 });
 
-test("a segment file can be dumped for people", async () => {
+test("a checkpoint in an unsupported format fails the open and changes nothing", async () => {
+  const files = await written(3);
+  const writer = new ByteWriter().raw(utf8Encode("SRC9 from another version"));
+  files.plant(`${directory}/checkpoint`, writer.uint32(crc32c(writer.written)).written);
+  const contents = () => files.paths().map((path) => [path, files.bytesOf(path)]);
+  const before = contents();
+  expect((await refusal(files)).message).toContain("checkpoint has an unsupported format");
+  expect(contents()).toEqual(before);
+});
+
+test("dumpLogFile lists each batch, including a corrupt one", async () => {
   const files = await written(2);
   const path = files.paths().find((each) => each.endsWith(".log")) as string;
   const bytes = files.bytesOf(path).slice();
@@ -253,7 +263,7 @@ test("a segment file can be dumped for people", async () => {
   ]);
 });
 
-test("a topic id that is created anew never shows the deleted log (I46)", async () => {
+test("a recreated log never contains the deleted log's records (I46)", async () => {
   const files = memoryFiles();
   const opened = await openOn(files);
   appendMany(await createLog(opened, logId(0)), 5);
@@ -267,33 +277,36 @@ test("a topic id that is created anew never shows the deleted log (I46)", async 
   expect((await readAll(again ?? log)).length).toBeGreaterThan(0);
 });
 
-describe("a look at whether a directory can be opened", () => {
-  const look = (files: MemoryFiles, changes = {}) =>
+describe("checkLogDirectory", () => {
+  const check = (files: MemoryFiles, changes = {}) =>
     checkLogDirectory({ files, directory, clusterId, nodeId: 1, ...changes });
 
-  test("changes nothing, and says what an opening would say", async () => {
+  test("changes nothing, and returns the error that opening would", async () => {
     const files = await written(3);
     const changes: string[] = [];
     files.onOperation = ({ kind }) => {
       if (!["open", "close", "list", "read"].includes(kind)) changes.push(kind);
     };
-    expect(await look(files)).toBeNull();
-    expect(await look(memoryFiles())).toBeNull();
-    expect((await look(files, { nodeId: 2 }))?.message).toMatch(
+    expect(await check(files)).toBeNull();
+    expect(await check(memoryFiles())).toBeNull();
+    expect((await check(files, { nodeId: 2 }))?.message).toMatch(
       /belongs to node 1, this is node 2/,
     );
-    expect((await look(files, { clusterId: "other" }))?.error).toBe("INCONSISTENT_CLUSTER_ID");
+    expect((await check(files, { clusterId: "other" }))?.error).toBe("INCONSISTENT_CLUSTER_ID");
     expect(changes).toEqual([]);
   });
 
-  test.each(["checkpoint", "journal-0", "meta.properties"])("finds %s refused", async (name) => {
-    const files = await written(3);
-    files.onOperation = ({ kind, path }) => {
-      if (kind !== "open" || !path.endsWith(name)) return;
-      throw new FileError("EACCES", `${path}: permission denied`);
-    };
-    expect((await look(files))?.message).toMatch(/^Cannot open \/data: .*read and write access/);
-  });
+  test.each(["checkpoint", "journal-0", "meta.properties"])(
+    "detects an inaccessible %s",
+    async (name) => {
+      const files = await written(3);
+      files.onOperation = ({ kind, path }) => {
+        if (kind !== "open" || !path.endsWith(name)) return;
+        throw new FileError("EACCES", `${path}: permission denied`);
+      };
+      expect((await check(files))?.message).toMatch(/^Cannot open \/data: .*read and write access/);
+    },
+  );
 });
 
 describe("a directory that lost its checkpoint", () => {
@@ -303,7 +316,7 @@ describe("a directory that lost its checkpoint", () => {
     return files;
   }
 
-  test("knows for ever that there may have been more than is there", async () => {
+  test("remembers across restarts that logs may be missing", async () => {
     const files = await lost();
     expect((await openOn(await written(1))).directory.inventoryLoss).toBeNull();
     for (const opened of [await openOn(files), await openOn(files.kill())]) {
@@ -311,7 +324,7 @@ describe("a directory that lost its checkpoint", () => {
     }
   });
 
-  test("a log that is said to be missing is damaged, and there is nothing to repair", async () => {
+  test("a log that is marked missing is corrupt, and cannot be repaired", async () => {
     const files = await lost();
     const { directory: opened } = await openOn(files);
     expect(await opened.markMissing(logId(7))).toBeNull();

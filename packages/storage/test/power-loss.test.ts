@@ -7,10 +7,10 @@ import { MemoryFiles } from "../src/testing.ts";
 const names = ["a", "b", "c"];
 const sizeMax = 1_600;
 
-/** All that one file ever was, for what a device may make of it. */
-class Ghost {
+/** Every version of one file, from which the test derives what a power loss may leave. */
+class FileHistory {
   readonly versions: Uint8Array[] = [new Uint8Array()];
-  /** The newest version that a completed sync vouches for. */
+  /** The index of the latest version that a completed sync covers. */
   durable = 0;
 
   get newest(): Uint8Array {
@@ -24,7 +24,7 @@ class Ghost {
     this.versions.push(next);
   }
 
-  /** Each byte, and the length, is of some version since the last sync. */
+  /** Returns true if the length and each byte come from some version since the last sync. */
   mayBe(bytes: Uint8Array): boolean {
     const since = this.versions.slice(this.durable);
     if (!since.some(({ length }) => length === bytes.length)) return false;
@@ -32,16 +32,16 @@ class Ghost {
   }
 }
 
-type Entries = ReadonlyMap<string, Ghost>;
+type Entries = ReadonlyMap<string, FileHistory>;
 
-/** Random work in one directory, and what a power loss may leave of it. */
-class Work {
+/** Runs random operations in one directory, and tracks the states that a power loss may leave. */
+class Workload {
   readonly files = new MemoryFiles();
   readonly #rng: Prng;
-  readonly #opened: { readonly file: File; readonly ghost: Ghost }[] = [];
-  /** The directory as it was synced, and after each change since. */
+  readonly #opened: { readonly file: File; readonly history: FileHistory }[] = [];
+  /** The directory's entries at its last sync, and after each later change. */
   #states: Entries[] = [new Map()];
-  /** Ends of syncs that are under way, in no order. */
+  /** The callbacks that complete the syncs in flight, in any order. */
   readonly #syncs: (() => void)[] = [];
 
   constructor(seed: number) {
@@ -79,36 +79,36 @@ class Work {
       }
     }
     if (opened === undefined) return;
-    const { file, ghost } = opened;
+    const { file, history } = opened;
     const at = this.#below(sizeMax);
     const dice = this.#below(8);
     if (dice < 2) this.#sync(opened);
     else if (dice < 4) {
       await file.truncate(at);
-      ghost.change(at);
+      history.change(at);
     } else {
       const bytes = new Uint8Array(1 + this.#below(700)).fill(1 + (step % 255));
       await file.write([bytes], at);
-      const sizeBytes = Math.max(ghost.newest.length, at + bytes.length);
-      ghost.change(sizeBytes, (next) => next.set(bytes, at));
+      const sizeBytes = Math.max(history.newest.length, at + bytes.length);
+      history.change(sizeBytes, (next) => next.set(bytes, at));
     }
   }
 
   async #create(): Promise<void> {
     const name = this.#name();
     if (this.#entries.has(name)) return;
-    const ghost = new Ghost();
-    this.#opened.push({ file: await this.files.open(`/files/${name}`, "create"), ghost });
-    this.#change((entries) => entries.set(name, ghost));
+    const history = new FileHistory();
+    this.#opened.push({ file: await this.files.open(`/files/${name}`, "create"), history });
+    this.#change((entries) => entries.set(name, history));
   }
 
-  /** A device may have the new name before the old one is gone. */
+  /** The new name may become durable before the old one is removed. */
   async #rename(): Promise<void> {
     const [from, to] = [this.#name(), this.#name()];
-    const ghost = this.#entries.get(from);
-    if (ghost === undefined || from === to) return;
+    const history = this.#entries.get(from);
+    if (history === undefined || from === to) return;
     await this.files.rename({ from: `/files/${from}`, to: `/files/${to}` });
-    this.#change((entries) => entries.set(to, ghost));
+    this.#change((entries) => entries.set(to, history));
     this.#change((entries) => entries.delete(from));
   }
 
@@ -118,15 +118,15 @@ class Work {
     this.#change((entries) => entries.delete(name));
   }
 
-  /** It vouches for what is written now, once it ends: other syncs may overtake it. */
-  #sync({ file, ghost }: { readonly file: File; readonly ghost: Ghost }): void {
-    const version = ghost.versions.length - 1;
+  /** Starts a sync that covers the current version. Later syncs may complete before it. */
+  #sync({ file, history }: { readonly file: File; readonly history: FileHistory }): void {
+    const version = history.versions.length - 1;
     void file.sync().then(() => {
-      ghost.durable = Math.max(ghost.durable, version);
+      history.durable = Math.max(history.durable, version);
     });
   }
 
-  async mustExplain(survivor: MemoryFiles): Promise<void> {
+  async assertPossible(survivor: MemoryFiles): Promise<void> {
     const found = new Map<string, Uint8Array>();
     for (const path of survivor.paths()) {
       found.set(path.slice("/files/".length), await readWhole(survivor, path));
@@ -134,9 +134,9 @@ class Work {
     const isPossible = this.#states.some(
       (state) =>
         state.size === found.size &&
-        [...state].every(([name, ghost]) => {
+        [...state].every(([name, history]) => {
           const bytes = found.get(name);
-          return bytes !== undefined && ghost.mayBe(bytes);
+          return bytes !== undefined && history.mayBe(bytes);
         }),
     );
     const sizes = [...found].map(([name, bytes]) => `${name}:${bytes.length}`);
@@ -147,7 +147,7 @@ class Work {
     return this.#states.at(-1) as Entries;
   }
 
-  #change(edit: (entries: Map<string, Ghost>) => void): void {
+  #change(edit: (entries: Map<string, FileHistory>) => void): void {
     const next = new Map(this.#entries);
     edit(next);
     this.#states.push(next);
@@ -162,12 +162,12 @@ class Work {
   }
 }
 
-test("a power loss keeps what was synced, and makes nothing up", async () => {
+test("a power loss keeps all synced data and invents none", async () => {
   await assert(
     asyncProperty(nat(), integer({ min: 1, max: 60 }), async (seed, steps) => {
-      const work = new Work(seed);
-      await work.run(steps);
-      await work.mustExplain(work.files.losePower(new Prng(seed)));
+      const workload = new Workload(seed);
+      await workload.run(steps);
+      await workload.assertPossible(workload.files.losePower(new Prng(seed)));
     }),
     { seed: 4, numRuns: 750 * inject("runsFactor") },
   );

@@ -3,7 +3,7 @@ import { type RetainedSegment, retentionStart } from "../src/log/retention.ts";
 
 const keepAll = { retentionMs: -1, retentionBytes: -1 };
 
-/** Ten records and 100 bytes each; `at`: the segment's only time. */
+/** Returns a segment of ten records and 100 bytes. `at` overrides its fields. */
 const segment = (index: number, at: Partial<RetainedSegment> = {}): RetainedSegment => ({
   baseOffset: 10 * index,
   sizeBytes: 100,
@@ -16,7 +16,7 @@ const three = [segment(0), segment(1), segment(2)];
 const limits = { config: keepAll, logEnd: 30, end: 30, nowMs: 10_000 };
 
 describe("retention", () => {
-  test("keeps everything unless it is told otherwise", () => {
+  test("keeps everything if there are no limits", () => {
     expect(retentionStart(three, limits)).toBe(0);
   });
 
@@ -26,7 +26,7 @@ describe("retention", () => {
     [8999, 20],
     [7999, 30],
     [0, 30],
-  ])("older than %i ms: the log starts at %i", (retentionMs, start) => {
+  ])("with retention.ms=%i the log starts at %i", (retentionMs, start) => {
     expect(retentionStart(three, { ...limits, config: { ...keepAll, retentionMs } })).toBe(start);
   });
 
@@ -36,19 +36,19 @@ describe("retention", () => {
     [200, 10],
     [99, 20],
     [0, 30],
-  ])("%i bytes are kept at least: the log starts at %i", (retentionBytes, start) => {
+  ])("with retention.bytes=%i the log starts at %i", (retentionBytes, start) => {
     const config = { ...keepAll, retentionBytes };
     expect(retentionStart(three, { ...limits, config })).toBe(start);
   });
 
   const old = { ...limits, config: { ...keepAll, retentionMs: 0 } };
 
-  test("nothing above the end goes", () => {
+  test("deletes nothing at or above the end", () => {
     expect(retentionStart(three, { ...old, end: 29 })).toBe(20);
     expect(retentionStart(three, { ...old, end: 9 })).toBe(0);
   });
 
-  test("a young segment keeps those behind it", () => {
+  test("stops at the first segment that has not expired", () => {
     const young = [segment(0), segment(1, { maxTimestamp: 10_000 }), segment(2)];
     expect(retentionStart(young, old)).toBe(10);
   });
@@ -58,10 +58,11 @@ describe("retention", () => {
     expect(retentionStart([segment(0, { sizeBytes: 0 })], { ...old, logEnd: 0 })).toBe(0);
   });
 
-  test("without timestamps, the time of the last append counts", () => {
+  test("uses the time of the last append for records without timestamps", () => {
     const config = { ...keepAll, retentionMs: 5000 };
     const untimed = [
-      segment(0, { maxTimestamp: -1, createdMs: 0, appendedMs: 9999 }), // full when the next began
+      // It was full when the next one began.
+      segment(0, { maxTimestamp: -1, createdMs: 0, appendedMs: 9999 }),
       segment(1, { maxTimestamp: -1, createdMs: 4999, appendedMs: 5001 }),
     ];
     expect(retentionStart(untimed, { ...limits, logEnd: 20, config })).toBe(10);

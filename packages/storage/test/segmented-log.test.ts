@@ -12,7 +12,7 @@ import {
   type Opened,
   openOn,
   readAll,
-  runAt,
+  recordSetAt,
   TestClock,
 } from "./world.ts";
 
@@ -25,12 +25,12 @@ async function opened(
   return { world, log: await createLog(world, logId(0), settings), files };
 }
 
-function isNow(result: ReadResult | Promise<ReadResult>): result is ReadResult {
+function isSynchronous(result: ReadResult | Promise<ReadResult>): result is ReadResult {
   return !(result instanceof Promise);
 }
 
-describe("append and its three ends", () => {
-  test("queued, written, durable; each is reported", async () => {
+describe("appending", () => {
+  test("reports progress when batches are written, and again when they are durable", async () => {
     const { world, log } = await opened();
     const reports: string[] = [];
     world.onProgress = () => reports.push(`written ${log.writtenEnd} durable ${log.durableEnd}`);
@@ -41,9 +41,9 @@ describe("append and its three ends", () => {
     expect(world.directory.queuedBytes).toBe(0);
   });
 
-  test("page-cache: durable when written, and no byte in the journal", async () => {
+  test("in page-cache mode, batches are durable when written and bypass the journal", async () => {
     const { world, log, files } = await opened({ durability: "page-cache" });
-    appendMany(log, 1); // the first batch of an epoch is synced
+    appendMany(log, 1); // The first batch of an epoch is synced.
     await world.directory.flush();
     const before = files.bytesOf("/data/journal-0").length;
     const reports: string[] = [];
@@ -54,26 +54,26 @@ describe("append and its three ends", () => {
     expect(files.bytesOf("/data/journal-0").length).toBe(before);
   });
 
-  test("out of order, or not in one piece, is a bug of the caller", async () => {
+  test("inconsistent offsets fail an assertion", async () => {
     const { log } = await opened();
-    expect(() => log.append(runAt(1))).toThrow("append at 1, log end 0");
-    expect(() => log.append({ ...runAt(0), nextOffset: 2 })).toThrow(
+    expect(() => log.append(recordSetAt(1))).toThrow("append at 1, log end 0");
+    expect(() => log.append({ ...recordSetAt(0), nextOffset: 2 })).toThrow(
       "the record set ends at 1, not 2",
     );
-    expect(() => log.append({ ...runAt(0), bytes: batchAt(5) })).toThrow("ends at 6, not 1");
+    expect(() => log.append({ ...recordSetAt(0), bytes: batchAt(5) })).toThrow("ends at 6, not 1");
     const bytes = concatenated([batchAt(1), batchAt(0)]);
     const backwards = { bytes, baseOffset: 0, nextOffset: 1 };
     expect(() => log.append(backwards)).toThrow("offset 0 after one that ends at 2");
   });
 
-  // A follower that led epoch 6, wrote nothing, and then follows the leader of epoch 7, which still
-  // has records of epoch 5 that this one had not got.
-  test("an epoch that wrote nothing gives way to an older batch, also when reopened", async () => {
+  // The replica led epoch 6 and wrote nothing. It then follows the leader of epoch 7, which has
+  // records of epoch 5 that it lacks.
+  test("a batch of an older epoch replaces an empty epoch, also after a restart", async () => {
     const { world, log, files } = await opened();
-    log.append(runAt(0, { epoch: 5 }));
+    log.append(recordSetAt(0, { epoch: 5 }));
     log.beginEpoch(6);
-    log.append(runAt(1, { epoch: 5 }));
-    log.append(runAt(2, { epoch: 7 }));
+    log.append(recordSetAt(1, { epoch: 5 }));
+    log.append(recordSetAt(2, { epoch: 7 }));
     const history = [
       { epoch: 5, start: 0 },
       { epoch: 7, start: 2 },
@@ -84,7 +84,7 @@ describe("append and its three ends", () => {
     expect(again.directory.get(logId(0))?.epochs.entries).toEqual(history);
   });
 
-  test("epochs follow the batches, and one that wrote nothing is kept (B29)", async () => {
+  test("the epoch history follows the batches, and keeps an empty epoch (B29)", async () => {
     const { world, log, files } = await opened();
     appendMany(log, 2, { epoch: 1 });
     appendMany(log, 2, { epoch: 4 });
@@ -102,15 +102,15 @@ describe("append and its three ends", () => {
 });
 
 describe("reading", () => {
-  test("an index lookup is a linear scan: every offset, every bound, tail and disk", async () => {
+  test("returns what a linear scan would, at every offset, from memory and from disk", async () => {
     const { world, log, files } = await opened({ segmentBytesMax: 3000, indexIntervalBytes: 300 });
     const batches: { base: number; next: number; bytes: Uint8Array }[] = [];
     for (let i = 0; i < 90; i++) {
       const records = 1 + (i % 3);
       const base = log.logEnd;
-      const run = runAt(base, { records, valueBytes: (i * 37) % 150 });
-      batches.push({ base, next: base + records, bytes: run.bytes });
-      log.append(run);
+      const recordSet = recordSetAt(base, { records, valueBytes: (i * 37) % 150 });
+      batches.push({ base, next: base + records, bytes: recordSet.bytes });
+      log.append(recordSet);
     }
     await world.directory.flush();
     const kinds = new Set<boolean>();
@@ -121,7 +121,7 @@ describe("reading", () => {
         const end = Math.min(each.logEnd, offset + 1 + ((offset * 7) % 40));
         const bytesMax = (offset * 131) % 2500;
         const result = each.read({ offset, bytesMax, end });
-        kinds.add(isNow(result));
+        kinds.add(isSynchronous(result));
         const { runs, sizeBytes, nextOffset } = await result;
         const first = batches.findIndex(({ next }) => next > offset);
         const last = batches.findIndex(({ next }) => next === nextOffset);
@@ -136,7 +136,7 @@ describe("reading", () => {
     expect(kinds).toEqual(new Set([true, false]));
   });
 
-  test("of a batch that is larger than a read no more is read again than itself", async () => {
+  test("a batch that exceeds the first read is read again with its exact size", async () => {
     const files = memoryFiles();
     const lengths: number[] = [];
     const open = files.open.bind(files);
@@ -155,41 +155,41 @@ describe("reading", () => {
     await world.directory.flush();
     const { nextOffset, sizeBytes } = await log.read({ offset: 0, bytesMax: 1000, end: 8 });
     expect(nextOffset).toBe(1);
-    expect(lengths).toEqual([64 * 1024, sizeBytes + 8]); // with the next one's offset
+    expect(lengths).toEqual([64 * 1024, sizeBytes + 8]); // The 8 bytes are the next base offset.
   });
 
-  test("what is queued is read at once, without a copy", async () => {
+  test("queued batches are returned synchronously and without a copy", async () => {
     const { log } = await opened();
-    const run = runAt(0);
-    log.append(run);
+    const recordSet = recordSetAt(0);
+    log.append(recordSet);
     const result = log.read({ offset: 0, bytesMax: 1000, end: 1 });
-    expect(isNow(result) && result.runs[0]).toBe(run.bytes);
+    expect(isSynchronous(result) && result.runs[0]).toBe(recordSet.bytes);
   });
 
-  test("the tail keeps to its budget, but never drops what is not yet written", async () => {
+  test("the tail cache keeps to its budget, but never evicts unwritten batches", async () => {
     const { world, log } = await opened();
-    appendMany(log, 100); // far beyond the 2 KiB of the tail
-    expect(isNow(log.read({ offset: 0, bytesMax: 1, end: 100 }))).toBe(true);
+    appendMany(log, 100); // This far exceeds the tail cache's 2 KiB.
+    expect(isSynchronous(log.read({ offset: 0, bytesMax: 1, end: 100 }))).toBe(true);
     await world.directory.flush();
-    expect(isNow(log.read({ offset: 0, bytesMax: 1, end: 100 }))).toBe(false);
-    expect(isNow(log.read({ offset: 99, bytesMax: 1, end: 100 }))).toBe(true);
+    expect(isSynchronous(log.read({ offset: 0, bytesMax: 1, end: 100 }))).toBe(false);
+    expect(isSynchronous(log.read({ offset: 99, bytesMax: 1, end: 100 }))).toBe(true);
   });
 
-  test("a small view of a large buffer is copied, so that it does not pin it", async () => {
+  test("a small view is copied, so that it does not keep its large buffer alive", async () => {
     const { log } = await opened();
     const large = new Uint8Array(100_000);
-    const run = runAt(0);
-    large.set(run.bytes, 5000);
-    log.append({ ...run, bytes: large.subarray(5000, 5000 + run.bytes.length) });
+    const recordSet = recordSetAt(0);
+    large.set(recordSet.bytes, 5000);
+    log.append({ ...recordSet, bytes: large.subarray(5000, 5000 + recordSet.bytes.length) });
     const result = await log.read({ offset: 0, bytesMax: 1000, end: 1 });
-    expect(result.runs).toEqual([run.bytes]);
+    expect(result.runs).toEqual([recordSet.bytes]);
     expect(result.runs[0]?.buffer).not.toBe(large.buffer);
   });
 
-  test("by time: the earliest record at or after it", async () => {
+  test("a timestamp lookup returns the first record at or after the timestamp", async () => {
     const { world, log } = await opened({ segmentBytesMax: 1000 });
     for (let i = 0; i < 30; i++) {
-      log.append(runAt(log.logEnd, { records: 3, timestamp: 1000 + 10 * i }));
+      log.append(recordSetAt(log.logEnd, { records: 3, timestamp: 1000 + 10 * i }));
     }
     await world.directory.flush();
     expect(await log.offsetForTimestamp(0)).toEqual({ offset: 0, timestampMs: 1000 });
@@ -200,7 +200,7 @@ describe("reading", () => {
 });
 
 describe("removing", () => {
-  test("a directory is closed when the cutting of its logs is done", async () => {
+  test("closing a directory waits for a running truncation", async () => {
     const { world, log, files } = await opened({ segmentBytesMax: 1500 });
     appendMany(log, 30);
     await world.directory.flush();
@@ -214,7 +214,7 @@ describe("removing", () => {
     const truncating = log.truncateTo(3);
     await isRemoving;
     const closing = world.directory.close();
-    for (let turn = 0; turn < 50; turn++) await new Promise((resolve) => setImmediate(resolve));
+    for (let tick = 0; tick < 50; tick++) await new Promise((resolve) => setImmediate(resolve));
     remove();
     await closing;
     await truncating;
@@ -222,7 +222,7 @@ describe("removing", () => {
     const again = await openOn(files);
     const found = again.directory.get(logId(0)) as PartitionLog;
     expect([again.directory.wasCleanShutdown, found.logEnd]).toEqual([true, 3]);
-    found.append(runAt(3, { epoch: 1 }));
+    found.append(recordSetAt(3, { epoch: 1 }));
     await again.directory.flush();
     const bytes = [0, 1, 2].map((offset) => batchAt(offset));
     const all = Buffer.concat([...bytes, batchAt(3, { epoch: 1 })]);
@@ -233,14 +233,14 @@ describe("removing", () => {
     const { world, log, files } = await opened({ segmentBytesMax: 1 << 20 });
     appendMany(log, 40, { valueBytes: 1000 });
     await world.directory.flush();
-    const { promise: isCutting, resolve: cutting } = Promise.withResolvers<void>();
-    files.onOperation = ({ kind }) => (kind === "read" ? isCutting : undefined);
+    const { promise: mayRead, resolve: allowReads } = Promise.withResolvers<void>();
+    files.onOperation = ({ kind }) => (kind === "read" ? mayRead : undefined);
     const offsets = Array.from({ length: 30 }, (_, offset) => offset);
     const overtaken = offsets.map(async (offset) => log.read({ offset, bytesMax: 1, end: 40 }));
-    await new Promise(setImmediate); // by then they have asked the disk
+    await new Promise(setImmediate); // This lets the reads reach the disk.
     const truncating = log.truncateTo(1);
     await new Promise(setImmediate);
-    cutting();
+    allowReads();
     await Promise.all([...overtaken, truncating]);
     files.onOperation = undefined;
     appendMany(log, 80, { epoch: 1, valueBytes: 1 });
@@ -251,7 +251,7 @@ describe("removing", () => {
     }
   });
 
-  test("where reads ended before a truncation leads no later one astray", async () => {
+  test("read positions from before a truncation are not reused", async () => {
     const { world, log } = await opened({ segmentBytesMax: 1 << 20 });
     appendMany(log, 40, { valueBytes: 1000 });
     await world.directory.flush();
@@ -266,14 +266,14 @@ describe("removing", () => {
     }
   });
 
-  test("truncation takes whole batches, and holds back appends", async () => {
+  test("a truncation removes whole batches, and forbids appends while it runs", async () => {
     const { world, log, files } = await opened({ segmentBytesMax: 800 });
-    for (let i = 0; i < 10; i++) log.append(runAt(log.logEnd, { records: 3 }));
+    for (let i = 0; i < 10; i++) log.append(recordSetAt(log.logEnd, { records: 3 }));
     const truncating = log.truncateTo(13);
-    expect(() => log.append(runAt(30))).toThrow("being truncated");
+    expect(() => log.append(recordSetAt(30))).toThrow("being truncated");
     await truncating;
     expect([log.logEnd, log.writtenEnd, log.durableEnd]).toEqual([12, 12, 12]);
-    log.append(runAt(12, { epoch: 2 }));
+    log.append(recordSetAt(12, { epoch: 2 }));
     await world.directory.flush();
     const expected = await readAll(log);
     const again = (await openOn(files.kill())).directory.get(logId(0)) as PartitionLog;
@@ -287,28 +287,28 @@ describe("removing", () => {
   test.each([
     [5, 20],
     [1, 7],
-  ])("a cut at %i behind a start that rises to %i leaves nothing (I43)", async (cut, start) => {
+  ])("truncating to %i while the start rises to %i empties the log (I43)", async (end, start) => {
     const { world, log, files } = await opened({ segmentBytesMax: 800 });
     appendMany(log, 30);
     await world.directory.flush();
     const raising = log.raiseLogStart(start);
-    await log.truncateTo(cut);
+    await log.truncateTo(end);
     await raising;
     expect(log).toMatchObject({ logStart: start, logEnd: start, durableEnd: start });
-    log.append(runAt(start, { epoch: 1 }));
+    log.append(recordSetAt(start, { epoch: 1 }));
     await world.directory.flush();
     const again = (await openOn(files.kill())).directory.get(logId(0)) as PartitionLog;
     expect(await readAll(again)).toEqual(batchAt(start, { epoch: 1 }));
   });
 
-  test("of two truncations in a row the lower one counts", async () => {
+  test("the lower of two concurrent truncations wins", async () => {
     const { log } = await opened();
     appendMany(log, 30);
     await Promise.all([log.truncateTo(5), log.truncateTo(9)]);
     expect(log).toMatchObject({ logEnd: 5, online: true });
   });
 
-  test("a follower that fell behind starts over at the leader's start", async () => {
+  test("a follower that fell behind restarts at the leader's log start", async () => {
     const { world, log } = await opened();
     appendMany(log, 10);
     await log.truncateFullyAndStartAt(1000);
@@ -318,7 +318,7 @@ describe("removing", () => {
     expect(log.durableEnd).toBe(1002);
   });
 
-  test("retention takes whole segments below the high watermark (I43)", async () => {
+  test("retention deletes whole segments below the high watermark (I43)", async () => {
     const clock = new TestClock();
     const { log, world } = await opened({ segmentBytesMax: 1000, retentionBytes: 2500 }, clock);
     appendMany(log, 60, { timestamp: clock.nowMs });
@@ -333,7 +333,7 @@ describe("removing", () => {
     expect((await readAll(log)).length).toBe(log.sizeBytes);
   });
 
-  test("what is too old goes to the last record, and the log goes on behind it", async () => {
+  test("retention can expire the active segment, and appends then continue", async () => {
     const clock = new TestClock();
     const { log, world, files } = await opened({ retentionMs: 1000 }, clock);
     appendMany(log, 5, { timestamp: clock.nowMs });
@@ -342,7 +342,7 @@ describe("removing", () => {
     await log.raiseLogStart(log.sealExpired(5));
     expect(log.logStart).toBe(0);
     clock.nowMs += 1;
-    await log.raiseLogStart(log.sealExpired(4)); // one is not committed yet
+    await log.raiseLogStart(log.sealExpired(4)); // One record is not committed yet.
     expect(log.logStart).toBe(0);
     await log.raiseLogStart(log.sealExpired(5));
     await log.raiseLogStart(log.sealExpired(5));

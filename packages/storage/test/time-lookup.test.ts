@@ -7,33 +7,33 @@ import {
 } from "@sordini/records";
 import { describe, expect, test } from "vitest";
 import type { PartitionLog, RecordInspector } from "../src/index.ts";
-import { createLog, logId, memoryFiles, openOn, portsWith, runAt } from "./world.ts";
+import { createLog, logId, memoryFiles, openOn, portsWith, recordSetAt } from "./world.ts";
 
 interface Watched {
   readonly log: PartitionLog;
-  /** What was asked of the inspector. */
-  readonly questions: RecordsQuery[];
+  /** The queries that the inspector received. */
+  readonly queries: RecordsQuery[];
 }
 
-/** Batches of three records, ten milliseconds apart, in several segments. */
+/** Returns a log of ten three-record batches, 10 ms apart, in several segments. */
 async function tenBatches(change?: (bytes: Uint8Array, index: number) => void): Promise<Watched> {
-  const questions: RecordsQuery[] = [];
+  const queries: RecordsQuery[] = [];
   const inspector: RecordInspector = {
-    inspect: (batch, question) => {
-      questions.push(question);
-      return inspectRecords(batch, question, noDecompression);
+    inspect: (batch, query) => {
+      queries.push(query);
+      return inspectRecords(batch, query, noDecompression);
     },
   };
   const files = memoryFiles();
   const world = await openOn(files, { ports: { ...portsWith(files), inspector } });
   const log = await createLog(world, logId(0), { segmentBytesMax: 800 });
   for (let i = 0; i < 10; i++) {
-    const run = runAt(log.logEnd, { records: 3, timestamp: 1000 + 10 * i });
-    change?.(run.bytes, i);
-    log.append(run);
+    const recordSet = recordSetAt(log.logEnd, { records: 3, timestamp: 1000 + 10 * i });
+    change?.(recordSet.bytes, i);
+    log.append(recordSet);
   }
   await world.directory.flush();
-  return { log, questions };
+  return { log, queries };
 }
 
 function setMaxTimestamp(bytes: Uint8Array, timestampMs: number): void {
@@ -41,47 +41,47 @@ function setMaxTimestamp(bytes: Uint8Array, timestampMs: number): void {
 }
 
 describe("the largest timestamp", () => {
-  test("is found by headers, and one batch is looked into", async () => {
-    const { log, questions } = await tenBatches();
+  test("is found from the headers, and only one batch is inspected", async () => {
+    const { log, queries } = await tenBatches();
     const found = await log.offsetOfLargestTimestamp({ end: 30 });
     expect(found).toEqual({ offset: 29, timestampMs: 1092 });
-    expect(questions).toHaveLength(1);
+    expect(queries).toHaveLength(1);
   });
 
-  test.each([0, 3, 6, 15, 27])("of what lies below %i", async (end) => {
-    const { log, questions } = await tenBatches();
+  test.each([0, 3, 6, 15, 27])("below offset %i", async (end) => {
+    const { log, queries } = await tenBatches();
     const last = { offset: end - 1, timestampMs: 1000 + 10 * (end / 3 - 1) + 2 };
     expect(await log.offsetOfLargestTimestamp({ end })).toEqual(end === 0 ? null : last);
-    expect(questions.length).toBeLessThanOrEqual(1);
+    expect(queries.length).toBeLessThanOrEqual(1);
   });
 
-  test("need not be the newest", async () => {
+  test("need not be in the last batch", async () => {
     const { log } = await tenBatches((bytes, i) => {
       if (i === 4) setMaxTimestamp(bytes, 1900);
     });
-    // The header promises what its records do not hold: its batch is the answer.
+    // No record has the header's timestamp, so the result is the start of the batch.
     const found = await log.offsetOfLargestTimestamp({ end: 30 });
     expect(found).toEqual({ offset: 12, timestampMs: 1900 });
   });
 });
 
-describe("by time", () => {
-  test("one batch is looked into, however many there are", async () => {
-    const { log, questions } = await tenBatches();
+describe("a timestamp lookup", () => {
+  test("inspects only one batch", async () => {
+    const { log, queries } = await tenBatches();
     expect(await log.offsetForTimestamp(1071)).toEqual({ offset: 22, timestampMs: 1071 });
-    expect(questions).toHaveLength(1);
+    expect(queries).toHaveLength(1);
   });
 
-  test("nothing at or above the end", async () => {
+  test("returns nothing at or above the end", async () => {
     const { log } = await tenBatches();
     expect(await log.offsetForTimestamp(1090, { end: 27 })).toBeNull();
     expect(await log.offsetForTimestamp(1080, { end: 27 })).toMatchObject({ offset: 24 });
   });
 
-  test("of a batch that cannot be read its header is the answer, others are as ever", async () => {
+  test("falls back to the header of an unreadable batch, without affecting others", async () => {
     const { log } = await tenBatches((bytes, i) => {
-      if (i === 4) bytes[attributesAtByte + 1] = 1; // says that it is gzip, and is not
-      if (i === 6) bytes[attributesAtByte + 1] = 7; // a codec that there is not
+      if (i === 4) bytes[attributesAtByte + 1] = 1; // The header wrongly declares gzip.
+      if (i === 6) bytes[attributesAtByte + 1] = 7; // This codec does not exist.
     });
     expect(await log.offsetForTimestamp(1041)).toEqual({ offset: 12, timestampMs: 1042 });
     expect(await log.offsetForTimestamp(1061)).toEqual({ offset: 18, timestampMs: 1062 });
@@ -89,20 +89,20 @@ describe("by time", () => {
     expect(await log.offsetOfLargestTimestamp({ end: 30 })).toMatchObject({ offset: 29 });
   });
 
-  test("headers that promise too much cost a few looks, not a log's worth", async () => {
-    const { log, questions } = await tenBatches((bytes) => setMaxTimestamp(bytes, 9000));
+  test("inspects only a few batches if their max timestamps are too high", async () => {
+    const { log, queries } = await tenBatches((bytes) => setMaxTimestamp(bytes, 9000));
     expect(await log.offsetForTimestamp(8000)).toEqual({ offset: 9, timestampMs: 9000 });
-    expect(questions).toHaveLength(4);
+    expect(queries).toHaveLength(4);
   });
 });
 
-describe("while retention raises the log's start", () => {
-  test.each([1, 2, 3, 5])("from the disk's operation %i on", async (from) => {
+describe("a lookup succeeds while retention advances the log start", () => {
+  test.each([1, 2, 3, 5])("during file operation %i", async (from) => {
     const files = memoryFiles();
     const world = await openOn(files, { ports: portsWith(files) });
     const log = await createLog(world, logId(0), { segmentBytesMax: 800 });
     for (let i = 0; i < 60; i++) {
-      log.append(runAt(log.logEnd, { records: 3, timestamp: 1000 + 10 * i }));
+      log.append(recordSetAt(log.logEnd, { records: 3, timestamp: 1000 + 10 * i }));
     }
     await world.directory.flush();
     let raised: Promise<void> | undefined;

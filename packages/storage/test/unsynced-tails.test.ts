@@ -17,7 +17,7 @@ import {
 const logCount = 20;
 const limits = { ...tinyLimits, journalFileBytes: 1 << 16, unsyncedTailsTotalBytesMax: 1 << 16 };
 
-/** A disk as a killed process leaves it whose logs have three batches each, all in the journal. */
+/** Returns the disk of a killed process with many logs, each with three journaled batches. */
 async function killedWithManyLogs(): Promise<MemoryFiles> {
   const files = memoryFiles();
   const opened = await openOn(files, { limits });
@@ -41,29 +41,29 @@ async function expectAll(files: MemoryFiles): Promise<void> {
   }
 }
 
-/** What recovery journaled of its logs, outside of the ring. */
-function restsIn(files: MemoryFiles): string[] {
+/** Returns the journal files outside the ring, which hold the unsynced tails. */
+function tailJournalsIn(files: MemoryFiles): string[] {
   const ring = [`${directory}/journal-0`, `${directory}/journal-1`];
   return files.paths().filter((path) => path.includes("/journal-") && !ring.includes(path));
 }
 
-test("what a killed process leaves in many logs is durable by one sync, each time", async () => {
+test("each recovery makes the tails of many logs durable with one sync", async () => {
   for (let seed = 0; seed < 10; seed++) {
     let files = await killedWithManyLogs();
     for (let start = 0; start < 3; start++) {
       const synced: string[] = [];
       files.onOperation = ({ kind, path }) => void (kind === "sync" && synced.push(path));
       await expectAll(files);
-      expect(restsIn(files)).toHaveLength(1);
+      expect(tailJournalsIn(files)).toHaveLength(1);
       expect(synced.filter((path) => path.includes(logId(0).topicId))).toEqual([]);
-      expect(synced).toContain(restsIn(files)[0]);
+      expect(synced).toContain(tailJournalsIn(files)[0]);
       files = start === 0 ? files.kill() : files.losePower(new Prng(seed));
     }
     await expectAll(files);
   }
 });
 
-/** A disk as a start leaves it that is killed before the first operation of that kind. */
+/** Kills a start just before its first operation of this kind, and returns the disk. */
 function killedBefore(files: MemoryFiles, kind: string, after?: string): Promise<MemoryFiles> {
   return new Promise((resolve) => {
     let isDue = after === undefined;
@@ -75,7 +75,7 @@ function killedBefore(files: MemoryFiles, kind: string, after?: string): Promise
   });
 }
 
-test("a power loss that brings back an older checkpoint finds the rests of that one", async () => {
+test("a power loss that restores an older checkpoint does not lose its tails", async () => {
   for (let seed = 0; seed < 20; seed++) {
     const files = await killedWithManyLogs();
     await openOn(files, { limits });
@@ -85,40 +85,40 @@ test("a power loss that brings back an older checkpoint finds the rests of that 
   }
 });
 
-test("the next checkpoint syncs the segments, and the next start removes the rests", async () => {
+test("a checkpoint syncs the tails, and the next start removes their journal", async () => {
   const files = await killedWithManyLogs();
   const opened = await openOn(files, { limits });
   await opened.directory.close();
   const after = files.losePower(new Prng(1));
-  expect(restsIn(after)).toHaveLength(1);
+  expect(tailJournalsIn(after)).toHaveLength(1);
   await expectAll(after);
-  expect(restsIn(after)).toEqual([]);
+  expect(tailJournalsIn(after)).toEqual([]);
 });
 
-test("rot in the rests is noticed, though no group follows them (I13)", async () => {
+test("corruption in the tail journal is detected, although no group follows it (I13)", async () => {
   const killed = await killedWithManyLogs();
   await openOn(killed, { limits });
   const files = killed.kill();
   for (const path of files.paths()) if (path.endsWith(".log")) files.plant(path, new Uint8Array());
-  const [rests = ""] = restsIn(files);
-  const bytes = files.bytesOf(rests);
+  const [tailJournal = ""] = tailJournalsIn(files);
+  const bytes = files.bytesOf(tailJournal);
   const last = bytes.length - 1;
   bytes[last] = (bytes[last] as number) ^ 1;
-  files.plant(rests, bytes);
+  files.plant(tailJournal, bytes);
   const { directory: opened } = await openOn(files, { limits });
   expect(opened.corruptLogs()).toHaveLength(1);
   expect([...opened.logs()].map(({ logEnd }) => logEnd)).toEqual(Array(logCount - 1).fill(3));
 });
 
-test("without the rests a directory vouches for no log (F16)", async () => {
+test("a missing tail journal marks every log as corrupt (F16)", async () => {
   const killed = await killedWithManyLogs();
   await openOn(killed, { limits });
   const files = killed.kill();
-  for (const path of restsIn(files)) files.unlink(path);
+  for (const path of tailJournalsIn(files)) files.unlink(path);
   expect((await openOn(files, { limits })).directory.corruptLogs()).toHaveLength(logCount);
 });
 
-test("what recovery cuts away does not come back behind what is appended there", async () => {
+test("batches that recovery truncated do not reappear after later appends", async () => {
   for (let seed = 0; seed < 20; seed++) {
     const path = `${directory}/${logId(0).topicId}-0/${"0".repeat(20)}.log`;
     const files = await killedWithManyLogs();

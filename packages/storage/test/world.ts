@@ -29,7 +29,7 @@ import { MemoryFiles } from "../src/testing.ts";
 export const directory = "/data";
 export const clusterId = "WW5Yn0CuTfGkTVYnAAAAAA";
 
-/** Time that only a test moves. */
+/** A clock that advances only when a test changes it. */
 export class TestClock implements Clock {
   nowMs = 1_700_000_000_000;
 
@@ -42,13 +42,11 @@ export class TestClock implements Clock {
   }
 }
 
-/**
- * `soon` is the next microtask: a test needs no event loop, and the same run comes out each time.
- */
+/** `soon` uses a microtask, so that tests are deterministic and need no event-loop ticks. */
 const timers: Timers = {
   soon: (callback) => void Promise.resolve().then(callback),
   after: () => {
-    throw new Error("storage waits for nothing but its disk");
+    throw new Error("storage must not use timers");
   },
 };
 
@@ -60,7 +58,7 @@ const silent: LogSink = {
 };
 
 const inspector: RecordInspector = {
-  inspect: (batch, question) => inspectRecords(batch, question, noDecompression),
+  inspect: (batch, query) => inspectRecords(batch, query, noDecompression),
 };
 export function portsWith(files: Files, clock: Clock = new TestClock()): StoragePorts {
   return { files, clock, timers, crc32c, log: silent, inspector };
@@ -76,7 +74,7 @@ export const config: LogConfig = {
   compaction: null,
 };
 
-/** A ring so small that it wraps all the time. */
+/** The journal's ring is so small that it wraps frequently. */
 export const tinyLimits: Partial<StorageLimits> = {
   tailBytesMax: 2048,
   openFilesMax: 4,
@@ -90,17 +88,17 @@ export const tinyLimits: Partial<StorageLimits> = {
   reopenFreeBytesMin: 4096,
 };
 
-/** Each start draws other random numbers, as in production. */
+/** Each start gets a different seed, as in production. */
 let starts = 0;
 
-/** An opened directory with what it reported. */
+/** An open directory, with the events that it has reported. */
 export interface Opened {
   readonly directory: LogDirectory;
   readonly offline: string[];
   onProgress: (logs: ReadonlySet<PartitionLog>) => void;
 }
 
-/** What a start on `files` is given. */
+/** Returns the default options for opening a directory on `files`. */
 export function optionsOn(files: Files, clock?: Clock): LogDirectoryOptions {
   return {
     ports: portsWith(files, clock),
@@ -152,22 +150,22 @@ export async function createLog(
 }
 
 /**
- * One batch with `records` records of about `valueBytes` each; byte values follow from the offset.
- * Then come `holes` offsets without a record, as compaction leaves them.
+ * Builds a batch of `records` records whose values depend on their offsets. They are followed by
+ * `gapOffsets` offsets without a record, as after compaction.
  */
 export function batchAt(
   baseOffset: number,
   options: {
     records?: number;
-    holes?: number;
+    gapOffsets?: number;
     valueBytes?: number;
     epoch?: number;
     timestamp?: number;
-    /** Of each record; default: none. */
+    /** Generates each record's key. By default keys are null. */
     key?: () => string;
   } = {},
 ): Uint8Array {
-  const { records = 1, holes = 0, valueBytes = 40, epoch = 0 } = options;
+  const { records = 1, gapOffsets = 0, valueBytes = 40, epoch = 0 } = options;
   const { timestamp = 1000 + baseOffset } = options;
   const builder = new BatchBuilder({ bytesMax: 1 << 24 });
   for (let i = 0; i < records; i++) {
@@ -176,13 +174,16 @@ export function batchAt(
   }
   const bytes = builder.build({ crc32c });
   const view = new DataView(bytes.buffer, bytes.byteOffset);
-  view.setInt32(lastOffsetDeltaAtByte, records + holes - 1);
+  view.setInt32(lastOffsetDeltaAtByte, records + gapOffsets - 1);
   view.setUint32(crcAtByte, crc32c(bytes.subarray(attributesAtByte)));
   stampBatch(bytes, 0, { baseOffset, leaderEpoch: epoch });
   return bytes;
 }
 
-export function runAt(baseOffset: number, options: Parameters<typeof batchAt>[1] = {}): RecordSet {
+export function recordSetAt(
+  baseOffset: number,
+  options: Parameters<typeof batchAt>[1] = {},
+): RecordSet {
   const bytes = batchAt(baseOffset, options);
   return { bytes, baseOffset, nextOffset: nextOffsetAt(bytes, 0) };
 }
@@ -193,10 +194,10 @@ export function appendMany(
   count: number,
   options: Parameters<typeof batchAt>[1] = {},
 ): void {
-  for (let i = 0; i < count; i++) log.append(runAt(log.logEnd, options));
+  for (let i = 0; i < count; i++) log.append(recordSetAt(log.logEnd, options));
 }
 
-/** Everything between two offsets, read as a consumer does. */
+/** Reads everything between two offsets in several requests, as a consumer does. */
 export async function readAll(
   log: PartitionLog,
   { from = log.logStart, end = log.logEnd, bytesMax = 1000 } = {},
@@ -213,11 +214,11 @@ export async function readAll(
 }
 
 export function concatenated(runs: readonly Uint8Array[]): Uint8Array {
-  const whole = new Uint8Array(runs.reduce((sum, run) => sum + run.length, 0));
+  const whole = new Uint8Array(runs.reduce((sum, part) => sum + part.length, 0));
   let position = 0;
-  for (const run of runs) {
-    whole.set(run, position);
-    position += run.length;
+  for (const part of runs) {
+    whole.set(part, position);
+    position += part.length;
   }
   return whole;
 }
