@@ -7,48 +7,44 @@ import {
   type RecordsQuery,
   decompressedBytesMax,
 } from "@sordini/records";
-import type { ThreadOrder } from "./inspector-worker.ts";
+import type { WorkerMessage } from "./inspector-worker.ts";
 import { inspectionMsMax, pieceBytesMax, threadIdleMsMax } from "./limits.ts";
 
-type Answer = RecordsQueryResult<RecordsQuery>;
+type Result = RecordsQueryResult<RecordsQuery>;
 
 /**
- * A thread that looks into one batch at a time. Begins with the first question; ends when nothing
- * was asked for a while, and when an answer takes too long: a thread is the one thing that can be
- * stopped in the middle of a decompression.
+ * A worker thread that inspects one batch at a time. It starts on the first query, and is stopped
+ * when it is idle or a query takes too long. Only a thread can be stopped during a decompression.
  */
 export class InspectorThread {
   readonly #bytesMax: number;
   #worker: Worker | null = null;
   #idle: NodeJS.Timeout | undefined;
 
-  /** Answers MESSAGE_TOO_LARGE for a batch that unpacks to more. */
+  /** Batches that decompress to more than `bytesMax` fail with MESSAGE_TOO_LARGE. */
   constructor({ bytesMax = decompressedBytesMax }: { readonly bytesMax?: number } = {}) {
     this.#bytesMax = bytesMax;
   }
 
-  /** Never rejects. To be asked again only after the answer. */
-  async ask(batch: OpaqueBatch, question: RecordsQuery): Promise<Answer> {
+  /** Runs a query, and never rejects. The caller must wait for the result before the next call. */
+  async inspect(batch: OpaqueBatch, query: RecordsQuery): Promise<Result> {
     clearTimeout(this.#idle);
     try {
       const worker = (this.#worker ??= this.#start());
-      const [answer] = await Promise.all([answerOf(worker), this.#post(worker, batch, question)]);
+      const [result] = await Promise.all([resultOf(worker), this.#post(worker, batch, query)]);
       this.#idle = setTimeout(() => void this.close(), threadIdleMsMax);
       this.#idle.unref();
-      return answer;
+      return result;
     } catch (error) {
       await this.close();
-      if (error instanceof LateError) return failure("REQUEST_TIMED_OUT", error.message);
-      return failure(
-        "INVALID_RECORD",
-        `the batch cannot be looked into: ${(error as Error).message}`,
-      );
+      if (error instanceof InspectionTimeoutError) return failure("REQUEST_TIMED_OUT", error.message);
+      return failure("INVALID_RECORD", `Cannot inspect the batch: ${(error as Error).message}`);
     }
   }
 
   #start(): Worker {
     const worker = start();
-    // It may fail and end while nobody asks: then the next question is for another one.
+    // If the worker fails while it is idle, the next query starts a new one.
     worker.on("error", () => undefined);
     worker.once("exit", () => {
       if (this.#worker === worker) this.#worker = null;
@@ -56,14 +52,16 @@ export class InspectorThread {
     return worker;
   }
 
-  /** In pieces, since a copy of the largest block in one go would be felt by everybody else. */
-  async #post(worker: Worker, { header, block }: OpaqueBatch, question: RecordsQuery) {
-    const send = (order: ThreadOrder) => worker.postMessage(order, []);
+  /**
+   * Sends the records in pieces, because copying a large batch at once would block the event loop.
+   */
+  async #post(worker: Worker, { header, block }: OpaqueBatch, query: RecordsQuery) {
+    const send = (message: WorkerMessage) => worker.postMessage(message, []);
     for (let start = 0; start < block.length; start += pieceBytesMax) {
       if (start > 0) await setImmediate();
       send({ kind: "piece", bytes: block.slice(start, start + pieceBytesMax) });
     }
-    send({ kind: "question", header, question, bytesMax: this.#bytesMax });
+    send({ kind: "query", header, query, bytesMax: this.#bytesMax });
   }
 
   async close(): Promise<void> {
@@ -80,27 +78,26 @@ function start(): Worker {
   return worker;
 }
 
-/** The machine may be too busy to start a thread in time: that says nothing of the batch. */
-class LateError extends Error {}
+/** A timeout does not mean that the batch is invalid: the machine may simply be overloaded. */
+class InspectionTimeoutError extends Error {}
 
-function answerOf(worker: Worker): Promise<Answer> {
+function resultOf(worker: Worker): Promise<Result> {
   return new Promise((resolve, reject) => {
-    const alarm = setTimeout(() => {
+    const timeout = setTimeout(() => {
       settle();
-      const what = `to look into the batch takes longer than ${inspectionMsMax} ms`;
-      reject(new LateError(`${what}: given up, try again`));
+      reject(new InspectionTimeoutError(`Inspecting the batch took longer than ${inspectionMsMax} ms; retry`));
     }, inspectionMsMax);
-    const onMessage = (answer: Answer) => {
+    const onMessage = (result: Result) => {
       settle();
-      resolve(answer);
+      resolve(result);
     };
     const onError = (error: Error) => {
       settle();
       reject(error);
     };
-    const onExit = () => onError(new Error("its thread ended"));
+    const onExit = () => onError(new Error("the worker thread exited"));
     const settle = () => {
-      clearTimeout(alarm);
+      clearTimeout(timeout);
       worker.off("message", onMessage).off("error", onError).off("exit", onExit);
     };
     worker.on("message", onMessage).on("error", onError).on("exit", onExit);

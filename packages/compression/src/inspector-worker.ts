@@ -1,5 +1,5 @@
-// The entry of inspector-thread.ts. Takes pieces of a block, then a question about all of them;
-// answers each question, in order.
+// The entry point of InspectorThread's worker. It receives a batch's records in pieces and then a
+// query, and responds to the queries in order.
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { parentPort } from "node:worker_threads";
@@ -11,32 +11,33 @@ import {
 } from "@sordini/records";
 import { nodeCompression } from "./node-compression.ts";
 
-export type ThreadOrder =
+export type WorkerMessage =
   | { readonly kind: "piece"; readonly bytes: Uint8Array }
   | {
-      readonly kind: "question";
+      readonly kind: "query";
       readonly header: BatchHeader;
-      readonly question: RecordsQuery;
-      /** That it may take unpacked. */
+      readonly query: RecordsQuery;
+      /** The limit on the decompressed size. */
       readonly bytesMax: number;
     };
 
-// The heap of this thread stays small whatever it unpacks, so the engine sees no reason to collect,
-// and dead buffers of 64 MiB would pile up to many times of what one batch may take.
+// Buffers live outside the heap, which stays small, so V8 would rarely collect garbage here.
+// Without explicit collections, dead 64 MiB buffers would pile up far beyond the limit for one
+// batch.
 setFlagsFromString("--expose-gc");
 const collectGarbage = runInNewContext("gc") as () => void;
 
 let pieces: Uint8Array[] = [];
 
-parentPort?.on("message", (order: ThreadOrder) => {
-  if (order.kind === "piece") {
-    pieces.push(order.bytes);
+parentPort?.on("message", (message: WorkerMessage) => {
+  if (message.kind === "piece") {
+    pieces.push(message.bytes);
     return;
   }
   const block = pieces.length === 1 ? (pieces[0] as Uint8Array) : Buffer.concat(pieces);
   pieces = [];
-  const unpack = { compression: nodeCompression, bytesMax: order.bytesMax };
-  const answer = inspectRecords({ header: order.header, block }, order.question, unpack);
-  parentPort?.postMessage(answer, []);
+  const { header, query, bytesMax } = message;
+  const decompression = { compression: nodeCompression, bytesMax };
+  parentPort?.postMessage(inspectRecords({ header, block }, query, decompression), []);
   if (process.memoryUsage().arrayBuffers > producedDecompressedBytesDefault / 2) collectGarbage();
 });

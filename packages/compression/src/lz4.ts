@@ -3,10 +3,9 @@ import { UnpackedBytes } from "./unpacked-bytes.ts";
 import { isSkippable } from "./zstd.ts";
 
 /**
- * Reads LZ4 frames (independent or linked blocks), one after the other: what a flushing writer
- * leaves is several. Skippable frames are passed over. Their xxHash checksums are not verified: the
- * record batch around them has a CRC of its own.
- * Throws MalformedError on damaged input and on output beyond `bytesMax`.
+ * Decompresses one or more LZ4 frames with independent or linked blocks, and ignores skippable
+ * frames. It does not verify the xxHash checksums, because the record batch has its own CRC. Throws
+ * MalformedError if the input is corrupt or the output would exceed `bytesMax`.
  */
 export function lz4Decompress(
   bytes: Uint8Array,
@@ -46,9 +45,9 @@ function readFrame(
     if (descriptor.hasBlockChecksums) reader.skip(4);
   }
   if (descriptor.hasContentChecksum) reader.skip(4);
-  const held = output.length - frameStart;
-  if (descriptor.contentBytes !== undefined && descriptor.contentBytes !== held) {
-    throw new MalformedError(`LZ4 frame announces ${descriptor.contentBytes} bytes, holds ${held}`);
+  const size = output.length - frameStart;
+  if (descriptor.contentBytes !== undefined && descriptor.contentBytes !== size) {
+    throw new MalformedError(`LZ4 frame declares ${descriptor.contentBytes} bytes, but has ${size}`);
   }
 }
 
@@ -63,12 +62,12 @@ function readDescriptor(reader: ByteReader): Descriptor {
   const flags = reader.uint8();
   if ((flags & 0xc0) !== 0x40) throw new MalformedError("LZ4 frame of an unknown version");
   if ((flags & 0x01) !== 0) throw new MalformedError("LZ4 frame needs a dictionary");
-  reader.skip(1); // largest block size
+  reader.skip(1); // Skips the maximum block size.
   const hasContentSize = (flags & 0x08) !== 0;
   const contentBytes = hasContentSize
     ? littleEndian32(reader) + littleEndian32(reader) * 0x1_0000_0000
     : undefined;
-  reader.skip(1); // header checksum
+  reader.skip(1); // Skips the header checksum.
   return {
     hasIndependentBlocks: (flags & 0x20) !== 0,
     hasBlockChecksums: (flags & 0x10) !== 0,
@@ -77,7 +76,7 @@ function readDescriptor(reader: ByteReader): Descriptor {
   };
 }
 
-/** A block is a run of sequences: literals, then a copy of earlier output; the last has no copy. */
+/** Decodes a block. Each sequence has literals and then a match, except for the last one. */
 function readBlock(block: Uint8Array, output: UnpackedBytes): void {
   const reader = new ByteReader(block);
   for (;;) {

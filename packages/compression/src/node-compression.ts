@@ -1,6 +1,6 @@
 import { createRequire } from "node:module";
 import type * as WasmUtils from "@platformatic/wasm-utils";
-// zstd is not imported by name: a Node without it must get as far as the check of its version.
+// A named import of zstd would fail on an old Node before the version check can report it.
 import zlib, { constants, gunzipSync, gzipSync } from "node:zlib";
 import { MalformedError, unreachable } from "@sordini/base";
 import {
@@ -18,26 +18,26 @@ type WasmCodecs = typeof WasmUtils;
 const require = createRequire(import.meta.url);
 let wasmCodecs: WasmCodecs | undefined;
 
-/** Compiled when first used: that takes longer than a server's whole start. */
+/** Loads the WebAssembly codecs on first use, because compiling them takes longer than startup. */
 function wasm(): WasmCodecs {
   wasmCodecs ??= require("@platformatic/wasm-utils") as WasmCodecs;
   return wasmCodecs;
 }
 
-/** Kafka's four codecs: gzip and zstd by Node, snappy and LZ4 without a native build. */
+/** Kafka's four codecs. Node provides gzip and zstd, and snappy and LZ4 need no native build. */
 export const nodeCompression: Compression = { compress, decompress };
 
-// Levels by measurement on JSON-like records (64 KiB): zstd 1 is the quickest codec here and packs
-// better than gzip 1, whose higher levels cost three times as much for a few per cent.
-const quickLevel = 1;
-/** What RFC 8878 asks of every decoder, and the most that zstd itself takes unasked. */
+// On 64 KiB of JSON-like records, zstd level 1 was the fastest codec and compressed better than
+// gzip level 1. Higher gzip levels took three times as long for a gain of a few percent.
+const defaultLevel = 1;
+/** RFC 8878 recommends that decoders support 8 MiB windows, and zstd's default limit is 128 MiB. */
 const usualWindowLog = 23;
 const windowLogMax = 27;
 
 function compress(
   codec: CompressionCodec,
   bytes: Uint8Array,
-  level: number = quickLevel,
+  level: number = defaultLevel,
 ): Uint8Array {
   switch (codec) {
     case "none":
@@ -79,26 +79,26 @@ function decompress(
 }
 
 /**
- * The bound is that of all frames together. A frame may also ask for a window of up to 128 MiB for
- * nothing: that alone takes most of a millisecond, so where little may come out it is too much.
+ * Decompresses all frames, with `bytesMax` limiting their total. Even a tiny frame may request a
+ * 128 MiB window, which takes almost a millisecond to set up, so a small limit forbids that.
  */
 function zstdDecompress(bytes: Uint8Array, { bytesMax }: { bytesMax: number }): Uint8Array {
   const windowLog = bytesMax <= 2 ** usualWindowLog ? usualWindowLog : windowLogMax;
   const params = { [constants.ZSTD_d_windowLogMax]: windowLog };
   const parts: Uint8Array[] = [];
-  let room = bytesMax;
+  let remainingBytes = bytesMax;
   const framesMax = Math.min(Math.max(bytesMax / zstdFrameBytes, zstdFramesMin), zstdFramesMax);
   for (const frame of zstdFrames(bytes, framesMax)) {
-    const options = { maxOutputLength: Math.max(1, room), params };
+    const options = { maxOutputLength: Math.max(1, remainingBytes), params };
     const part = withZlib(() => zlib.zstdDecompressSync(frame, options));
-    if (part.length > room) throw new DecompressedTooLargeError(`more than ${bytesMax} bytes`);
-    room -= part.length;
+    if (part.length > remainingBytes) throw new DecompressedTooLargeError(`more than ${bytesMax} bytes`);
+    remainingBytes -= part.length;
     parts.push(part);
   }
   return parts.length === 1 ? (parts[0] as Uint8Array) : Buffer.concat(parts);
 }
 
-/** Node's zlib refuses damaged input, and output beyond its limit, with errors of its own. */
+/** Converts zlib's errors for corrupt input and oversized output into those of the port. */
 function withZlib(inflate: () => Uint8Array): Uint8Array {
   try {
     return inflate();
@@ -112,7 +112,7 @@ const tooLargeCodes: ReadonlySet<string | undefined> = new Set([
   "ZSTD_error_frameParameter_windowTooLarge",
 ]);
 
-/** What the port of @sordini/records says of it. */
+/** Converts an error from zlib into MalformedError or DecompressedTooLargeError. */
 export function zlibError(error: unknown): MalformedError {
   const { code, message } = error as NodeJS.ErrnoException;
   const Kind = tooLargeCodes.has(code) ? DecompressedTooLargeError : MalformedError;

@@ -1,13 +1,14 @@
 import { ByteReader, ByteWriter, MalformedError } from "@sordini/base";
 import { UnpackedBytes } from "./unpacked-bytes.ts";
 
-// Kafka's Java client and kafkajs wrap snappy in the block stream of the xerial library; librdkafka
-// writes one raw block. Readers accept both, so do we, and we write xerial's.
+// Kafka's Java client and kafkajs wrap snappy in the xerial library's block stream, whereas
+// librdkafka writes one raw block. Like other clients, this module reads both and writes xerial's
+// format.
 const xerialMagic = [0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0x00];
 const xerialHeaderBytes = 16; // magic, version, oldest compatible version
 const xerialBlockBytes = 32 * 1024;
 
-/** Packs `bytes` as a xerial stream; `compressBlock` makes one raw snappy block. */
+/** Compresses `bytes` into a xerial stream. `compressBlock` must return one raw snappy block. */
 export function snappyCompress(
   bytes: Uint8Array,
   compressBlock: (block: Uint8Array) => Uint8Array,
@@ -22,8 +23,8 @@ export function snappyCompress(
 }
 
 /**
- * Reads a xerial stream or a raw snappy block.
- * Throws MalformedError on damaged input and on output beyond `bytesMax`.
+ * Decompresses a xerial stream or a raw snappy block. Throws MalformedError if the input is corrupt
+ * or the output would exceed `bytesMax`.
  */
 export function snappyDecompress(
   bytes: Uint8Array,
@@ -44,8 +45,9 @@ function isXerialAt(bytes: Uint8Array, at: number): boolean {
 }
 
 /**
- * One after the other: a view takes many times the five bytes that a block may have. Streams that
- * were joined repeat the header: read as a length, its first bytes are negative.
+ * Yields the blocks lazily, because a view takes far more memory than a five-byte block.
+ * Concatenated streams repeat the header, which cannot be mistaken for a length because it would be
+ * negative.
  */
 function* blocksOf(bytes: Uint8Array): Generator<Uint8Array, void> {
   if (!isXerialAt(bytes, 0)) return yield bytes;
@@ -56,16 +58,16 @@ function* blocksOf(bytes: Uint8Array): Generator<Uint8Array, void> {
   }
 }
 
-/** A block: its length when unpacked, then elements, literal bytes or copies of earlier output. */
+/** Decodes a block: its uncompressed length, followed by literals and copies of earlier output. */
 function readBlock(block: Uint8Array, output: UnpackedBytes): void {
   const reader = new ByteReader(block);
   const blockStart = output.length;
   output.beginWindow();
-  const announced = reader.uvarint();
+  const declared = reader.uvarint();
   while (reader.remaining > 0) readElement(reader, output);
-  const held = output.length - blockStart;
-  if (held !== announced) {
-    throw new MalformedError(`snappy block announces ${announced} bytes, holds ${held}`);
+  const size = output.length - blockStart;
+  if (size !== declared) {
+    throw new MalformedError(`snappy block declares ${declared} bytes, but has ${size}`);
   }
 }
 
@@ -90,7 +92,7 @@ function readElement(reader: ByteReader, output: UnpackedBytes): void {
   }
 }
 
-/** An unsigned integer of 1 to 4 bytes. */
+/** Reads an unsigned little-endian integer of 1 to 4 bytes. */
 function littleEndian(reader: ByteReader, byteCount: number): number {
   let value = 0;
   for (let i = 0; i < byteCount; i++) value += reader.uint8() * 2 ** (8 * i);

@@ -42,7 +42,7 @@ export class ThreadQueue {
       addJob(this.#jobs, [kind, hostOf(caller), caller], async () => {
         this.#batches.release(client, 1);
         this.#bytes.release(client, batch.block.length);
-        resolve((await this.#thread.ask(batch, query)) as RecordsQueryResult<Q>);
+        resolve((await this.#thread.inspect(batch, query)) as RecordsQueryResult<Q>);
       });
       if (!this.#isBusy) void this.#runJobs();
     });

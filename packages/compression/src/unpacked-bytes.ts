@@ -1,46 +1,46 @@
 import { assert, MalformedError } from "@sordini/base";
 import { DecompressedTooLargeError } from "@sordini/records";
 
-// Why decoders of our own for LZ4 and snappy beside the library's encoders: the library's code is
-// WebAssembly that traps on damaged input, and after some thousand traps (measured) its sound calls
-// fail as well, compression included: one bad batch, fetched again and again, would end a client.
-// It also allocates what the input claims; here `bytesMax` bounds both the output and the work.
+// This package has its own LZ4 and snappy decoders because the library's WebAssembly traps on
+// corrupt input. After a few thousand traps even valid calls fail, including compression, so one
+// bad batch that is fetched repeatedly would break a client. The library also allocates whatever
+// size the input declares, whereas here `bytesMax` bounds both the output and the work.
 
-/** Room that is made at first, as a multiple of the input. */
-const expansionUsual = 4;
-/** An announced length is believed up to this multiple of the input. */
+/** The initial capacity, as a multiple of the input size. */
+const initialExpansion = 4;
+/** A declared size is preallocated only up to this multiple of the input size. */
 const expansionMax = 32;
 
 /**
- * The growing output of an LZ77 decoder: literal bytes, and repeats of bytes that came before.
- * Throws DecompressedTooLargeError before it would hold more than `bytesMax`.
+ * The output buffer of an LZ77 decoder, which appends literals and copies of earlier output. It
+ * throws DecompressedTooLargeError instead of growing beyond `bytesMax`.
  */
 export class UnpackedBytes {
   readonly #bytesMax: number;
   #bytes: Uint8Array;
-  /** Repeats reach back to here. */
+  /** The earliest position that a copy may refer to. */
   #windowStart = 0;
   length = 0;
 
-  readonly #roomMax: number;
+  readonly #preallocatedBytesMax: number;
 
   constructor({ bytesIn, bytesMax }: { bytesIn: number; bytesMax: number }) {
     this.#bytesMax = bytesMax;
-    this.#roomMax = Math.min(bytesMax, bytesIn * expansionMax);
-    this.#bytes = new Uint8Array(Math.min(bytesMax, bytesIn * expansionUsual));
+    this.#preallocatedBytesMax = Math.min(bytesMax, bytesIn * expansionMax);
+    this.#bytes = new Uint8Array(Math.min(bytesMax, bytesIn * initialExpansion));
   }
 
-  /** The input announces so many bytes more: room is made for as many as it is likely to hold. */
+  /** Preallocates for `bytes` more bytes that the input declares, as far as that is plausible. */
   expect(bytes: number): void {
-    if (this.length + bytes > this.#bytesMax) this.#refuse(this.length + bytes);
-    this.#reserve(Math.min(this.length + bytes, this.#roomMax));
+    if (this.length + bytes > this.#bytesMax) this.#throwTooLarge(this.length + bytes);
+    this.#reserve(Math.min(this.length + bytes, this.#preallocatedBytesMax));
   }
 
   get written(): Uint8Array {
     return this.#bytes.subarray(0, this.length);
   }
 
-  /** What comes next stands for itself: no repeat reaches back beyond this place. */
+  /** Starts an independent block, whose copies must not refer to earlier output. */
   beginWindow(): void {
     this.#windowStart = this.length;
   }
@@ -50,11 +50,11 @@ export class UnpackedBytes {
     this.#bytes.set(bytes, start);
   }
 
-  /** Copies `length` bytes from `distance` back; they may overlap with what is being written. */
+  /** Copies `length` bytes from `distance` bytes back. The source may overlap the destination. */
   repeat({ distance, length }: { distance: number; length: number }): void {
-    const there = this.length - this.#windowStart;
-    if (distance === 0 || distance > there) {
-      throw new MalformedError(`repeat from ${distance} back, ${there} bytes are there`);
+    const window = this.length - this.#windowStart;
+    if (distance === 0 || distance > window) {
+      throw new MalformedError(`invalid copy from ${distance} back with a window of ${window} bytes`);
     }
     const start = this.#grow(length);
     const from = start - distance;
@@ -69,7 +69,7 @@ export class UnpackedBytes {
     assert(extra >= 0, "lengths are read as unsigned");
     const start = this.length;
     const needed = start + extra;
-    if (needed > this.#bytesMax) this.#refuse(needed);
+    if (needed > this.#bytesMax) this.#throwTooLarge(needed);
     if (needed > this.#bytes.length) {
       this.#reserve(Math.min(Math.max(needed, this.#bytes.length * 2), this.#bytesMax));
     }
@@ -77,15 +77,15 @@ export class UnpackedBytes {
     return start;
   }
 
-  #reserve(room: number): void {
-    if (room <= this.#bytes.length) return;
-    const bigger = new Uint8Array(room);
+  #reserve(capacity: number): void {
+    if (capacity <= this.#bytes.length) return;
+    const bigger = new Uint8Array(capacity);
     bigger.set(this.written);
     this.#bytes = bigger;
   }
 
-  #refuse(needed: number): never {
-    const what = `${needed} bytes when decompressed, at most ${this.#bytesMax}`;
-    throw new DecompressedTooLargeError(what);
+  #throwTooLarge(needed: number): never {
+    const message = `${needed} bytes when decompressed, but the limit is ${this.#bytesMax}`;
+    throw new DecompressedTooLargeError(message);
   }
 }

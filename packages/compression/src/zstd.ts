@@ -3,11 +3,12 @@ import { DecompressedTooLargeError } from "@sordini/records";
 import { zstdFramesMax } from "./limits.ts";
 
 /**
- * The data frames of a zstd payload, each as a view. Writers that flush close a frame and begin
- * another one, and Node's decoder stops in silence after the first. Skippable frames are left out.
- * Only lengths are read here (RFC 8878, 3.1.1): what is inside of a block is for the decoder.
- * Throws MalformedError where no frame stands, for a payload without any data frame, and for one of
- * more than `zstdFramesMax`; DecompressedTooLargeError for more than `countMax`, if that is less.
+ * Splits a zstd payload into its data frames, and omits skippable ones. A writer may start a new
+ * frame on each flush, and Node's decoder silently stops after the first. Only lengths are parsed
+ * here (RFC 8878, 3.1.1).
+ *
+ * Throws MalformedError if a frame is invalid, there is no data frame, or there are more than
+ * `zstdFramesMax`. Throws DecompressedTooLargeError if a lower `countMax` is exceeded.
  */
 export function zstdFrames(bytes: Uint8Array, countMax = zstdFramesMax): readonly Uint8Array[] {
   const frames: Uint8Array[] = [];
@@ -23,7 +24,9 @@ export function zstdFrames(bytes: Uint8Array, countMax = zstdFramesMax): readonl
   return frames;
 }
 
-/** False beyond `countMax` frames of any kind. What is malformed costs nothing: it is refused. */
+/**
+ * Returns false if there are more than `countMax` frames. Malformed input is left to the decoder.
+ */
 export function hasFewZstdFrames(bytes: Uint8Array, countMax: number): boolean {
   let count = 0;
   try {
@@ -34,25 +37,25 @@ export function hasFewZstdFrames(bytes: Uint8Array, countMax: number): boolean {
   return true;
 }
 
-interface FramePlace {
+interface FrameRange {
   readonly start: number;
   readonly end: number;
   readonly isData: boolean;
 }
 
-function* walkFrames(bytes: Uint8Array): Generator<FramePlace, void> {
+function* walkFrames(bytes: Uint8Array): Generator<FrameRange, void> {
   const view = viewOf(bytes);
   for (let start = 0; start < bytes.length; ) {
     const magic = within(view, { at: start, length: 4 }).getUint32(start, true);
     const isData = !isSkippable(magic);
     const end = isData ? frameEnd(view, { at: start, magic }) : skippableEnd(view, start);
-    if (end > bytes.length) throw new MalformedError(`a zstd frame at ${start} is cut`);
+    if (end > bytes.length) throw new MalformedError(`the zstd frame at ${start} is truncated`);
     yield { start, end, isData };
     start = end;
   }
 }
 
-/** Frames of anybody's own data that LZ4 and zstd have in common: readers pass over them. */
+/** Returns true for the magic number of a skippable frame, which LZ4 and zstd define alike. */
 export function isSkippable(magic: number): boolean {
   return (magic & 0xffff_fff0) >>> 0 === 0x184d_2a50;
 }
@@ -71,15 +74,15 @@ function frameEnd(view: DataView, { at, magic }: { at: number; magic: number }):
     within(view, { at: position, length: 3 });
     const header = view.getUint16(position, true) | (view.getUint8(position + 2) << 16);
     const type = (header >> 1) & 0b11;
-    if (type === 3) throw new MalformedError(`a zstd block at ${position} of a reserved type`);
-    position += 3 + (type === 1 ? 1 : header >> 3); // one byte that repeats, or the block's bytes
+    if (type === 3) throw new MalformedError(`the zstd block at ${position} has a reserved type`);
+    position += 3 + (type === 1 ? 1 : header >> 3); // An RLE block (type 1) stores one byte.
     if ((header & 1) === 1) break;
   }
   const hasChecksum = (descriptor & 0b100) !== 0;
   return position + (hasChecksum ? 4 : 0);
 }
 
-/** Window, dictionary id and content size: which of them are there, and how long they are. */
+/** Returns the total size of the optional window, dictionary id and content size fields. */
 function headerFieldsBytes(descriptor: number): number {
   const isSingleSegment = (descriptor & 0b10_0000) !== 0;
   const dictionaryBytes = [0, 1, 2, 4][descriptor & 0b11] as number;
@@ -89,5 +92,5 @@ function headerFieldsBytes(descriptor: number): number {
 
 function within(view: DataView, { at, length }: { at: number; length: number }): DataView {
   if (at + length <= view.byteLength) return view;
-  throw new MalformedError(`zstd data is cut at ${view.byteLength}`);
+  throw new MalformedError(`zstd data is truncated at ${view.byteLength}`);
 }

@@ -20,54 +20,54 @@ function batch(valueBytes = 100) {
   return opaqueBatch(bytes, { position: 0, header: readBatchHeader(bytes, 0) });
 }
 
-/** An inspector that has answered once, and the thread with which it did. */
+/** Returns an inspector that has completed one query, and its worker. */
 async function idleThread() {
   const inspector = new InspectorThread();
   const workers: Worker[] = [];
   const noteWorker = (worker: Worker) => workers.push(worker);
   process.on("worker", noteWorker);
-  expect(await inspector.ask(batch(), check)).toEqual({ maxTimestamp: 1000 });
+  expect(await inspector.inspect(batch(), check)).toEqual({ maxTimestamp: 1000 });
   process.off("worker", noteWorker);
   return { inspector, worker: workers[0]! };
 }
 
-test("a thread that ended while nobody asked is replaced, and refuses no sound batch", async () => {
+test("a worker that exited while idle is replaced without failing a batch", async () => {
   const { inspector, worker } = await idleThread();
   await worker.terminate();
-  expect(await inspector.ask(batch(), check)).toEqual({ maxTimestamp: 1000 });
+  expect(await inspector.inspect(batch(), check)).toEqual({ maxTimestamp: 1000 });
   await inspector.close();
 });
 
-test("what goes wrong in it between two questions ends no process", async () => {
+test("an error in an idle worker does not crash the process", async () => {
   const { inspector, worker } = await idleThread();
   expect(() => worker.emit("error", new Error("out of memory"))).not.toThrow();
   await inspector.close();
 });
 
-test("a thread that ends while it is told a batch refuses that one, and no more", async () => {
+test("a worker that exits during a query fails only that query", async () => {
   const { inspector, worker } = await idleThread();
-  const asked = inspector.ask(batch(8 << 20), check);
+  const pending = inspector.inspect(batch(8 << 20), check);
   void worker.terminate();
-  const message = expect.stringContaining("its thread ended");
-  expect(await asked).toMatchObject({ message });
-  expect(await inspector.ask(batch(), check)).toEqual({ maxTimestamp: 1000 });
+  const message = expect.stringContaining("the worker thread exited");
+  expect(await pending).toMatchObject({ message });
+  expect(await inspector.inspect(batch(), check)).toEqual({ maxTimestamp: 1000 });
   await inspector.close();
 });
 
-test("what takes too long may be tried again; the next is answered by another thread", async () => {
+test("a slow query fails with a retriable error, and the next uses a new worker", async () => {
   const { inspector, worker } = await idleThread();
   const stopped = once(worker, "exit");
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
   try {
-    const asked = inspector.ask(batch(), check);
-    // No answer can come in between: this is still the turn of the question.
+    const pending = inspector.inspect(batch(), check);
+    // The result cannot arrive first, because the event loop has not run since the query.
     vi.advanceTimersByTime(inspectionMsMax);
     const message = expect.stringContaining(`longer than ${inspectionMsMax} ms`);
-    expect(await asked).toMatchObject({ error: "REQUEST_TIMED_OUT", message });
+    expect(await pending).toMatchObject({ error: "REQUEST_TIMED_OUT", message });
   } finally {
     vi.useRealTimers();
   }
   await stopped;
-  expect(await inspector.ask(batch(), check)).toEqual({ maxTimestamp: 1000 });
+  expect(await inspector.inspect(batch(), check)).toEqual({ maxTimestamp: 1000 });
   await inspector.close();
 });

@@ -7,7 +7,7 @@ import { nodeCompression } from "../src/node-compression.ts";
 
 const codecs = compressionCodecs.filter((codec) => codec !== "none");
 
-/** Bytes that repeat themselves near and far, and bytes that do not. */
+/** Generates a mix of repetitive and random bytes. */
 const content = fc
   .array(
     fc.oneof(
@@ -32,7 +32,7 @@ function isSame(a: Uint8Array, b: Uint8Array): boolean {
   return Buffer.compare(a, b) === 0;
 }
 
-/** "same", "malformed", "other bytes", or the error that should not have been. */
+/** Returns "same", "other bytes", "malformed", or the text of an unexpected error. */
 function outcome(read: () => Uint8Array, expected: Uint8Array): string {
   try {
     return isSame(read(), expected) ? "same" : "other bytes";
@@ -42,7 +42,7 @@ function outcome(read: () => Uint8Array, expected: Uint8Array): string {
 }
 
 describe.each(codecs)("%s", (codec) => {
-  test("law: gives back what was compressed", () => {
+  test("round-trips any input", () => {
     fc.assert(
       fc.property(content, (bytes) => {
         return isSame(decompress(codec, nodeCompression.compress(codec, bytes)), bytes);
@@ -50,31 +50,31 @@ describe.each(codecs)("%s", (codec) => {
     );
   });
 
-  test("law: the bound is exact", () => {
+  test("enforces the size limit exactly", () => {
     fc.assert(
       fc.property(content, (bytes) => {
-        const packed = nodeCompression.compress(codec, bytes);
-        expect(outcome(() => decompress(codec, packed, bytes.length), bytes)).toBe("same");
-        if (bytes.length === 1) return; // Node's zlib takes no bound of 0
-        const tight = () => decompress(codec, packed, bytes.length - 1);
+        const compressed = nodeCompression.compress(codec, bytes);
+        expect(outcome(() => decompress(codec, compressed, bytes.length), bytes)).toBe("same");
+        if (bytes.length === 1) return; // Node's zlib does not accept a limit of 0.
+        const tight = () => decompress(codec, compressed, bytes.length - 1);
         expect(outcome(tight, bytes)).toBe("malformed");
       }),
     );
   });
 
-  test("law: cut anywhere it is malformed, at a block's end at most a prefix", () => {
+  test("detects truncation at any byte, except at the end of a xerial block", () => {
     const bytes = bytesOf("carrier=SK origin=OSL destination=BGO delay=");
-    const packed = nodeCompression.compress(codec, bytes);
-    const ends = Array.from({ length: packed.length }, (_, end) => end);
+    const compressed = nodeCompression.compress(codec, bytes);
+    const ends = Array.from({ length: compressed.length }, (_, end) => end);
     const outcomes = ends.map((end) =>
-      outcome(() => decompress(codec, packed.subarray(0, end)), bytes),
+      outcome(() => decompress(codec, compressed.subarray(0, end)), bytes),
     );
     const wrong = outcomes.filter((found) => found !== "malformed");
-    // Xerial's stream has no end mark: after its header it may end, with nothing in it.
+    // A xerial stream has no end marker, so its header alone is a valid empty stream.
     expect(wrong).toEqual(codec === "snappy" ? ["other bytes"] : []);
   });
 
-  test("law: flipped bits and random bytes are malformed or some bytes, never a crash", () => {
+  test("throws only MalformedError for flipped bits and random bytes", () => {
     fc.assert(
       fc.property(content, fc.uint8Array({ maxLength: 60 }), fc.nat(), (bytes, noise, bit) => {
         const flipped = Uint8Array.from(nodeCompression.compress(codec, bytes));
@@ -88,7 +88,7 @@ describe.each(codecs)("%s", (codec) => {
   });
 });
 
-test.each(["gzip", "zstd"] as const)("%s tries as hard as it is told to", (codec) => {
+test.each(["gzip", "zstd"] as const)("%s compresses better at a higher level", (codec) => {
   const words = ["OSL", "BGO", "TRD", "SVG", "delay", "on time", "gate"];
   const text = Array.from({ length: 5000 }, (_, i) => words[(i * i + (i >> 3)) % words.length]);
   const bytes = bytesOf(text.join(" "));
@@ -96,7 +96,7 @@ test.each(["gzip", "zstd"] as const)("%s tries as hard as it is told to", (codec
   expect(sizes[1]).toBeLessThan(sizes[0] as number);
 });
 
-test("none is the bytes themselves", () => {
+test("the codec none returns its input", () => {
   const bytes = Uint8Array.of(1, 2, 3);
   expect(nodeCompression.compress("none", bytes)).toBe(bytes);
   expect(decompress("none", bytes)).toBe(bytes);
@@ -110,13 +110,13 @@ describe("snappy", () => {
   });
 
   test("is written as xerial's stream of 32 KiB blocks", () => {
-    const packed = Buffer.from(nodeCompression.compress("snappy", new Uint8Array(40_000)));
-    expect(packed.subarray(0, 16).toString("hex")).toBe("82534e41505059000000000100000001");
-    const firstBlockEnd = 20 + packed.readInt32BE(16);
-    expect(firstBlockEnd + 4 + packed.readInt32BE(firstBlockEnd)).toBe(packed.length);
+    const compressed = Buffer.from(nodeCompression.compress("snappy", new Uint8Array(40_000)));
+    expect(compressed.subarray(0, 16).toString("hex")).toBe("82534e41505059000000000100000001");
+    const firstBlockEnd = 20 + compressed.readInt32BE(16);
+    expect(firstBlockEnd + 4 + compressed.readInt32BE(firstBlockEnd)).toBe(compressed.length);
   });
 
-  test("the announced length is refused before anything is allocated", () => {
+  test("an excessive declared length is rejected before anything is allocated", () => {
     const huge = Uint8Array.of(0xff, 0xff, 0xff, 0xff, 0x0f, 0x00);
     expect(() => decompress("snappy", huge)).toThrow("4294967295 bytes when decompressed");
   });
@@ -124,7 +124,7 @@ describe("snappy", () => {
   test.each([
     ["a length that the elements do not reach", "0500 61"],
     ["a copy from before the start", "0400 61 0502"],
-    ["a copy from where it stands", "0500 61 0100"],
+    ["a copy with distance 0", "0500 61 0100"],
     ["a literal beyond the end", "0508 61"],
   ])("%s is malformed", (_, hex) => {
     const bytes = Buffer.from(hex.replaceAll(" ", ""), "hex");
@@ -149,9 +149,9 @@ describe("lz4", () => {
       decompress("lz4", Buffer.from(descriptor + hex.replaceAll(" ", ""), "hex")),
     ).toString();
 
-  test("blocks that are stored, and a frame with every option but a dictionary", () => {
+  test("reads uncompressed blocks, and frames with every option except a dictionary", () => {
     expect(lz4("60 40 82 03000080 616263 00000000")).toBe("abc");
-    // Flags: independent, block checksums, content size, content checksum (none is verified).
+    // The flags are: independent blocks, block checksums, content size and content checksum.
     expect(lz4("7c 40 0300000000000000 00 03000080 616263 11111111 00000000 22222222")).toBe("abc");
   });
 
@@ -168,9 +168,9 @@ describe("lz4", () => {
     [
       "a copy from the block before an independent one",
       "60 40 82 04000080 61626364 04000000 00 0400 00 00000000",
-      "0 bytes are there",
+      "a window of 0 bytes",
     ],
-    ["a wrong content size", "68 40 0900000000000000 00 00000000", "announces 9 bytes, holds 0"],
+    ["a wrong content size", "68 40 0900000000000000 00 00000000", "declares 9 bytes, but has 0"],
     ["a copy from before the start", "60 40 82 05000000 10 61 0200 00 00000000", "from 2 back"],
   ])("%s is malformed", (_, hex, message) => {
     const read = () => (hex === "" ? decompress("lz4", Buffer.from("00000000", "hex")) : lz4(hex));

@@ -42,23 +42,23 @@ const small = { count: 10, valueBytes: 100 };
 const large = { count: 100, valueBytes: 10_000 };
 
 describe.each(["none", "gzip", "snappy", "lz4", "zstd"] as const)("%s", (codec) => {
-  test("a small batch is looked into at once", () => {
+  test("a small batch is inspected synchronously", () => {
     expect(inspector.inspect(batch(codec, small), check, caller)).toEqual({ maxTimestamp: 1009 });
   });
 
-  test("a large one elsewhere, with the same answer", async () => {
-    const asked = batch(codec, codec === "none" ? { count: 40_000, valueBytes: 1 } : large);
-    const answer = inspector.inspect(asked, check, caller);
-    expect(answer).toBeInstanceOf(Promise);
-    const unpack = { compression: nodeCompression, bytesMax: producedDecompressedBytesDefault };
-    expect(await answer).toEqual(inspectRecords(asked, check, unpack));
+  test("a large batch is inspected on a thread, with the same result", async () => {
+    const input = batch(codec, codec === "none" ? { count: 40_000, valueBytes: 1 } : large);
+    const result = inspector.inspect(input, check, caller);
+    expect(result).toBeInstanceOf(Promise);
+    const decompression = { compression: nodeCompression, bytesMax: producedDecompressedBytesDefault };
+    expect(await result).toEqual(inspectRecords(input, check, decompression));
   });
 
-  test("a batch is packed so that came in another way", async () => {
+  test("a batch with another codec is recompressed", async () => {
     const sent = batch(codec === "none" ? "zstd" : "none", small);
     const targetCompression = { codec, batchBytesMax: 2000 };
-    const packed = await inspector.inspect(sent, { ...check, targetCompression }, caller);
-    const { block = new Uint8Array(0) } = packed as CheckedRecords;
+    const recompressed = await inspector.inspect(sent, { ...check, targetCompression }, caller);
+    const { block = new Uint8Array(0) } = recompressed as CheckedRecords;
     const header = { ...sent.header, compression: codec };
     expect(await inspector.inspect({ header, block }, check, caller)).toEqual({
       maxTimestamp: 1009,
@@ -70,119 +70,119 @@ describe.each(["none", "gzip", "snappy", "lz4", "zstd"] as const)("%s", (codec) 
     });
   });
 
-  test("a record is found by its time", async () => {
+  test("a record is found by its timestamp", async () => {
     const find = { kind: "find", timestampMs: 1050, offsetMin: 0 } as const;
     const found = await inspector.inspect(batch(codec, large), find, caller);
     expect(found).toEqual({ offset: 50, timestampMs: 1050 });
   });
 });
 
-test("a small batch is packed at once, so many a turn; a larger one elsewhere", async () => {
-  const calm = new ThreadedInspector();
+test("a few small batches per tick are recompressed inline, and others on a thread", async () => {
+  const idle = new ThreadedInspector();
   const targetCompression = { codec: "gzip", batchBytesMax: 1 << 20 } as const;
-  const pack = (asked: OpaqueBatch) => calm.inspect(asked, { ...check, targetCompression }, caller);
-  const turn = Array.from({ length: 16 + 1 }, () => pack(batch("none", small)));
-  expect(turn[0]).toMatchObject({ maxTimestamp: 1009 });
-  expect(turn.at(-2)).toEqual(turn[0]);
-  expect(turn.at(-1)).toBeInstanceOf(Promise);
-  expect(await turn.at(-1)).toMatchObject({ maxTimestamp: 1009 });
-  expect(pack(batch("zstd", small))).toMatchObject({ maxTimestamp: 1009 });
+  const recompress = (input: OpaqueBatch) => idle.inspect(input, { ...check, targetCompression }, caller);
+  const tickResults = Array.from({ length: 16 + 1 }, () => recompress(batch("none", small)));
+  expect(tickResults[0]).toMatchObject({ maxTimestamp: 1009 });
+  expect(tickResults.at(-2)).toEqual(tickResults[0]);
+  expect(tickResults.at(-1)).toBeInstanceOf(Promise);
+  expect(await tickResults.at(-1)).toMatchObject({ maxTimestamp: 1009 });
+  expect(recompress(batch("zstd", small))).toMatchObject({ maxTimestamp: 1009 });
   for (const codec of ["none", "zstd"] as const) {
-    const answer = pack(batch(codec, { count: 10, valueBytes: 1000 }));
-    expect(answer).toBeInstanceOf(Promise);
-    expect(await answer).toMatchObject({ maxTimestamp: 1009 });
+    const result = recompress(batch(codec, { count: 10, valueBytes: 1000 }));
+    expect(result).toBeInstanceOf(Promise);
+    expect(await result).toMatchObject({ maxTimestamp: 1009 });
   }
-  await calm.close();
+  await idle.close();
 });
 
-test("what unpacks to more than it may is refused by name, the next answer is right", async () => {
+test("a decompression bomb fails without affecting the next batch", async () => {
   const bomb = batch("zstd", { count: 1, valueBytes: producedDecompressedBytesDefault });
-  const [refused, sound] = await Promise.all([
+  const [refused, valid] = await Promise.all([
     inspector.inspect(bomb, check, caller),
     inspector.inspect(batch("zstd", large), check, caller),
   ]);
   const what = `The records of the batch exceed ${producedDecompressedBytesDefault} bytes`;
   expect(refused).toEqual({ error: "MESSAGE_TOO_LARGE", message: `${what} when decompressed` });
-  expect(sound).toEqual({ maxTimestamp: 1099 });
+  expect(valid).toEqual({ maxTimestamp: 1099 });
 });
 
-test("a usual batch waits for none that unpack to much, of however many callers", async () => {
+test("a normal batch does not wait for bombs, even from many connections", async () => {
   const order: string[] = [];
-  const ask = async (name: string, asked: OpaqueBatch) => {
-    expect(await inspector.inspect(asked, check, name)).toHaveProperty("maxTimestamp");
+  const inspect = async (name: string, input: OpaqueBatch) => {
+    expect(await inspector.inspect(input, check, name)).toHaveProperty("maxTimestamp");
     order.push(name);
   };
   const bomb = batch("zstd", { count: 8, valueBytes: 1 << 20 });
-  const bombs = Array.from({ length: 8 }, (_, port) => ask(`10.0.0.1:${port}`, bomb));
-  await Promise.all([...bombs, ask("10.0.0.2:1", batch("zstd", large))]);
+  const bombs = Array.from({ length: 8 }, (_, port) => inspect(`10.0.0.1:${port}`, bomb));
+  await Promise.all([...bombs, inspect("10.0.0.2:1", batch("zstd", large))]);
   expect(order.indexOf("10.0.0.2:1")).toBeLessThanOrEqual(1);
 });
 
-test("a small batch of many zstd frames is none for the event loop", async () => {
+test("a small batch with many zstd frames goes to a thread", async () => {
   const { header, block } = batch("zstd", small);
   const emptyFrame = Buffer.from("28b52ffd2000010000", "hex");
   const joined = (frameCount: number) => {
     const frames = Array.from({ length: frameCount - 1 }, () => emptyFrame);
     return { header, block: Buffer.concat([block, ...frames]) };
   };
-  const calm = new ThreadedInspector();
-  expect(calm.inspect(joined(zstdFramesMin), check, caller)).toEqual({ maxTimestamp: 1009 });
-  const answer = calm.inspect(joined(1800), check, caller);
-  expect(answer).toBeInstanceOf(Promise);
-  expect(await answer).toEqual({ maxTimestamp: 1009 });
-  await calm.close();
+  const idle = new ThreadedInspector();
+  expect(idle.inspect(joined(zstdFramesMin), check, caller)).toEqual({ maxTimestamp: 1009 });
+  const result = idle.inspect(joined(1800), check, caller);
+  expect(result).toBeInstanceOf(Promise);
+  expect(await result).toEqual({ maxTimestamp: 1009 });
+  await idle.close();
 });
 
-test("headers are work as records are: a turn of the event loop passes over so many", async () => {
-  const calm = new ThreadedInspector();
+test("record headers count against the budget of a tick", async () => {
+  const idle = new ThreadedInspector();
   const few = withHeaders(1000);
-  const turn = Array.from({ length: 2 + inlineCostPerTickMax / 1000 }, () =>
-    calm.inspect(few, check, caller),
+  const tickResults = Array.from({ length: 2 + inlineCostPerTickMax / 1000 }, () =>
+    idle.inspect(few, check, caller),
   );
-  expect(turn[0]).toEqual({ maxTimestamp: 1000 });
-  expect(turn.at(-1)).toBeInstanceOf(Promise);
-  expect(await turn.at(-1)).toEqual({ maxTimestamp: 1000 });
+  expect(tickResults[0]).toEqual({ maxTimestamp: 1000 });
+  expect(tickResults.at(-1)).toBeInstanceOf(Promise);
+  expect(await tickResults.at(-1)).toEqual({ maxTimestamp: 1000 });
   await new Promise(setImmediate);
-  const many = calm.inspect(withHeaders(500_000), check, caller);
+  const many = idle.inspect(withHeaders(500_000), check, caller);
   expect(many).toBeInstanceOf(Promise);
   expect(await many).toEqual({ maxTimestamp: 1000 });
-  expect(calm.inspect(few, check, caller)).toEqual({ maxTimestamp: 1000 });
-  await calm.close();
+  expect(idle.inspect(few, check, caller)).toEqual({ maxTimestamp: 1000 });
+  await idle.close();
 });
 
-test("the event loop is free meanwhile", async () => {
+test("the event loop keeps running during an inspection", async () => {
   const bomb = batch("lz4", { count: 2, valueBytes: 20 << 20 });
-  let turns = 0;
-  const pulse = setInterval(() => turns++, 1);
-  const answers = Array.from({ length: 3 }, async () => inspector.inspect(bomb, check, caller));
-  expect(await Promise.all(answers)).toEqual(answers.map(() => ({ maxTimestamp: 1001 })));
+  let ticks = 0;
+  const pulse = setInterval(() => ticks++, 1);
+  const results = Array.from({ length: 3 }, async () => inspector.inspect(bomb, check, caller));
+  expect(await Promise.all(results)).toEqual(results.map(() => ({ maxTimestamp: 1001 })));
   clearInterval(pulse);
-  expect(turns).toBeGreaterThan(20); // three of them take a tenth of a second and more
+  expect(ticks).toBeGreaterThan(20); // The three batches take at least 100 ms.
 });
 
-test("too many at a time are refused", async () => {
+test("a caller with too many queued batches is throttled", async () => {
   const many = new ThreadedInspector();
-  const asked = batch("zstd", { count: 70, valueBytes: 1000 });
-  const answers = Array.from({ length: queuedBatchesPerCallerMax + 2 }, () =>
-    many.inspect(asked, check, caller),
+  const input = batch("zstd", { count: 70, valueBytes: 1000 });
+  const results = Array.from({ length: queuedBatchesPerCallerMax + 2 }, () =>
+    many.inspect(input, check, caller),
   );
-  const refused = answers.filter((each) => !(each instanceof Promise));
+  const refused = results.filter((each) => !(each instanceof Promise));
   expect(refused.map((each) => isFailure(each) && each.error)).toEqual([
     "THROTTLING_QUOTA_EXCEEDED",
   ]);
-  const sound = await Promise.all(answers.map(async (each) => each));
-  expect(sound.filter((each) => !isFailure(each))).toHaveLength(queuedBatchesPerCallerMax + 1);
+  const valid = await Promise.all(results.map(async (each) => each));
+  expect(valid.filter((each) => !isFailure(each))).toHaveLength(queuedBatchesPerCallerMax + 1);
   await many.close();
 });
 
-test("who asks for one is not behind all that another asked for", async () => {
+test("a caller with one batch does not wait for another caller's whole queue", async () => {
   const order: string[] = [];
-  const ask = async (name: string, count: number) => {
-    const asked = batch("gzip", { count, valueBytes: 1000 });
-    await inspector.inspect(asked, check, name);
+  const inspect = async (name: string, count: number) => {
+    const input = batch("gzip", { count, valueBytes: 1000 });
+    await inspector.inspect(input, check, name);
     order.push(name);
   };
-  const many = Array.from({ length: 20 }, () => ask("many", 2000));
-  await Promise.all([...many, ask("one", 2000)]);
+  const many = Array.from({ length: 20 }, () => inspect("many", 2000));
+  await Promise.all([...many, inspect("one", 2000)]);
   expect(order.indexOf("one")).toBeLessThanOrEqual(2);
 });

@@ -13,8 +13,8 @@ import { afterAll, describe, expect, test } from "vitest";
 import { nodeCompression } from "../src/node-compression.ts";
 import { ThreadedInspector } from "../src/threaded-inspector.ts";
 
-// A broker looks into whatever batch somebody sends, and into those that earlier versions took. An
-// exception there would be an error of our own, which ends the process.
+// A broker inspects any batch that a client sends. An exception would count as a bug and end the
+// process, so every input must produce a result.
 
 const inspector = new ThreadedInspector();
 afterAll(() => inspector.close());
@@ -38,11 +38,11 @@ function flipped(bytes: Uint8Array, wrong: Flips): Uint8Array {
 
 const value = fc.option(fc.uint8Array({ maxLength: 40 }));
 const record = fc.record({
-  ...{ key: value, value },
+   key: value, value,
   headers: fc.array(fc.record({ key: fc.uint8Array({ maxLength: 3 }), value }), { maxLength: 2 }),
 });
 
-/** Records as they are written, and then not quite. */
+/** Generates encoded records with a few corrupted bytes. */
 const recordBytes = fc
   .tuple(fc.array(record, { minLength: 1, maxLength: 5 }), flips)
   .map(([records, wrong]) => {
@@ -51,7 +51,7 @@ const recordBytes = fc
     return flipped(builder.build({ crc32c }).subarray(batchOverheadBytes), wrong);
   });
 
-const soundHeader = (): BatchHeader => {
+const validHeader = (): BatchHeader => {
   const builder = new BatchBuilder({ bytesMax: 1 << 20 });
   builder.append({ key: null, value: null }, 1000);
   return readBatchHeader(builder.build({ crc32c }), 0);
@@ -64,13 +64,13 @@ const header = fc.record({
   maxTimestamp: number,
   timestampType: fc.constantFrom("createTime" as const, "logAppendTime" as const),
 });
-const question: fc.Arbitrary<RecordsQuery> = fc.oneof(
+const anyQuery: fc.Arbitrary<RecordsQuery> = fc.oneof(
   fc.constant({ kind: "check" as const, rules: permissiveRecordRules }),
   fc.record({ kind: fc.constant("find" as const), timestampMs: number, offsetMin: number }),
 );
 
 describe.each(compressionCodecs)("%s", (codec) => {
-  test("law: whatever a batch holds, there is an answer", async () => {
+  test("any batch produces a result instead of an exception", async () => {
     const block = fc.oneof(
       fc.uint8Array({ maxLength: 60 }),
       recordBytes.map((bytes) => nodeCompression.compress(codec, bytes)),
@@ -78,14 +78,14 @@ describe.each(compressionCodecs)("%s", (codec) => {
         .tuple(recordBytes, flips)
         .map(([bytes, wrong]) => flipped(nodeCompression.compress(codec, bytes), wrong)),
     );
-    const law = fc.asyncProperty(block, header, question, async (bytes, fields, asked) => {
+    const property = fc.asyncProperty(block, header, anyQuery, async (bytes, fields, query) => {
       const { recordCount } = fields;
       const agreeing = { ...fields, lastOffsetDelta: recordCount - 1 };
       for (const each of [fields, agreeing]) {
-        const batch = { header: { ...soundHeader(), ...each, compression: codec }, block: bytes };
-        expect(await inspector.inspect(batch, asked, "test")).toBeTypeOf("object");
+        const batch = { header: { ...validHeader(), ...each, compression: codec }, block: bytes };
+        expect(await inspector.inspect(batch, query, "test")).toBeTypeOf("object");
       }
     });
-    await fc.assert(law, { numRuns: 200 });
+    await fc.assert(property, { numRuns: 200 });
   });
 });
