@@ -1,5 +1,5 @@
 import { ByteReader, MalformedError, viewOf } from "@sordini/base";
-import { UnpackedBytes } from "./unpacked-bytes.ts";
+import { DecoderOutput } from "./decoder-output.ts";
 import { isSkippable } from "./zstd.ts";
 
 /**
@@ -12,7 +12,7 @@ export function lz4Decompress(
   { bytesMax }: { readonly bytesMax: number },
 ): Uint8Array {
   const reader = new ByteReader(bytes);
-  const output = new UnpackedBytes({ bytesIn: bytes.length, bytesMax });
+  const output = new DecoderOutput({ bytesIn: bytes.length, bytesMax });
   let frameCount = 0;
   while (reader.remaining > 0) {
     const magic = littleEndian32(reader);
@@ -28,7 +28,7 @@ export function lz4Decompress(
 
 function readFrame(
   reader: ByteReader,
-  { magic, output }: { readonly magic: number; readonly output: UnpackedBytes },
+  { magic, output }: { readonly magic: number; readonly output: DecoderOutput },
 ): void {
   if (magic !== 0x184d_2204) throw new MalformedError(`not an LZ4 frame: 0x${magic.toString(16)}`);
   const descriptor = readDescriptor(reader);
@@ -77,7 +77,7 @@ function readDescriptor(reader: ByteReader): Descriptor {
 }
 
 /** Decodes a block. Each sequence has literals and then a match, except for the last one. */
-function readBlock(block: Uint8Array, output: UnpackedBytes): void {
+function readBlock(block: Uint8Array, output: DecoderOutput): void {
   const reader = new ByteReader(block);
   for (;;) {
     const token = reader.uint8();

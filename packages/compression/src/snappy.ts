@@ -1,5 +1,5 @@
 import { ByteReader, ByteWriter, MalformedError } from "@sordini/base";
-import { UnpackedBytes } from "./unpacked-bytes.ts";
+import { DecoderOutput } from "./decoder-output.ts";
 
 // Kafka's Java client and kafkajs wrap snappy in the xerial library's block stream, whereas
 // librdkafka writes one raw block. Like other clients, this module reads both and writes xerial's
@@ -32,7 +32,7 @@ export function snappyDecompress(
 ): Uint8Array {
   let bytesExpected = 0;
   for (const block of blocksOf(bytes)) bytesExpected += new ByteReader(block).uvarint();
-  const output = new UnpackedBytes({ bytesIn: bytes.length, bytesMax });
+  const output = new DecoderOutput({ bytesIn: bytes.length, bytesMax });
   output.expect(bytesExpected);
   for (const block of blocksOf(bytes)) readBlock(block, output);
   return output.written;
@@ -59,7 +59,7 @@ function* blocksOf(bytes: Uint8Array): Generator<Uint8Array, void> {
 }
 
 /** Decodes a block: its uncompressed length, followed by literals and copies of earlier output. */
-function readBlock(block: Uint8Array, output: UnpackedBytes): void {
+function readBlock(block: Uint8Array, output: DecoderOutput): void {
   const reader = new ByteReader(block);
   const blockStart = output.length;
   output.beginWindow();
@@ -71,7 +71,7 @@ function readBlock(block: Uint8Array, output: UnpackedBytes): void {
   }
 }
 
-function readElement(reader: ByteReader, output: UnpackedBytes): void {
+function readElement(reader: ByteReader, output: DecoderOutput): void {
   const tag = reader.uint8();
   switch (tag & 0b11) {
     case 0: {

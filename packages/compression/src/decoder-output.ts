@@ -15,7 +15,7 @@ const expansionMax = 32;
  * The output buffer of an LZ77 decoder, which appends literals and copies of earlier output. It
  * throws DecompressedTooLargeError instead of growing beyond `bytesMax`.
  */
-export class UnpackedBytes {
+export class DecoderOutput {
   readonly #bytesMax: number;
   #bytes: Uint8Array;
   /** The earliest position that a copy may refer to. */
