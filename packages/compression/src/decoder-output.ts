@@ -54,7 +54,9 @@ export class DecoderOutput {
   repeat({ distance, length }: { distance: number; length: number }): void {
     const window = this.length - this.#windowStart;
     if (distance === 0 || distance > window) {
-      throw new MalformedError(`invalid copy from ${distance} back with a window of ${window} bytes`);
+      throw new MalformedError(
+        `invalid copy from ${distance} back with a window of ${window} bytes`,
+      );
     }
     const start = this.#grow(length);
     const from = start - distance;

@@ -37,7 +37,8 @@ export class InspectorThread {
       return result;
     } catch (error) {
       await this.close();
-      if (error instanceof InspectionTimeoutError) return failure("REQUEST_TIMED_OUT", error.message);
+      if (error instanceof InspectionTimeoutError)
+        return failure("REQUEST_TIMED_OUT", error.message);
       return failure("INVALID_RECORD", `Cannot inspect the batch: ${(error as Error).message}`);
     }
   }
@@ -85,7 +86,8 @@ function resultOf(worker: Worker): Promise<Result> {
   return new Promise((resolve, reject) => {
     const timeout = setTimeout(() => {
       settle();
-      reject(new InspectionTimeoutError(`Inspecting the batch took longer than ${inspectionMsMax} ms; retry`));
+      const message = `Inspecting the batch took longer than ${inspectionMsMax} ms; retry`;
+      reject(new InspectionTimeoutError(message));
     }, inspectionMsMax);
     const onMessage = (result: Result) => {
       settle();

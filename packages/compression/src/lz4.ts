@@ -47,7 +47,9 @@ function readFrame(
   if (descriptor.hasContentChecksum) reader.skip(4);
   const size = output.length - frameStart;
   if (descriptor.contentBytes !== undefined && descriptor.contentBytes !== size) {
-    throw new MalformedError(`LZ4 frame declares ${descriptor.contentBytes} bytes, but has ${size}`);
+    throw new MalformedError(
+      `LZ4 frame declares ${descriptor.contentBytes} bytes, but has ${size}`,
+    );
   }
 }
 

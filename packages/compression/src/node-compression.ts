@@ -91,7 +91,8 @@ function zstdDecompress(bytes: Uint8Array, { bytesMax }: { bytesMax: number }): 
   for (const frame of zstdFrames(bytes, framesMax)) {
     const options = { maxOutputLength: Math.max(1, remainingBytes), params };
     const part = withZlib(() => zlib.zstdDecompressSync(frame, options));
-    if (part.length > remainingBytes) throw new DecompressedTooLargeError(`more than ${bytesMax} bytes`);
+    if (part.length > remainingBytes)
+      throw new DecompressedTooLargeError(`more than ${bytesMax} bytes`);
     remainingBytes -= part.length;
     parts.push(part);
   }

@@ -22,7 +22,7 @@ function decompress(codec: CompressionCodec, bytes: Uint8Array, bytesMax = 1 << 
   return Buffer.from(nodeCompression.decompress(codec, bytes, { bytesMax })).toString();
 }
 
-describe.each(["concatenated %s streams", "snappy", "lz4", "zstd"] as const)("%s, several in a row", (codec) => {
+describe.each(["gzip", "snappy", "lz4", "zstd"] as const)("concatenated %s streams", (codec) => {
   const joined = Buffer.concat(compressEach(codec));
 
   test("are read to the end", () => {

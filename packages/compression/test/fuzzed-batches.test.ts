@@ -38,7 +38,8 @@ function flipped(bytes: Uint8Array, wrong: Flips): Uint8Array {
 
 const value = fc.option(fc.uint8Array({ maxLength: 40 }));
 const record = fc.record({
-   key: value, value,
+  key: value,
+  value,
   headers: fc.array(fc.record({ key: fc.uint8Array({ maxLength: 3 }), value }), { maxLength: 2 }),
 });
 

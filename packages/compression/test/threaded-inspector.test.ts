@@ -50,7 +50,10 @@ describe.each(["none", "gzip", "snappy", "lz4", "zstd"] as const)("%s", (codec) 
     const input = batch(codec, codec === "none" ? { count: 40_000, valueBytes: 1 } : large);
     const result = inspector.inspect(input, check, caller);
     expect(result).toBeInstanceOf(Promise);
-    const decompression = { compression: nodeCompression, bytesMax: producedDecompressedBytesDefault };
+    const decompression = {
+      compression: nodeCompression,
+      bytesMax: producedDecompressedBytesDefault,
+    };
     expect(await result).toEqual(inspectRecords(input, check, decompression));
   });
 
@@ -80,7 +83,8 @@ describe.each(["none", "gzip", "snappy", "lz4", "zstd"] as const)("%s", (codec) 
 test("a few small batches per tick are recompressed inline, and others on a thread", async () => {
   const idle = new ThreadedInspector();
   const targetCompression = { codec: "gzip", batchBytesMax: 1 << 20 } as const;
-  const recompress = (input: OpaqueBatch) => idle.inspect(input, { ...check, targetCompression }, caller);
+  const recompress = (input: OpaqueBatch) =>
+    idle.inspect(input, { ...check, targetCompression }, caller);
   const tickResults = Array.from({ length: 16 + 1 }, () => recompress(batch("none", small)));
   expect(tickResults[0]).toMatchObject({ maxTimestamp: 1009 });
   expect(tickResults.at(-2)).toEqual(tickResults[0]);

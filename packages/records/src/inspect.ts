@@ -52,9 +52,9 @@ export interface FindQuery {
   readonly offsetMin: Offset;
 }
 
-export type RecordsQueryResult<Q extends RecordsQuery> = Answers[Q["kind"]];
+export type RecordsQueryResult<Q extends RecordsQuery> = QueryResults[Q["kind"]];
 
-interface Answers {
+interface QueryResults {
   readonly check: CheckedRecords | RecordsFailure;
   readonly find: FoundRecord | Failure;
   readonly keys: RecordKeys | Failure;

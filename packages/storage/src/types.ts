@@ -349,7 +349,7 @@ export interface LogDirectory {
   get(id: LogId): PartitionLog | undefined;
   create(id: LogId, config: LogConfig): Promise<PartitionLog | Failure>;
   /**
-   * Durably marks a log as corrupt that the cluster metadata places here but that is missing. It is
+   * Durably marks a missing log as corrupt, if the cluster metadata says that it was here. This is
    * meant for a directory whose `inventoryLoss` is set.
    */
   markMissing(id: LogId): Promise<Failure | null>;

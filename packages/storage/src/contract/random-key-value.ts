@@ -52,13 +52,13 @@ type Content = readonly KeyValue[];
 class KeyValueHistory {
   readonly #candidate: KeyValueCandidate;
   readonly #rng: Prng;
-  #place: KeyValueStoreLocation;
+  #location: KeyValueStoreLocation;
   #store: KeyValueStore | null = null;
   #content: Content = [];
 
   constructor(candidate: KeyValueCandidate, seed: number) {
     this.#candidate = candidate;
-    this.#place = candidate.location;
+    this.#location = candidate.location;
     this.#rng = new Prng(seed);
   }
 
@@ -87,14 +87,14 @@ class KeyValueHistory {
       case "quarantine":
         if (this.#below(4) > 0) return;
         await this.close();
-        await this.#place.quarantine();
+        await this.#location.quarantine();
         this.#content = [];
         return this.open();
     }
   }
 
   async open(): Promise<void> {
-    this.#store = await this.#place.open({ createIfMissing: true });
+    this.#store = await this.#location.open({ createIfMissing: true });
     mustBeOneOf(formatPairs(await this.#readAll()), [formatPairs(this.#content)]);
   }
 
@@ -121,9 +121,9 @@ class KeyValueHistory {
     const store = this.#opened;
     const written = inFlight.map((operations) => store.batch(operations));
     const outcomes = Promise.allSettled(written);
-    this.#place = await this.#candidate.kill();
+    this.#location = await this.#candidate.kill();
     await outcomes;
-    this.#store = await this.#place.open({ createIfMissing: false });
+    this.#store = await this.#location.open({ createIfMissing: false });
     const possible: Content[] = [this.#content];
     for (const operations of inFlight) possible.push(applied(possible.at(-1) ?? [], operations));
     const found = await this.#readAll();
