@@ -14,7 +14,7 @@ import { type Components, createComponents } from "./components.ts";
 import { ControllerSession } from "./controller/controller-session.ts";
 import { MetadataFeed } from "./controller/metadata-feed.ts";
 import type { GroupsApi } from "./groups/api.ts";
-import { producerReplaysAtOnceMax, shutdownMsMax } from "./limits.ts";
+import { diskReadsMax, shutdownMsMax } from "./limits.ts";
 import { FreeSpaceMonitor } from "./maintenance/free-space-monitor.ts";
 import { LogCleaner } from "./maintenance/log-cleaner.ts";
 import { PartitionManager } from "./maintenance/partition-manager.ts";
@@ -254,7 +254,7 @@ export class Broker {
 
   #createHosts(): ReplicaHosts {
     const { clock, timers, crc32c, log } = this.#options;
-    const replays = new Budget<null>({ total: producerReplaysAtOnceMax });
+    const replays = new Budget<null>({ total: diskReadsMax });
     const { isr, receivers, senders, groups, wheel, produceBudget, producerBudget } =
       this.#components;
     return {

@@ -9,11 +9,11 @@ import { FetchPath } from "./fetch/fetch.ts";
 import { OffsetLister } from "./fetch/list-offsets.ts";
 import { Groups } from "./groups/groups.ts";
 import {
+  controllerShortTimeoutMs,
+  costPerTickMax,
   offsetsDelayForReadersMsMax,
   offsetsDelayMsMax,
   produceCallerShare,
-  produceCostPerTurn,
-  producerIdsWaitMsMax,
 } from "./limits.ts";
 import type { ReplicaLogs } from "./maintenance/replica-logs.ts";
 import { ProducePath } from "./produce/produce.ts";
@@ -82,12 +82,12 @@ function createRequestPaths(options: BrokerOptions, shared: Shared, state: Start
   return {
     produce: {
       path: new ProducePath({ ...options, ...shared, budget: shared.produceBudget }),
-      scheduler: new FairScheduler({ timers, costPerTick: produceCostPerTurn }),
+      scheduler: new FairScheduler({ timers, costPerTick: costPerTickMax }),
     },
     producerIds: new ProducerIds({
       allocate: () => {
         const sender = { brokerId: nodeId, brokerEpoch: state.brokerEpoch(), incarnationId };
-        return client.submit({ kind: "allocateProducerIds", ...sender }, producerIdsWaitMsMax);
+        return client.submit({ kind: "allocateProducerIds", ...sender }, controllerShortTimeoutMs);
       },
       nextProducerId: () => view.image.nextProducerId,
     }),

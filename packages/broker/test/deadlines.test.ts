@@ -11,7 +11,7 @@ class Note extends Deadline {
   }
 }
 
-test("every deadline is met, never early and at most a slot late", async () => {
+test("every deadline fires, never early and at most a slot late", async () => {
   const time = new VirtualTime();
   const wheel = new DeadlineWheel({ clock: time, timers: time });
   const rng = new Prng(1);
@@ -29,7 +29,7 @@ test("every deadline is met, never early and at most a slot late", async () => {
   expect(wheel.count).toBe(0);
 });
 
-test("a removed one is not heard of, and an idle wheel sleeps", async () => {
+test("a removed deadline never fires, and an empty wheel sets no timer", async () => {
   const time = new VirtualTime();
   const wheel = new DeadlineWheel({ clock: time, timers: time });
   const heard: string[] = [];
@@ -46,7 +46,7 @@ test("a removed one is not heard of, and an idle wheel sleeps", async () => {
   expect(time.events).toBe(events);
 });
 
-test("one that adds itself again is due again", async () => {
+test("a deadline that adds itself again fires again", async () => {
   const time = new VirtualTime();
   const wheel = new DeadlineWheel({ clock: time, timers: time });
   let count = 0;

@@ -2,11 +2,7 @@ import type { PartitionRef } from "@sordini/metadata";
 import { isFailure } from "@sordini/base";
 import { describe, expect, test } from "vitest";
 import type { CursorResult, FetchCursor, FetchPartition, FetchRound } from "../src/api.ts";
-import {
-  fetchCursorsPerCallerMax,
-  fetchHeldBytesPerCallerMax,
-  fetchLooksPerTurnMax,
-} from "../src/limits.ts";
+import { clientShare, costPerTickMax, fetchCursorsMax, fetchHeldBytesMax } from "../src/limits.ts";
 import { callerAt, callFrom, valuesOf } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 
@@ -205,7 +201,7 @@ describe("a cursor", () => {
     const { cluster, at, open } = await start(3);
     const cursor = open();
     const unknown = { topicId: "x".repeat(22) };
-    for (let i = 0; i < 2 * fetchLooksPerTurnMax; i++) {
+    for (let i = 0; i < 2 * costPerTickMax; i++) {
       cursor.assign(fetchAt({ ...unknown, partition: i }));
     }
     const other = open("other");
@@ -222,7 +218,7 @@ describe("a cursor", () => {
 describe("cursors are bounded", () => {
   test("a caller with too many cursors is refused, and others are not", async () => {
     const { cluster, open } = await start();
-    const cursors = Array.from({ length: fetchCursorsPerCallerMax }, () => open("greedy"));
+    const cursors = Array.from({ length: fetchCursorsMax * clientShare }, () => open("greedy"));
     const refused = cluster.broker(1).api.openCursor(callerAt("greedy"));
     expect(refused).toMatchObject({ error: "THROTTLING_QUOTA_EXCEEDED" });
     open("other").close();
@@ -243,7 +239,7 @@ describe("cursors are bounded", () => {
     }
     await cluster.time.advance(1000);
     expect(responses.length * batch.length).toBeLessThanOrEqual(
-      fetchHeldBytesPerCallerMax + 2 * batch.length,
+      fetchHeldBytesMax * clientShare + 2 * batch.length,
     );
     const modest = open("modest");
     modest.assign(fetchAt(at(0)));
@@ -264,7 +260,7 @@ describe("cursors are bounded", () => {
       begin(cursor);
     }
     await cluster.time.settle();
-    expect(reads()).toBe(fetchHeldBytesPerCallerMax / round.bytesMax);
+    expect(reads()).toBe((fetchHeldBytesMax * clientShare) / round.bytesMax);
   });
 
   // "sent" covers a paused consumer, which receives its response but requests no more.
@@ -295,7 +291,7 @@ test("a response counts towards the memory limit until it is sent, across rounds
   const cursor = open("greedy");
   cursor.assign(fetchAt(at(0)));
   const responses: number[] = [];
-  for (let count = 0; count < 2 + fetchHeldBytesPerCallerMax / 900_000; count++) {
+  for (let count = 0; count < 2 + (fetchHeldBytesMax * clientShare) / 900_000; count++) {
     await cluster.at(1).produce(at(0), ["x".repeat(900_000)]);
   }
   const next = (): void =>
@@ -306,8 +302,8 @@ test("a response counts towards the memory limit until it is sent, across rounds
   next();
   await cluster.time.settle();
   const heldBytes = responses.reduce((sum, bytes) => sum + bytes, 0);
-  expect(heldBytes).toBeGreaterThanOrEqual(fetchHeldBytesPerCallerMax);
-  expect(heldBytes - (responses.at(-1) ?? 0)).toBeLessThan(fetchHeldBytesPerCallerMax);
+  expect(heldBytes).toBeGreaterThanOrEqual(fetchHeldBytesMax * clientShare);
+  expect(heldBytes - (responses.at(-1) ?? 0)).toBeLessThan(fetchHeldBytesMax * clientShare);
   const before = responses.length;
   cursor.sent(responses[0] as number);
   await cluster.time.settle();
@@ -319,7 +315,7 @@ test("the memory of batches is released if their partition then fails", async ()
   const { cluster, at, open } = await start();
   const cursor = open("greedy");
   const size = 900_000;
-  for (let i = 0; i * size <= fetchHeldBytesPerCallerMax; i++) {
+  for (let i = 0; i * size <= fetchHeldBytesMax * clientShare; i++) {
     const name = `passing-${i}`;
     const passing = await cluster.topic(name);
     cursor.assign(fetchAt(passing));

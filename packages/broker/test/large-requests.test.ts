@@ -1,7 +1,7 @@
 import { isFailure } from "@sordini/base";
 import { expect, test } from "vitest";
 import { createLargeRequestLimits, runInTimeSlices } from "../src/admission/large-requests.ts";
-import { wideEntriesMin, wideStepsPerTurnMax } from "../src/limits.ts";
+import { costPerTickMax, entriesPerStepMax } from "../src/limits.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
 function setUp() {
@@ -11,7 +11,7 @@ function setUp() {
   /** The number of steps that ran at each point in time. */
   const stepsAt = new Map<number, number>();
   /** Runs a request that takes one step per entry. */
-  const run = async (caller: string, entries = wideEntriesMin + 1, withinMs?: number) => {
+  const run = async (caller: string, entries = entriesPerStepMax + 1, withinMs?: number) => {
     const result = await runInTimeSlices(limits, { caller, entries, withinMs }, async (pause) => {
       events.push(`${caller} starts`);
       for (let i = 0; i < entries; i++) {
@@ -27,7 +27,7 @@ function setUp() {
 
 test("a long request shares the time slices with a short one", async () => {
   const { time, events, run } = setUp();
-  void run("long", 5 * wideStepsPerTurnMax);
+  void run("long", 5 * costPerTickMax);
   void run("short");
   await time.advance(100);
   expect(events).toEqual(["long starts", "short starts", "short ends", "long ends"]);
@@ -35,9 +35,9 @@ test("a long request shares the time slices with a short one", async () => {
 
 test("a time slice has a bounded number of steps, however many requests run", async () => {
   const { time, stepsAt, run } = setUp();
-  for (const caller of ["a", "b"]) void run(caller, 3 * wideStepsPerTurnMax);
+  for (const caller of ["a", "b"]) void run(caller, 3 * costPerTickMax);
   await time.advance(100);
-  expect(Math.max(...stepsAt.values())).toBe(wideStepsPerTurnMax + 1);
+  expect(Math.max(...stepsAt.values())).toBe(costPerTickMax + 1);
 });
 
 test("each connection runs one request at a time, round robin", async () => {

@@ -1,7 +1,7 @@
 import { isFailure } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import { expect, test } from "vitest";
-import { leaderWaitMsMax, metadataSyncMsMax } from "../src/limits.ts";
+import { metadataCatchUpMsMax, readinessWaitMsMax } from "../src/limits.ts";
 import { batchOf, callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 
@@ -65,7 +65,7 @@ test("the wait for a log is bounded, holds up no other partition, and stores not
   const { responses } = client.send(opening, ["late"], { timeoutMs: 60_000 });
   expect(await client.produce(open, ["x"])).toMatchObject({ baseOffset: 1 });
   expect(responses).toEqual([]);
-  await cluster.time.advance(leaderWaitMsMax + 50);
+  await cluster.time.advance(readinessWaitMsMax + 50);
   expect(responses).toMatchObject([{ error: "NOT_LEADER_OR_FOLLOWER" }]);
   release();
   await cluster.time.advance(20);
@@ -123,7 +123,7 @@ test("a broker that cannot catch up refuses within the bound", async () => {
   const cluster = await TestCluster.start([1]);
   cluster.controller.pauseMetadata(1);
   const { responses } = cluster.at(1).send(commitTopic(cluster, "t"), ["x"]);
-  await cluster.time.advance(metadataSyncMsMax + 1);
+  await cluster.time.advance(metadataCatchUpMsMax + 1);
   expect(responses).toMatchObject([{ error: "UNKNOWN_TOPIC_ID" }]);
 });
 

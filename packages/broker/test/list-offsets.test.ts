@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import type { ListedOffset, PartitionFailure } from "../src/api.ts";
 import {
-  timeLookupsMax,
-  timeLookupsPerCallerMax,
-  timeLookupsPerTurnMax,
-  timeLookupsWaitingMax,
+  clientShare,
+  slowRequestsRunningMax,
+  timeLookupRequestsMax,
+  timeLookupsPerStepMax,
 } from "../src/limits.ts";
 import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
@@ -40,7 +40,7 @@ async function slowLookups() {
 describe("timestamp lookups", () => {
   test("of one caller do not block other callers", async () => {
     const { cluster, responses, send } = await slowLookups();
-    for (let i = 0; i < timeLookupsWaitingMax; i++) send("greedy");
+    for (let i = 0; i < timeLookupRequestsMax; i++) send("greedy");
     send("modest");
     await cluster.time.settle();
     expect(responses.filter(({ caller }) => caller === "modest")).toEqual([]);
@@ -52,24 +52,24 @@ describe("timestamp lookups", () => {
 
   test("are throttled when too many are queued", async () => {
     const { responses, send, finish } = await slowLookups();
-    for (let i = 0; i < timeLookupsPerCallerMax + 2; i++) send("greedy");
+    for (let i = 0; i < timeLookupRequestsMax * clientShare + 2; i++) send("greedy");
     await finish();
     const refused = responses.filter(({ listed }) => "error" in listed[0]!);
     expect(refused).toHaveLength(2);
     expect(refused[0]?.listed).toMatchObject([{ error: "THROTTLING_QUOTA_EXCEEDED" }]);
-    expect(responses).toHaveLength(timeLookupsPerCallerMax + 2);
+    expect(responses).toHaveLength(timeLookupRequestsMax * clientShare + 2);
   });
 
   test("of large requests yield their slots to other requests", async () => {
     const { responses, send, finish } = await slowLookups();
-    for (let i = 0; i < timeLookupsMax; i++) {
-      send(`greedy ${i}`, { lookups: 10 * timeLookupsPerTurnMax });
+    for (let i = 0; i < slowRequestsRunningMax; i++) {
+      send(`greedy ${i}`, { lookups: 10 * timeLookupsPerStepMax });
     }
     send("modest");
     await finish();
     expect(responses.map(({ caller }) => caller)[0]).toBe("modest");
-    expect(responses).toHaveLength(timeLookupsMax + 1);
-    expect(responses.at(-1)?.listed).toHaveLength(10 * timeLookupsPerTurnMax);
+    expect(responses).toHaveLength(slowRequestsRunningMax + 1);
+    expect(responses.at(-1)?.listed).toHaveLength(10 * timeLookupsPerStepMax);
   });
 
   test("are skipped if their request has timed out", async () => {
@@ -90,7 +90,7 @@ describe("timestamp lookups", () => {
     const callers = ["a", "b", "c", "d", "e", "f"];
     for (const caller of callers) for (let i = 0; i < 3; i++) send(caller);
     await cluster.time.settle();
-    expect(cluster.inspector.heldCount).toBe(timeLookupsMax);
+    expect(cluster.inspector.heldCount).toBe(slowRequestsRunningMax);
     await finish();
     const first = responses.slice(0, 10).map(({ caller }) => caller);
     expect([...new Set(first)]).toEqual(callers);

@@ -3,7 +3,7 @@ import { applyBatch, type MetadataRecord } from "@sordini/metadata";
 import { encodeProducers } from "@sordini/replication";
 import { FileError } from "@sordini/storage";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { partitionsPerTurnMax } from "../src/limits.ts";
+import { partitionUpdatesPerTickMax } from "../src/limits.ts";
 import { PartitionManager } from "../src/maintenance/partition-manager.ts";
 import { ReplicaLogs } from "../src/maintenance/replica-logs.ts";
 import { callFrom } from "./client.ts";
@@ -187,7 +187,7 @@ describe("topic creation and deletion", () => {
 
 test("a config change reaches many partitions over several event-loop ticks", async () => {
   const cluster = await TestCluster.start([1]);
-  await cluster.topic("flights", { partitions: 2 * partitionsPerTurnMax });
+  await cluster.topic("flights", { partitions: 2 * partitionUpdatesPerTickMax });
   await cluster.time.advance(1000);
   const replicas = [...cluster.broker(1).replicas];
   const spies = replicas.map(({ log }) => vi.spyOn(log!, "reconfigure"));
@@ -200,7 +200,7 @@ test("a config change reaches many partitions over several event-loop ticks", as
   const changes = [{ resource, key: "retention.ms", value: "1000" }];
   cluster.controller.run({ kind: "alterConfigs", validateOnly: false, changes });
   await cluster.time.advance(20);
-  expect(countInFirstTick).toBe(partitionsPerTurnMax);
+  expect(countInFirstTick).toBe(partitionUpdatesPerTickMax);
   expect(countReconfigured()).toBe(replicas.length);
 });
 

@@ -1,7 +1,7 @@
 import { FairScheduler } from "@sordini/base";
 import { expect, test } from "vitest";
 import type { ProduceRequest } from "../src/api.ts";
-import { produceCostPerTurn } from "../src/limits.ts";
+import { costPerTickMax } from "../src/limits.ts";
 import { batchOf } from "./client.ts";
 import { VirtualTime } from "./virtual-time.ts";
 import { callerAt } from "./client.ts";
@@ -17,7 +17,7 @@ class Appends {
   readonly completed = new Map<string, number[]>();
   #count = 0;
   readonly #target: ProduceTarget = {
-    scheduler: new FairScheduler({ timers: this.time, costPerTick: produceCostPerTurn }),
+    scheduler: new FairScheduler({ timers: this.time, costPerTick: costPerTickMax }),
     path: { produce: (request, done) => this.#append(request, done) },
   };
 
@@ -58,7 +58,7 @@ test("a large request is appended over several ticks, in order", async () => {
   await appends.time.settle();
   const all = Array.from({ length: 2000 }, (_, index) => index);
   expect(appends.completed.get("a")).toEqual(all);
-  expect(Math.max(...appends.perTick)).toBeLessThan(produceCostPerTurn);
+  expect(Math.max(...appends.perTick)).toBeLessThan(costPerTickMax);
   expect(appends.perTick.length).toBeGreaterThan(2);
 });
 
@@ -75,7 +75,7 @@ test("a large request delays only later requests of its own connection", async (
 test("many small requests are limited per tick like one large request", async () => {
   const appends = new Appends();
   for (let i = 0; i < 3000; i++) appends.produce("a", 1, i);
-  expect(appends.appended.length).toBeLessThanOrEqual(produceCostPerTurn / 2);
+  expect(appends.appended.length).toBeLessThanOrEqual(costPerTickMax / 2);
   await appends.time.settle();
   expect(appends.appended.length).toBe(3000);
 });

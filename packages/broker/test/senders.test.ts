@@ -11,9 +11,9 @@ import { ActiveController } from "../src/controller/active-controller.ts";
 import type { LeaderReplica } from "../src/replicas/leader-replica.ts";
 import { ReplicationSenders } from "../src/replicate/senders.ts";
 import {
-  waitingFollowerMs,
+  partitionsPerReaderMax,
+  readinessWaitMsMax,
   waitingFollowersMax,
-  waitingPositionsMax,
   waitingUpdatesMax,
 } from "../src/limits.ts";
 import { ClusterView } from "../src/controller/cluster-view.ts";
@@ -160,11 +160,11 @@ describe("a hello that is ahead of the metadata", () => {
     async (known) => {
       const world = new World(known);
       sessionOf(world.accept(validHello)).onUpdate(attach);
-      await world.time.advance(waitingFollowerMs / 2);
+      await world.time.advance(readinessWaitMsMax / 2);
       expect(world.pushes).toEqual([]);
       world.register(5);
       world.lead(0);
-      await world.time.advance(waitingFollowerMs);
+      await world.time.advance(readinessWaitMsMax);
       expect(world.pushes).toMatchObject([{ attachId: 1 }]);
       expect(world.closed).toEqual([]);
     },
@@ -181,7 +181,7 @@ describe("a hello that is ahead of the metadata", () => {
     const world = new World(4);
     const known = sessionOf(world.accept({ ...validHello, brokerEpoch: 4 }));
     sessionOf(world.accept({ ...validHello, brokerEpoch: 1_000_000 }));
-    await world.time.advance(waitingFollowerMs + 1);
+    await world.time.advance(readinessWaitMsMax + 1);
     expect(world.closed).toMatchObject([{ error: "BROKER_ID_NOT_REGISTERED" }]);
     known.onUpdate(attach);
     world.lead(0);
@@ -209,7 +209,7 @@ describe("a hello that is ahead of the metadata", () => {
     );
     for (const session of sessions) for (let i = 0; i < 3; i++) session.onUpdate(large);
     const kept = sessions.length - world.closed.length;
-    expect(kept * 3 * 10_000).toBeLessThanOrEqual(waitingPositionsMax + 10_000);
+    expect(kept * 3 * 10_000).toBeLessThanOrEqual(2 * partitionsPerReaderMax + 10_000);
     expect(world.closed[0]).toMatchObject({ error: "INVALID_REQUEST" });
     world.senders.closeAll(failure("NETWORK_EXCEPTION", "closed by the test"));
     world.closed.length = 0;

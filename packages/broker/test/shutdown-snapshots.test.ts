@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { partitionsPerTurnMax } from "../src/limits.ts";
+import { partitionUpdatesPerTickMax } from "../src/limits.ts";
 import { startShutdownSnapshots } from "../src/maintenance/shutdown-snapshots.ts";
 
 test("a shutdown starts a bounded number of snapshots in each event-loop tick", async () => {
@@ -19,11 +19,11 @@ test("a shutdown starts a bounded number of snapshots in each event-loop tick", 
       callback();
     });
   };
-  const partitions = Array.from({ length: 2 * partitionsPerTurnMax + 1 }, () => ({
+  const partitions = Array.from({ length: 2 * partitionUpdatesPerTickMax + 1 }, () => ({
     beforeShutdown,
   }));
   const writes = await startShutdownSnapshots(partitions, { soon });
   endTick();
-  expect(startedPerTick).toEqual([partitionsPerTurnMax, partitionsPerTurnMax, 1]);
+  expect(startedPerTick).toEqual([partitionUpdatesPerTickMax, partitionUpdatesPerTickMax, 1]);
   expect(writes).toHaveLength(partitions.length);
 });

@@ -8,7 +8,7 @@ import {
   toServiceError,
   type UnaryHandler,
 } from "@sordini/rpc";
-import { nonsenseLogMsMin } from "./limits.ts";
+import { clientErrorLogIntervalMs } from "./limits.ts";
 
 /** Milliseconds that never go back. */
 type Now = () => number;
@@ -31,7 +31,7 @@ export class DataPath {
   readonly #lines: RateLimitedLogger;
 
   constructor(log: LogSink, now: Now = () => performance.now()) {
-    this.#lines = new RateLimitedLogger({ log, now, pauseMs: nonsenseLogMsMin });
+    this.#lines = new RateLimitedLogger({ log, now, pauseMs: clientErrorLogIntervalMs });
   }
 
   /** The same handlers, which hear no more of a stream or a call that made no sense. */

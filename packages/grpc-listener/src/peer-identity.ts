@@ -1,5 +1,5 @@
+import { nodeResourcesMax } from "@sordini/rpc";
 import { type Failure, failure, isUuid, type NodeId, quoted, type Uuid } from "@sordini/base";
-import { peerDirectoriesMax } from "./limits.ts";
 
 // Who the other side of a stream between nodes is. Every hello passes here before anything else of
 // its stream is looked at: that of a controller, of a follower, and a broker's registration. So
@@ -40,8 +40,8 @@ export function identifyPeer(hello: PeerHello, self: Addressee): PeerIdentity | 
   if (!Number.isSafeInteger(nodeId) || nodeId < 0) {
     return failure("INVALID_REQUEST", `a node id is 0 or more, found ${nodeId}`);
   }
-  if (directoryIds.length === 0 || directoryIds.length > peerDirectoriesMax) {
-    const what = `a node has 1 to ${peerDirectoriesMax} directories, found ${directoryIds.length}`;
+  if (directoryIds.length === 0 || directoryIds.length > nodeResourcesMax) {
+    const what = `a node has 1 to ${nodeResourcesMax} directories, found ${directoryIds.length}`;
     return failure("INVALID_REQUEST", what);
   }
   const wrong = directoryIds.find((directoryId) => !isUuid(directoryId));

@@ -52,7 +52,7 @@ const messageLimits: ReadonlyMap<string, number> = new Map([
 ]);
 
 /**
- * The unary methods that are exempt from `unaryCallsPerConnectionMax`. They mostly wait for other
+ * The unary methods that are exempt from `responsesInFlightMax`. They mostly wait for other
  * nodes, and the broker has its own budgets for them. Under that limit, 200 concurrent calls would
  * wait for a dozen commits in a row.
  */

@@ -12,7 +12,7 @@ import { afterEach, describe, expect, test } from "vitest";
 import { DataPath, silentLog } from "../src/input-guard.ts";
 import { Channels } from "../src/peers/channels.ts";
 import { openSessionStream } from "../src/peers/session-stream.ts";
-import { nonsenseLogMsMin } from "../src/limits.ts";
+import { clientErrorLogIntervalMs } from "../src/limits.ts";
 import { GrpcServer } from "../src/server.ts";
 import { serving } from "./serving.ts";
 
@@ -51,7 +51,7 @@ describe("one message", () => {
   test("much nonsense is few lines", () => {
     let now = 0;
     const path = new DataPath(log, () => now);
-    for (; now < 2 * nonsenseLogMsMin; now += nonsenseLogMsMin / 10) {
+    for (; now < 2 * clientErrorLogIntervalMs; now += clientErrorLogIntervalMs / 10) {
       path.take(source, () => {
         throw new MalformedError("again");
       });

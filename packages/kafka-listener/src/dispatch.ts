@@ -14,7 +14,7 @@ import type { Answer, Pipelining } from "./connections/connection.ts";
 import { unsupportedVersion } from "./handlers/18-api-versions.ts";
 import type { Context, Handler } from "./handlers/handler.ts";
 import { handlers } from "./handlers/handlers.ts";
-import { requestMsDefault } from "./limits.ts";
+import { requestTimeoutMsDefault } from "./limits.ts";
 import { checkTopicNameLengths } from "./translate/topic-names.ts";
 
 const produceKey = 0;
@@ -53,7 +53,7 @@ export function dispatch(
     handlers,
     version: apiVersion,
     pipelining,
-    timeoutMs: requestMsDefault,
+    timeoutMs: requestTimeoutMsDefault,
     caller: callerOf(clientId ?? ""),
     onceSent: (callback) => {
       onSent = callback;

@@ -31,13 +31,13 @@ export interface KafkaServerOptions {
 /** Creates `Budgets.inFlight`, which all listeners of a process share. */
 export function createRequestBudget(): Budget<object> {
   return new Budget({
-    total: limits.atWorkRoomBytes,
-    perClient: limits.atWorkPerConnectionRoomBytes,
-    reserved: limits.atWorkShareBytes,
+    total: limits.inFlightPauseBytes,
+    perClient: limits.inFlightPauseBytes * limits.clientShare,
+    reserved: limits.reservedBytes,
     eviction: {
       subject: "Requests in flight",
-      total: limits.atWorkBytesMax,
-      perClient: limits.atWorkPerConnectionBytesMax,
+      total: limits.inFlightBytesMax,
+      perClient: limits.inFlightBytesMax / 2,
     },
   });
 }
@@ -66,7 +66,7 @@ export class KafkaServer {
     this.#warnings = new RateLimitedLogger({
       log: options.log,
       now,
-      pauseMs: limits.closingLogMsMin,
+      pauseMs: limits.clientErrorLogIntervalMs,
     });
     this.#sweep = this.#scheduleSweep();
   }
@@ -125,7 +125,7 @@ export class KafkaServer {
 
   #scheduleSweep(): Timer {
     const { timers, idleMsMax } = this.#options;
-    return timers.after(Math.min(limits.idleSweepMsMax, idleMsMax / 4), () => {
+    return timers.after(Math.min(limits.sweepIntervalMs, idleMsMax / 4), () => {
       this.#sweep = this.#scheduleSweep();
       this.#closeIdle();
     });

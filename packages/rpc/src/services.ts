@@ -14,15 +14,10 @@ import { EncodedMessage } from "./encoded.ts";
 import { bounded, type EntryBounds } from "./entries.ts";
 import type { GatheredMessage } from "./gathered.ts";
 import {
-  configsPerRequestMax,
   describedConfigsPerRequestMax,
-  directoriesPerRequestMax,
-  endpointsPerRequestMax,
-  isrMembersPerRequestMax,
-  partitionsPerMemberMax,
-  partitionsPerRequestMax,
-  replicasPerRequestMax,
-  topicsPerRequestMax,
+  entriesPerRequestMax,
+  nodeResourcesMax,
+  numbersPerRequestMax,
 } from "./limits.ts";
 import { grpc, sordini } from "./messages.ts";
 
@@ -36,28 +31,28 @@ const node = sordini.node.v1;
 
 const health = grpc.health.v1;
 
-const topics = { what: "topics", max: topicsPerRequestMax };
-const partitions = { what: "partitions", max: partitionsPerRequestMax };
-const removed = { what: "partitions to give up", max: partitionsPerRequestMax };
+const topics = { what: "topics", max: entriesPerRequestMax };
+const partitions = { what: "partitions", max: entriesPerRequestMax };
+const removed = { what: "partitions to give up", max: entriesPerRequestMax };
 const replicas = {
   what: "replicas named by hand",
-  max: replicasPerRequestMax,
+  max: numbersPerRequestMax,
   areIntegers: true,
 };
 const assignments = {
   what: "partitions assigned by hand",
-  max: partitionsPerRequestMax,
+  max: entriesPerRequestMax,
   within: { 2: replicas },
 };
 const ownedTopics = {
   what: "topics of a member",
-  max: topicsPerRequestMax,
-  within: { 3: { what: "partitions of a member", max: partitionsPerMemberMax, areIntegers: true } },
+  max: entriesPerRequestMax,
+  within: { 3: { what: "partitions of a member", max: numbersPerRequestMax, areIntegers: true } },
 };
-const configs = { what: "settings", max: configsPerRequestMax };
-const endpoints = { what: "endpoints", max: endpointsPerRequestMax };
-const isrMembers = { what: "members of in-sync sets", max: isrMembersPerRequestMax };
-const directories = { what: "log directories", max: directoriesPerRequestMax };
+const configs = { what: "settings", max: entriesPerRequestMax };
+const endpoints = { what: "endpoints", max: nodeResourcesMax };
+const isrMembers = { what: "members of in-sync sets", max: numbersPerRequestMax };
+const directories = { what: "log directories", max: nodeResourcesMax };
 
 const unary = { requestStream: false, responseStream: false } as const;
 const bidi = { requestStream: true, responseStream: true } as const;

@@ -29,7 +29,7 @@ interface Bound {
   readonly of: (count: number) => Buffer;
 }
 
-const { topicsPerRequestMax: topics, partitionsPerRequestMax: partitions } = limits;
+const { entriesPerRequestMax: topics, entriesPerRequestMax: partitions } = limits;
 const list = (fieldNumber: number) => (count: number) => empties(fieldNumber, count);
 const inner = (outer: number, field: number) => (count: number) =>
   within(outer, empties(field, count));
@@ -56,17 +56,17 @@ const bounds: readonly Bound[] = [
     {
       method: createTopics,
       what: "replicas named by hand",
-      max: limits.replicasPerRequestMax,
+      max: limits.numbersPerRequestMax,
       of: replicas(1, 4, isPacked),
     },
     {
       method: createPartitions,
       what: "replicas named by hand",
-      max: limits.replicasPerRequestMax,
+      max: limits.numbersPerRequestMax,
       of: replicas(1, 3, isPacked),
     },
   ]),
-  { method: createTopics, what: "settings", max: limits.configsPerRequestMax, of: inner(1, 5) },
+  { method: createTopics, what: "settings", max: limits.entriesPerRequestMax, of: inner(1, 5) },
   { method: deleteTopics, what: "topics", max: topics, of: list(1) },
   { method: deleteTopics, what: "topic ids", max: topics, of: list(2) },
   { method: createPartitions, what: "topics", max: topics, of: list(1) },
@@ -74,13 +74,13 @@ const bounds: readonly Bound[] = [
   {
     method: adminService.alterConfigs,
     what: "settings",
-    max: limits.configsPerRequestMax,
+    max: limits.entriesPerRequestMax,
     of: list(1),
   },
   {
     method: adminService.alterConfigs,
     what: "resources",
-    max: limits.configsPerRequestMax,
+    max: limits.entriesPerRequestMax,
     of: list(4),
   },
   {
@@ -94,27 +94,27 @@ const bounds: readonly Bound[] = [
   {
     method: replicationService.replicate,
     what: "log directories",
-    max: limits.directoriesPerRequestMax,
+    max: limits.nodeResourcesMax,
     of: inner(1, 5),
   },
   { method: replicationService.replicate, what: "give up", max: partitions, of: list(3) },
   {
     method: controllerService.session,
     what: "log directories",
-    max: limits.directoriesPerRequestMax,
+    max: limits.nodeResourcesMax,
     of: inner(1, 4),
   },
   {
     method: controllerService.session,
     what: "endpoints",
-    max: limits.endpointsPerRequestMax,
+    max: limits.nodeResourcesMax,
     of: inner(1, 5),
   },
   { method: controllerService.alterPartition, what: "partitions", max: partitions, of: list(3) },
   {
     method: controllerService.alterPartition,
     what: "in-sync sets",
-    max: limits.isrMembersPerRequestMax,
+    max: limits.numbersPerRequestMax,
     of: inner(3, 5),
   },
 ];

@@ -1,9 +1,9 @@
 import { Budget, type Failure, failure, type Millis } from "@sordini/base";
 import {
+  clientShare,
   commandCost,
-  commandCostMax,
-  commandCostPerCallerMax,
   commandPartitionsCountedMax,
+  pendingEntriesMax,
 } from "../limits.ts";
 import type { CallerId } from "./caller.ts";
 import { type LargeRequestLimits, runInTimeSlices } from "./large-requests.ts";
@@ -25,13 +25,16 @@ export interface PendingCommand {
 
 /** Returns the limits for the commands that clients send to a broker. */
 export function brokerCommandLimits(largeCommands: LargeRequestLimits): CommandLimits {
-  const budget = new Budget({ total: commandCostMax, perClient: commandCostPerCallerMax });
+  const budget = new Budget({
+    total: pendingEntriesMax,
+    perClient: pendingEntriesMax * clientShare,
+  });
   return { budget, largeCommands };
 }
 
 /** Returns the limits of a controller. Its callers are brokers, which limit their own clients. */
 export function controllerCommandLimits(): CommandLimits {
-  return { budget: new Budget({ total: commandCostMax }), largeCommands: null };
+  return { budget: new Budget({ total: pendingEntriesMax }), largeCommands: null };
 }
 
 /**

@@ -2,13 +2,13 @@ import type { Millis } from "@sordini/base";
 
 /** Identifies the client of a connection. All requests on one connection share one value. */
 export interface Caller {
-  /** `host:port` of the connection's other end; some work is shared out between hosts first. */
+  /** The client's `host:port`. Some work is shared between hosts before connections. */
   readonly address: string;
-  /** The listener of this broker on which it came. */
+  /** The name of the listener that accepted the connection. */
   readonly listener: string;
-  /** What the client calls itself: for people and for quotas, and no proof of anything. */
+  /** The name that the client reports, for logs and quotas. It is not authenticated. */
   readonly clientId: string;
-  /** Who it has proven to be, as Kafka writes it; see `anonymous`. */
+  /** The authenticated identity in Kafka's notation, or `anonymousPrincipal`. */
   readonly principal: string;
 }
 
@@ -16,13 +16,13 @@ export interface Caller {
 export const anonymousPrincipal = "User:ANONYMOUS";
 
 /**
- * A caller as far as bounds are shared out: its address. Connections are bounded where they are
- * accepted; by a client id or a principal a stranger could take a share for each name he thinks of,
- * or all of somebody else's.
+ * The key by which budgets and schedulers tell clients apart: the connection's address. The number
+ * of connections is limited, whereas a client could invent any number of client ids, or use up the
+ * share of another client by copying its id.
  */
 export type CallerId = Caller["address"];
 
-/** One question: who asks, and for how long the answer is of use to him. */
+/** The sender of a request, and how long it will wait for the response. */
 export interface Call {
   readonly caller: Caller;
   readonly timeoutMs: Millis;

@@ -1,32 +1,32 @@
 import { assert, type Clock, type Millis, type Timer, type Timers } from "@sordini/base";
 
 /**
- * Something that must end at a time. Waiters of produce and fetch extend it, so that a wait costs
- * no object of its own: the wheel's lists run through these fields.
+ * A timeout in a `DeadlineWheel`. Waiting produce and fetch requests extend this class, and the
+ * wheel links them through its fields, so adding a timeout allocates nothing.
  */
 export abstract class Deadline {
-  /** Monotonic time; set by `DeadlineWheel.add`. */
+  /** The due time on the monotonic clock. `DeadlineWheel.add` sets it. */
   dueMs: Millis = 0;
-  /** Slot of the wheel, -1 while in none. */
+  /** The entry's slot, or -1 if it is not in the wheel. */
   slot = -1;
   previous: Deadline | null = null;
   next: Deadline | null = null;
 
-  /** Called once, never early and at most a few slots late, unless removed before. */
+  /** Called once, never early and at most a few slots late, unless the entry is removed first. */
   abstract onDue(): void;
 }
 
 /**
- * A hashed timer wheel (Varghese and Lauck) over the one timer that it needs: adding and removing
- * cost O(1) and no allocation, since nearly every waiter ends long before its deadline. The timer
- * is set for the next slot in use, so an idle broker is not woken for nothing.
+ * A hashed timer wheel (Varghese and Lauck). Adding and removing take constant time, which matters
+ * because nearly every request completes long before its deadline. The wheel's single timer is set
+ * for the next occupied slot, so an idle broker is not woken.
  */
 export class DeadlineWheel {
   readonly #clock: Clock;
   readonly #timers: Timers;
   readonly #slots: (Deadline | null)[] = Array.from({ length: slotCount }, () => null);
   #count = 0;
-  /** Slots are numbered from the clock's start; this one and all before it have been visited. */
+  /** The latest wheel tick that has been processed. Ticks count from the clock's start. */
   #visited: number;
   #armed: { readonly timer: Timer; readonly tick: number } | undefined;
 
@@ -40,8 +40,9 @@ export class DeadlineWheel {
     return this.#count;
   }
 
+  /** Calls the entry's `onDue` after `delayMs`. The entry must not be in the wheel already. */
   add(entry: Deadline, delayMs: Millis): void {
-    assert(entry.slot < 0, "the deadline already is in the wheel");
+    assert(entry.slot < 0, "The deadline is already in the wheel");
     entry.dueMs = this.#clock.monotonicMs() + delayMs;
     if (this.#count === 0) this.#visited = this.#tickNow() - 1;
     const tick = Math.max(this.#visited + 1, Math.ceil(entry.dueMs / slotMs));
@@ -54,7 +55,7 @@ export class DeadlineWheel {
     if (this.#armed === undefined || tick < this.#armed.tick) this.#arm(tick);
   }
 
-  /** Takes the entry out; does nothing when it is not in the wheel. */
+  /** Removes the entry. Does nothing if it is not in the wheel. */
   remove(entry: Deadline): void {
     if (entry.slot < 0) return;
     if (entry.previous === null) this.#slots[entry.slot] = entry.next;
@@ -73,10 +74,10 @@ export class DeadlineWheel {
   #arm(tick: number): void {
     this.#armed?.timer.cancel();
     const delayMs = Math.max(0, tick * slotMs - this.#clock.monotonicMs());
-    this.#armed = { tick, timer: this.#timers.after(delayMs, () => this.#turn()) };
+    this.#armed = { tick, timer: this.#timers.after(delayMs, () => this.#advance()) };
   }
 
-  #turn(): void {
+  #advance(): void {
     this.#armed = undefined;
     const now = this.#clock.monotonicMs();
     const upTo = this.#tickNow();
@@ -87,13 +88,13 @@ export class DeadlineWheel {
   }
 
   #visit(slot: number, now: Millis): void {
-    // Taken out before the calls, since a call may add to this very slot.
+    // The due entries are collected first, because a callback may add to this slot.
     const due: Deadline[] = [];
     for (let entry = this.#slots[slot] ?? null; entry !== null; entry = entry.next) {
       if (entry.dueMs <= now) due.push(entry);
     }
     for (const entry of due) {
-      if (entry.slot < 0) continue; // an earlier call of this turn ended it
+      if (entry.slot < 0) continue; // An earlier callback removed it.
       this.remove(entry);
       entry.onDue();
     }

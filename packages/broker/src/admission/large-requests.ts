@@ -8,12 +8,12 @@ import {
   type Timers,
 } from "@sordini/base";
 import {
-  wideAtOnceMax,
-  wideEntriesMax,
-  wideEntriesMin,
-  wideEntriesPerCallerMax,
-  wideStepsPerTurnMax,
-  wideTurnMsMax,
+  clientShare,
+  costPerTickMax,
+  entriesPerStepMax,
+  slowRequestsRunningMax,
+  timeSliceMs,
+  trackedEntriesMax,
 } from "../limits.ts";
 import type { CallerId } from "./caller.ts";
 
@@ -43,14 +43,14 @@ export type Pause = () => Promise<void> | undefined;
 /** Returns limits under which at most `concurrency` large requests run, one per connection. */
 export function createLargeRequestLimits(
   { clock, timers }: { readonly clock: Clock; readonly timers: Timers },
-  concurrency = wideAtOnceMax,
+  concurrency = slowRequestsRunningMax,
 ): LargeRequestLimits {
   // The pause between two slices leaves at least half of the time to all other work.
-  const afterPause = { soon: (tick: () => void) => void timers.after(wideTurnMsMax, tick) };
+  const afterPause = { soon: (tick: () => void) => void timers.after(timeSliceMs, tick) };
   return {
     clock,
     timers,
-    entries: new Budget({ total: wideEntriesMax, perClient: wideEntriesPerCallerMax }),
+    entries: new Budget({ total: trackedEntriesMax, perClient: trackedEntriesMax * clientShare }),
     slots: new FairScheduler({ timers, concurrency }),
     slices: new FairScheduler({ timers: afterPause, costPerTick: 1 }),
   };
@@ -69,7 +69,7 @@ export async function runInTimeSlices<T extends object>(
   handler: (pause: Pause, waitedMs: Millis) => Promise<T>,
 ): Promise<T | Failure> {
   const { caller, entries } = request;
-  if (entries <= wideEntriesMin) return handler(() => undefined, 0);
+  if (entries <= entriesPerStepMax) return handler(() => undefined, 0);
   if (!limits.entries.hasCapacity(caller)) return tooManyEntries(limits.entries, caller);
   const queuedAtMs = limits.clock.monotonicMs();
   limits.entries.acquire(caller, entries);
@@ -117,8 +117,8 @@ function createPause({ clock, slices }: LargeRequestLimits, caller: CallerId): P
     if (stepsLeft >= 0 && clock.monotonicMs() < sliceEndMs) return undefined;
     return new Promise((resolve) => {
       slices.enqueue(caller, () => {
-        stepsLeft = wideStepsPerTurnMax;
-        sliceEndMs = clock.monotonicMs() + wideTurnMsMax;
+        stepsLeft = costPerTickMax;
+        sliceEndMs = clock.monotonicMs() + timeSliceMs;
         resolve();
       });
     });

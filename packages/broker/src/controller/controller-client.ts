@@ -23,10 +23,10 @@ import type { Call, Caller } from "../admission/caller.ts";
 import type { ActiveController } from "./active-controller.ts";
 import { Backoff } from "./backoff.ts";
 import {
+  controllerTimeoutMs,
   quorumChangeAttemptMsMax,
   reconnectDelayMsMax,
   reconnectDelayMsMin,
-  submitAttemptMsMax,
 } from "../limits.ts";
 import type { Peers } from "../ports.ts";
 
@@ -101,7 +101,7 @@ export class ControllerClient {
   }
 
   async #send<R extends object>(request: ControllerRequest<R>): Promise<R | Failure> {
-    const { timeoutMs, attemptMsMax = submitAttemptMsMax } = request;
+    const { timeoutMs, attemptMsMax = controllerTimeoutMs } = request;
     const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
     const backoff = new Backoff({
       minMs: reconnectDelayMsMin,
@@ -137,7 +137,7 @@ export class ControllerClient {
 interface ControllerRequest<R> {
   readonly timeoutMs: Millis;
   readonly repeatable: boolean;
-  /** Defaults to `submitAttemptMsMax`. */
+  /** Defaults to `controllerTimeoutMs`. */
   readonly attemptMsMax?: Millis;
   readonly attempt: (node: ControllerAddress, attemptMs: Millis) => Promise<R | Redirect>;
 }

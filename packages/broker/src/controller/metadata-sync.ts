@@ -9,7 +9,7 @@ import {
 } from "@sordini/base";
 import type { AdminCommand, QuorumDescription, ReplyTo } from "@sordini/metadata";
 import type { Call } from "../admission/caller.ts";
-import { metadataSyncMsMax, metadataSyncRetryMs } from "../limits.ts";
+import { metadataCatchUpMsMax, reconnectDelayMsMin } from "../limits.ts";
 import type { ControllerClient } from "./controller-client.ts";
 
 export interface MetadataSyncOptions {
@@ -53,10 +53,10 @@ export class MetadataSync {
 
   /**
    * Resolves when the broker has replayed everything that was committed before this call, or after
-   * `metadataSyncMsMax`. Resolves immediately if the broker has no session.
+   * `metadataCatchUpMsMax`. Resolves immediately if the broker has no session.
    */
   async catchUp(): Promise<void> {
-    if (this.canCatchUp) await this.barrier(metadataSyncMsMax);
+    if (this.canCatchUp) await this.barrier(metadataCatchUpMsMax);
   }
 
   /**
@@ -111,9 +111,9 @@ export class MetadataSync {
     this.#isRequesting = true;
     while (this.#queued.size > 0) {
       const waiters = [...this.#queued];
-      const quorum = await client.describeQuorum(metadataSyncMsMax);
+      const quorum = await client.describeQuorum(metadataCatchUpMsMax);
       if (isFailure<QuorumDescription>(quorum)) {
-        await new Promise<void>((resolve) => timers.after(metadataSyncRetryMs, resolve));
+        await new Promise<void>((resolve) => timers.after(reconnectDelayMsMin, resolve));
         continue;
       }
       for (const waiter of waiters) {

@@ -1,7 +1,7 @@
 import type { Offset } from "@sordini/base";
 import { baseOffsetAt, batchSizeAt, nextOffsetAt, recordCountAt } from "@sordini/records";
 import type { ReadRequest, ReadResult } from "@sordini/storage";
-import { emptyBatchesSkippedBytesMax } from "../limits.ts";
+import { chunkBytesMax } from "../limits.ts";
 import type { ReadableReplica } from "../replicas/readable-replica.ts";
 
 type Log = Pick<ReadableReplica, "read" | "logStart" | "logEnd">;
@@ -36,7 +36,7 @@ async function readAfterEmptyBatches(
     offset >= log.logStart && offset < Math.min(end, log.logEnd);
   let last = empty;
   let skippedBytes = empty.sizeBytes;
-  while (skippedBytes < emptyBatchesSkippedBytesMax && isReadable(last.nextOffset)) {
+  while (skippedBytes < chunkBytesMax && isReadable(last.nextOffset)) {
     const read = await log.read({ offset: last.nextOffset, bytesMax: skipReadBytes, end });
     if (read.sizeBytes === 0) break;
     const [first] = withRecords(read)?.runs ?? [];

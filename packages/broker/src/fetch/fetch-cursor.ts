@@ -16,7 +16,7 @@ import type {
   PartitionFailure,
 } from "../api.ts";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
-import { fetchBytesPerCost, fetchReadsMax, fetchStarvedBytes, fetchWaitMsMax } from "../limits.ts";
+import { bytesPerCost, diskReadsMax, fetchWaitMsMax, reservedBytes } from "../limits.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import type { ReadableReplica } from "../replicas/readable-replica.ts";
 import { CursorPartition } from "./cursor-partition.ts";
@@ -208,7 +208,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
       const bytesBefore = this.#response.sizeBytes + this.#diskReadBytes;
       if (this.#visit(partition, round)) scheduler.charge(1);
       const bytesRead = this.#response.sizeBytes + this.#diskReadBytes - bytesBefore;
-      scheduler.charge(bytesRead / fetchBytesPerCost);
+      scheduler.charge(bytesRead / bytesPerCost);
     }
     if (this.#diskReads === 0) this.#endPass(round, pass);
   }
@@ -275,7 +275,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
   /** Disk reads run concurrently only if the result of one cannot change the limit of the next. */
   #dependsOnDiskReads({ requested, chargedBytes }: CursorPartition<P>, round: Round<P>): boolean {
     if (this.#diskReads === 0) return false;
-    if (this.#diskReads >= fetchReadsMax || this.#response.sizeBytes === 0) return true;
+    if (this.#diskReads >= diskReadsMax || this.#response.sizeBytes === 0) return true;
     if (!this.#host.bytes.hasCapacity(this.caller)) return true;
     return requested.bytesMax - chargedBytes > this.#remainingBytes(round) - this.#diskReadBytes;
   }
@@ -283,7 +283,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
   /** When other clients hold all the memory, this one still makes progress with small responses. */
   #remainingBytes({ bytesMax }: Round<P>): number {
     const { used, total } = this.#host.bytes;
-    const limitBytes = used < total ? bytesMax : Math.min(bytesMax, fetchStarvedBytes);
+    const limitBytes = used < total ? bytesMax : Math.min(bytesMax, reservedBytes);
     return limitBytes - this.#response.chargedBytes;
   }
 

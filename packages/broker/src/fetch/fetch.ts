@@ -5,13 +5,11 @@ import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { Cursor, type CursorHost } from "./fetch-cursor.ts";
 import { FetchReader, type FetchReaderOptions } from "./fetch-reader.ts";
 import {
+  clientShare,
+  costPerTickMax,
   fetchCursorsMax,
-  fetchCursorsPerCallerMax,
   fetchHeldBytesMax,
-  fetchHeldBytesPerCallerMax,
-  fetchLooksPerTurnMax,
-  fetchPlacesMax,
-  fetchPlacesPerCallerMax,
+  trackedEntriesMax,
 } from "../limits.ts";
 
 export interface FetchPathOptions extends FetchReaderOptions {
@@ -30,7 +28,7 @@ export class FetchPath {
   readonly #host: CursorHost;
   readonly #cursors = new Budget({
     total: fetchCursorsMax,
-    perClient: fetchCursorsPerCallerMax,
+    perClient: fetchCursorsMax * clientShare,
   });
 
   constructor({ timers, wheel, waits, ...readerOptions }: FetchPathOptions) {
@@ -41,11 +39,14 @@ export class FetchPath {
       waits,
       bytes: new Budget({
         total: fetchHeldBytesMax,
-        perClient: fetchHeldBytesPerCallerMax,
+        perClient: fetchHeldBytesMax * clientShare,
       }),
-      assignments: new Budget({ total: fetchPlacesMax, perClient: fetchPlacesPerCallerMax }),
+      assignments: new Budget({
+        total: trackedEntriesMax,
+        perClient: trackedEntriesMax * clientShare,
+      }),
       responseBytesMax: () => readerOptions.view.setting("fetch.max.bytes"),
-      scheduler: new FairScheduler({ timers, costPerTick: fetchLooksPerTurnMax }),
+      scheduler: new FairScheduler({ timers, costPerTick: costPerTickMax }),
       closed: (caller) => this.#cursors.release(caller, 1),
     };
   }
@@ -59,7 +60,7 @@ export class FetchPath {
       return failure(
         "THROTTLING_QUOTA_EXCEEDED",
         `Too many open fetches: ${this.#cursors.usedBy(caller)} on this connection ` +
-          `(limit ${fetchCursorsPerCallerMax}) and ${this.#cursors.used} on this broker ` +
+          `(limit ${fetchCursorsMax * clientShare}) and ${this.#cursors.used} on this broker ` +
           `(limit ${fetchCursorsMax}). Close some consumers.`,
       );
     }

@@ -11,10 +11,10 @@ import {
 } from "@sordini/base";
 import type { ListedOffset, ListOffsetsPartition, PartitionFailure } from "../api.ts";
 import {
-  timeLookupsMax,
-  timeLookupsPerCallerMax,
-  timeLookupsPerTurnMax,
-  timeLookupsWaitingMax,
+  clientShare,
+  slowRequestsRunningMax,
+  timeLookupRequestsMax,
+  timeLookupsPerStepMax,
 } from "../limits.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
@@ -57,15 +57,15 @@ export class OffsetLister {
   readonly #clock: Clock;
   /** The requests with timestamp lookups that are queued or running. */
   readonly #requests = new Budget({
-    total: timeLookupsWaitingMax,
-    perClient: timeLookupsPerCallerMax,
+    total: timeLookupRequestsMax,
+    perClient: timeLookupRequestsMax * clientShare,
   });
   readonly #scheduler: FairScheduler;
 
   constructor({ partitions, view, clock, timers }: OffsetListerOptions) {
     this.#lookup = { partitions, view };
     this.#clock = clock;
-    this.#scheduler = new FairScheduler({ timers, concurrency: timeLookupsMax });
+    this.#scheduler = new FairScheduler({ timers, concurrency: slowRequestsRunningMax });
   }
 
   /** Resolves to one result per partition, in request order. Storage errors are results too. */
@@ -91,13 +91,13 @@ export class OffsetLister {
   ) {
     const listed: (ListedOffset | PartitionFailure)[] = [];
     const isLate = () => this.#clock.monotonicMs() >= dueMs;
-    for (let start = 0; start < partitions.length; start += timeLookupsPerTurnMax) {
+    for (let start = 0; start < partitions.length; start += timeLookupsPerStepMax) {
       if (isLate()) break;
       if (start > 0 || !this.#scheduler.tryStart(caller)) {
         await new Promise<void>((resolve) => this.#scheduler.enqueue(caller, resolve));
       }
       try {
-        for (const partition of partitions.slice(start, start + timeLookupsPerTurnMax)) {
+        for (const partition of partitions.slice(start, start + timeLookupsPerStepMax)) {
           listed.push(isLate() ? tooLate : await this.#listOne(partition));
         }
       } finally {

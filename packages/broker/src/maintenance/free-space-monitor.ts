@@ -1,6 +1,6 @@
 import type { Timer, Timers } from "@sordini/base";
 import type { LogDirectory } from "@sordini/storage";
-import { roomCheckMsMax } from "../limits.ts";
+import { slowRetryMs } from "../limits.ts";
 
 /**
  * Polls the log directories that ran out of space or file descriptors until all have recovered.
@@ -27,7 +27,7 @@ export class FreeSpaceMonitor {
 
   start(): void {
     if (this.#stopped || this.#timer !== undefined) return;
-    this.#timer = this.#timers.after(roomCheckMsMax, () => {
+    this.#timer = this.#timers.after(slowRetryMs, () => {
       void this.#check();
     });
   }

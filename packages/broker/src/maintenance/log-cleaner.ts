@@ -8,7 +8,7 @@ import {
   yieldToEventLoop,
 } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import { cleanerRestMsMin, partitionLooksPerTurnMax } from "../limits.ts";
+import { entriesPerStepMax, quickRetryMs } from "../limits.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import { retainedProducersOf } from "./retained-producers.ts";
@@ -75,7 +75,7 @@ export class LogCleaner {
   }
 
   get #backoffMs(): Millis {
-    return Math.max(this.#options.view.setting("log.cleaner.backoff.ms"), cleanerRestMsMin);
+    return Math.max(this.#options.view.setting("log.cleaner.backoff.ms"), quickRetryMs);
   }
 
   /**
@@ -95,7 +95,7 @@ export class LogCleaner {
     const { partitions, timers } = this.#options;
     let best: Candidate | null = null;
     for (const [index, partition] of [...partitions].entries()) {
-      const shouldYield = index % partitionLooksPerTurnMax === partitionLooksPerTurnMax - 1;
+      const shouldYield = index % entriesPerStepMax === entriesPerStepMax - 1;
       if (shouldYield) await yieldToEventLoop(timers);
       const forTombstones = this.#tombstones.poll(partition);
       const part = except.has(partition) ? null : (partWorthCleaning(partition) ?? forTombstones);

@@ -1,5 +1,5 @@
 import type { Clock, Millis, Timer, Timers } from "@sordini/base";
-import { paceLookMsMax } from "../limits.ts";
+import { slowRetryMs } from "../limits.ts";
 
 /**
  * Holds work to so many bytes a second: whoever took more than his share waits before the next.
@@ -34,7 +34,7 @@ export class Pace {
       if (this.#isStopped) return false;
       const waitMs = this.#waitMs();
       if (waitMs < 1) break; // no timer is that short
-      if (!(await this.#sleep(Math.min(waitMs, paceLookMsMax)))) return false;
+      if (!(await this.#sleep(Math.min(waitMs, slowRetryMs)))) return false;
     }
     this.#owedBytes += bytes;
     return true;

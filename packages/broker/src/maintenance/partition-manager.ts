@@ -34,7 +34,7 @@ import { type LogId, type PartitionLog, storageErrorOr } from "@sordini/storage"
 import type { IsrManager } from "../replicate/isr-manager.ts";
 import type { ReplicationReceivers } from "../replicate/receivers.ts";
 import type { ReplicationSenders } from "../replicate/senders.ts";
-import { logRetryMsMax, partitionsPerTurnMax } from "../limits.ts";
+import { partitionUpdatesPerTickMax, slowRetryMs } from "../limits.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { logOutageError } from "../replicas/log-outage.ts";
@@ -93,7 +93,7 @@ export class PartitionManager {
     this.#options = options;
     const { nodeId: brokerId, staticConfigs, timers } = options;
     this.#configs = new TopicConfigCache({ brokerId, staticConfigs });
-    this.#scheduler = new FairScheduler({ timers, costPerTick: partitionsPerTurnMax });
+    this.#scheduler = new FairScheduler({ timers, costPerTick: partitionUpdatesPerTickMax });
   }
 
   /** Publishes a new metadata image and updates the replicas that it affects. */
@@ -455,7 +455,7 @@ export class PartitionManager {
       leaderReplicaOf(partition)?.onProposalEnded(outcome);
     };
     isr.propose({ ref, onProposalEnded }, proposal);
-    timers.after(logRetryMsMax, () => this.#proposeUntilChanged(partition, proposal));
+    timers.after(slowRetryMs, () => this.#proposeUntilChanged(partition, proposal));
   }
 
   #openLater(partition: Partition, error: Failure): void {
@@ -464,7 +464,7 @@ export class PartitionManager {
     partition.logError = error;
     this.#options.waits.onReplicaChanged(partition.ref);
     partition.exclusively(
-      () => new Promise((resolve) => timers.after(logRetryMsMax, () => resolve())),
+      () => new Promise((resolve) => timers.after(slowRetryMs, () => resolve())),
     );
   }
 

@@ -1,7 +1,7 @@
 import type { LogSink, Millis, Timer, Timers } from "@sordini/base";
 import { LogClosedError, storageErrorOr, yieldToEventLoop } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import { partitionLooksPerTurnMax, producersExpiredPerTickMax } from "../limits.ts";
+import { entriesPerStepMax, producersExpiredPerTickMax } from "../limits.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 
@@ -43,7 +43,7 @@ export class RetentionManager {
     const idleMs = view.setting("producer.id.expiration.ms");
     for (const [index, partition] of [...partitions].entries()) {
       // Most logs have nothing to delete and need no I/O, so the loop has to yield explicitly.
-      const shouldYield = index % partitionLooksPerTurnMax === partitionLooksPerTurnMax - 1;
+      const shouldYield = index % entriesPerStepMax === entriesPerStepMax - 1;
       if (shouldYield) await yieldToEventLoop(timers);
       const { log } = partition;
       if (this.#stopped || log === null || partition.isBusy) continue;

@@ -1,6 +1,6 @@
 import type { Timers } from "@sordini/base";
 import { yieldToEventLoop } from "@sordini/storage";
-import { partitionsPerTurnMax } from "../limits.ts";
+import { partitionUpdatesPerTickMax } from "../limits.ts";
 import type { Partition } from "../replicas/partition.ts";
 
 /**
@@ -13,7 +13,7 @@ export async function startShutdownSnapshots(
 ): Promise<Promise<void>[]> {
   const writes: Promise<void>[] = [];
   for (const [index, partition] of partitions.entries()) {
-    if (index > 0 && index % partitionsPerTurnMax === 0) await yieldToEventLoop(timers);
+    if (index > 0 && index % partitionUpdatesPerTickMax === 0) await yieldToEventLoop(timers);
     writes.push(partition.beforeShutdown());
   }
   return writes;

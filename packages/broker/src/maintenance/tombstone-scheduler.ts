@@ -1,7 +1,7 @@
 import type { Clock, LogSink, Millis, Offset } from "@sordini/base";
 import { laggingCleaners } from "@sordini/replication";
 import type { DirtyPart, PartitionLog, TombstoneSummary } from "@sordini/storage";
-import { tombstoneScanDelayMsMax } from "../limits.ts";
+import { maintenanceDelayMsMax } from "../limits.ts";
 import { followerReplicaOf } from "../replicas/follower-replica.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { Partition } from "../replicas/partition.ts";
@@ -53,7 +53,7 @@ export class TombstoneScheduler {
 
     const { tombstones } = log;
     const pauseMs =
-      tombstones === null ? Math.min(retentionMs, tombstoneScanDelayMsMax) : retentionMs;
+      tombstones === null ? Math.min(retentionMs, maintenanceDelayMsMax) : retentionMs;
     if (this.#options.clock.monotonicMs() - state.passedAtMs < pauseMs) return null;
     const { highWatermark, tombstoneBounds } = replica;
     const { removalEnd, cleaningTarget } = tombstoneBounds;

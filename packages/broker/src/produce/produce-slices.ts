@@ -1,7 +1,7 @@
 import type { FairScheduler } from "@sordini/base";
 import { batchLengthAtByte, batchLengthEndsAtByte } from "@sordini/records";
 import type { ProduceDone, ProducePartition, ProduceRequest } from "../api.ts";
-import { produceBytesPerCost, produceCostPerSlice } from "../limits.ts";
+import { bytesPerCost, entriesPerStepMax } from "../limits.ts";
 import { newBatchAllowance, type ProducePath } from "./produce.ts";
 
 export interface ProduceTarget {
@@ -39,7 +39,7 @@ export function scheduleProduce(
 function* slicesOf(partitions: readonly ProducePartition[]) {
   for (let start = 0, end = 0; start < partitions.length; start = end) {
     let cost = 0;
-    for (; end < partitions.length && cost < produceCostPerSlice; end++) {
+    for (; end < partitions.length && cost < entriesPerStepMax; end++) {
       cost += costOf(partitions[end] as ProducePartition);
     }
     yield { start, end, cost };
@@ -58,7 +58,7 @@ function costOf({ batches }: ProducePartition): number {
     if (length <= 0) break;
     position += batchLengthEndsAtByte + length;
   }
-  return count + batches.length / produceBytesPerCost;
+  return count + batches.length / bytesPerCost;
 }
 
 function int32At(bytes: Uint8Array, position: number): number {

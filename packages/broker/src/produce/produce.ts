@@ -20,12 +20,12 @@ import type {
 } from "../api.ts";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import {
+  entryOverheadBytes,
   produceBatchCountMax,
   produceInFlightOverrunMax,
-  produceOverheadBytes,
+  produceRecordsMax,
   produceRequestBatchCountMax,
-  produceRunRecordsMax,
-  produceTimeoutMsMax,
+  requestTimeoutMsMax,
 } from "../limits.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
@@ -119,10 +119,10 @@ export class ProducePath {
   /** Appends the batches when the leader is ready. Until then they count towards the budget. */
   #appendAfterWait(partition: ProducePartition, index: number, request: Request): void {
     const { caller, acks, done } = request;
-    const heldBytes = partition.batches.length + produceOverheadBytes;
+    const heldBytes = partition.batches.length + entryOverheadBytes;
     this.#budget.acquire(caller, heldBytes);
     // An acks=0 producer expects no response, so its timeout does not apply.
-    const timeoutMs = acks === 0 ? produceTimeoutMsMax : request.timeoutMs;
+    const timeoutMs = acks === 0 ? requestTimeoutMsMax : request.timeoutMs;
     const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
     this.#waits.wait(partition, { caller, timeoutMs }, () => {
       const remainingMs = Math.max(0, deadlineMs - this.#clock.monotonicMs());
@@ -167,7 +167,7 @@ export class ProducePath {
     leader: LeaderReplica,
   ): void {
     const { partition, index, caller, acks, timeoutMs, done } = entry;
-    let heldBytes = partition.batches.length + produceOverheadBytes;
+    let heldBytes = partition.batches.length + entryOverheadBytes;
     this.#budget.acquire(caller, heldBytes);
     // Recompression can turn a few bytes into a megabyte, which must be accounted for (I47).
     const retain = (result: ValidationResult): ValidationResult => {
@@ -234,7 +234,7 @@ export class ProducePath {
     }
     if (sequence.kind === "duplicate") return this.#acknowledgeRetry(entry, sequence, leader);
     const count = batches.reduce((sum, { header }) => sum + header.recordCount, 0);
-    const countMax = Math.min(produceRunRecordsMax, Number.MAX_SAFE_INTEGER - leader.logEnd);
+    const countMax = Math.min(produceRecordsMax, Number.MAX_SAFE_INTEGER - leader.logEnd);
     if (count > countMax) {
       const message = `Too many records for ${leader.name}: ${count}, but the limit is ${countMax}`;
       return failure("INVALID_RECORD", message);
@@ -261,7 +261,7 @@ export class ProducePath {
     leader: LeaderReplica,
   ): Promise<void> {
     const { partition, batches, caller } = entry;
-    const heldBytes = partition.batches.length + produceOverheadBytes;
+    const heldBytes = partition.batches.length + entryOverheadBytes;
     this.#budget.acquire(caller, heldBytes);
     const retry = { bytes: partition.batches, batches, caller, toCompare: sequence.toCompare };
     const isWanted = () => this.#recheckLeader(entry, leader) === null;
@@ -374,7 +374,7 @@ function unlessInFlight(
 }
 
 function requestOf({ caller, acks, timeoutMs }: ProduceRequest, done: ProduceDone) {
-  const bounded = Math.min(Math.max(0, timeoutMs), produceTimeoutMsMax);
+  const bounded = Math.min(Math.max(0, timeoutMs), requestTimeoutMsMax);
   return { caller: caller.address, acks: acks as Acks, timeoutMs: bounded, done };
 }
 

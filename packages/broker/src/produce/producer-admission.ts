@@ -1,6 +1,6 @@
 import { type Clock, type Failure, failure, type Millis, sequenceAfter } from "@sordini/base";
 import type { BatchHeader } from "@sordini/records";
-import { refusedProducerMsMax, refusedProducersMax } from "../limits.ts";
+import { pendingEntriesMax, refusedProducerMsMax } from "../limits.ts";
 import type { ProducerBudget } from "../replicas/producer-budget.ts";
 
 type FirstBatch = Pick<BatchHeader, "producerId" | "producerEpoch" | "baseSequence">;
@@ -42,7 +42,7 @@ export class ProducerAdmission {
     const refusal = this.#budget.checkCapacity(partition);
     if (refusal === null) this.#recent.delete(key);
     else this.#recent.set(key, { sequence: batch.baseSequence, atMs: nowMs });
-    if (this.#recent.size >= refusedProducersMax / 2) {
+    if (this.#recent.size >= pendingEntriesMax / 2) {
       this.#older = this.#recent;
       this.#recent = new Map();
     }

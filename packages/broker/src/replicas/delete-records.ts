@@ -2,7 +2,7 @@ import { Budget, type Failure, failure, isFailure, type Millis, type Offset } fr
 import type { DeletedRecords, DeleteRecordsPartition, PartitionFailure } from "../api.ts";
 import type { Call, CallerId } from "../admission/caller.ts";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
-import { deletionsMax, deletionsPerCallerMax, deletionWaitMsMax } from "../limits.ts";
+import { clientShare, pendingEntriesMax, requestTimeoutMsMax } from "../limits.ts";
 import { findLeaderReplica, type ReplicaLookup } from "./find-leader.ts";
 import type { PendingDeletion, LeaderReplica } from "./leader-replica.ts";
 
@@ -22,8 +22,8 @@ export class RecordDeleter {
   readonly #lookup: ReplicaLookup;
   readonly #wheel: DeadlineWheel;
   readonly #pending = new Budget({
-    total: deletionsMax,
-    perClient: deletionsPerCallerMax,
+    total: pendingEntriesMax,
+    perClient: pendingEntriesMax * clientShare,
   });
 
   constructor({ partitions, view, wheel }: RecordDeleterOptions) {
@@ -36,7 +36,7 @@ export class RecordDeleter {
     partitions: readonly DeleteRecordsPartition[],
     { caller: { address: caller }, timeoutMs }: Call,
   ): Promise<readonly DeletedRecords[]> {
-    const waitMs = Math.max(0, Math.min(timeoutMs, deletionWaitMsMax));
+    const waitMs = Math.max(0, Math.min(timeoutMs, requestTimeoutMsMax));
     return Promise.all(
       partitions.map((requested) => this.#deleteOne(requested, { caller, waitMs })),
     );

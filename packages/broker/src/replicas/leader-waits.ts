@@ -11,7 +11,7 @@ import type { RequestedTopic } from "../api.ts";
 import type { Call, CallerId } from "../admission/caller.ts";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
-import { leaderWaitMsMax, leaderWaitsMax, leaderWaitsPerCallerMax } from "../limits.ts";
+import { clientShare, pendingEntriesMax, readinessWaitMsMax } from "../limits.ts";
 import type { PartitionWithEpoch, ReplicaLookup } from "./find-leader.ts";
 
 export interface LeaderWaitsOptions extends ReplicaLookup {
@@ -42,8 +42,8 @@ export class LeaderWaits {
   /** The waits of each partition and caller, oldest first. Empty collections are removed. */
   readonly #waits = new Map<PartitionKey, Map<CallerId, Set<Wait>>>();
   readonly #budget = new Budget({
-    total: leaderWaitsMax,
-    perClient: leaderWaitsPerCallerMax,
+    total: pendingEntriesMax,
+    perClient: pendingEntriesMax * clientShare,
   });
   /** Partitions whose waits are checked at the end of this event-loop tick. */
   readonly #changed = new Set<PartitionKey>();
@@ -62,7 +62,7 @@ export class LeaderWaits {
 
   /**
    * Calls `resume` once, never before this method has returned: when the request can be decided, or
-   * after `timeoutMs`, or after `leaderWaitMsMax`.
+   * after `timeoutMs`, or after `readinessWaitMsMax`.
    */
   wait(
     requested: PartitionWithEpoch,
@@ -75,7 +75,7 @@ export class LeaderWaits {
     byCaller.set(caller, (byCaller.get(caller) ?? new Set<Wait>()).add(wait));
     this.#waits.set(key, byCaller);
     this.#budget.acquire(caller, 1);
-    this.#options.wheel.add(wait, Math.max(0, Math.min(timeoutMs, leaderWaitMsMax)));
+    this.#options.wheel.add(wait, Math.max(0, Math.min(timeoutMs, readinessWaitMsMax)));
     if (this.#obstacleOf(requested) !== "metadata") return;
     wait.isSyncing = true;
     void this.#options.sync.catchUp().then(() => {

@@ -9,7 +9,7 @@ import {
 } from "@sordini/replication";
 import { LogClosedError, type PartitionLog, storageErrorOr } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
-import { logRetryMsMax } from "../limits.ts";
+import { slowRetryMs } from "../limits.ts";
 import { type ProducerStateContext, ProducerStateManager } from "./producer-state-manager.ts";
 
 /** The services that a partition needs from the broker. */
@@ -194,7 +194,7 @@ export class Partition implements ReplicaView {
         this.failed(error);
         if (this.log?.online !== true) return;
         const { timers } = this.#host.producerState;
-        await new Promise<void>((resolve) => timers.after(logRetryMsMax, resolve));
+        await new Promise<void>((resolve) => timers.after(slowRetryMs, resolve));
       }
     });
   }
@@ -206,7 +206,7 @@ export class Partition implements ReplicaView {
     const { clock } = this.#host.producerState;
     if (this.replica.role !== "follower" || clock.monotonicMs() < this.#nextLoadMs) return;
     producers.load({ asLeader: false }).catch((error: unknown) => {
-      this.#nextLoadMs = clock.monotonicMs() + logRetryMsMax;
+      this.#nextLoadMs = clock.monotonicMs() + slowRetryMs;
       this.failed(error);
     });
   }

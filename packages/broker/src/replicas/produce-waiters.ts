@@ -2,7 +2,7 @@ import type { CallerId } from "../admission/caller.ts";
 import { type Budget, type Failure, Fifo, type Millis, type Offset } from "@sordini/base";
 import type { Acks, PartitionFailure, ProduceDone, ProduceSuccess } from "../api.ts";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
-import { produceOverheadBytes } from "../limits.ts";
+import { entryOverheadBytes } from "../limits.ts";
 
 /** One partition's batches from a produce request, appended but not yet acknowledged. */
 export interface PendingAppend {
@@ -50,7 +50,7 @@ export class ProduceWaiters {
 
   add(append: PendingAppend, timeoutMs: number): void {
     const waiter = new Waiter(append, this.#timeoutError);
-    this.#budget.acquire(append.caller, append.sizeBytes + produceOverheadBytes);
+    this.#budget.acquire(append.caller, append.sizeBytes + entryOverheadBytes);
     this.#unwritten.push(waiter);
     if (append.acks === -1) this.#uncommitted.push(waiter);
     if (append.acks !== 0) this.#wheel.add(waiter, timeoutMs);
@@ -97,11 +97,11 @@ export class ProduceWaiters {
    * Releases the memory of the batches. An `acks=all` waiter keeps its overhead until the commit.
    */
   #written({ append: { caller, acks, sizeBytes } }: Waiter): void {
-    this.#budget.release(caller, acks === -1 ? sizeBytes : sizeBytes + produceOverheadBytes);
+    this.#budget.release(caller, acks === -1 ? sizeBytes : sizeBytes + entryOverheadBytes);
   }
 
   #committed({ append }: Waiter): void {
-    this.#budget.release(append.caller, produceOverheadBytes);
+    this.#budget.release(append.caller, entryOverheadBytes);
   }
 
   #succeed(waiter: Waiter, logStart: Offset): void {

@@ -1,10 +1,6 @@
 import { type Clock, type Failure, failure, type LogSink, type Millis } from "@sordini/base";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import {
-  producerBoundLogIntervalMs,
-  producerReclaimPauseMs,
-  producersExpiredPerTickMax,
-} from "../limits.ts";
+import { limitLogIntervalMs, producersExpiredPerTickMax, slowRetryMs } from "../limits.ts";
 
 /** The producer state of one partition, as far as the budget needs it. */
 export interface BudgetedProducers {
@@ -92,7 +88,7 @@ export class ProducerBudget {
     for (const partition of this.#sizes.keys()) {
       if (count < wanted) count += partition.expire({ idleMs, countMax: wanted - count });
     }
-    if (count < wanted) this.#nextReclaimMs = nowMs + producerReclaimPauseMs;
+    if (count < wanted) this.#nextReclaimMs = nowMs + slowRetryMs;
     const expired = count === 0 ? null : this.#earlyExpiries.add(count, nowMs);
     if (expired === null) return;
     const fields = { expired, idleMs, entries: this.#count, maxEntries: this.#countMax };
@@ -109,7 +105,7 @@ class LogThrottle {
   add(count: number, nowMs: Millis): number | null {
     this.#count += count;
     if (nowMs < this.#nextLineMs) return null;
-    this.#nextLineMs = nowMs + producerBoundLogIntervalMs;
+    this.#nextLineMs = nowMs + limitLogIntervalMs;
     const total = this.#count;
     this.#count = 0;
     return total;

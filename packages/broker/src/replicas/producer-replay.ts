@@ -13,7 +13,7 @@ import {
   ProducerTable,
 } from "@sordini/replication";
 import { type LogSnapshot, type PartitionLog, yieldToEventLoop } from "@sordini/storage";
-import { producerReplayOverheadBytes, producerReplayReadBytes } from "../limits.ts";
+import { chunkBytesMax, producerReplayOverheadBytes } from "../limits.ts";
 
 /** The producer state that a snapshot and the batches after it add up to. */
 export interface Replay {
@@ -96,7 +96,7 @@ async function replayNextBatches(log: PartitionLog, replay: Replay, job: ReplayJ
   const { table } = replay;
   const offset = table.end;
   // `job.end()` may lie in a gap that compaction left. The batch after the gap is committed too.
-  const read = await log.read({ offset, bytesMax: producerReplayReadBytes, end: log.logEnd });
+  const read = await log.read({ offset, bytesMax: chunkBytesMax, end: log.logEnd });
   if (job.isCancelled() || offset < log.logStart) return;
   assert(
     read.nextOffset > offset,

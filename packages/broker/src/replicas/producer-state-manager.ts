@@ -11,10 +11,10 @@ import {
 } from "@sordini/replication";
 import { type PartitionLog, runWithin } from "@sordini/storage";
 import {
-  producerReplayBytesIdleMax,
+  chunkBytesMax,
+  maintenanceDelayMsMax,
   producerReplayBytesMax,
   producerReplayOverheadBytes,
-  producerSnapshotAgeMsMax,
   producerSnapshotShareMax,
 } from "../limits.ts";
 import type { ProducerBudget } from "./producer-budget.ts";
@@ -164,15 +164,15 @@ export class ProducerStateManager {
   refreshSnapshot(): Promise<void> | null {
     const { takenAtMs } = this.#snapshot;
     const nowMs = this.#context.clock.monotonicMs();
-    const isOld = takenAtMs === null || nowMs - takenAtMs >= producerSnapshotAgeMsMax;
+    const isOld = takenAtMs === null || nowMs - takenAtMs >= maintenanceDelayMsMax;
     const hasProducers = (this.#table?.size ?? 0) > 0;
     const isStale = this.#hasExpiredSinceSnapshot || (isOld && hasProducers);
-    return this.#snapshotIf(isStale || this.#replayBytes >= producerReplayBytesIdleMax);
+    return this.#snapshotIf(isStale || this.#replayBytes >= chunkBytesMax);
   }
 
   /** For a clean shutdown. Takes a snapshot if that shortens the next start noticeably. */
   snapshotBeforeShutdown(): Promise<void> | null {
-    return this.#snapshotIf(this.#replayBytes >= producerReplayBytesIdleMax);
+    return this.#snapshotIf(this.#replayBytes >= chunkBytesMax);
   }
 
   /**

@@ -3,10 +3,10 @@ import type { AlterPartition, AlterPartitionReply, PartitionRef } from "@sordini
 import type { IsrProposal, ProposalOutcome } from "@sordini/replication";
 import type { ControllerClient } from "../controller/controller-client.ts";
 import {
+  controllerShortTimeoutMs,
+  entriesPerStepMax,
   isrChangesPerCommandMax,
-  isrProposalTimeoutMsMax,
   isrTickMsMax,
-  partitionLooksPerTurnMax,
 } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 
@@ -72,7 +72,7 @@ export class IsrManager {
 
   /** Spreads the checks over several ticks, because a dead broker lags in all of its partitions. */
   #checkLeaders(remaining: Iterator<LeaderReplica, void>): void {
-    for (let i = 0; i < partitionLooksPerTurnMax; i++) {
+    for (let i = 0; i < entriesPerStepMax; i++) {
       const next = remaining.next();
       if (next.done === true) {
         this.#isTicking = false;
@@ -102,7 +102,7 @@ export class IsrManager {
       changes: proposed.map(({ proposer, proposal }) => changeOf(proposer, proposal)),
     };
     // A lost proposal is not resent. The leader makes a new one from its current state (I19).
-    const reply = await client.submit(command, isrProposalTimeoutMsMax);
+    const reply = await client.submit(command, controllerShortTimeoutMs);
     for (const [i, { proposer, proposal }] of proposed.entries()) {
       const error = outcomeOf(reply, i, proposal);
       if (error !== null) proposer.onProposalEnded({ proposal, error });

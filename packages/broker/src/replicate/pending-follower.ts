@@ -5,7 +5,7 @@ import type {
   ReplicationUpdate,
 } from "../replication-stream.ts";
 import { type Budget, type Failure, failure, type Timer, type Timers } from "@sordini/base";
-import { waitingFollowerMs, waitingUpdatesMax } from "../limits.ts";
+import { readinessWaitMsMax, waitingUpdatesMax } from "../limits.ts";
 
 export interface PendingFollowerOptions {
   readonly timers: Timers;
@@ -34,7 +34,7 @@ export class PendingFollower implements SenderEvents {
     this.hello = hello;
     this.stream = stream;
     this.#options = options;
-    this.#timer = options.timers.after(waitingFollowerMs, () => {
+    this.#timer = options.timers.after(readinessWaitMsMax, () => {
       this.refuse(failure("BROKER_ID_NOT_REGISTERED", unknownRegistration(hello)));
     });
   }

@@ -11,8 +11,8 @@ import {
 } from "@sordini/base";
 import { Backoff } from "../controller/backoff.ts";
 import {
-  attachRetryMsMax,
-  partitionLooksPerTurnMax,
+  entriesPerStepMax,
+  quickRetryMs,
   reconnectDelayMsMax,
   reconnectDelayMsMin,
   replicationWindowBytesMax,
@@ -202,8 +202,8 @@ export class ReplicationReceiver {
    */
   #nextPositions(): ReplicaPosition[] {
     const brokerEpoch = this.#options.brokerEpoch();
-    const attached = takeFrom(this.#toAttach, partitionLooksPerTurnMax);
-    const reported = takeFrom(this.#toReport, partitionLooksPerTurnMax - attached.length);
+    const attached = takeFrom(this.#toAttach, entriesPerStepMax);
+    const reported = takeFrom(this.#toReport, entriesPerStepMax - attached.length);
     return [
       // A replica with a busy log returns null. It is added again when the log is idle.
       ...attached.map((replica) => replica.attachPosition(brokerEpoch)),
@@ -252,7 +252,7 @@ export class ReplicationReceiver {
     this.#toRetry.add(replica);
     if (this.#isRetrying) return;
     this.#isRetrying = true;
-    this.#options.timers.after(attachRetryMsMax, () => {
+    this.#options.timers.after(quickRetryMs, () => {
       this.#isRetrying = false;
       for (const each of this.#toRetry) this.#toAttach.add(each);
       this.#toRetry.clear();

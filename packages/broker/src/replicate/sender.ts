@@ -4,13 +4,13 @@ import type { PartitionRef } from "@sordini/metadata";
 import type { FollowerPosition } from "@sordini/replication";
 import { storageErrorOr } from "@sordini/storage";
 import {
-  earlyAttachesMax,
-  followerReadsMax,
+  chunkBytesMax,
+  clientShare,
+  diskReadsMax,
+  entriesPerStepMax,
+  partitionsPerReaderMax,
   pushedSnapshotBytesMax,
-  pushMessageBytesMax,
-  pushMessagesPerTurnMax,
-  pushPartitionBytesMax,
-  pushPartitionCountMax,
+  pushMessagesPerTickMax,
 } from "../limits.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
@@ -170,7 +170,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
     this.#earlyAttaches.delete(key);
     this.#detach(followers);
     if (followers === null) {
-      if (this.#earlyAttaches.size < earlyAttachesMax) this.#earlyAttaches.set(key, request);
+      if (this.#earlyAttaches.size < partitionsPerReaderMax) this.#earlyAttaches.set(key, request);
       else this.#responses.push(attachPush(request, notLeader));
       return;
     }
@@ -257,7 +257,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
   #flush(): void {
     this.#isFlushing = false;
     let pushes = 0;
-    for (let i = 0; i < pushMessagesPerTurnMax && pushes < pushPartitionCountMax; i++) {
+    for (let i = 0; i < pushMessagesPerTickMax && pushes < entriesPerStepMax; i++) {
       if (this.#isClosed || this.#isBlocked) return;
       const message = this.#buildMessage();
       if (message.length === 0) return;
@@ -270,20 +270,20 @@ export class ReplicationSender implements SenderEvents, PushSender {
   /** Builds the next message: attach responses first, then queued partitions while credit lasts. */
   #buildMessage(): readonly ReplicaPush[] {
     const message: ReplicaPush[] = [];
-    let remainingBytes = pushMessageBytesMax;
+    let remainingBytes = chunkBytesMax;
     while (remainingBytes > 0) {
       const response = this.#responses.shift();
       if (response === undefined) break;
       message.push(response);
       remainingBytes -= this.#charge(response);
     }
-    while (remainingBytes > 0 && this.#creditBytes > 0 && message.length < pushPartitionCountMax) {
+    while (remainingBytes > 0 && this.#creditBytes > 0 && message.length < entriesPerStepMax) {
       const attached = this.#queue.shift();
       if (attached === undefined) break;
       attached.isQueued = false;
       // The partition may have been detached or attached again while it was queued.
       if (this.#attached.get(attached.followers) !== attached) continue;
-      const push = this.#next(attached, Math.min(remainingBytes, pushPartitionBytesMax));
+      const push = this.#next(attached, Math.min(remainingBytes, chunkBytesMax * clientShare));
       if (push === null) continue;
       message.push(push);
       remainingBytes -= this.#charge(push);
@@ -321,7 +321,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
 
   /** Parks the partition and returns true if too many disk reads are already running. */
   #waitsForRead(attached: AttachedPartition): boolean {
-    if (!attached.isCold || attached.ready !== null || this.#readCount < followerReadsMax) {
+    if (!attached.isCold || attached.ready !== null || this.#readCount < diskReadsMax) {
       return false;
     }
     if (!attached.followers.hasMoreFor(this)) return false;

@@ -12,11 +12,7 @@ import {
 } from "@sordini/base";
 import type { BrokerDelta } from "@sordini/metadata";
 import { ReplicationSender } from "./sender.ts";
-import {
-  waitingFollowersMax,
-  waitingPositionsMax,
-  waitingPositionsPerFollowerMax,
-} from "../limits.ts";
+import { partitionsPerReaderMax, waitingFollowersMax } from "../limits.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
@@ -38,8 +34,8 @@ export class ReplicationSenders {
   /** Followers whose registration this broker has not replayed yet. */
   readonly #waiting = new Set<PendingFollower>();
   readonly #waitingPositions = new Budget({
-    total: waitingPositionsMax,
-    perClient: waitingPositionsPerFollowerMax,
+    total: 2 * partitionsPerReaderMax,
+    perClient: partitionsPerReaderMax,
   });
 
   constructor(options: ReplicationSendersOptions) {

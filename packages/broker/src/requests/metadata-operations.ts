@@ -6,7 +6,7 @@ import {
   type QuorumDescription,
 } from "@sordini/metadata";
 import type { BrokerDescription, DirectoryDescription, MetadataView, TopicState } from "../api.ts";
-import { describeQuorumMsMax, wideEntriesMin } from "../limits.ts";
+import { controllerTimeoutMs, entriesPerStepMax } from "../limits.ts";
 import { cluster, resourceOfConfig, topic } from "./authorizer.ts";
 import { mapInSlices, operation } from "./operation.ts";
 import { anyone, eachItem, onCluster, splitItems } from "./rules.ts";
@@ -73,7 +73,7 @@ export const describeTopics = operation<
   cost({ topics, encodingCost = countPartitions }, { view }) {
     if (topics === null) return encodingCost(view.topics());
     // Looking up many names only to compute their cost would itself block the event loop.
-    if (topics.length > wideEntriesMin) return topics.length;
+    if (topics.length > entriesPerStepMax) return topics.length;
     const found = topics.map((selector) => findTopic(view, selector));
     const existing = found.filter((each): each is TopicState => !isFailure<TopicState>(each));
     return found.length - existing.length + encodingCost(existing);
@@ -142,7 +142,7 @@ export const describeLogDirs = operation<null, readonly DirectoryDescription[]>(
 export const describeQuorum = operation<null, QuorumDescription>({
   authorize: onCluster("describe"),
   handle: (_, { core, context }) =>
-    core.client.describeQuorum(Math.min(context.timeoutMs, describeQuorumMsMax)),
+    core.client.describeQuorum(Math.min(context.timeoutMs, controllerTimeoutMs)),
 });
 
 export interface ReplicaCounts {

@@ -16,7 +16,7 @@ import type {
   ProduceRequest,
   ProducerIdentity,
 } from "../api.ts";
-import { wideEntriesMin } from "../limits.ts";
+import { entriesPerStepMax } from "../limits.ts";
 import { scheduleProduce } from "../produce/produce-slices.ts";
 import { findLeaderReplica } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
@@ -105,7 +105,7 @@ export const listOffsets = operation<
   async handle(partitions, { core, context, pause }) {
     await core.waits.waitForAll(partitions, context);
     const deadlineMs = core.clock.monotonicMs() + context.timeoutMs;
-    const listed = await mapInSlices(chunksOf(partitions, wideEntriesMin), pause, (chunk) =>
+    const listed = await mapInSlices(chunksOf(partitions, entriesPerStepMax), pause, (chunk) =>
       core.offsets.list(chunk, { ...context, timeoutMs: deadlineMs - core.clock.monotonicMs() }),
     );
     return listed.flat();
@@ -150,7 +150,7 @@ export const deleteRecords = operation<
       return core.deleter.delete(chunk, context);
     };
     const deletions: Promise<readonly DeletedRecords[]>[] = [];
-    for (const chunk of chunksOf(partitions, wideEntriesMin)) {
+    for (const chunk of chunksOf(partitions, entriesPerStepMax)) {
       deletions.push(deleteChunk(chunk));
       await pause();
     }

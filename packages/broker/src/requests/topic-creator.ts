@@ -5,7 +5,7 @@ import type { Caller } from "../admission/caller.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
 import type { GroupsApi } from "../groups/api.ts";
 import { offsetsTopic } from "../groups/offsets-topic.ts";
-import { topicCreationMsMax, topicCreationsMax } from "../limits.ts";
+import { controllerShortTimeoutMs, topicCreationsMax } from "../limits.ts";
 
 export interface TopicCreatorOptions {
   readonly view: Pick<MetadataView, "setting" | "topicState">;
@@ -49,7 +49,7 @@ export class TopicCreator {
   }
 
   async #create(name: string, caller: Caller): Promise<void> {
-    const call = { caller, timeoutMs: topicCreationMsMax };
+    const call = { caller, timeoutMs: controllerShortTimeoutMs };
     if (name === offsetsTopic) {
       // Looking up any group's coordinator creates the topic with its `offsets.topic.*` settings.
       await this.#options.groups.coordinatorOf("", call);

@@ -22,33 +22,33 @@ export function createBudgets(): Budgets {
     eviction: {
       subject: "Buffered requests",
       total: limits.receivedBytesMax,
-      perClient: limits.receivedPerConnectionBytesMax,
-      stall: { clock, timeoutMs: limits.messageMsMax },
+      perClient: limits.connectionBytesMax,
+      stall: { clock, timeoutMs: limits.stallMsMax },
     },
   });
   const unread = new Budget<object>({
     total: limits.unreadBytesMax / 2,
     perClient: limits.unreadPerConnectionPauseBytes,
-    reserved: limits.unreadShareBytes,
+    reserved: limits.unreadReservedBytes,
     eviction: {
       subject: "Unread responses",
       total: limits.unreadBytesMax,
-      perClient: limits.unreadPerConnectionBytesMax,
-      stall: { clock, timeoutMs: limits.unreadMsMax },
+      perClient: limits.connectionBytesMax,
+      stall: { clock, timeoutMs: limits.stallMsMax },
     },
   });
   setInterval(() => {
     received.evictStalled();
     unread.evictStalled();
-  }, limits.sweepMs).unref();
+  }, limits.sweepIntervalMs).unref();
   const inbound = new FairScheduler<object>({
     timers,
-    costPerTick: limits.inboundBytesPerTurnMax,
+    costPerTick: limits.inboundBytesPerTickMax,
     // Time is limited too, because a few bytes can cause a lot of work.
-    timeSlice: { clock, ms: limits.inboundTurnMsMax },
+    timeSlice: { clock, ms: limits.timeSliceMs },
     // grpc-js decodes messages in microtasks and `nextTick` callbacks.
     afterTask: (next) => queueMicrotask(() => process.nextTick(next)),
   });
-  const timeSlice = { clock, ms: limits.unaryTurnMsMax };
+  const timeSlice = { clock, ms: limits.timeSliceMs };
   return { received, unread, inbound, unaryCalls: new FairScheduler({ timers, timeSlice }) };
 }

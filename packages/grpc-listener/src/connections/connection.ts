@@ -1,5 +1,5 @@
 import type { Duplex } from "node:stream";
-import { unaryCallsPerConnectionMax } from "../limits.ts";
+import { responsesInFlightMax } from "../limits.ts";
 import type { Budgets } from "./budgets.ts";
 import { pauseReading, resumeReading } from "./internals.ts";
 
@@ -77,7 +77,7 @@ export class Connection {
 
   #startUnaryCalls(): void {
     for (const run of this.#queuedUnaryCalls) {
-      if (this.#runningUnaryCalls >= unaryCallsPerConnectionMax) return;
+      if (this.#runningUnaryCalls >= responsesInFlightMax) return;
       if (!this.#budgets.unread.hasCapacity(this)) return this.#waitForCapacity();
       this.#queuedUnaryCalls.delete(run);
       run();

@@ -1,7 +1,7 @@
 import { FairScheduler, isFailure, type Timers } from "@sordini/base";
 import type { BrokerApi } from "@sordini/broker";
 import type { clientService, Handlers } from "@sordini/rpc";
-import { produceResultsPerTurnMax } from "../limits.ts";
+import { costPerTickMax } from "../limits.ts";
 import { failureFields, outcome } from "../translate/results.ts";
 import { ConsumeSession } from "./consume.ts";
 import { MetadataResponses } from "./metadata-responses.ts";
@@ -28,7 +28,7 @@ export function clientHandlers(
 ): Handlers<typeof clientService> {
   const failed = failureFields(broker, listener);
   const owed = createResultBudget();
-  const scheduler = new FairScheduler({ timers, costPerTick: produceResultsPerTurnMax });
+  const scheduler = new FairScheduler({ timers, costPerTick: costPerTickMax });
   const metadata = new MetadataResponses(broker);
   const contextOf = contextsOn(listener);
 

@@ -14,14 +14,14 @@ import type {
   ServerStream,
 } from "@sordini/rpc";
 import {
-  consumeAnswersUnderWayMax,
+  chunkBytesMax,
   consumeCreditBytesMax,
-  consumePartitionsMax,
-  consumeResponseBytesMax,
-  consumeUnderWayBytesMax,
+  consumeUnsentBytesMax,
   consumeWaitMsDefault,
-  consumeWaitMsMax,
   consumeWaitMsMin,
+  fetchWaitMsMax,
+  partitionsPerReaderMax,
+  responsesInFlightMax,
 } from "../limits.ts";
 import { refuseWith } from "../translate/refuse.ts";
 import { type FailedFields, type FailureFields, success } from "../translate/results.ts";
@@ -56,7 +56,7 @@ export class ConsumeSession {
   #creditBytes = 0;
   #minBytes = 1;
   #maxWaitMs = consumeWaitMsDefault;
-  #bytesMax = consumeResponseBytesMax;
+  #bytesMax = chunkBytesMax;
   /** The responses that the transport has not sent yet, and the bytes of their batches. */
   #unsentResponses = 0;
   #unsentBytes = 0;
@@ -86,9 +86,9 @@ export class ConsumeSession {
     }
     this.#creditBytes = Math.min(this.#creditBytes + request.creditBytes, consumeCreditBytesMax);
     this.#minBytes = request.minBytes || this.#minBytes;
-    const waitMs = Math.min(request.maxWaitMs || this.#maxWaitMs, consumeWaitMsMax);
+    const waitMs = Math.min(request.maxWaitMs || this.#maxWaitMs, fetchWaitMsMax);
     this.#maxWaitMs = Math.max(waitMs, consumeWaitMsMin);
-    this.#bytesMax = Math.min(request.maxBytes || this.#bytesMax, consumeResponseBytesMax);
+    this.#bytesMax = Math.min(request.maxBytes || this.#bytesMax, chunkBytesMax);
     for (const ref of request.unassign) cursor.forget(ref);
     for (const { topicId, partition, leaderEpoch, assignmentId, offset } of request.assign) {
       const refusal = checkCapacity(cursor);
@@ -96,7 +96,7 @@ export class ConsumeSession {
         this.#refuse(failure("INVALID_REQUEST", refusal));
         return;
       }
-      const bytesMax = consumeResponseBytesMax;
+      const bytesMax = chunkBytesMax;
       cursor.assign({ topicId, partition, leaderEpoch, assignmentId, offset, bytesMax });
     }
     this.#next(cursor);
@@ -122,8 +122,8 @@ export class ConsumeSession {
 
   /** Whether the client reads its responses too slowly. */
   get #isBehind(): boolean {
-    if (this.#unsentResponses >= consumeAnswersUnderWayMax) return true;
-    return this.#unsentBytes >= consumeUnderWayBytesMax;
+    if (this.#unsentResponses >= responsesInFlightMax) return true;
+    return this.#unsentBytes >= consumeUnsentBytesMax;
   }
 
   #push(cursor: ClientCursor<Assigned>, results: readonly CursorResult<Assigned>[]): void {
@@ -157,8 +157,8 @@ export class ConsumeSession {
 
 /** Returns reason the cursor cannot take another partition, or null if it can. */
 function checkCapacity(cursor: ClientCursor<Assigned>): string | null {
-  if (cursor.size >= consumePartitionsMax) {
-    return `A consume stream can have at most ${consumePartitionsMax} partitions`;
+  if (cursor.size >= partitionsPerReaderMax) {
+    return `A consume stream can have at most ${partitionsPerReaderMax} partitions`;
   }
   if (cursor.hasCapacity) return null;
   return "Too many partitions are being consumed from this broker; assign fewer on this connection";

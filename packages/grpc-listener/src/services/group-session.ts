@@ -7,7 +7,7 @@ import {
   type RequestContext,
 } from "@sordini/broker";
 import type { groupService, ReceivedRequestOf, ResponseOf, ServerStream } from "@sordini/rpc";
-import { sessionAnswersUnsentMax } from "../limits.ts";
+import { responsesInFlightMax } from "../limits.ts";
 import { refuseWith } from "../translate/refuse.ts";
 import { outcome } from "../translate/results.ts";
 
@@ -56,7 +56,7 @@ export class GroupSession {
 
   async #onRequest(request: Request): Promise<void> {
     if (!this.#isOpen) return;
-    if (this.#isHandling || this.#unsentResponses >= sessionAnswersUnsentMax) {
+    if (this.#isHandling || this.#unsentResponses >= responsesInFlightMax) {
       return this.#refuse(tooEarly);
     }
     this.#isHandling = true;

@@ -17,7 +17,7 @@ import {
   type ReceivedRequestOf,
   sordini,
 } from "@sordini/rpc";
-import { partitionsPerStep } from "../limits.ts";
+import { entriesPerStepMax } from "../limits.ts";
 import { orThrow, requireDistinct, requireMetadata } from "../translate/refuse.ts";
 
 type MetadataRequest = ReceivedRequestOf<typeof clientService.getMetadata>;
@@ -106,7 +106,7 @@ export class MetadataResponses {
 
   async #encode(topic: TopicState, pause: Pause): Promise<Uint8Array> {
     const { name, topicId } = topic;
-    const chunks = chunksOf(this.#broker.metadata.partitionsOf(topic), partitionsPerStep);
+    const chunks = chunksOf(this.#broker.metadata.partitionsOf(topic), entriesPerStepMax);
     const parts = await mapInSlices(chunks, pause, (chunk) =>
       Topic.encode({ partitions: chunk.map(toMessage) }).finish(),
     );

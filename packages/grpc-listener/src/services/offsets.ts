@@ -8,7 +8,7 @@ import {
 } from "@sordini/broker";
 import type { PartitionRef } from "@sordini/metadata";
 import { type clientService, EncodedMessage, type ReceivedRequestOf, sordini } from "@sordini/rpc";
-import { partitionsPerStep } from "../limits.ts";
+import { entriesPerStepMax } from "../limits.ts";
 import { orThrow, requireDistinct } from "../translate/refuse.ts";
 import { failureFields, success } from "../translate/results.ts";
 
@@ -25,7 +25,7 @@ export async function listOffsets(
   const notFound = { offset: -1, timestampMs: -1, leaderEpoch: -1 };
   const parts = await broker.listOffsets(partitions, context, (results, pause) => {
     let next = 0;
-    return mapInSlices(chunksOf(results, partitionsPerStep), pause, (chunk) => {
+    return mapInSlices(chunksOf(results, entriesPerStepMax), pause, (chunk) => {
       const offsets = chunk.map((result) => {
         const { topicId, partition } = partitions[next++] as PartitionRef;
         return isFailure<ListedOffset>(result)

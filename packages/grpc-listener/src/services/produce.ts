@@ -8,9 +8,9 @@ import type {
 } from "@sordini/broker";
 import type { clientService, ProduceRequestMessage, ResponseOf, ServerStream } from "@sordini/rpc";
 import {
-  produceResultBytes,
+  clientShare,
+  entryOverheadBytes,
   produceResultsBytesMax,
-  produceResultsPerConnectionBytesMax,
   produceWindowBytesMax,
 } from "../limits.ts";
 import { refuse } from "../translate/refuse.ts";
@@ -29,7 +29,7 @@ export interface ProduceContext {
 
 /** Returns the budget for a listener's produce results that are pending or not yet sent. */
 export function createResultBudget(): Budget {
-  const limits = { total: produceResultsBytesMax, perClient: produceResultsPerConnectionBytesMax };
+  const limits = { total: produceResultsBytesMax, perClient: produceResultsBytesMax * clientShare };
   return new Budget({ ...limits, eviction: { ...limits, subject: "Unsent produce results" } });
 }
 
@@ -110,7 +110,7 @@ export class ProduceSession {
   }
 
   #countResults(change: number): void {
-    this.#context.owed.resize(this.#owed, this.#owed.bytes + change * produceResultBytes);
+    this.#context.owed.resize(this.#owed, this.#owed.bytes + change * entryOverheadBytes);
   }
 
   #flushSoon(): void {

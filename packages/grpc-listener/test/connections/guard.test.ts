@@ -13,10 +13,10 @@ import {
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { createBudgets } from "../../src/connections/budgets.ts";
 import {
+  connectionBytesMax,
   controlMessageBytesMax,
-  receivedPerConnectionBytesMax,
+  responsesInFlightMax,
   streamsPerConnectionMax,
-  unaryCallsPerConnectionMax,
 } from "../../src/limits.ts";
 import { GrpcServer } from "../../src/server.ts";
 import { type Serving, serving } from "../serving.ts";
@@ -148,9 +148,9 @@ test("a connection over its limit loses its largest incomplete message", async (
   await until(() => budgets.received.used > 79 << 20);
   const second = call(clientService.produce.path);
   second.write(header(100 << 20));
-  second.write(part.subarray(0, receivedPerConnectionBytesMax - (70 << 20)));
+  second.write(part.subarray(0, connectionBytesMax - (70 << 20)));
   expect(await firstStatus).toBe(
-    `8 Buffered requests exceed ${receivedPerConnectionBytesMax} bytes on this connection`,
+    `8 Buffered requests exceed ${connectionBytesMax} bytes on this connection`,
   );
   second.destroy();
   await until(() => budgets.received.used === 0);
@@ -167,7 +167,7 @@ test("complete messages are released from the budget", async () => {
 
 test("a connection runs a limited number of unary calls at a time, and all complete", async () => {
   const calls = { path: clientService.getMetadata.path, count: streamsPerConnectionMax };
-  const most = unaryCallsPerConnectionMax;
+  const most = responsesInFlightMax;
   expect(await peakConcurrency({ ...calls, heldUntil: most })).toBe(most);
 });
 
@@ -221,7 +221,7 @@ test("unread responses are charged until they are read or their stream ends", as
   });
   await until(() => budgets.unread.used > 8 << 20);
   await sleep(100);
-  expect(budgets.unread.used).toBeLessThanOrEqual(unaryCallsPerConnectionMax * (1 << 21));
+  expect(budgets.unread.used).toBeLessThanOrEqual(responsesInFlightMax * (1 << 21));
   expect(new Set(await Promise.all(streams.map(statusOf)))).toEqual(new Set(["0 OK"]));
   expect(budgets.unread.used).toBe(0);
 });

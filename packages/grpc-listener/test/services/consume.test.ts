@@ -2,9 +2,9 @@ import { setImmediate as nextTick } from "node:timers/promises";
 import type { ClientCursor, FetchPartition } from "@sordini/broker";
 import { expect, test } from "vitest";
 import {
-  consumeAnswersUnderWayMax,
   consumeCreditBytesMax,
-  consumeUnderWayBytesMax,
+  consumeUnsentBytesMax,
+  responsesInFlightMax,
 } from "../../src/limits.ts";
 import { type ConsumeOptions, ConsumeSession } from "../../src/services/consume.ts";
 import { contextsOn } from "../../src/services/request-context.ts";
@@ -71,9 +71,9 @@ class Consumer {
 }
 
 test.each([
-  ["small responses are limited by their number", 100, consumeAnswersUnderWayMax],
-  ["medium responses are limited by their bytes", consumeUnderWayBytesMax / 4, 4],
-  ["large responses are written one at a time", consumeUnderWayBytesMax, 1],
+  ["small responses are limited by their number", 100, responsesInFlightMax],
+  ["medium responses are limited by their bytes", consumeUnsentBytesMax / 4, 4],
+  ["large responses are written one at a time", consumeUnsentBytesMax, 1],
 ])("while a client does not read, %s", async (_, responseBytes, unsentCount) => {
   const consumer = new Consumer(responseBytes);
   await consumer.assign();
@@ -84,7 +84,7 @@ test.each([
 });
 
 test("a refused stream closes its cursor and ignores later requests", async () => {
-  const consumer = new Consumer(consumeUnderWayBytesMax);
+  const consumer = new Consumer(consumeUnsentBytesMax);
   await consumer.assign();
   consumer.hasCapacity = false;
   await consumer.assign();

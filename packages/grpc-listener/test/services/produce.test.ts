@@ -3,9 +3,10 @@ import type { BrokerApi, ProduceDone } from "@sordini/broker";
 import type { clientService, ProduceRequestMessage, ResponseOf } from "@sordini/rpc";
 import { expect, test } from "vitest";
 import {
-  produceResultBytes,
-  produceResultsPerConnectionBytesMax,
-  produceResultsPerTurnMax,
+  clientShare,
+  costPerTickMax,
+  entryOverheadBytes,
+  produceResultsBytesMax,
   produceWindowBytesMax,
 } from "../../src/limits.ts";
 import { contextsOn } from "../../src/services/request-context.ts";
@@ -37,7 +38,7 @@ class Client {
       onceAccepting: () => undefined,
     };
     const timers = { soon: (callback: () => void) => void this.#soon.push(callback) };
-    const scheduler = new FairScheduler({ timers, costPerTick: produceResultsPerTurnMax });
+    const scheduler = new FairScheduler({ timers, costPerTick: costPerTickMax });
     const failed = () => ({ errorCode: 1, errorMessage: "no", currentLeader: null });
     const stream = {
       on: (event: string, listener: never) => {
@@ -82,7 +83,7 @@ class Client {
   }
 }
 
-const resultsMax = produceResultsPerConnectionBytesMax / produceResultBytes;
+const resultsMax = (produceResultsBytesMax * clientShare) / entryOverheadBytes;
 
 test("one answer is under way at a time, and the rest is gathered", () => {
   const client = new Client();
@@ -110,7 +111,7 @@ test("whoever never reads answers runs into what may be owed, although all are k
 
 test("what has gathered leaves in messages of so many results, and credit with the last", () => {
   const client = new Client();
-  const count = produceResultsPerTurnMax + 1;
+  const count = costPerTickMax + 1;
   client.send(count, 7);
   client.answer(count);
   for (let message = 0; message < 2; message++) {
@@ -119,7 +120,7 @@ test("what has gathered leaves in messages of so many results, and credit with t
   }
   const [, first, last] = client.written;
   expect(first).toMatchObject({ creditBytes: 0 });
-  expect(first?.results).toHaveLength(produceResultsPerTurnMax);
+  expect(first?.results).toHaveLength(costPerTickMax);
   expect(last).toMatchObject({ creditBytes: 7 * count });
   expect(last?.results).toHaveLength(1);
 });

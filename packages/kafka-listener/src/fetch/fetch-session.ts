@@ -6,7 +6,7 @@ import type {
   FetchPartition,
   PartitionFailure,
 } from "@sordini/broker";
-import { fetchSessionPartitionsMax } from "../limits.ts";
+import { partitionsPerReaderMax } from "../limits.ts";
 
 /** A partition as a request names it: by topic name or by topic id. The other field is empty. */
 export interface NamedPartition {
@@ -124,7 +124,7 @@ export class FetchSession {
   update({ wanted, forgotten }: Change): boolean {
     for (const each of wanted) this.#put(each);
     for (const each of forgotten) this.#remove(keyOf(each));
-    if (this.size > fetchSessionPartitionsMax) return false;
+    if (this.size > partitionsPerReaderMax) return false;
     this.#unknown = [];
     for (const cached of [...this.#stale].sort((a, b) => a.rank - b.rank)) {
       if (this.#cursor?.hasCapacity !== true) return false;

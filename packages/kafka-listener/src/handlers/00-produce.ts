@@ -2,7 +2,7 @@ import { type Failure, isFailure } from "@sordini/base";
 import type { PartitionFailure, ProducePartition, ProduceSuccess } from "@sordini/broker";
 import { apis, type RequestOf } from "@sordini/wire";
 import { ClosingError } from "../connections/closing-error.ts";
-import { requestMsDefault } from "../limits.ts";
+import { requestTimeoutMsDefault } from "../limits.ts";
 import { byName, PartitionErrors } from "../translate/partition-errors.ts";
 import { topicIdOf } from "../translate/topic-ids.ts";
 import { checkProducedRecords } from "../translate/produced-records.ts";
@@ -104,7 +104,7 @@ function append(
  */
 function completionOf({ acks, timeoutMs }: ProduceRequest) {
   if (acks !== 0 && acks !== 1) return { acks, timeoutMs };
-  return { acks: 1, timeoutMs: Math.max(timeoutMs, requestMsDefault) };
+  return { acks: 1, timeoutMs: Math.max(timeoutMs, requestTimeoutMsDefault) };
 }
 
 function responseOf(topics: readonly Topic[], results: readonly Result[], context: Context) {

@@ -10,7 +10,7 @@ import {
 import { isInternalTopic } from "@sordini/metadata";
 import { apis, operationsNotAsked, type RequestOf, zeroUuid } from "@sordini/wire";
 import { ClosingError } from "../connections/closing-error.ts";
-import { metadataLookMs, startMsMax } from "../limits.ts";
+import { metadataCatchUpMsMax, quickRetryMs } from "../limits.ts";
 import { authorizedOperationsOn } from "../translate/authorized-operations.ts";
 import { adminBroker, brokersOn, liveBrokersOn } from "../translate/brokers.ts";
 import { orClose, resultAt } from "../translate/outcome.ts";
@@ -51,9 +51,9 @@ export const metadata = handler({
 });
 
 async function awaitBrokers({ broker, caller, timers }: Context): Promise<void> {
-  for (let waitedMs = 0; waitedMs <= startMsMax; waitedMs += metadataLookMs) {
+  for (let waitedMs = 0; waitedMs <= metadataCatchUpMsMax; waitedMs += quickRetryMs) {
     if (brokersOn(broker, caller.listener).length > 0) return;
-    await new Promise<void>((resolve) => timers.after(metadataLookMs, resolve));
+    await new Promise<void>((resolve) => timers.after(quickRetryMs, resolve));
   }
   throw new ClosingError("This broker has no metadata yet");
 }

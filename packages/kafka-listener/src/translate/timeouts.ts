@@ -1,10 +1,10 @@
 import type { RequestContext } from "@sordini/broker";
-import { requestMsDefault, requestMsMax } from "../limits.ts";
+import { requestTimeoutMsDefault, requestTimeoutMsMax } from "../limits.ts";
 
 /** Applies the timeout field of a request to its context. Some clients send 0 for the default. */
 export function withTimeout({ caller }: RequestContext, timeoutMs: number): RequestContext {
   return {
     caller,
-    timeoutMs: timeoutMs <= 0 ? requestMsDefault : Math.min(timeoutMs, requestMsMax),
+    timeoutMs: timeoutMs <= 0 ? requestTimeoutMsDefault : Math.min(timeoutMs, requestTimeoutMsMax),
   };
 }

@@ -1,11 +1,11 @@
 import { failure } from "@sordini/base";
-import { createBrokerApi, topicCreationsMax, wideStepsPerTurnMax } from "@sordini/broker";
+import { costPerTickMax, createBrokerApi, topicCreationsMax } from "@sordini/broker";
 import { apis, decodeRequest, encodeRequest, openRequest } from "@sordini/wire";
 import { expect, test } from "vitest";
 import { metadata } from "../../src/handlers/03-metadata.ts";
 
 test("many names are looked up in time slices, and only a few become topics", async () => {
-  const names = Array.from({ length: 5 * wideStepsPerTurnMax }, (_, index) => `none-${index}`);
+  const names = Array.from({ length: 5 * costPerTickMax }, (_, index) => `none-${index}`);
   let lookupsInTick = 0;
   let lookupsInTickMax = 0;
   let created: readonly string[] = [];
@@ -34,6 +34,6 @@ test("many names are looked up in time slices, and only a few become topics", as
   const request = decodeRequest(apis.metadata, openRequest(frame));
   const response = await metadata.handle(request, context as never);
   expect(response?.topics).toHaveLength(names.length);
-  expect(lookupsInTickMax).toBeLessThanOrEqual(wideStepsPerTurnMax + 1);
+  expect(lookupsInTickMax).toBeLessThanOrEqual(costPerTickMax + 1);
   expect(created).toEqual(names.slice(0, topicCreationsMax));
 });

@@ -5,7 +5,7 @@ import { systemTimers } from "../ports/time.ts";
 import type { AcceptedConnection, Serve } from "./acceptor.ts";
 import { detectProtocol } from "./detect-protocol.ts";
 import type { LazyKafkaServer } from "./lazy-kafka-server.ts";
-import { refusalLogMs } from "./limits.ts";
+import { limitLogIntervalMs } from "./limits.ts";
 import type { ListenerContext } from "./listener-context.ts";
 import { type Receive, readIntoFixedBuffer } from "./socket-internals.ts";
 
@@ -27,7 +27,7 @@ export function serveBothProtocols(
   const warnings = new RateLimitedLogger({
     log,
     now: () => performance.now(),
-    pauseMs: refusalLogMs,
+    pauseMs: limitLogIntervalMs,
   });
 
   return (connection) => {

@@ -1,5 +1,5 @@
 import { type LogSink, RateLimitedLogger } from "@sordini/base";
-import { idleMsMin, refusalLogMs } from "./limits.ts";
+import { idleMsMin, limitLogIntervalMs } from "./limits.ts";
 
 /** A connection, as a quota sees it. */
 export interface QuotaMember {
@@ -48,7 +48,7 @@ export class ConnectionQuota {
 
   constructor(options: ConnectionQuotaOptions, log: LogSink, now = () => performance.now()) {
     this.#options = options;
-    this.#warnings = new RateLimitedLogger({ log, now, pauseMs: refusalLogMs });
+    this.#warnings = new RateLimitedLogger({ log, now, pauseMs: limitLogIntervalMs });
     this.#now = now;
   }
 

@@ -4,7 +4,7 @@ import type { BrokerApi } from "@sordini/broker";
 import type { KafkaServer, KafkaServerOptions } from "@sordini/kafka-listener";
 import { keepCompiled } from "../keep-compiled.ts";
 import { systemClock, systemTimers } from "../ports/time.ts";
-import { metadataLookMs, metadataWaitMsMax } from "./limits.ts";
+import { metadataWaitMsMax, quickRetryMs } from "./limits.ts";
 
 type KafkaOptions = Omit<KafkaServerOptions, "budgets" | "clock" | "timers"> & {
   readonly budgets: Omit<KafkaServerOptions["budgets"], "inFlight">;
@@ -33,12 +33,12 @@ export class LazyKafkaServer {
 
   /** Resolves to null if the broker is not open or has no metadata after a short wait. */
   async server(): Promise<KafkaServer | null> {
-    for (let waitedMs = 0; waitedMs < metadataWaitMsMax; waitedMs += metadataLookMs) {
+    for (let waitedMs = 0; waitedMs < metadataWaitMsMax; waitedMs += quickRetryMs) {
       if (this.#broker !== null && !this.#broker.metadata.isEmpty) {
         this.#server ??= load(this.#options, this.#broker);
         return this.#server;
       }
-      await sleep(metadataLookMs);
+      await sleep(quickRetryMs);
     }
     return null;
   }

@@ -1,3 +1,5 @@
+export { limitLogIntervalMs, quickRetryMs } from "@sordini/broker";
+
 /**
  * The share of connections that clients must leave to other nodes. By default, one address must
  * leave the same share to other addresses.
@@ -7,10 +9,7 @@ export const reservedConnectionShare = 0.25;
 export const peerConnectionsMax = 2_048;
 /** A new connection may replace one that has been idle for this long. */
 export const idleMsMin = 2_000;
-/** The minimum time between two log lines about rejected connections. */
-export const refusalLogMs = 10_000;
 /** The length of the kernel's queue of connections that have not been accepted yet. */
 export const backlogMax = 512;
 /** How long a Kafka client waits for a starting broker. Some give up if all brokers reject them. */
 export const metadataWaitMsMax = 2_000;
-export const metadataLookMs = 20;

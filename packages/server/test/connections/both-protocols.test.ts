@@ -19,8 +19,9 @@ function startServers({ hasKafka = true } = {}): Serve {
   const grpc = new GrpcServer(context);
   grpc.add(nodeService, nodeHandlers({ nodeId: 1, clusterId: "the-cluster", role: "broker" }));
   const kafka = new LazyKafkaServer({ ...context, listener: "CLIENT" });
-  const metadata = { isEmpty: false, metadataVersion: 1, metadataOffset: 0 };
-  kafka.open({ canAccept: () => true, metadata } as unknown as BrokerApi);
+  const describeCluster = async () => ({ metadataVersion: 1, metadataOffset: 0 });
+  const metadata = { isEmpty: false };
+  kafka.open({ canAccept: () => true, describeCluster, metadata } as unknown as BrokerApi);
   onTestFinished(() => {
     grpc.close();
     kafka.close();

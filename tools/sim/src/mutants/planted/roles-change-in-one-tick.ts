@@ -7,7 +7,7 @@ export default {
   edits: [
     {
       file: "packages/broker/src/maintenance/partition-manager.ts",
-      fragment: "costPerTick: partitionsPerTurnMax",
+      fragment: "costPerTick: partitionUpdatesPerTickMax",
       replacement: "costPerTick: Number.MAX_SAFE_INTEGER",
     },
   ],

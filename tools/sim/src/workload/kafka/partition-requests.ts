@@ -1,5 +1,5 @@
 import { errorName, type Millis, type NodeId, type Offset, type TopicId } from "@sordini/base";
-import { type Acks, metadataSyncMsMax } from "@sordini/broker";
+import { type Acks, metadataCatchUpMsMax } from "@sordini/broker";
 import { nodeCompression } from "@sordini/compression";
 import { partitionOf } from "@sordini/metadata";
 import {
@@ -45,7 +45,7 @@ type Produced = ProduceOutcome & { readonly names: readonly RecordName[] };
 type Read = ReadOutcome & { readonly records: Uint8Array | null };
 
 /** Half of the broker's shortest bound, which leaves a margin for a clock that runs fast. */
-const promptMs = metadataSyncMsMax / 2;
+const promptMs = metadataCatchUpMsMax / 2;
 const decompression = { compression: nodeCompression, bytesMax: decompressedBytesMax };
 
 /**
