@@ -1,14 +1,19 @@
-// `npm run sim:mutants`: does the simulator find bugs that are known to be there? See
-// mutants/options.ts for what it takes.
+// The entry point of `npm run sim:mutants`, which checks that the simulator finds known bugs. The
+// options are defined in mutants/options.ts.
 
+import { UsageError } from "./cli/flags.ts";
 import { mutants } from "./mutants/all.ts";
-import { hunt } from "./mutants/search.ts";
 import { readLastSeeds, rememberSeed } from "./mutants/last-seeds.ts";
 import type { Mutant } from "./mutants/mutant.ts";
-import { UsageError } from "./cli/flags.ts";
-import { chooseMutants, help, parseMutantsOptions } from "./mutants/options.ts";
-import { describeHunt, describeProgress, huntAsJson } from "./mutants/report.ts";
-import { runSlice } from "./mutants/seed-slice.ts";
+import {
+  chooseMutants,
+  help,
+  type MutantsOptions,
+  parseMutantsOptions,
+} from "./mutants/options.ts";
+import { describeProgress, describeSearch, searchAsJson } from "./mutants/report.ts";
+import { search, type SearchResult } from "./mutants/search.ts";
+import { Baseline, runWithMutant } from "./mutants/seed-slice.ts";
 
 process.exitCode = await main(process.argv.slice(2));
 
@@ -20,28 +25,42 @@ async function main(args: readonly string[]): Promise<number> {
       process.stdout.write(options.help ? help : listOf(chosen));
       return 0;
     }
-    const hunted = await hunt({
-      ...options,
-      mutants: chosen,
-      lastSeeds: readLastSeeds(),
-      runSlice,
-      nowMs: () => performance.now(),
-      onProgress: (quarry) => {
-        const { mutant, finding } = quarry;
-        if (options.remember && finding !== null) rememberSeed(mutant.name, finding.seed);
-        process.stderr.write(`${describeProgress(quarry)}\n`);
-      },
-    });
-    process.stdout.write(`${describeHunt(hunted)}\n`);
-    if (options.json) process.stdout.write(`${JSON.stringify(huntAsJson(hunted))}\n`);
-    const allCaught = hunted.quarries.every(({ finding }) => finding !== null);
-    return allCaught && hunted.ofSoundCode.length === 0 ? 0 : 1;
+    const result = await run(options.focus ? chosen : chosen.map(withoutFocus), options);
+    process.stdout.write(`${describeSearch(result)}\n`);
+    if (options.json) process.stdout.write(`${JSON.stringify(searchAsJson(result))}\n`);
+    const allCaught = result.results.every(({ finding }) => finding !== null);
+    return allCaught && result.baselineFailures.length === 0 ? 0 : 1;
   } catch (error) {
     process.stderr.write(`sim:mutants: ${(error as Error).message}\n`);
     if (!(error instanceof UsageError)) return 1;
     process.stderr.write("`npm run sim:mutants -- --help` lists the options.\n");
     return 2;
   }
+}
+
+async function run(chosen: readonly Mutant[], options: MutantsOptions): Promise<SearchResult> {
+  const baseline = new Baseline();
+  try {
+    return await search({
+      ...options,
+      mutants: chosen,
+      lastSeeds: readLastSeeds(),
+      runWithMutant,
+      runBaseline: (mutant, seed) => baseline.run(mutant, seed),
+      nowMs: () => performance.now(),
+      onProgress: (result) => {
+        const { mutant, finding } = result;
+        if (options.remember && finding !== null) rememberSeed(mutant.name, finding.seed);
+        process.stderr.write(`${describeProgress(result)}\n`);
+      },
+    });
+  } finally {
+    await baseline.close();
+  }
+}
+
+function withoutFocus({ name, what, breaks, edits }: Mutant): Mutant {
+  return { name, what, breaks, edits };
 }
 
 function listOf(chosen: readonly Mutant[]): string {

@@ -103,14 +103,35 @@ export function dropsTombstones({ tombstoneMs }: Shape): boolean {
   return tombstoneMs < dayMs;
 }
 
-/** Draws a shape. Most values are typical, and each is occasionally extreme. */
-export function drawShape(chance: Chance): Shape {
+/** Values that replace the drawn ones. `storage` is merged with the drawn limits. */
+export type ShapeOverrides = Partial<Shape>;
+
+/** Draws a shape, applies the overrides, and adjusts the values that depend on each other. */
+export function drawShape(chance: Chance, overrides: ShapeOverrides = {}): Shape {
+  const random = drawValues(chance);
+  const drawn = { ...random, ...overrides, storage: { ...random.storage, ...overrides.storage } };
+  return {
+    ...withValidReplication(drawn.expiresProducers ? withoutRetryingProducers(drawn) : drawn),
+    raft: { ...drawn.raft, electionTimeoutMs: electionTimeoutOf(drawn) },
+    // With a larger tail cache, the stragglers would never read from disk.
+    straggles: drawn.straggles && drawn.storage.tailBytesMax === shortTailBytes,
+  };
+}
+
+/** Caps the replication factor and `min.insync.replicas` at what the brokers allow. */
+export function withValidReplication(shape: Shape): Shape {
+  const replicationFactor = Math.min(shape.replicationFactor, shape.brokers);
+  return { ...shape, replicationFactor, minInsync: Math.min(shape.minInsync, replicationFactor) };
+}
+
+/** Most values are typical, and each is occasionally extreme. */
+function drawValues(chance: Chance): Shape {
   const controllers = chance.pick([1, 3, 3, 3, 3, 5]);
   const brokers = chance.pick([1, 2, 3, 3, 3, 3, 4, 5]);
   const replicationFactor = Math.min(brokers, chance.pick([1, 2, 3, 3, 3]));
   const heartbeatMs = chance.pick([20, 50, 50, 100]);
   const electionMs = heartbeatMs * chance.pick([3, 4, 6]);
-  const drawn: Shape = {
+  return {
     controllers,
     spareControllers: chance.pick([0, 0, 1, 2]),
     brokers,
@@ -165,12 +186,6 @@ export function drawShape(chance: Chance): Shape {
     kafkaRounds: chance.pick([0, 0, 5, 10]),
     ioMs: drawIo(chance),
     expiresProducers: chance.isHit(0.15),
-  };
-  return {
-    ...(drawn.expiresProducers ? withoutRetryingProducers(drawn) : drawn),
-    raft: { ...drawn.raft, electionTimeoutMs: electionTimeoutOf(drawn) },
-    // With a larger tail cache, the stragglers would never read from disk.
-    straggles: drawn.straggles && drawn.storage.tailBytesMax === shortTailBytes,
   };
 }
 

@@ -1,4 +1,4 @@
-import type { Millis } from "@sordini/base";
+import { assert, type Millis } from "@sordini/base";
 import type { Chance } from "../chance.ts";
 import { diskFaults } from "./disk-faults.ts";
 import type { Action, Fault } from "./fault.ts";
@@ -29,22 +29,31 @@ export function drawActions(chance: Chance, horizonMs: Millis): Action[] {
   return scatter(chance, kinds, { meanMs: chance.pick([40, 100, 300]), horizonMs });
 }
 
-const coordinatorFaults = new Set(["coordinator deposed", "kill", "pause", "clean restart"]);
+const coordinatorFaults = ["coordinator deposed", "kill", "pause", "clean restart"];
 
 /**
  * Draws faults that move coordinators, far enough apart for groups to commit in between. Under
  * frequent faults almost nothing is committed, so stale offsets could not be detected.
  */
 export function drawSparseFailovers(chance: Chance, horizonMs: Millis): Action[] {
-  const kinds = faults.filter(({ name }) => coordinatorFaults.has(name));
-  return scatter(chance, kinds, { meanMs: 700, horizonMs });
+  return drawActionsOf(chance, coordinatorFaults, { meanMs: 700, horizonMs });
 }
 
-function scatter(
-  chance: Chance,
-  kinds: readonly Fault[],
-  { meanMs, horizonMs }: { readonly meanMs: Millis; readonly horizonMs: Millis },
-): Action[] {
+/** Draws a schedule of the named faults. */
+export function drawActionsOf(chance: Chance, names: readonly string[], timing: Timing): Action[] {
+  const kinds = faults.filter(({ name }) => names.includes(name));
+  assert(kinds.length === names.length, `unknown fault among ${names.join(", ")}`);
+  return scatter(chance, kinds, timing);
+}
+
+interface Timing {
+  /** The mean time between two faults. */
+  readonly meanMs: Millis;
+  /** The duration of the fault phase. */
+  readonly horizonMs: Millis;
+}
+
+function scatter(chance: Chance, kinds: readonly Fault[], { meanMs, horizonMs }: Timing): Action[] {
   const actions: Action[] = [];
   if (kinds.length === 0) return actions;
   const tickets = kinds.flatMap(({ name, weight }) => Array.from({ length: weight }, () => name));

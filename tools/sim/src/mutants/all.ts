@@ -150,10 +150,7 @@ import truncatesToHighWatermark from "./planted/truncates-to-high-watermark.ts";
 import truncationNotClosed from "./planted/truncation-not-closed.ts";
 import uncleanLeaderElected from "./planted/unclean-leader-elected.ts";
 
-/**
- * Every planted bug, by area: the Raft log, the controller, replication, brokers, the disk, the
- * SDK.
- */
+/** All planted bugs, grouped by area: Raft, controller, replication, broker, storage and SDK. */
 export const mutants: readonly Mutant[] = [
   raftCountsOwnUnsynced,
   raftCommitsOldTerm,

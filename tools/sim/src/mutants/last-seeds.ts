@@ -1,16 +1,16 @@
 import { readFileSync, writeFileSync } from "node:fs";
 
-// Which seed caught each planted bug last. Only a hint: what a seed does changes with the product,
-// though its cluster and its faults stay, and a bug that its seed misses is hunted from seed 1 on.
+// Stores the seed that last caught each planted bug. It is only a hint, because a change to the
+// production code can change the schedule of a seed. The search then continues at seed 1.
 
 const file = new URL("../../mutant-seeds.json", import.meta.url);
 
-/** By name of mutant. */
+/** Returns the stored seeds by mutant name. */
 export function readLastSeeds(): Map<string, number> {
   return new Map(Object.entries(JSON.parse(readFileSync(file, "utf8")) as Record<string, number>));
 }
 
-/** At once, so that a hunt that is interrupted keeps what it has found. */
+/** Writes the file immediately, so that an interrupted search keeps its results. */
 export function rememberSeed(name: string, seed: number): void {
   const sorted = [...readLastSeeds().set(name, seed)].sort(([a], [b]) => (a < b ? -1 : 1));
   writeFileSync(file, `${JSON.stringify(Object.fromEntries(sorted), null, 2)}\n`);

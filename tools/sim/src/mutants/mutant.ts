@@ -1,32 +1,36 @@
-// A bug that is planted on purpose, to see whether the simulator finds it. It lives here and not in
-// the product: a few words of one source file are replaced while that file is loaded (plant.ts).
+import type { Focus } from "../run/focus.ts";
 
+/**
+ * A bug that is planted on purpose, to test whether the simulator finds it. The production code is
+ * not changed on disk: the edits are applied while its modules load (plant.ts).
+ */
 export interface Mutant {
-  /** Also the name of its file in planted/. */
+  /** The name, which is also that of its file in planted/. */
   readonly name: string;
-  /** The bug, in a sentence. */
+  /** A sentence that describes the bug. */
   readonly what: string;
-  /** The invariants that it breaks and the known bugs that it repeats (docs/invariants.md). */
+  /** The invariants that it violates and the known bugs that it repeats (docs/invariants.md). */
   readonly breaks: readonly string[];
-  /** At least one. */
+  /** What a scenario needs to expose the bug. Only bugs that are rarely hit have one. */
+  readonly focus?: Focus;
   readonly edits: readonly Edit[];
 }
 
 export interface Edit {
-  /** From the root of the repository. */
+  /** The path relative to the root of the repository. */
   readonly file: string;
-  /** Occurs exactly once in that file. Short, so that a change nearby does not touch it. */
+  /** Text that occurs exactly once in the file. Keep it short, so that it survives refactoring. */
   readonly fragment: string;
   readonly replacement: string;
 }
 
-/** The source has changed and the mutant has not: it would no longer be the bug that it names. */
+/** A fragment no longer matches the source, so the mutant has to be updated. */
 export class StaleMutantError extends Error {
   override readonly name = "StaleMutantError";
 }
 
 /**
- * The source of `file` with the mutant's bug in it. Throws StaleMutantError when a fragment does
+ * Applies the mutant's edits to the source of `file`. Throws StaleMutantError if a fragment does
  * not occur exactly once.
  */
 export function mutate(mutant: Mutant, file: string, source: string): string {
@@ -37,16 +41,16 @@ export function mutate(mutant: Mutant, file: string, source: string): string {
     if (count !== 1) {
       throw new StaleMutantError(
         `mutant ${mutant.name}: ${JSON.stringify(edit.fragment)} occurs ${count} times in ` +
-          `${file}, expected once; choose the fragment anew`,
+          `${file}, expected once; update the fragment`,
       );
     }
-    // A function, since "$" in a replacement text has a meaning of its own.
+    // A function is used because "$" is special in a replacement string.
     mutated = mutated.replace(edit.fragment, () => edit.replacement);
   }
   return mutated;
 }
 
-/** The files that the mutant changes, each once. */
+/** Returns the distinct files that the mutant changes. */
 export function filesOf({ edits }: Mutant): readonly string[] {
   return [...new Set(edits.map(({ file }) => file))];
 }

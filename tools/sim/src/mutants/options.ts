@@ -1,56 +1,62 @@
 import { parseArgs } from "node:util";
-import { UsageError } from "../cli/flags.ts";
+import { refuse, UsageError } from "../cli/flags.ts";
 import type { Mutant } from "./mutant.ts";
 
 export interface MutantsOptions {
-  /** Empty for all. */
+  /** The names of the bugs to plant, or an empty list for all. */
   readonly only: readonly string[];
   readonly seedsMax: number;
   readonly jobs: number;
   readonly remember: boolean;
+  /** False to ignore the focus of each bug. */
+  readonly focus: boolean;
   readonly json: boolean;
   readonly list: boolean;
   readonly help: boolean;
 }
 
-export const help = `Plants bugs into the product and runs the simulator until it finds them.
+export const help = `Plants known bugs in the code and checks that the simulator finds them.
 
 Usage: npm run sim:mutants -- [options]
 
 Options:
-  --only NAME[,NAME]  these bugs only; may be given more than once
-  --seeds-max N       a bug that N seeds do not show has survived; default 5000
-  --jobs N            threads that run seeds at the same time; default 2
-  --remember          write the seeds that catch them to mutant-seeds.json: they are tried first
-  --json              the last line of stdout is one JSON object with all that was found
-  --list              print the bugs and what they break
-  -h, --help          print this
+  --only NAME[,NAME]  plant only these bugs; may be repeated
+  --seeds-max N       a bug survives if seeds 1 to N do not expose it (default: 5000)
+  --jobs N            number of bugs to search for in parallel (default: 2)
+  --remember          store the seeds that catch the bugs in mutant-seeds.json, to try them first
+  --no-focus          use ordinary scenarios, even for bugs that declare a focus (much slower)
+  --json              print all results as one JSON object on the last line of stdout
+  --list              print the bugs and the invariants that they violate
+  -h, --help          print this help
 
-A seed counts as proof only when it fails with the bug and passes without. Exits with 0 when every
-bug was caught and the code as it is failed on none of these seeds, with 1 when not, with 2 for a
-wrong option.
+A seed catches a bug only if it fails with the bug and passes without it. Exits with 0 if every bug
+was caught and none of those seeds failed without a bug, 1 otherwise, and 2 for an invalid option.
 `;
 
-/** Throws UsageError. */
+/** Parses the command line. Throws UsageError. */
 export function parseMutantsOptions(args: readonly string[]): MutantsOptions {
   const values = parse(args);
+  if (values["no-focus"] === true) {
+    refuse(values, { names: ["remember"], reason: "cannot be combined with --no-focus" });
+  }
   return {
     only: (values.only ?? []).flatMap((names) => names.split(",")).filter((name) => name !== ""),
     seedsMax: countOf(values["seeds-max"], { option: "--seeds-max", fallback: 5000 }),
     jobs: countOf(values.jobs, { option: "--jobs", fallback: 2 }),
     remember: values.remember ?? false,
+    focus: values["no-focus"] !== true,
     json: values.json ?? false,
     list: values.list ?? false,
     help: values.help ?? false,
   };
 }
 
-/** The chosen ones of `all`, in their order. Throws UsageError for a name that is none of them. */
+/** Returns the named mutants in the order of `all`. Throws UsageError for an unknown name. */
 export function chooseMutants(all: readonly Mutant[], only: readonly string[]): readonly Mutant[] {
   if (only.length === 0) return all;
   const unknown = only.find((name) => !all.some((mutant) => mutant.name === name));
   if (unknown === undefined) return all.filter(({ name }) => only.includes(name));
-  throw new UsageError(`--only ${unknown}: there is no such bug, see --list`);
+  throw new UsageError(`--only ${unknown}: unknown bug, see --list`);
 }
 
 function parse(args: readonly string[]) {
@@ -62,6 +68,7 @@ function parse(args: readonly string[]) {
         "seeds-max": { type: "string" },
         jobs: { type: "string" },
         remember: { type: "boolean" },
+        "no-focus": { type: "boolean" },
         json: { type: "boolean" },
         list: { type: "boolean" },
         help: { type: "boolean", short: "h" },
@@ -80,5 +87,5 @@ function countOf(
   if (text === undefined) return fallback;
   const count = Number(text);
   if (/^\d+$/.test(text) && count >= 1 && Number.isSafeInteger(count)) return count;
-  throw new UsageError(`${option} ${text}: expected a whole number from 1 on`);
+  throw new UsageError(`${option} ${text}: expected a positive whole number`);
 }

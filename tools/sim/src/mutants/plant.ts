@@ -6,14 +6,14 @@ import { filesOf, type Mutant, mutate } from "./mutant.ts";
 const repository = join(import.meta.dirname, "../../../..");
 
 export interface Planted {
-  /** The mutant's files that nothing has imported so far. */
+  /** The mutant's files that have not been imported yet. */
   readonly unloaded: ReadonlySet<string>;
 }
 
 /**
- * Plants the bug into all that this thread loads from now on: nothing that imports the mutant's
- * files may be loaded yet. The hook sees TypeScript, Node strips the types afterwards. An import
- * fails with StaleMutantError when a fragment does not fit.
+ * Applies the mutant to the modules that this thread loads from now on, so its files must not be
+ * loaded yet. The hook edits the TypeScript source before Node strips the types. An import fails
+ * with StaleMutantError if a fragment does not match.
  */
 export function plant(mutant: Mutant): Planted {
   const files = new Map(filesOf(mutant).map((file) => [urlOf(file), file]));

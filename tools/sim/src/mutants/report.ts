@@ -1,60 +1,62 @@
-import type { Hunted, Quarry } from "./search.ts";
+import type { BaselineFailure, MutantResult, SearchResult } from "./search.ts";
 
-/** One line on a mutant, while the hunt goes on. */
-export function describeProgress({ mutant, finding, obstacle, seedCount }: Quarry): string {
-  if (obstacle !== null) return `${mutant.name}: cannot be run: ${firstLine(obstacle)}`;
-  if (finding === null) return `${mutant.name}: alive after ${seedCount} seeds`;
+/** Formats one line of progress for a mutant. */
+export function describeProgress({ mutant, finding, error, seedCount }: MutantResult): string {
+  if (error !== null) return `${mutant.name}: cannot be run: ${firstLine(error)}`;
+  if (finding === null) return `${mutant.name}: survived ${seedCount} seeds`;
   return `${mutant.name}: ${finding.caughtBy} at seed ${finding.seed}: ${firstLine(finding.text)}`;
 }
 
-/** The table, then what is wrong: mutants that live or cannot run, seeds that fail without one. */
-export function describeHunt({ quarries, ofSoundCode }: Hunted): string {
-  const rows = quarries.map(({ mutant, finding, obstacle, seedCount, elapsedMs }) => [
+/** Formats the table of results, followed by survivors, errors and baseline failures. */
+export function describeSearch({ results, baselineFailures }: SearchResult): string {
+  const rows = results.map(({ mutant, finding, error, seedCount, elapsedMs }) => [
     mutant.name,
     mutant.breaks.join(" "),
-    finding?.caughtBy ?? (obstacle === null ? "ALIVE" : "NOT RUN"),
+    finding?.caughtBy ?? (error === null ? "SURVIVED" : "NOT RUN"),
     String(seedCount),
     `${(elapsedMs / 1000).toFixed(1)} s`,
   ]);
-  const caught = quarries.filter(({ finding }) => finding !== null);
-  const notRun = quarries.filter(({ obstacle }) => obstacle !== null);
+  const caught = results.filter(({ finding }) => finding !== null);
+  const notRun = results.filter(({ error }) => error !== null);
   return [
     ...table([["bug", "breaks", "caught by", "seeds", "time"], ...rows]),
     "",
-    `${caught.length} of ${quarries.length} planted bugs caught`,
-    ...quarries.filter(isAlive).map(({ mutant }) => `alive: ${mutant.name}: ${mutant.what}`),
-    ...notRun.map(({ mutant, obstacle }) => `not run: ${mutant.name}: ${obstacle}`),
-    ...ofSoundCode.map(
-      ({ seed, caughtBy, text }) =>
-        `seed ${seed} fails without any planted bug: ${caughtBy}: ${firstLine(text)}`,
-    ),
+    `${caught.length} of ${results.length} planted bugs caught`,
+    ...results.filter(hasSurvived).map(({ mutant }) => `survived: ${mutant.name}: ${mutant.what}`),
+    ...notRun.map(({ mutant, error }) => `not run: ${mutant.name}: ${error}`),
+    ...baselineFailures.map(describeBaselineFailure),
   ].join("\n");
 }
 
-/** All that the table shows and the findings' texts, for `--json`. */
-export function huntAsJson({ quarries, ofSoundCode }: Hunted): object {
+/** Returns the results for `--json`. */
+export function searchAsJson({ results, baselineFailures }: SearchResult): object {
   return {
-    mutants: quarries.map(({ mutant, finding, obstacle, seedCount, elapsedMs }) => ({
+    mutants: results.map(({ mutant, finding, error, seedCount, elapsedMs }) => ({
       name: mutant.name,
       what: mutant.what,
       breaks: mutant.breaks,
       caughtBy: finding?.caughtBy ?? null,
       seed: finding?.seed ?? null,
       text: finding?.text ?? null,
-      obstacle,
+      error,
       seeds: seedCount,
       elapsedMs: Math.round(elapsedMs),
     })),
-    alive: quarries.filter(isAlive).length,
-    ofSoundCode,
+    survived: results.filter(hasSurvived).length,
+    baselineFailures,
   };
 }
 
-function isAlive({ finding, obstacle }: Quarry): boolean {
-  return finding === null && obstacle === null;
+function describeBaselineFailure({ seed, focusOf, caughtBy, text }: BaselineFailure): string {
+  const scenario = focusOf === null ? `seed ${seed}` : `seed ${seed} with the focus of ${focusOf}`;
+  return `${scenario} fails without any planted bug: ${caughtBy}: ${firstLine(text)}`;
 }
 
-/** Columns two spaces apart; the last two are numbers and end together. */
+function hasSurvived({ finding, error }: MutantResult): boolean {
+  return finding === null && error === null;
+}
+
+/** Aligns the columns. The last two hold numbers and are right-aligned. */
 function table(rows: readonly (readonly string[])[]): string[] {
   const widths = (rows[0] ?? []).map((_, column) =>
     Math.max(...rows.map((row) => (row[column] ?? "").length)),

@@ -1,143 +1,127 @@
+import pLimit from "p-limit";
 import type { Mutant } from "./mutant.ts";
-import type { Finding, RunSlice, SeedSlice } from "./seed-slice.ts";
+import type { Finding } from "./seed-slice.ts";
 
-export interface Quarry {
+export interface MutantResult {
   readonly mutant: Mutant;
-  /** A seed that shows the bug and nothing without it; null: it lives. */
+  /** The violation of a seed that passes without the bug, or null if the mutant has survived. */
   readonly finding: Finding | null;
-  /** Why no seed can be run with it: its fragment is stale, say. Null: they can. */
-  readonly obstacle: string | null;
-  /** Seeds that were run with the bug in place. */
+  /** Why the mutant cannot be run, for example a stale fragment. Null if it can. */
+  readonly error: string | null;
+  /** The number of seeds that were run with the bug. */
   readonly seedCount: number;
-  /** Real milliseconds, also of the threads' starts. */
+  /** The real time of those runs, including thread starts. */
   readonly elapsedMs: number;
 }
 
-export interface Hunted {
-  /** In the order of the mutants. */
-  readonly quarries: readonly Quarry[];
-  /** What the code as it is shows on seeds that seemed to show a planted bug: a real one. */
-  readonly ofSoundCode: readonly Finding[];
+export interface SearchResult {
+  /** The results, in the order of the mutants. */
+  readonly results: readonly MutantResult[];
+  /** The violations that also occur without a planted bug, and therefore indicate a real one. */
+  readonly baselineFailures: readonly BaselineFailure[];
 }
 
-export interface HuntOptions {
-  readonly mutants: readonly Mutant[];
-  /** Seeds 1 to here. */
-  readonly seedsMax: number;
-  /** By name of mutant, the seed that caught it last: it is tried first. */
-  readonly lastSeeds: ReadonlyMap<string, number>;
-  /** Slices that run at the same time. */
-  readonly jobs: number;
-  readonly runSlice: RunSlice;
-  readonly nowMs: () => number;
-  /** After each slice of a mutant. */
-  readonly onProgress: (quarry: Quarry) => void;
+export interface BaselineFailure extends Finding {
+  /** The mutant whose focus selected the scenario, or null for an ordinary scenario. */
+  readonly focusOf: string | null;
 }
+
+export interface SearchOptions {
+  readonly mutants: readonly Mutant[];
+  /** The highest seed to try. */
+  readonly seedsMax: number;
+  /** The seed that last caught each mutant, by name. It is tried first. */
+  readonly lastSeeds: ReadonlyMap<string, number>;
+  /** The number of mutants that run in parallel. */
+  readonly jobs: number;
+  /** Runs the seeds with the bug, up to the first violation. Rejects if the mutant cannot run. */
+  readonly runWithMutant: (mutant: Mutant, seeds: readonly number[]) => Promise<Finding | null>;
+  /** Runs the mutant's scenario for a seed without the bug. */
+  readonly runBaseline: (mutant: Mutant, seed: number) => Promise<Finding | null>;
+  readonly nowMs: () => number;
+  /** Called after each slice of seeds. */
+  readonly onProgress: (result: MutantResult) => void;
+}
+
+/** Each slice costs a thread start, so the first one is large enough for nearly all bugs. */
+const firstSliceSeeds = 100;
 
 /**
- * Looks for a seed for each mutant that betrays it. In rounds, each four times as long as the one
- * before: most bugs show within a few seeds, and one that is hard to find must not hold up the
- * others. A seed counts only when it finds nothing without the mutant: else it would prove that
- * there is some bug, but not that this one can be found.
+ * Searches for a seed that catches each mutant, which means that it fails with the bug and passes
+ * without it. The seeds are run in rounds of doubling size, so that a bug that is hard to find does
+ * not delay the others.
  */
-export async function hunt(options: HuntOptions): Promise<Hunted> {
-  const soundRuns = new Map<number, Promise<Finding | null>>();
-  const hunters = options.mutants.map((mutant) => new Hunter(mutant, options, soundRuns));
-  await inParallel(hunters, options.jobs, (hunter) => hunter.tryLastSeed());
-  let sliceSeeds = firstSliceSeeds;
-  for (let to = sliceSeeds; ; to += sliceSeeds) {
-    const round = Math.min(to, options.seedsMax);
-    const alive = hunters.filter(({ isOver }) => !isOver);
-    await inParallel(alive, options.jobs, (hunter) => hunter.goTo(round));
-    if (round === options.seedsMax) break;
-    sliceSeeds *= 4;
+export async function search(options: SearchOptions): Promise<SearchResult> {
+  const failures = new Map<string, BaselineFailure>();
+  const onBaselineFailure = (failure: BaselineFailure) =>
+    failures.set(`${failure.focusOf} ${failure.seed}`, failure);
+  const searches = options.mutants.map(
+    (mutant) => new MutantSearch(mutant, options, onBaselineFailure),
+  );
+  const limit = pLimit(options.jobs);
+  for (let count = firstSliceSeeds; searches.some(({ isOver }) => !isOver); count *= 2) {
+    await limit.map(searches, (each) => each.runNext(count));
   }
-  const sound = await Promise.all(soundRuns.values());
-  const ofSoundCode = sound.filter((finding) => finding !== null);
-  return { quarries: hunters.map(({ quarry }) => quarry), ofSoundCode };
+  return {
+    results: searches.map(({ result }) => result),
+    baselineFailures: [...failures.values()],
+  };
 }
 
-const firstSliceSeeds = 10;
-
-class Hunter {
-  quarry: Quarry;
-  readonly #options: HuntOptions;
-  /** The code as it is, by seed; shared by all. */
-  readonly #soundRuns: Map<number, Promise<Finding | null>>;
-  /** All seeds up to here were run. */
-  #searchedTo = 0;
+class MutantSearch {
+  result: MutantResult;
+  readonly #options: SearchOptions;
+  readonly #onBaselineFailure: (failure: BaselineFailure) => void;
+  /** All seeds, in the order in which they are tried. */
+  readonly #seeds: readonly number[];
 
   constructor(
     mutant: Mutant,
-    options: HuntOptions,
-    soundRuns: Map<number, Promise<Finding | null>>,
+    options: SearchOptions,
+    onBaselineFailure: (failure: BaselineFailure) => void,
   ) {
-    this.quarry = { mutant, finding: null, obstacle: null, seedCount: 0, elapsedMs: 0 };
+    this.result = { mutant, finding: null, error: null, seedCount: 0, elapsedMs: 0 };
     this.#options = options;
-    this.#soundRuns = soundRuns;
+    this.#onBaselineFailure = onBaselineFailure;
+    const all = Array.from({ length: options.seedsMax }, (_, i) => i + 1);
+    const last = options.lastSeeds.get(mutant.name) ?? 1;
+    this.#seeds = last > options.seedsMax ? all : [...new Set([last, ...all])];
   }
 
   get isOver(): boolean {
-    return this.quarry.finding !== null || this.quarry.obstacle !== null;
+    const { finding, error, seedCount } = this.result;
+    return finding !== null || error !== null || seedCount === this.#seeds.length;
   }
 
-  async tryLastSeed(): Promise<void> {
-    const { lastSeeds, seedsMax, onProgress } = this.#options;
-    const seed = lastSeeds.get(this.quarry.mutant.name);
-    if (seed === undefined || seed > seedsMax) return;
-    await this.#runSlice({ from: seed, to: seed });
-    onProgress(this.quarry);
-  }
-
-  /** Runs the seeds up to `to` that have not been run, or up to the first that counts. */
-  async goTo(to: number): Promise<void> {
-    while (!this.isOver && this.#searchedTo < to) {
-      this.#searchedTo = await this.#runSlice({ from: this.#searchedTo + 1, to });
-      this.#options.onProgress(this.quarry);
+  /** Runs the next `count` seeds, or stops at the first one that catches the mutant. */
+  async runNext(count: number): Promise<void> {
+    const end = this.result.seedCount + count;
+    while (!this.isOver && this.result.seedCount < end) {
+      try {
+        await this.#runSlice(this.#seeds.slice(this.result.seedCount, end));
+      } catch (error) {
+        this.result = { ...this.result, error: (error as Error).message };
+      }
+      this.#options.onProgress(this.result);
     }
   }
 
-  /** Returns the seed at which it ended. */
-  async #runSlice({ from, to }: Omit<SeedSlice, "mutant">): Promise<number> {
-    const { runSlice, nowMs } = this.#options;
-    const { mutant, seedCount, elapsedMs } = this.quarry;
-    const startedAt = nowMs();
-    let found: Finding | null;
-    try {
-      found = await runSlice({ mutant, from, to });
-    } catch (error) {
-      this.quarry = { ...this.quarry, obstacle: (error as Error).message };
-      return to;
+  async #runSlice(seeds: readonly number[]): Promise<void> {
+    const { runWithMutant, runBaseline, nowMs } = this.#options;
+    const { mutant, seedCount, elapsedMs } = this.result;
+    const startedMs = nowMs();
+    const finding = await runWithMutant(mutant, seeds);
+    const spentMs = nowMs() - startedMs;
+    const baseline = finding === null ? null : await runBaseline(mutant, finding.seed);
+    if (baseline !== null) {
+      const focusOf = mutant.focus === undefined ? null : mutant.name;
+      this.#onBaselineFailure({ ...baseline, focusOf });
     }
-    const spentMs = nowMs() - startedAt;
-    const last = found?.seed ?? to;
-    const isProof = found !== null && (await this.#soundRun(found.seed)) === null;
-    this.quarry = {
-      ...this.quarry,
-      finding: isProof ? found : null,
-      seedCount: seedCount + last - from + 1,
+    this.result = {
+      ...this.result,
+      finding: baseline === null ? finding : null,
+      seedCount: seedCount + (finding === null ? seeds.length : seeds.indexOf(finding.seed) + 1),
       elapsedMs: elapsedMs + spentMs,
     };
-    return last;
   }
-
-  #soundRun(seed: number): Promise<Finding | null> {
-    const known = this.#soundRuns.get(seed);
-    if (known !== undefined) return known;
-    const run = this.#options.runSlice({ mutant: null, from: seed, to: seed });
-    this.#soundRuns.set(seed, run);
-    return run;
-  }
-}
-
-async function inParallel<T>(
-  items: readonly T[],
-  countMax: number,
-  action: (item: T) => Promise<void>,
-): Promise<void> {
-  const queue = items.values();
-  const workers = Array.from({ length: countMax }, async () => {
-    for (const item of queue) await action(item);
-  });
-  await Promise.all(workers);
 }

@@ -1,6 +1,6 @@
 import type { Millis } from "@sordini/base";
 import { Chance } from "../chance.ts";
-import { withManyPartitions, drawShape, type Shape } from "../cluster/shape.ts";
+import { drawShape, type Shape, withManyPartitions } from "../cluster/shape.ts";
 import type { Action } from "../faults/fault.ts";
 import { drawActions, drawSparseFailovers } from "../faults/index.ts";
 import { World } from "../world/world.ts";
@@ -19,9 +19,9 @@ const manyPartitionsEvery = 250;
 
 /** Returns the scenario of a seed. */
 export function drawScenario(seed: number): Scenario {
+  const hasManyPartitions = seed % manyPartitionsEvery === manyPartitionsEvery - 1;
+  if (hasManyPartitions) return drawManyPartitionsScenario(seed);
   const streams = new World({ seed });
-  if (seed % manyPartitionsEvery === manyPartitionsEvery - 1)
-    return drawManyPartitions(seed, streams);
   const chance = new Chance(streams.stream("scenario"));
   const shape = drawShape(new Chance(streams.stream("shape")));
   const faultsMs = chance.pick([1_500, 3_000, 3_000, 8_000]);
@@ -45,7 +45,8 @@ function withOpeningDeposition(scenario: Scenario, chance: Chance): Scenario {
 }
 
 /** Draws a single fault that changes many replicas, because events are expensive in such runs. */
-function drawManyPartitions(seed: number, streams: World): Scenario {
+export function drawManyPartitionsScenario(seed: number): Scenario {
+  const streams = new World({ seed });
   const chance = new Chance(streams.stream("crowd"));
   const shape = withManyPartitions(drawShape(new Chance(streams.stream("shape"))));
   const fault = chance.pick(["kill", "clean restart", "reset", "controller cut off"]);

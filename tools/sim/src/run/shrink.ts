@@ -6,7 +6,7 @@
 // Shrinking is bounded by runs and simulated events rather than by real time, so that a seed
 // shrinks to the same scenario on every machine.
 
-import type { Shape } from "../cluster/shape.ts";
+import { withValidReplication } from "../cluster/shape.ts";
 import type { Scenario } from "./scenario.ts";
 
 export interface Trial {
@@ -146,7 +146,7 @@ type Count =
 function fewer(key: Count, least = 1): Simplify {
   return (scenario) =>
     lessThan(scenario.shape[key], least).map((count) => {
-      const shape = consistent({ ...scenario.shape, [key]: count });
+      const shape = withValidReplication({ ...scenario.shape, [key]: count });
       return { ...scenario, shape };
     });
 }
@@ -161,10 +161,4 @@ function lessThan(value: number, least: number): number[] {
   if (value <= least) return [];
   const half = Math.floor((value + least) / 2);
   return half === least ? [least] : [least, half];
-}
-
-/** Caps the replication factor and `min.insync.replicas` after a count has been reduced. */
-function consistent(shape: Shape): Shape {
-  const replicationFactor = Math.min(shape.replicationFactor, shape.brokers);
-  return { ...shape, replicationFactor, minInsync: Math.min(shape.minInsync, replicationFactor) };
 }

@@ -6,7 +6,7 @@ function mutantOf(...edits: Mutant["edits"][number][]): Mutant {
 }
 
 describe("mutate", () => {
-  test("replaces each fragment of the file, and no other file's", () => {
+  test("applies only the edits of the given file", () => {
     const mutant = mutantOf(
       { file: "a.ts", fragment: "x > 1", replacement: "x > 0" },
       { file: "a.ts", fragment: "return x;", replacement: "return -x;" },
@@ -15,24 +15,23 @@ describe("mutate", () => {
     expect(mutate(mutant, "a.ts", "if (x > 1) return x;")).toBe("if (x > 0) return -x;");
   });
 
-  test("takes the replacement as it stands", () => {
+  test("inserts the replacement literally", () => {
     const mutant = mutantOf({ file: "a.ts", fragment: "one", replacement: "$& $1 $$" });
     expect(mutate(mutant, "a.ts", "one two")).toBe("$& $1 $$ two");
   });
 
-  test("refuses a fragment that is not there, and one that is there twice", () => {
+  test("rejects a fragment that is missing or ambiguous", () => {
     const mutant = mutantOf({ file: "a.ts", fragment: "x", replacement: "y" });
-    const sentence = (count: number) =>
+    const errorFor = (count: number) =>
       new StaleMutantError(
-        `mutant some-bug: "x" occurs ${count} times in a.ts, expected once; choose the ` +
-          "fragment anew",
+        `mutant some-bug: "x" occurs ${count} times in a.ts, expected once; update the fragment`,
       );
-    expect(() => mutate(mutant, "a.ts", "nothing")).toThrow(sentence(0));
-    expect(() => mutate(mutant, "a.ts", "x and x")).toThrow(sentence(2));
+    expect(() => mutate(mutant, "a.ts", "nothing")).toThrow(errorFor(0));
+    expect(() => mutate(mutant, "a.ts", "x and x")).toThrow(errorFor(2));
   });
 });
 
-test("filesOf names each file once", () => {
+test("filesOf returns each file once", () => {
   const edits = ["a.ts", "b.ts", "a.ts"].map((file) => ({ file, fragment: "x", replacement: "y" }));
   expect(filesOf(mutantOf(...edits))).toEqual(["a.ts", "b.ts"]);
 });

@@ -1,6 +1,6 @@
 import type { Mutant } from "../../src/mutants/mutant.ts";
 
-/** A mutant of the fixture: `return items.length;` becomes `replacement`. */
+/** Returns a mutant that replaces `fragment` in the counter fixture. */
 export function mutantWith(replacement: string, fragment = "return items.length;"): Mutant {
   const file = "tools/sim/test/mutants/fixtures/counter.ts";
   const edits = [{ file, fragment, replacement }];

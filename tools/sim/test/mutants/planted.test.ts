@@ -3,6 +3,7 @@ import { stripTypeScriptTypes } from "node:module";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { mutants } from "../../src/mutants/all.ts";
+import { drawFocusedScenario } from "../../src/run/focus.ts";
 import { filesOf, mutate } from "../../src/mutants/mutant.ts";
 
 const repository = join(import.meta.dirname, "../../../..");
@@ -12,14 +13,14 @@ function sourceOf(file: string): string {
 }
 
 describe("the planted bugs", () => {
-  test("are what the folder holds, each under its own name", () => {
-    const folder = join(repository, "tools/sim/src/mutants/planted");
-    const files = readdirSync(folder).map((name) => name.replace(/\.ts$/, ""));
+  test("match the files in their directory", () => {
+    const directory = join(repository, "tools/sim/src/mutants/planted");
+    const files = readdirSync(directory).map((name) => name.replace(/\.ts$/, ""));
     expect(mutants.map(({ name }) => name).toSorted()).toEqual(files.toSorted());
   });
 
   test.each(mutants.map((mutant) => [mutant.name, mutant] as const))(
-    "%s fits the product and still parses",
+    "%s matches the source, which still parses after the edit",
     (_, mutant) => {
       expect(mutant.edits.length).toBeGreaterThan(0);
       expect(mutant.what).toMatch(/^[A-Z].*\.$/);
@@ -33,4 +34,10 @@ describe("the planted bugs", () => {
       }
     },
   );
+
+  test("only name existing faults in their focus", () => {
+    for (const { name, focus } of mutants) {
+      if (focus !== undefined) expect(() => drawFocusedScenario(1, focus), name).not.toThrow();
+    }
+  });
 });

@@ -3,6 +3,16 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "cleaner-reads-stale-cache",
   what: "A cleaner finds in memory what it has removed, and writes it down again.",
+  focus: {
+    shape: {
+      cleanerBackoffMs: 20,
+      tombstoneMs: 100,
+      thinkMs: 20,
+      storage: { tailBytesMax: 4 << 20 },
+    },
+    faults: ["kill"],
+    intervalMs: 300,
+  },
   breaks: ["I44", "I20"],
   edits: [
     {

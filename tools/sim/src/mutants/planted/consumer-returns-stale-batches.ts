@@ -3,6 +3,11 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "consumer-returns-stale-batches",
   what: "A consumer gives out what had arrived before it was moved, by another topic of that name.",
+  focus: {
+    shape: { recurs: true, thinkMs: 20, brokers: 1, controllers: 1 },
+    faults: ["slow links"],
+    intervalMs: 300,
+  },
   breaks: ["I24"],
   edits: [
     {

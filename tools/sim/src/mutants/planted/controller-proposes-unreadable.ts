@@ -3,6 +3,11 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "controller-proposes-unreadable",
   what: "The active controller proposes a record that no reader takes.",
+  focus: {
+    shape: { controllers: 1, brokers: 1 },
+    faults: ["administration"],
+    intervalMs: 40,
+  },
   breaks: ["B23"],
   edits: [
     {

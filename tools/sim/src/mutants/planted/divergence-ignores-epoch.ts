@@ -5,6 +5,11 @@ export default {
   what:
     "A follower that ends in an epoch unknown to the leader is fed as if it were a prefix, when " +
     "it is no longer than the leader's log.",
+  focus: {
+    shape: { controllers: 1, combined: false, minInsync: 1, thinkMs: 20, partitions: 1 },
+    faults: ["leader kills", "leader isolation"],
+    intervalMs: 300,
+  },
   breaks: ["I20", "B27"],
   edits: [
     {

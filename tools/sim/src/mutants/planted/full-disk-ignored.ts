@@ -3,6 +3,11 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "full-disk-ignored",
   what: "After a write found no room, the log directory goes on with the next one.",
+  focus: {
+    shape: { controllers: 1, combined: false, producers: 3, thinkMs: 20 },
+    faults: ["disk full"],
+    intervalMs: 300,
+  },
   breaks: ["I26", "I13"],
   edits: [
     {

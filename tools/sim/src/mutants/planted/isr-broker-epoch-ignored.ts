@@ -5,6 +5,11 @@ export default {
   what:
     "Neither leader nor controller looks whether a joining follower is still the process that " +
     "caught up, and the leader counts on the stream of one that was replaced.",
+  focus: {
+    shape: { controllers: 1, combined: false, minInsync: 1, thinkMs: 20 },
+    faults: ["lost disk", "kill", "late messages", "control plane cut"],
+    intervalMs: 100,
+  },
   breaks: ["I18", "B33"],
   edits: [
     {

@@ -3,6 +3,11 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "journal-sync-retried",
   what: "A failed sync of the journal is tried again, and its second answer believed.",
+  focus: {
+    shape: { controllers: 1, combined: false, producers: 3, thinkMs: 20 },
+    faults: ["disk error"],
+    intervalMs: 100,
+  },
   breaks: ["I26", "B37"],
   edits: [
     {

@@ -3,6 +3,18 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "log-start-reported-before-durable",
   what: "A log start is told before the journal has it, and a loss of power undoes it.",
+  focus: {
+    shape: {
+      deleters: 1,
+      brokers: 1,
+      controllers: 1,
+      combined: false,
+      thinkMs: 20,
+      syncMs: { min: 2, max: 40, spike: 400, spikeProbability: 0.1 },
+    },
+    faults: ["power loss"],
+    intervalMs: 300,
+  },
   breaks: ["I43"],
   edits: [
     {

@@ -5,6 +5,11 @@ export default {
   what:
     "A produce that waits when the leadership ends is answered by a later " +
     "leadership's high watermark.",
+  focus: {
+    shape: { controllers: 1, combined: false, minInsync: 1, thinkMs: 20 },
+    faults: ["leader isolation", "leader flapping"],
+    intervalMs: 300,
+  },
   breaks: ["I22", "I16"],
   edits: [
     {

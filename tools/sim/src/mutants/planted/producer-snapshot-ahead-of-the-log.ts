@@ -3,6 +3,11 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "producer-snapshot-ahead-of-the-log",
   what: "A stored table of producers claims to cover more of the log than it has seen.",
+  focus: {
+    shape: { idempotent: 2, thinkMs: 20, segmentBytes: 300, partitions: 1 },
+    faults: ["late messages", "disk stall"],
+    intervalMs: 300,
+  },
   breaks: ["I28"],
   edits: [
     {

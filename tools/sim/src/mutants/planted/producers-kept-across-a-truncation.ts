@@ -3,6 +3,18 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "producers-kept-across-a-truncation",
   what: "A replica remembers producers' batches that were cut off its log.",
+  focus: {
+    shape: {
+      idempotent: 2,
+      thinkMs: 20,
+      partitions: 1,
+      minInsync: 1,
+      controllers: 1,
+      combined: false,
+    },
+    faults: ["leader isolation"],
+    intervalMs: 300,
+  },
   breaks: ["I28", "B45"],
   edits: [
     {

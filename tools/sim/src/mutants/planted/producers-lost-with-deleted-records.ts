@@ -3,6 +3,19 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "producers-lost-with-deleted-records",
   what: "Who wrote deleted records is forgotten at the next start, which stores a retry again.",
+  focus: {
+    shape: {
+      idempotent: 2,
+      deleters: 1,
+      erratic: true,
+      partitions: 1,
+      thinkMs: 20,
+      brokers: 1,
+      controllers: 1,
+    },
+    faults: ["kill"],
+    intervalMs: 300,
+  },
   breaks: ["I27"],
   edits: [
     {

@@ -3,6 +3,11 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "raft-old-append-truncates",
   what: "An append whose entries are all there cuts off what follows them.",
+  focus: {
+    shape: { controllers: 3, brokers: 1, raftLoss: 0.1 },
+    faults: ["administration", "late messages", "reset"],
+    intervalMs: 40,
+  },
   breaks: ["I5", "B8"],
   edits: [
     {

@@ -3,6 +3,11 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "raft-voters-not-rolled-back",
   what: "Truncating the entry that changed the voter set leaves the changed set in force.",
+  focus: {
+    shape: { controllers: 3, spareControllers: 2, brokers: 1, combined: false },
+    faults: ["voters", "controller cut off", "Raft leader crashes"],
+    intervalMs: 40,
+  },
   breaks: ["I10", "B13"],
   edits: [
     {

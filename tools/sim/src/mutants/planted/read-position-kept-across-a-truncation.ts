@@ -3,6 +3,17 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "read-position-kept-across-a-truncation",
   what: "Where a read ended in a file is still believed after the log was truncated.",
+  focus: {
+    shape: {
+      straggles: true,
+      thinkMs: 20,
+      partitions: 1,
+      minInsync: 1,
+      storage: { tailBytesMax: 500 },
+    },
+    faults: ["leader isolation"],
+    intervalMs: 300,
+  },
   breaks: ["I45"],
   edits: [
     {

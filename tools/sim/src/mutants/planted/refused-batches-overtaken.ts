@@ -3,6 +3,11 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "refused-batches-overtaken",
   what: "Batches that were refused together are tried one by one, behind later ones.",
+  focus: {
+    shape: { sdks: 1, messageBytesMax: 150, thinkMs: 20, controllers: 1, brokers: 1 },
+    faults: ["slow links"],
+    intervalMs: 300,
+  },
   breaks: ["I24"],
   edits: [
     {

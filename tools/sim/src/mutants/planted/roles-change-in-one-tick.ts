@@ -3,6 +3,7 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "roles-change-in-one-tick",
   what: "A broker brings all partitions that the metadata has changed to it in one turn.",
+  focus: "many partitions",
   breaks: ["L10", "B40"],
   edits: [
     {

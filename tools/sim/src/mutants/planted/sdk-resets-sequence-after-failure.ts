@@ -3,6 +3,11 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "sdk-resets-sequence-after-failure",
   what: "After a batch that was given up, those sent with it begin the sequence anew.",
+  focus: {
+    shape: { sdks: 1, thinkMs: 20, controllers: 1, combined: false, minInsync: 3 },
+    faults: ["pause", "disk stall", "kill"],
+    intervalMs: 300,
+  },
   breaks: ["I27"],
   edits: [
     {

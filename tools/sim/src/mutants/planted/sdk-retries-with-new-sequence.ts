@@ -3,6 +3,11 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "sdk-retries-with-new-sequence",
   what: "What got no answer, and may be stored, is sent again under another sequence number.",
+  focus: {
+    shape: { sdks: 1, thinkMs: 20, controllers: 1, combined: false, minInsync: 3 },
+    faults: ["pause", "disk stall", "kill"],
+    intervalMs: 300,
+  },
   breaks: ["I27", "B44"],
   edits: [
     {

@@ -3,6 +3,18 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "snapshot-position-in-wrong-segment",
   what: "A snapshot's word of where the log goes on is believed of whatever segment is there.",
+  focus: {
+    shape: {
+      idempotent: 2,
+      straggles: true,
+      erratic: true,
+      thinkMs: 20,
+      segmentBytes: 300,
+      storage: { tailBytesMax: 500 },
+    },
+    faults: ["leader isolation", "leader kills"],
+    intervalMs: 300,
+  },
   breaks: ["I13"],
   edits: [
     {

@@ -3,6 +3,11 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "split-batch-overtaken",
   what: "The halves of a batch that was too large are sent behind later batches.",
+  focus: {
+    shape: { sdks: 1, messageBytesMax: 150, thinkMs: 20, controllers: 1, brokers: 1 },
+    faults: ["slow links"],
+    intervalMs: 300,
+  },
   breaks: ["I24"],
   edits: [
     {
