@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Chance } from "../src/index.ts";
 
-test("the same seed makes the same choices, within bounds", () => {
+test("the same seed produces the same values, within the bounds", () => {
   const choices = (seed: number) => {
     const chance = new Chance(seed);
     return Array.from({ length: 100 }, () => [chance.between(3, 5), chance.pick(["a", "b"])]);

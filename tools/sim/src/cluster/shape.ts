@@ -103,13 +103,24 @@ export function dropsTombstones({ tombstoneMs }: Shape): boolean {
   return tombstoneMs < dayMs;
 }
 
-/** Values that replace the drawn ones. `storage` is merged with the drawn limits. */
-export type ShapeOverrides = Partial<Shape>;
+type NestedKey = "raft" | "controller" | "storage" | "network";
+
+/** Values that replace the drawn ones. Nested settings are merged with those that were drawn. */
+export type ShapeOverrides = Partial<Omit<Shape, NestedKey>> & {
+  readonly [Key in NestedKey]?: Partial<Shape[Key]>;
+};
 
 /** Draws a shape, applies the overrides, and adjusts the values that depend on each other. */
 export function drawShape(chance: Chance, overrides: ShapeOverrides = {}): Shape {
   const random = drawValues(chance);
-  const drawn = { ...random, ...overrides, storage: { ...random.storage, ...overrides.storage } };
+  const drawn = {
+    ...random,
+    ...overrides,
+    raft: { ...random.raft, ...overrides.raft },
+    controller: { ...random.controller, ...overrides.controller },
+    storage: { ...random.storage, ...overrides.storage },
+    network: { ...random.network, ...overrides.network },
+  };
   return {
     ...withValidReplication(drawn.expiresProducers ? withoutRetryingProducers(drawn) : drawn),
     raft: { ...drawn.raft, electionTimeoutMs: electionTimeoutOf(drawn) },

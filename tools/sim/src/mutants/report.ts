@@ -1,4 +1,5 @@
 import type { BaselineFailure, MutantResult, SearchResult } from "./search.ts";
+import { scenarioOf } from "./seed-slice.ts";
 
 /** Formats one line of progress for a mutant. */
 export function describeProgress({ mutant, finding, error, seedCount }: MutantResult): string {
@@ -43,7 +44,10 @@ export function searchAsJson({ results, baselineFailures }: SearchResult): objec
       elapsedMs: Math.round(elapsedMs),
     })),
     survived: results.filter(hasSurvived).length,
-    baselineFailures,
+    baselineFailures: baselineFailures.map((failure) => {
+      const { mutant } = results.find((each) => each.mutant.name === failure.focusOf) ?? {};
+      return { ...failure, scenario: scenarioOf(mutant ?? {}, failure.seed) };
+    }),
   };
 }
 

@@ -16,7 +16,7 @@ type ThreadOptions = Omit<SeedThreadOptions, "mutant">;
 
 /**
  * Plants the bug on a new thread and runs the seeds in order, up to the first violation. Returns
- * null if there is none. Rejects if the mutant is stale, because the resulting crash proves nothing.
+ * null if there is none. Rejects if the mutant is stale, because such a crash proves nothing.
  */
 export async function runWithMutant(
   mutant: Mutant,
@@ -63,7 +63,7 @@ export class Baseline {
 }
 
 /** Returns the scenario that a seed stands for in the search for this mutant. */
-export function scenarioOf({ focus }: Mutant, seed: number): Scenario {
+export function scenarioOf({ focus }: Pick<Mutant, "focus">, seed: number): Scenario {
   return focus === undefined ? drawScenario(seed) : drawFocusedScenario(seed, focus);
 }
 

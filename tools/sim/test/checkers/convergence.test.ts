@@ -13,7 +13,7 @@ interface Replica {
   logEnd: number;
 }
 
-/** A controller and a broker on one node. What a test changes is what has not converged. */
+/** A controller and a broker on one node. Tests change its fields to make it diverge. */
 class TestNode {
   readonly nodeId: NodeId;
   image: Image;
@@ -30,7 +30,7 @@ class TestNode {
     durableEnd: 4,
     epochs: new EpochHistory([{ epoch: 2, start: 0 }]),
     config: { compaction: null },
-    /** One byte a record. */
+    /** Each record is one byte. */
     bytes: Uint8Array.of(1, 2, 3, 4),
     bytesPerRead: 4,
     read({ offset, end }: { readonly offset: number; readonly end: number }) {
@@ -100,69 +100,69 @@ function imageWith(state: { readonly isr: readonly NodeId[]; readonly leader: No
   return records.reduce(replay, emptyImage);
 }
 
-describe("at rest", () => {
-  test("a cluster that agrees is", () => {
+describe("findDivergence", () => {
+  test("accepts a cluster whose nodes agree", () => {
     expect(findDivergence(new TestCluster())).toBeNull();
   });
 
-  test("who does not run does not count", () => {
+  test("ignores nodes that are not running", () => {
     const cluster = new TestCluster([1, 2]);
     cluster.running.pop();
     expect(findDivergence(cluster)).toBeNull();
   });
 
-  test("a partition whose in-sync replicas are all down is left out", () => {
+  test("ignores a partition whose in-sync replicas are all down", () => {
     const cluster = new TestCluster([3], -1);
     cluster.running.pop();
     expect(findDivergence(cluster)).toBeNull();
   });
 
-  const unsettled: Record<string, readonly [string, (cluster: TestCluster) => void]> = {
+  const divergences: Record<string, readonly [string, (cluster: TestCluster) => void]> = {
     "no controller leads": ["L1", (cluster) => (cluster.node(1).isActive = false)],
     "two controllers lead": ["L1", (cluster) => (cluster.node(2).isActive = true)],
-    "a voter change is open": ["L9", (cluster) => (cluster.node(1).openVoters = 8)],
+    "a voter change is pending": ["L9", (cluster) => (cluster.node(1).openVoters = 8)],
     "a controller lags": ["L8", (cluster) => (cluster.node(3).applied = 6)],
-    "a controller has another image": ["L8", (cluster) => (cluster.node(3).image = emptyImage)],
-    "a broker has another image": ["L8", (cluster) => (cluster.node(3).brokerImage = emptyImage)],
-    "a log is out of service": ["L3", (cluster) => (cluster.node(2).log.online = false)],
+    "a controller's image differs": ["L8", (cluster) => (cluster.node(3).image = emptyImage)],
+    "a broker's image differs": ["L8", (cluster) => (cluster.node(3).brokerImage = emptyImage)],
+    "a log is offline": ["L3", (cluster) => (cluster.node(2).log.online = false)],
     "a replica has no role": ["L3", (cluster) => (cluster.node(2).replica.role = "offline")],
     "a replica is in an old epoch": ["L3", (cluster) => (cluster.node(2).replica.leaderEpoch = 1)],
     "a replica is not durable": ["L2", (cluster) => (cluster.node(2).log.durableEnd = 3)],
     "a record is not committed": ["L2", (cluster) => (cluster.node(1).replica.highWatermark = 3)],
   };
-  test.each(Object.entries(unsettled))("not when %s", (_, [invariant, change]) => {
+  test.each(Object.entries(divergences))("reports that %s", (_, [invariant, change]) => {
     const cluster = new TestCluster();
     change(cluster);
     expect(findDivergence(cluster)).toMatchObject({ invariant });
   });
 
-  test("not when a live replica is out of the ISR", () => {
+  test("reports a live replica that is outside the ISR", () => {
     expect(findDivergence(new TestCluster([1, 2]))).toMatchObject({ invariant: "L3" });
   });
 });
 
-describe("logs", () => {
-  test("agree, in whatever portions they are read", async () => {
+describe("checkLogsAgree", () => {
+  test("accepts equal logs, however the reads are split", async () => {
     const cluster = new TestCluster();
     cluster.node(2).log.bytesPerRead = 3;
     cluster.node(3).log.logStart = 2;
     await expect(checkLogsAgree(cluster)).resolves.toBeUndefined();
   });
 
-  test("I20: differ in a byte", async () => {
+  test("I20: reports logs that differ in one byte", async () => {
     const cluster = new TestCluster();
     cluster.node(2).log.bytes = Uint8Array.of(1, 2, 9, 4);
     await expect(checkLogsAgree(cluster)).rejects.toMatchObject({ invariant: "I20" });
   });
 
-  test("I20: only above the high watermark", async () => {
+  test("I20: ignores differences above the high watermark", async () => {
     const cluster = new TestCluster();
     cluster.node(2).log.bytes = Uint8Array.of(1, 2, 9, 4);
     cluster.node(2).replica.highWatermark = 2;
     await expect(checkLogsAgree(cluster)).resolves.toBeUndefined();
   });
 
-  test("I20: have other epochs", async () => {
+  test("I20: reports logs with different epochs", async () => {
     const cluster = new TestCluster();
     const entries = [
       { epoch: 1, start: 0 },
@@ -172,7 +172,7 @@ describe("logs", () => {
     await expect(checkLogsAgree(cluster)).rejects.toMatchObject({ invariant: "I20" });
   });
 
-  test("I20: nothing can be read", async () => {
+  test("I20: reports a log that cannot be read", async () => {
     const cluster = new TestCluster();
     cluster.node(2).log.bytesPerRead = 0;
     await expect(checkLogsAgree(cluster)).rejects.toMatchObject({ invariant: "I20" });

@@ -7,7 +7,7 @@ describe("GroupOwnsPartitionOnce", () => {
     return { name, generation, lastContactMs, timeoutMsMin: 100 };
   };
 
-  test("a partition that its owner has let go of is free", () => {
+  test("a released partition may be reassigned", () => {
     const ownership = new Ownership("readers");
     ownership.assigned("flights-0", owner("a", 1), 0);
     ownership.released("flights-0", "a");
@@ -15,7 +15,7 @@ describe("GroupOwnsPartitionOnce", () => {
     expect([...ownership.owned]).toEqual([["flights-0", "b"]]);
   });
 
-  test("so is that of an owner who was silent for too long", () => {
+  test("a partition may be reassigned once its owner has timed out", () => {
     const ownership = new Ownership("readers");
     ownership.assigned("flights-0", owner("a", 1, 50), 50);
     expect(() => ownership.assigned("flights-0", owner("b", 2), 149)).toThrow("I39");
@@ -23,7 +23,7 @@ describe("GroupOwnsPartitionOnce", () => {
     ownership.assigned("flights-1", owner("b", 2), 150);
   });
 
-  test("an answer of an earlier generation is excused only when it took a whole session", () => {
+  test("an assignment of an earlier generation is allowed only if it took a whole session", () => {
     const ownership = new Ownership("readers");
     ownership.assigned("flights-0", owner("b", 2, 140), 150);
     ownership.assigned("flights-0", owner("a", 1, 50), 150);
@@ -31,7 +31,7 @@ describe("GroupOwnsPartitionOnce", () => {
     expect(() => ownership.assigned("flights-0", owner("a", 1, 51), 150)).toThrow("I39");
   });
 
-  test("nobody has it after somebody else in one generation", () => {
+  test("a partition never has two owners in one generation", () => {
     const ownership = new Ownership("readers");
     ownership.assigned("flights-0", owner("a", 1), 0);
     ownership.released("flights-0", "a");
@@ -40,7 +40,7 @@ describe("GroupOwnsPartitionOnce", () => {
 });
 
 describe("OffsetsNeverRegress", () => {
-  /** Commits at 0, 10, 20, ...; each is answered 5 ms later, as the letters say. */
+  /** Commits at 0, 10, 20 ms and so on. Each is acknowledged (+), refused (-) or unknown (?). */
   const history = (ends: string) => {
     const commits = new Commits();
     for (const [i, end] of ends.split("").entries()) {
@@ -51,7 +51,7 @@ describe("OffsetsNeverRegress", () => {
     return commits;
   };
 
-  /** Somebody is told an offset after all of them have ended. */
+  /** Checks an OffsetFetch response that follows all commits. */
   const check = (ends: string, offset: number | null) => {
     const commits = history(ends);
     commits.fetched(offset, { requestedMs: 100, respondedMs: 105 });
@@ -59,21 +59,23 @@ describe("OffsetsNeverRegress", () => {
   };
 
   test.each([
-    { what: "the last one", ends: "++", offset: 2 },
-    { what: "nothing, when there was nothing", ends: "", offset: null },
-    { what: "nothing, when nobody knows", ends: "?", offset: null },
-    { what: "what nobody knows the end of", ends: "?", offset: 1 },
-    { what: "what may have come late", ends: "?+", offset: 1 },
-  ])("may be told: $what", ({ ends, offset }) => check(ends, offset));
+    { what: "the last commit", ends: "++", offset: 2 },
+    { what: "no offset if there was no commit", ends: "", offset: null },
+    { what: "no offset if the outcome is unknown", ends: "?", offset: null },
+    { what: "a commit with an unknown outcome", ends: "?", offset: 1 },
+    { what: "a commit that may have been delayed", ends: "?+", offset: 1 },
+  ])("OffsetFetch may return $what", ({ ends, offset }) => check(ends, offset));
 
   test.each([
-    { what: "an earlier one", ends: "++", offset: 1 },
-    { what: "nothing, though something was acknowledged", ends: "+", offset: null },
-    { what: "what was refused", ends: "+-", offset: 2 },
-    { what: "what nobody has committed", ends: "+", offset: 7 },
-  ])("may not: $what", ({ ends, offset }) => expect(() => check(ends, offset)).toThrow("I41"));
+    { what: "an overwritten commit", ends: "++", offset: 1 },
+    { what: "no offset after an acknowledged commit", ends: "+", offset: null },
+    { what: "a refused commit", ends: "+-", offset: 2 },
+    { what: "an offset that was never committed", ends: "+", offset: 7 },
+  ])("OffsetFetch must not return $what", ({ ends, offset }) => {
+    expect(() => check(ends, offset)).toThrow("I41");
+  });
 
-  test("a commit that was under way may be seen, or not", () => {
+  test("a commit in flight may or may not be visible", () => {
     const commits = history("++");
     commits.fetched(1, { requestedMs: 12, respondedMs: 14 });
     commits.fetched(2, { requestedMs: 12, respondedMs: 14 });

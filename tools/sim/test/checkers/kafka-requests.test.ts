@@ -44,7 +44,7 @@ test("a leader may deny its partition only when it could not wait", () => {
   expect(check([{ ...denied, wasAbleToWait: false }])).toBeNull();
 });
 
-test("appends out of order, and reads that are too early or too late, are found", () => {
+test("reordered appends and reads are reported", () => {
   expect(check([produce(1, 2), produce(1, 0)], { isNew: false })).toBe("RequestOrder");
   expect(check([produce(0), produce(1, 0)])).toBe("RequestOrder");
   expect(check([produce(-1, 0), read(0)])).toBe("RequestOrder");

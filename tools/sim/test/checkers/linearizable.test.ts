@@ -20,8 +20,8 @@ import {
   type TopicOperation,
 } from "../../src/checkers/metadata/topic-model.ts";
 
-// "w1 0-5" writes 1 between 0 and 5, "r1 0-5" reads 1, "r- 0-5" reads nothing; "?" for the end:
-// the answer was lost.
+// Parses a history. "w1 0-5" writes 1 between the times 0 and 5, "r1 0-5" reads 1, and "r- 0-5"
+// reads no value. An end time of "?" means that the response was lost.
 function registers(text: string): RegisterOperation[] {
   return text.split(", ").map((each) => {
     const [what = "", times = ""] = each.split(" ");
@@ -41,31 +41,31 @@ function check(what: string, history: string, verdict: "yes" | "no"): void {
 }
 
 describe("a register", () => {
-  check("reads what was written", "w1 0-1, r1 2-3", "yes");
-  check("a stale read (B3, B4)", "w1 0-1, w2 2-3, r1 4-5", "no");
-  check("a read that overlaps a write sees either", "w1 0-1, w2 2-9, r1 3-4, r2 5-6", "yes");
-  check("but not first the new and then the old", "w1 0-1, w2 2-9, r2 3-4, r1 5-6", "no");
-  check("what was never written", "w1 0-1, r2 2-3", "no");
-  check("a lost answer: it took effect", "w1 0-?, r1 2-3", "yes");
-  check("a lost answer: it did not", "w1 0-?, r- 2-3", "yes");
-  check("a lost answer: it did so later", "w1 0-?, r- 2-3, r1 4-5", "yes");
-  check("a lost answer: it cannot be undone", "w1 0-?, r1 2-3, r- 4-5", "no");
-  check("what touches overlaps", "w1 0-1, w2 2-3, r1 3-4", "yes");
-  check("an empty object", "r- 0-1", "yes");
+  check("a read returns the last write", "w1 0-1, r1 2-3", "yes");
+  check("a stale read is rejected (B3, B4)", "w1 0-1, w2 2-3, r1 4-5", "no");
+  check("a read during a write sees either value", "w1 0-1, w2 2-9, r1 3-4, r2 5-6", "yes");
+  check("the old value cannot follow the new one", "w1 0-1, w2 2-9, r2 3-4, r1 5-6", "no");
+  check("an unwritten value is rejected", "w1 0-1, r2 2-3", "no");
+  check("a write without a response may take effect", "w1 0-?, r1 2-3", "yes");
+  check("a write without a response may have no effect", "w1 0-?, r- 2-3", "yes");
+  check("a write without a response may take effect later", "w1 0-?, r- 2-3, r1 4-5", "yes");
+  check("a write without a response cannot be undone", "w1 0-?, r1 2-3, r- 4-5", "no");
+  check("operations that share an instant overlap", "w1 0-1, w2 2-3, r1 3-4", "yes");
+  check("the initial value is empty", "r- 0-1", "yes");
 });
 
-test("the operation that cannot be explained is named", () => {
+test("the result names the operation that cannot be explained", () => {
   const history = registers("w1 0-1, w2 2-3, r1 4-5, r2 6-7");
   expect(linearizable(registerModel, history)).toEqual({ verdict: "no", stuckAt: history[2] });
 });
 
-test("beyond its cap the search gives up", () => {
+test("the search gives up at its cap", () => {
   const writes = Array.from({ length: 20 }, (_, i) => `w${i} 0-9`).join(", ");
   const history = registers(`${writes}, rx 20-21`);
   expect(linearizable(registerModel, history, 100)).toEqual({ verdict: "unknown", visited: 100 });
 });
 
-test("keys are judged one by one", () => {
+test("each key is checked separately", () => {
   const calls = registers("w1 0-1, r1 2-3").concat(
     registers("w1 0-1, r2 2-3").map(({ call, ...rest }) => ({
       ...rest,
@@ -101,7 +101,7 @@ describe("a topic", () => {
   const remove = { kind: "delete" };
   const describeIt = { kind: "describe" };
 
-  test("is created, grown, configured, deleted, created anew", () => {
+  test("can be created, grown, configured, deleted and recreated", () => {
     expect(
       run(
         [describeIt, { kind: "absent" }],
@@ -121,7 +121,7 @@ describe("a topic", () => {
   });
 
   const broken: Record<string, readonly (readonly [object, TopicResponse | null])[]> = {
-    "created twice": [
+    "a topic is created twice": [
       [create, done("a")],
       [create, done("b")],
     ],
@@ -130,11 +130,11 @@ describe("a topic", () => {
       [remove, done()],
       [describeIt, seen("a", 1)],
     ],
-    "another id than that of the creation": [
+    "the id differs from that of the creation": [
       [create, done("a")],
       [describeIt, seen("b", 1)],
     ],
-    "growth is forgotten": [
+    "added partitions are lost": [
       [create, done("a")],
       [{ kind: "grow", count: 3 }, done()],
       [describeIt, seen("a", 1)],
@@ -146,25 +146,25 @@ describe("a topic", () => {
       [create, done("b")],
       [describeIt, seen("b", 1, [["x", "1"]])],
     ],
-    "two ids after one lost answer": [
+    "a topic has two ids after a lost response": [
       [create, null],
       [describeIt, seen("a", 1)],
       [describeIt, seen("b", 1)],
     ],
   };
-  test.each(Object.entries(broken))("%s", (_, steps) => {
+  test.each(Object.entries(broken))("is not linearizable if %s", (_, steps) => {
     expect(run(...steps)).toBe("no");
   });
 
-  test("a creation whose answer was lost may have any id", () => {
+  test("may have any id if the response to its creation was lost", () => {
     expect(run([create, null], [describeIt, seen("a", 1)], [remove, done("a")])).toBe("yes");
   });
 });
 
-describe("laws", () => {
+describe("properties", () => {
   const seeds = fc.nat();
 
-  test("what one client does, stretched so that it overlaps, is accepted", () => {
+  test("a sequential history is accepted even if its operations are stretched to overlap", () => {
     fc.assert(
       fc.property(seeds, fc.integer({ min: 1, max: 40 }), (seed, count) => {
         const history = stretched(new Prng(seed), count);
@@ -174,7 +174,7 @@ describe("laws", () => {
     );
   });
 
-  test("a value that nobody wrote is never accepted", () => {
+  test("a value that was never written is always rejected", () => {
     fc.assert(
       fc.property(seeds, fc.integer({ min: 1, max: 20 }), (seed, count) => {
         const rng = new Prng(seed);
@@ -191,11 +191,11 @@ describe("laws", () => {
     );
   });
 
-  test("small histories are judged as by trying every order", () => {
+  test("the verdict on small histories matches a brute-force search", () => {
     const verdicts = { yes: 0, no: 0 };
     fc.assert(
       fc.property(seeds, fc.integer({ min: 1, max: 6 }), (seed, count) => {
-        const history = anything(new Prng(seed), count);
+        const history = randomHistory(new Prng(seed), count);
         const expected = tryEveryOrder(registerModel, history) ? "yes" : "no";
         verdicts[expected]++;
         expect(linearizable(registerModel, history).verdict).toBe(expected);
@@ -206,7 +206,7 @@ describe("laws", () => {
   });
 });
 
-/** Operation i takes effect at 10 i, and is called and returns some time around that. */
+/** Operation i takes effect at time 10 * i, and its call and return are spread around that. */
 function stretched(rng: Prng, count: number): RegisterOperation[] {
   let value: string | null = null;
   return Array.from({ length: count }, (_, i): RegisterOperation => {
@@ -222,7 +222,7 @@ function stretched(rng: Prng, count: number): RegisterOperation[] {
   });
 }
 
-function anything(rng: Prng, count: number): RegisterOperation[] {
+function randomHistory(rng: Prng, count: number): RegisterOperation[] {
   return Array.from({ length: count }, (): RegisterOperation => {
     const value = String(randomBelow(rng, 2));
     const isWrite = randomBelow(rng, 2) === 0;
@@ -236,7 +236,7 @@ function anything(rng: Prng, count: number): RegisterOperation[] {
   });
 }
 
-/** All orders of all subsets that hold every operation with an answer. */
+/** Tries all orders of all subsets that contain every operation with a response. */
 function tryEveryOrder(
   model: Model<string | null, RegisterCall, RegisterResponse>,
   history: readonly RegisterOperation[],

@@ -1,11 +1,17 @@
 import { expect, test } from "vitest";
 import { type HistoryEvent, checkHistory, unknownRecord, violationsMax } from "../../src/index.ts";
 
-// A tiny language: "0>" sent, "0=1/5" acknowledged at partition 1, offset 5, "0!" failed for
-// certain, "0~" failed, "r:0@1/5" read there by r; "r:?@1/5" is something that nobody sent; "r#1/5"
-// told that partition 1 ends at 5; "x-1/5" what stands there below 5 may have expired; "r." has
-// read everything. One producer, and a millisecond passes between all events that do not stand in
-// brackets.
+// Histories have one producer and are written in this notation:
+//
+// - "0>": record 0 is sent.
+// - "0=1/5": it is acknowledged at offset 5 of partition 1.
+// - "0!" and "0~": it fails, definitely or with an unknown outcome.
+// - "r:0@1/5": reader r reads it there. "r:?@1/5" reads a record that was never sent.
+// - "r#1/5": r receives 5 as the latest offset of partition 1.
+// - "x-1/5": the records of partition 1 below offset 5 may have expired.
+// - "r.": r has read everything.
+//
+// Events are one millisecond apart, except for those within parentheses.
 function history(text: string): HistoryEvent[] {
   let nowMs = 0;
   let isOneMoment = false;
@@ -24,14 +30,14 @@ function eventOf(word: string, atMs: number): HistoryEvent {
   if (word.endsWith("!")) return { kind: "failed", atMs, name, error: "no", definite: true };
   if (word.endsWith("~")) return { kind: "failed", atMs, name, error: "no" };
   if (word.endsWith(".")) return { kind: "readToEnd", atMs, reader: word.slice(0, -1) };
-  const [who = "", what = "", record, partition, offset] =
+  const [subject = "", what = "", record, partition, offset] =
     /^(\w+)([=:#-])(?:([\d?]+)@)?(\d+)\/(\d+)$/.exec(word)?.slice(1) ?? [];
-  const place = { partition: Number(partition), offset: Number(offset) };
-  if (what === "=") return { kind: "acknowledged", atMs, name: Number(who), ...place };
-  if (what === "#") return { kind: "listed", atMs, reader: who, ...place };
-  if (what === "-") return { kind: "expired", atMs, ...place };
+  const position = { partition: Number(partition), offset: Number(offset) };
+  if (what === "=") return { kind: "acknowledged", atMs, name: Number(subject), ...position };
+  if (what === "#") return { kind: "listed", atMs, reader: subject, ...position };
+  if (what === "-") return { kind: "expired", atMs, ...position };
   const read = record === "?" ? unknownRecord : Number(record);
-  return { kind: "read", atMs, reader: who, name: read, ...place };
+  return { kind: "read", atMs, reader: subject, name: read, ...position };
 }
 
 function check(what: string, events: string, violated: readonly string[]): void {
@@ -47,47 +53,47 @@ check("a record is read before its acknowledgement arrives", "0> r:0@0/0 0=0/0",
 check("an unacknowledged record may be missing", "0> 1> 1=0/0 r:1@0/0", []);
 check("a retry may append twice", "0> 0=0/1 1> 1=0/2 r:0@0/0 r:0@0/1 r:1@0/2", []);
 check("an acknowledged record is missing", "0> 0=0/0 1> 1=0/1 r:1@0/1", ["NoAcknowledgedLoss"]);
-check("it expired before anybody read it", "0> 0=0/0 1> 1=0/1 r:1@0/1 x-0/1", []);
-check("what was acknowledged behind it did not", "0> 0=0/1 x-0/1", ["NoAcknowledgedLoss"]);
-check("expired, and another record stands there", "0> 0=0/0 1> r:1@0/0 x-0/1", [
+check("a record may expire before it is read", "0> 0=0/0 1> 1=0/1 r:1@0/1 x-0/1", []);
+check("expiry does not cover later records", "0> 0=0/1 x-0/1", ["NoAcknowledgedLoss"]);
+check("expiry does not cover an overwritten record", "0> 0=0/0 1> r:1@0/0 x-0/1", [
   "NoAcknowledgedLoss",
 ]);
-check("acknowledged at another offset than read", "0> 0=0/5 r:0@0/0", ["NoAcknowledgedLoss"]);
-check("two records swapped", "0> 1> r:1@0/0 r:0@0/1", ["OrderKept"]);
-check("swapped, and read backwards by another reader", "0> 1> r:0@0/7 s:1@0/3", ["OrderKept"]);
+check("a record is read at the wrong offset", "0> 0=0/5 r:0@0/0", ["NoAcknowledgedLoss"]);
+check("two records are swapped", "0> 1> r:1@0/0 r:0@0/1", ["OrderKept"]);
+check("two readers reveal swapped records", "0> 1> r:0@0/7 s:1@0/3", ["OrderKept"]);
 check("partitions have no common order", "0> 1> r:1@0/0 r:0@1/0", []);
 check("an offset changes its record", "0> 1> r:0@0/0 s:1@0/0", ["OneRecordPerOffset"]);
 check("a reader goes back", "0> 1> r:1@0/1 r:0@0/0", ["ReadsAscend"]);
 check("a reader sees an offset twice", "0> r:0@0/0 r:0@0/0", ["ReadsAscend"]);
-check("a record from nowhere", "r:?@0/0", ["OnlyWhatWasSent"]);
-check("a name that is not given out yet", "0> r:0@0/0 r:1@0/1", ["OnlyWhatWasSent"]);
+check("a record was never sent", "r:?@0/0", ["OnlyWhatWasSent"]);
+check("a record is read before it is sent", "0> r:0@0/0 r:1@0/1", ["OnlyWhatWasSent"]);
 
 check("A was acknowledged before B was sent", "0> 0=0/1 1> r:1@0/0 r:0@0/1", [
   "OrderKept",
   "RealTimeOrder",
 ]);
 check("A was not yet acknowledged", "(1> 0>) 1=0/1 0=0/0 r:0@0/0 r:1@0/1", []);
-check("A was acknowledged at that very moment", "0> (0=0/1 1>) r:1@0/0 r:0@0/1", ["OrderKept"]);
+check("A was acknowledged as B was sent", "0> (0=0/1 1>) r:1@0/0 r:0@0/1", ["OrderKept"]);
 check("a failed record is read", "0> 0! r:0@0/0", ["NoReadOfFailed"]);
-check("it may be read where the failure is not definite", "0> 0~ r:0@0/0", []);
-check("what one reader saw another passes over", "0> 1> 2> r:0@0/0 r:1@0/1 s:0@0/0 s:2@0/2", [
+check("a record with an unknown outcome may be read", "0> 0~ r:0@0/0", []);
+check("a reader skips a record that another read", "0> 1> 2> r:0@0/0 r:1@0/1 s:0@0/0 s:2@0/2", [
   "NothingSkipped",
 ]);
-check("it passes over what had expired for it", "0> 1> r:0@0/0 r:1@0/1 s:1@0/1 s. x-0/1", []);
-check("it passes over more than that", "0> 1> 2> r:0@0/0 r:1@0/1 r:2@0/2 s:2@0/2 s. x-0/1", [
+check("a reader may skip expired records", "0> 1> r:0@0/0 r:1@0/1 s:1@0/1 s. x-0/1", []);
+check("a reader skips more than has expired", "0> 1> 2> r:0@0/0 r:1@0/1 r:2@0/2 s:2@0/2 s. x-0/1", [
   "NothingUnseen",
 ]);
-check("a gap that is one for everybody", "0> 1> r:0@0/0 r:1@0/9 s:0@0/0 s:1@0/9", []);
+check("a gap is allowed if every reader has it", "0> 1> r:0@0/0 r:1@0/9 s:0@0/0 s:1@0/9", []);
 check("a last record is read and then gone", "0> 1> r:0@0/0 r:1@0/1 s:0@0/0 s.", ["NothingUnseen"]);
 check("a first record is read and then gone", "0> 1> r:0@0/0 r:1@0/1 s:1@0/1 s.", [
   "NothingUnseen",
 ]);
 check("a whole partition is unseen", "0> 1> r:0@0/0 s:1@1/0 r.", ["NothingUnseen"]);
-check("who does not read to the end may miss it", "0> 1> r:0@0/0 r:1@0/1 s:0@0/0 r.", []);
+check("only a complete reader must see everything", "0> 1> r:0@0/0 r:1@0/1 s:0@0/0 r.", []);
 check("a latest offset goes back", "r#0/7 r#1/2 r#0/6", ["LatestAscends"]);
-check("latest offsets of two clients", "r#0/7 s#0/6 s#0/6 r#0/8", []);
+check("latest offsets are tracked per client", "r#0/7 s#0/6 s#0/6 r#0/8", []);
 
-test("duplicates are counted, not condemned", () => {
+test("duplicates of a non-idempotent producer are counted but allowed", () => {
   expect(checkHistory(history("0> 0=0/1 r:0@0/0 r:0@0/1 s:0@0/0 s:0@0/1"))).toMatchObject({
     acknowledged: 1,
     read: 1,
@@ -98,7 +104,7 @@ test("duplicates are counted, not condemned", () => {
   });
 });
 
-test("all violations are counted, and the first told", () => {
+test("all violations are counted, and only the first ones are listed", () => {
   const names = Array.from({ length: 1000 }, (_, name) => name);
   const events = names.map((name) => `${name}> ${name}=0/${name}`).join(" ");
   const { lost, violationCount, violations } = checkHistory(history(events));

@@ -21,12 +21,12 @@ function contentOf(table: ProducerTable): Uint8Array {
 
 /** One replica whose log holds such a batch with sequence 3. */
 function clusterOf(table: ProducerTable) {
-  const run = batchOf([1, 2], { producer: { id: 7, epoch: 0, baseSequence: 3 } });
+  const batch = batchOf([1, 2], { producer: { id: 7, epoch: 0, baseSequence: 3 } });
   const log = {
     online: true,
     logStart: 0,
     logEnd: 2,
-    read: () => ({ runs: [run], nextOffset: 2 }),
+    read: () => ({ runs: [batch], nextOffset: 2 }),
     loadSnapshot: (): unknown => null,
   };
   const replica = { name: "orders-0", log, isBusy: false, producers: { table } };

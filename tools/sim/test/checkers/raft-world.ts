@@ -18,9 +18,8 @@ import {
 import type { ClusterView, DurableRaft, NodeView } from "../../src/checkers/cluster-view.ts";
 import { RaftChecker } from "../../src/checkers/raft/raft-checker.ts";
 
-// Real Raft states with the smallest shell around them: every write is synced at once, unless it is
-// held back, and messages wait until they are delivered. What a test changes in a state by hand is
-// the bug that the checker must find.
+// Runs real Raft states with minimal I/O: writes are synced immediately unless the disk hangs, and
+// messages wait until a test delivers them. Tests simulate bugs by changing the state by hand.
 
 interface Envelope {
   readonly from: Peer;
@@ -70,7 +69,7 @@ export class RaftHost {
   }
 }
 
-/** What a controller's EntryLog shows. */
+/** A stand-in for a controller's EntryLog. */
 export class TestLog {
   base = 0;
   list: Entry[] = [];
@@ -96,8 +95,8 @@ export class RaftWorld implements ClusterView {
     for (const host of this.hosts) this.start(host);
   }
 
-  /** With node 1 leading, and `entries` committed everywhere. */
-  static led(entries = 0): RaftWorld {
+  /** Returns a world in which node 1 leads and `entries` entries are committed everywhere. */
+  static withLeader(entries = 0): RaftWorld {
     const world = new RaftWorld();
     world.campaign(1);
     for (let i = 0; i < entries; i++) world.propose(1, `entry ${i}`);
@@ -142,7 +141,7 @@ export class RaftWorld implements ClusterView {
       options: defaultRaftOptions,
       now: this.nowMs,
     });
-    this.look(host);
+    this.check(host);
   }
 
   crash(nodeId: NodeId): void {
@@ -152,7 +151,7 @@ export class RaftWorld implements ClusterView {
     this.checker.onNodeEnded(nodeId);
   }
 
-  /** Makes a node ask for votes until all has settled. */
+  /** Lets the node's election timeout expire, and delivers messages until it is elected. */
   campaign(nodeId: NodeId): void {
     this.nowMs += 10_000;
     const host = this.host(nodeId);
@@ -161,7 +160,7 @@ export class RaftWorld implements ClusterView {
     assert(host.core.role.kind === "leader", `node ${nodeId} was not elected`);
   }
 
-  /** A record that says `text`. */
+  /** Proposes a record that contains `text`. */
   propose(nodeId: NodeId, text: string): void {
     const resource = { type: "cluster", name: "" } as const;
     this.proposeRecord(nodeId, { kind: "configSet", v: 1, resource, key: text, value: null });
@@ -172,7 +171,7 @@ export class RaftWorld implements ClusterView {
     this.input(this.host(nodeId), { kind: "propose", payloads: [payload] });
   }
 
-  /** One event of a node: an input, what the disk makes of it, and the checker's look. */
+  /** Runs one event of a node: it handles the input, syncs its writes, and is checked. */
   input(host: RaftHost, input: Input): void {
     this.#step(host, input);
     while (!host.diskHangs && host.unsynced.length > 0) {
@@ -180,10 +179,10 @@ export class RaftWorld implements ClusterView {
       persist(host, unit);
       this.#step(host, { kind: "persisted", sequence: unit.sequence });
     }
-    this.look(host);
+    this.check(host);
   }
 
-  look(host: RaftHost): void {
+  check(host: RaftHost): void {
     this.checker.afterEvent(host.view);
   }
 
@@ -192,7 +191,7 @@ export class RaftWorld implements ClusterView {
     this.#messages.push(envelope);
   }
 
-  /** Delivers until nothing is on its way between nodes that run and are not cut off. */
+  /** Delivers messages until none is left. Those of stopped or isolated nodes are dropped. */
   settle(cutOff: readonly NodeId[] = []): void {
     for (let next = this.#messages.shift(); next !== undefined; next = this.#messages.shift()) {
       const { from, to } = next;
@@ -211,7 +210,7 @@ export class RaftWorld implements ClusterView {
       host.unsynced.push(output.persist);
     }
     if (output.committed !== null) host.applied = output.committed.to;
-    // A hanging disk holds back what waits for it; the tests have no use for it later.
+    // Messages that wait for a hanging disk are dropped, because no test needs them later.
     for (const { to, after, message } of output.sends) {
       if (after > 0 && host.diskHangs) continue;
       const gate = (): void => this.send({ from: host.self, to, message: fill(host, message) });

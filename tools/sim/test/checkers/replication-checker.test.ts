@@ -9,8 +9,8 @@ import {
 import { describe, expect, test } from "vitest";
 import { registered, ReplicationWorld, topicId } from "./replication-world.ts";
 
-describe("a sound run", () => {
-  test("records, a shrunken ISR, a new leader, a truncation", () => {
+describe("a correct run passes", () => {
+  test("with an ISR shrink, a leader change and a truncation", () => {
     const world = new ReplicationWorld();
     const [one, two] = [world.broker(1), world.broker(2)];
     world.decide({ isr: [1, 2] });
@@ -32,7 +32,7 @@ describe("a sound run", () => {
     expect(world.brokers.map(({ replica }) => replica.highWatermark)).toEqual([19, 19, 19]);
   });
 
-  test("the controllers take out who is fenced, without being asked", () => {
+  test("when the controllers remove a fenced broker from the ISR without a proposal", () => {
     const world = new ReplicationWorld();
     world.impose(
       { isr: [1, 2] },
@@ -42,14 +42,14 @@ describe("a sound run", () => {
     expect(world.broker(1).leader.isr).toEqual([1, 2]);
   });
 
-  test("a crash that loses what was not durable", () => {
+  test("when a crash loses unsynced records", () => {
     const world = new ReplicationWorld();
     const two = world.broker(2);
     two.log.append(4, 0);
-    world.look(two);
+    world.check(two);
     world.crash(two);
-    two.log.cut(10);
-    world.look(two);
+    two.log.truncate(10);
+    world.check(two);
     world.decide({ isr: [1, 3] });
     world.assignAll();
     world.replicateAll();
@@ -58,7 +58,7 @@ describe("a sound run", () => {
 });
 
 describe("an acknowledgement that arrives after its disk was lost", () => {
-  /** Five records reach node 2, whose answer is under way while its process ends. */
+  /** Five records reach node 2, whose acknowledgement is still in flight when it crashes. */
   function begin(world: ReplicationWorld, { isDurable }: { readonly isDurable: boolean }) {
     const two = world.broker(2);
     world.produce(5);
@@ -66,18 +66,18 @@ describe("an acknowledgement that arrives after its disk was lost", () => {
     two.diskHangs = true;
     world.push(two);
     if (isDurable) two.log.durableEnd = 15;
-    world.look(two);
+    world.check(two);
     two.follower.durableEnd = 15;
     const position = positionOf(two.follower);
     const one = world.broker(1);
     const arrive = () => {
       followerPosition(one.leader, { nodeId: 2, position, logStart: 0, now: 0 });
-      world.look(one);
+      world.check(one);
     };
     return { two, leader: one.leader, arrive };
   }
 
-  test("still counts: the leader cannot know, and the ISR does without that replica", () => {
+  test("still counts, because the leader cannot know and the replica leaves the ISR", () => {
     const world = new ReplicationWorld();
     const { two, leader, arrive } = begin(world, { isDurable: true });
     world.loseDisk(two);
@@ -85,30 +85,30 @@ describe("an acknowledgement that arrives after its disk was lost", () => {
     expect(leader.highWatermark).toBe(15);
   });
 
-  finds("I17", "it told of unsynced bytes", (world) => {
+  reports("I17", "it covers unsynced bytes", (world) => {
     const { two, arrive } = begin(world, { isDurable: false });
     world.loseDisk(two);
     arrive();
   });
 
-  finds("I17", "it told of unsynced bytes, and no process has come back", (world) => {
+  reports("I17", "it covers unsynced bytes, and the broker has not restarted", (world) => {
     const { two, arrive } = begin(world, { isDurable: false });
     world.crash(two);
     arrive();
   });
 
-  finds("I17", "it counts although the leader knows of the new process (B28)", (world) => {
+  reports("I17", "it counts although the leader knows of the new process (B28)", (world) => {
     const { two, leader } = begin(world, { isDurable: true });
     world.loseDisk(two);
     const progress = progressOf(leader, 2) as FollowerProgress;
     progress.registered = { brokerEpoch: two.brokerEpoch, fenced: false, shuttingDown: false };
     leader.highWatermark = 15;
-    world.look(world.broker(1));
+    world.check(world.broker(1));
   });
 });
 
-/** Does by hand what a bug would do, and expects the checker to name the invariant. */
-function finds(invariant: string, what: string, bug: (world: ReplicationWorld) => void): void {
+/** Simulates a bug by hand, and expects the checker to report the invariant. */
+function reports(invariant: string, what: string, bug: (world: ReplicationWorld) => void): void {
   test(`${invariant}: ${what}`, () => {
     const world = new ReplicationWorld();
     expect(() => bug(world)).toThrow(expect.objectContaining({ invariant }));
@@ -116,46 +116,46 @@ function finds(invariant: string, what: string, bug: (world: ReplicationWorld) =
 }
 
 describe("high watermarks", () => {
-  finds("I15", "one goes back", (world) => {
+  reports("I15", "a high watermark decreases", (world) => {
     world.broker(1).leader.highWatermark = 8;
-    world.look(world.broker(1));
+    world.check(world.broker(1));
   });
 
-  finds("I15", "a follower knows of more than any leader committed", (world) => {
+  reports("I15", "a follower's high watermark exceeds that of every leader", (world) => {
     const two = world.broker(2);
     two.log.append(5, 0);
     two.follower.highWatermark = 12;
-    world.look(two);
+    world.check(two);
   });
 
-  finds("I15", "a new leader shows clients an older one (B38)", (world) => {
+  reports("I15", "a new leader exposes a lower high watermark (B38)", (world) => {
     const two = world.broker(2);
     world.crash(two);
     world.decide({ leader: 2 });
     world.assignAll();
     (two.leader as { epochStart: number }).epochStart = 0;
     two.leader.highWatermark = 4;
-    world.look(two);
+    world.check(two);
   });
 });
 
-describe("what clients are shown", () => {
+describe("the offsets that clients see", () => {
   const shown = { topicId, partition: 0 };
 
-  test("everything that is committed, by whichever leader", () => {
+  test("may include everything that any leader committed", () => {
     const { checker } = new ReplicationWorld();
     checker.onShown({ ...shown, end: 10 });
     checker.onShown({ topicId: "another-of-22-characte", partition: 0, end: 0 });
   });
 
-  finds("I24", "a record that is not committed", (world) => {
+  reports("I24", "an uncommitted record is exposed", (world) => {
     world.produce(5);
     world.checker.onShown({ ...shown, end: 15 });
   });
 });
 
 describe("the quorum", () => {
-  finds("I17", "a follower acknowledges unsynced bytes", (world) => {
+  reports("I17", "a follower acknowledges unsynced bytes", (world) => {
     const two = world.broker(2);
     world.produce(5);
     world.push(world.broker(3));
@@ -165,15 +165,15 @@ describe("the quorum", () => {
     world.report(two);
   });
 
-  finds("I17", "a smaller ISR counts before it is committed (B34)", (world) => {
+  reports("I17", "a smaller ISR counts before it is committed (B34)", (world) => {
     const { leader } = world.broker(1);
     world.produce(5);
     leader.highWatermark = 15;
     leader.isr = [1];
-    world.look(world.broker(1));
+    world.check(world.broker(1));
   });
 
-  finds("I17", "a proposed member is not counted (B34)", (world) => {
+  reports("I17", "a proposed member is not counted (B34)", (world) => {
     world.decide({ isr: [1] });
     world.assignAll();
     const { leader } = world.broker(1);
@@ -183,53 +183,53 @@ describe("the quorum", () => {
     world.produce(5);
   });
 
-  finds("I17", "the leader counts its own unsynced records", (world) => {
+  reports("I17", "the leader counts its own unsynced records", (world) => {
     world.decide({ isr: [1] });
     world.assignAll();
     const one = world.broker(1);
     one.log.append(5, 0);
     one.leader.logEnd = 15;
     one.leader.highWatermark = 15;
-    world.look(one);
+    world.check(one);
   });
 
-  finds("I17", "min.insync.replicas is ignored (B36)", (world) => {
+  reports("I17", "min.insync.replicas is ignored (B36)", (world) => {
     const one = world.broker(1);
     one.leader.config = { ...one.leader.config, minInSyncReplicas: 2 };
     world.decide({ isr: [1] });
     world.assignAll();
     world.produce(5);
     one.leader.highWatermark = 15;
-    world.look(one);
+    world.check(one);
   });
 });
 
 describe("candidates", () => {
-  finds("I16", "a member of the ISR truncates to its high watermark (B26)", (world) => {
+  reports("I16", "a member of the ISR truncates to its high watermark (B26)", (world) => {
     world.produce(5);
     for (const id of [2, 3]) world.push(world.broker(id));
-    world.broker(2).log.cut(10);
-    world.look(world.broker(2));
+    world.broker(2).log.truncate(10);
+    world.check(world.broker(2));
   });
 
-  finds("I16", "a member comes back without its log (B33)", (world) => {
+  reports("I16", "a member comes back without its log (B33)", (world) => {
     const two = world.broker(2);
     world.crash(two);
     world.replaceDisk(two);
-    world.look(two);
+    world.check(two);
   });
 
-  finds("I16", "somebody joins who has lost its records meanwhile (B33)", (world) => {
+  reports("I16", "a replica joins after it has lost its records (B33)", (world) => {
     world.decide({ isr: [1, 2] });
     const three = world.broker(3);
     world.propose([1, 2, 3]);
     world.crash(three);
     world.replaceDisk(three);
     world.impose({ isr: [1, 2, 3] });
-    world.look(three);
+    world.check(three);
   });
 
-  finds("I16", "a deposed leader commits (I22)", (world) => {
+  reports("I16", "a deposed leader commits (I22)", (world) => {
     world.decide({ leader: 2, isr: [2] });
     world.assign(world.broker(2));
     const one = world.broker(1);
@@ -238,12 +238,12 @@ describe("candidates", () => {
     one.leader.logEnd = 15;
     one.leader.highWatermark = 15;
     one.leader.isr = [1];
-    world.look(world.broker(3));
+    world.check(world.broker(3));
     world.assign(world.broker(3));
-    world.look(one);
+    world.check(one);
   });
 
-  finds("I25", "a fenced broker stays in sync with others", (world) => {
+  reports("I25", "a fenced broker stays in an ISR with other members", (world) => {
     world.commit({ kind: "brokerChanged", v: 1, brokerId: 2, brokerEpoch: 2, fenced: true });
   });
 });
@@ -251,7 +251,7 @@ describe("candidates", () => {
 describe("the ISR", () => {
   const joined = { fenced: false, shuttingDown: false };
 
-  finds("I18", "a follower is proposed that lacks what was committed", (world) => {
+  reports("I18", "a proposed follower lacks committed records", (world) => {
     world.keepOut(3);
     world.decide({ isr: [1, 2] });
     world.assignAll();
@@ -260,7 +260,7 @@ describe("the ISR", () => {
     world.propose([1, 2, 3]);
   });
 
-  finds("I18", "a process is proposed of which the leader was not told", (world) => {
+  reports("I18", "the leader proposes a broker epoch that it does not know", (world) => {
     world.decide({ isr: [1, 2] });
     world.assignAll();
     const [, three] = world.broker(1).leader.followers;
@@ -268,7 +268,7 @@ describe("the ISR", () => {
     world.propose([1, 2, 3]);
   });
 
-  finds("I18", "another process joins than the one that had caught up (B33)", (world) => {
+  reports("I18", "a broker joins after it has restarted since catching up (B33)", (world) => {
     world.decide({ isr: [1, 2] });
     world.assignAll();
     world.propose([1, 2, 3]);
@@ -276,83 +276,83 @@ describe("the ISR", () => {
     world.impose({ isr: [1, 2, 3] });
   });
 
-  finds("I19", "what was proposed for an earlier partition epoch is committed", (world) => {
+  reports("I19", "a proposal for an earlier partition epoch is committed", (world) => {
     world.propose([1, 2]);
     world.decide({ isr: [1, 3] });
     world.impose({ isr: [1, 2] });
   });
 
-  finds("I19", "a proposal whose answer was lost counts as refused (B35)", (world) => {
+  reports("I19", "a proposal whose response was lost counts as rejected (B35)", (world) => {
     world.decide({ isr: [1, 2] });
     world.assignAll();
     world.propose([1, 2, 3]);
     const { leader } = world.broker(1);
     leader.proposal = null;
     leader.uncertainMembers = [];
-    world.look(world.broker(1));
+    world.check(world.broker(1));
     world.impose({ isr: [1, 2, 3] });
   });
 
-  finds("I19", "the controllers take out who is alive", (world) => {
+  reports("I19", "the controllers remove a live broker without a proposal", (world) => {
     world.impose({ isr: [1, 2] });
   });
 });
 
-describe("a log that is opened again", () => {
-  finds("I13", "lacks what was durable", (world) => {
+describe("a reopened log", () => {
+  reports("I13", "lacks records that were durable", (world) => {
     const two = world.broker(2);
     world.crash(two);
-    two.log.cut(9);
-    world.look(two);
+    two.log.truncate(9);
+    world.check(two);
   });
 
-  finds("I13", "has it from another epoch", (world) => {
+  reports("I13", "has records from a different epoch", (world) => {
     const two = world.broker(2);
     world.crash(two);
     two.log.epochs = new EpochHistory([
       { epoch: 0, start: 0 },
       { epoch: 1, start: 9 },
     ]);
-    world.look(two);
+    world.check(two);
   });
 
-  finds("I13", "is damaged, on a disk that nobody harmed", (world) => {
+  reports("I13", "is corrupt without a disk fault", (world) => {
     const two = world.broker(2);
     world.crash(two);
-    two.directory.damage = "the journal lacks group 3";
-    world.look(two);
+    two.directory.corruption = "the journal lacks group 3";
+    world.check(two);
   });
 
-  finds("I13", "is shorter on a harmed disk, and does not say so", (world) => {
+  reports("I13", "is silently shorter after a disk fault", (world) => {
     const two = world.broker(2);
     world.crash(two);
     world.checker.onDiskCorrupted(2, { isLatent: false });
-    two.log.cut(9);
-    world.look(two);
+    two.log.truncate(9);
+    world.check(two);
   });
 
-  finds("I13", "is in a directory that nobody knows, on a disk that nobody harmed", (world) => {
+  reports("I13", "is in an unknown directory without a disk fault", (world) => {
     const two = world.broker(2);
     world.crash(two);
     two.directory.directoryId = "another disk";
-    two.log.cut(0);
-    world.look(two);
+    two.log.truncate(0);
+    world.check(two);
   });
 
-  test("may be damaged on a harmed disk, for one start", () => {
+  test("may be corrupt after a disk fault, but only at the next start", () => {
     const world = new ReplicationWorld();
     const two = world.broker(2);
     world.crash(two);
     world.checker.onDiskCorrupted(2, { isLatent: false });
-    two.directory.damage = "the journal lacks group 3";
+    two.directory.corruption = "the journal lacks group 3";
     two.log.online = false;
-    world.look(two);
+    world.check(two);
     two.log.online = true;
-    two.directory.damage = null;
-    world.look(two);
+    two.directory.corruption = null;
+    world.check(two);
     world.crash(two);
-    two.log.cut(9);
-    expect(() => world.look(two)).toThrow("was durable up to 10, but after the next start");
+    two.log.truncate(9);
+    expect(() => world.check(two)).toThrow("was durable up to 10, but after the next start");
   });
 
   test("may be shorter when its process died in a truncation", () => {
@@ -360,69 +360,69 @@ describe("a log that is opened again", () => {
     world.decide({ isr: [1, 3] });
     const two = world.broker(2);
     two.isBusy = true;
-    world.look(two);
+    world.check(two);
     world.crash(two);
     two.isBusy = false;
-    two.log.cut(5);
-    world.look(two);
+    two.log.truncate(5);
+    world.check(two);
     expect(two.log.logEnd).toBe(5);
   });
 });
 
 describe("logs", () => {
-  finds("I20", "a high watermark is adopted before the truncation (B31)", (world) => {
+  reports("I20", "a high watermark is adopted before the truncation (B31)", (world) => {
     const one = world.broker(1);
     one.log.append(5, 0);
     one.leader.logEnd = 15;
-    world.look(one);
+    world.check(one);
     world.decide({ leader: 2, isr: [2] });
     world.assign(world.broker(2));
     world.produce(3);
     world.assign(one);
     one.follower.highWatermark = 13;
-    world.look(one);
+    world.check(one);
   });
 
-  finds("I43", "what is not committed is deleted", (world) => {
+  reports("I43", "uncommitted records are deleted", (world) => {
     const two = world.broker(2);
     two.log.append(5, 0);
     two.log.logStart = 12;
-    world.look(two);
+    world.check(two);
   });
 
-  finds("I44", "what is not committed is compacted", (world) => {
+  reports("I44", "uncommitted records are compacted", (world) => {
     const two = world.broker(2);
     two.log.append(5, 0);
     two.log.cleanedEnd = 12;
-    world.look(two);
+    world.check(two);
   });
 
-  finds("I21", "a leader leaves no trace of its epoch (B29)", (world) => {
+  reports("I21", "a leader does not record its epoch (B29)", (world) => {
     world.decide({ leader: 2 });
     world.broker(2).forgetsEpochs = true;
     world.assign(world.broker(2));
   });
 
-  finds("I21", "a history is ahead of its log (B32)", (world) => {
+  reports("I21", "a history is ahead of its log (B32)", (world) => {
     const two = world.broker(2);
     two.log.epochs = new EpochHistory([
       { epoch: 0, start: 0 },
       { epoch: 3, start: 99 },
     ]);
-    world.look(two);
+    world.check(two);
   });
 
-  finds("I22", "two lead one epoch", (world) => {
+  reports("I22", "two brokers lead the same epoch", (world) => {
     const { leader } = world.broker(1);
     world.broker(2).replica = { ...leader, nodeId: 2 } satisfies Leader;
-    world.look(world.broker(2));
+    world.check(world.broker(2));
   });
 
-  finds("I26", "an append to a directory that is offline (B37)", (world) => {
+  reports("I26", "a record is appended to an offline directory (B37)", (world) => {
     const { log } = world.broker(2);
     log.online = false;
-    world.look(world.broker(2));
+    world.check(world.broker(2));
     log.append(1, 0);
-    world.look(world.broker(2));
+    world.check(world.broker(2));
   });
 });

@@ -11,9 +11,9 @@ import type { BrokerTable, Follower, Leader, Replica } from "@sordini/replicatio
 import type { NodeView } from "../../src/checkers/cluster-view.ts";
 import { ReplicationChecker } from "../../src/checkers/replication/replication-checker.ts";
 
-// One partition on three brokers with real Replica states, over logs without records, and one
-// controller that commits what it is told. What a test changes by hand is the bug that the checker
-// must find.
+// One partition on three brokers with real Replica states, logs that only track offsets, and a
+// controller that commits whatever a test asks for. Tests simulate bugs by changing the state by
+// hand.
 
 export const topicId = "topic-of-22-characters";
 
@@ -32,7 +32,7 @@ export class TestLog {
     this.logEnd += count;
   }
 
-  cut(end: Offset): void {
+  truncate(end: Offset): void {
     this.epochs = this.epochs.truncateTo(end);
     this.logEnd = end;
     this.durableEnd = Math.min(this.durableEnd, end);
@@ -43,19 +43,19 @@ export class TestLog {
 class TestDirectory {
   readonly #broker: TestBroker;
   directoryId = "disk 1";
-  /** Why the log is out of service; null when it is not. */
-  damage: string | null = null;
+  /** Why the log is corrupt, or null if it is intact. */
+  corruption: string | null = null;
 
   constructor(broker: TestBroker) {
     this.#broker = broker;
   }
 
   get(): TestLog | undefined {
-    return this.damage === null ? this.#broker.log : undefined;
+    return this.corruption === null ? this.#broker.log : undefined;
   }
 
-  damaged(): { id: TestLog["id"]; reason: string }[] {
-    return this.damage === null ? [] : [{ id: this.#broker.log.id, reason: this.damage }];
+  corruptLogs(): { id: TestLog["id"]; reason: string }[] {
+    return this.corruption === null ? [] : [{ id: this.#broker.log.id, reason: this.corruption }];
   }
 }
 
@@ -65,12 +65,12 @@ export class TestBroker {
   brokerEpoch: BrokerEpoch;
   /** While true, nothing that is pushed becomes durable. */
   diskHangs = false;
-  /** While true, work is changing the log. */
+  /** True while the log is being changed. */
   isBusy = false;
-  /** While true, a new leader does not write its epoch down. */
+  /** If true, a new leader does not record its epoch. */
   forgetsEpochs = false;
   log = new TestLog();
-  /** Another object after each start. */
+  /** Each start creates a new object. */
   directory = new TestDirectory(this);
   replica: Replica = replication.newReplica(0);
 
@@ -109,7 +109,7 @@ export class ReplicationWorld {
   };
   readonly #partitions = new Map<TestBroker, object>();
 
-  /** Node 1 leads with 2 and 3 in sync, and ten committed records. */
+  /** Node 1 leads, nodes 2 and 3 are in sync, and ten records are committed. */
   constructor() {
     const brokers = this.brokers.map(({ nodeId }) => registered(nodeId));
     this.commit(
@@ -130,7 +130,7 @@ export class ReplicationWorld {
     return this.broker(this.#state.leader);
   }
 
-  /** The controller commits records: an event of node 9. */
+  /** Commits records on the controller, which is node 9. */
   commit(...records: readonly MetadataRecord[]): void {
     this.#image = records.reduce(replay, this.#image);
     this.#applied++;
@@ -139,21 +139,21 @@ export class ReplicationWorld {
     this.checker.afterEvent(view as unknown as NodeView);
   }
 
-  /** The controller decides on leader and ISR; the latter as the leader proposes. */
+  /** Commits a new leader or ISR. A change of only the ISR is first proposed by the leader. */
   decide(change: { readonly leader?: NodeId; readonly isr?: readonly NodeId[] }): void {
     if (change.leader === undefined && change.isr !== undefined) this.propose(change.isr);
     this.impose(change);
   }
 
-  /** The leader proposes that ISR, with the processes that run now. */
+  /** Lets the leader propose an ISR with the initial broker epochs. */
   propose(isr: readonly NodeId[]): void {
     const { leaderEpoch, partitionEpoch } = this.#state;
     const members = isr.map((nodeId) => ({ nodeId, brokerEpoch: nodeId }));
     this.#leader.leader.proposal = { leaderEpoch, partitionEpoch, isr: members };
-    this.look(this.#leader);
+    this.check(this.#leader);
   }
 
-  /** The controller decides, whoever asked for it, together with other `records`. */
+  /** Commits a change without any proposal, together with other `records`. */
   impose(
     change: { readonly leader?: NodeId; readonly isr?: readonly NodeId[] },
     ...records: readonly MetadataRecord[]
@@ -183,14 +183,14 @@ export class ReplicationWorld {
     for (const broker of this.brokers) this.assign(broker);
   }
 
-  /** From now on the leader will not propose the follower as a member. */
+  /** Prevents the leader from proposing this follower for the ISR. */
   keepOut(nodeId: NodeId): void {
     const progress = replication.progressOf(this.#leader.leader, nodeId);
     assert(progress !== undefined, "the leader knows its followers");
     progress.registered = null;
   }
 
-  /** The broker learns of the newest decision. */
+  /** Applies the newest partition state on the broker. */
   assign(broker: TestBroker): void {
     const { leader } = this.#state;
     const change = replication.applyAssignment(
@@ -210,7 +210,7 @@ export class ReplicationWorld {
       const { log } = broker;
       log.epochs = log.epochs.assign({ epoch: change.beginEpoch, start: log.logEnd });
     }
-    this.look(broker);
+    this.check(broker);
   }
 
   produce(count: number): void {
@@ -220,40 +220,40 @@ export class ReplicationWorld {
     this.sync(this.#leader);
   }
 
-  /** The leader's own log becomes durable. */
+  /** Syncs the leader's own log. */
   sync(broker: TestBroker): void {
     broker.log.durableEnd = broker.log.logEnd;
     replication.leaderDurable(broker.leader, broker.log.durableEnd);
-    this.look(broker);
+    this.check(broker);
   }
 
   replicateAll(): void {
     for (const broker of this.brokers) {
       if (broker.replica.role === "follower") this.attach(broker);
     }
-    // Twice: the second push tells the high watermark that the first one led to.
+    // The second push carries the high watermark that results from the first.
     for (const broker of [...this.brokers, ...this.brokers]) {
       if (broker.replica.role === "follower") this.push(broker);
     }
   }
 
-  /** Attaches, cutting the follower's log where the leader says. */
+  /** Attaches a follower to the leader, and truncates its log as the leader instructs. */
   attach(broker: TestBroker): void {
     const { follower, log, brokerEpoch } = broker;
     for (;;) {
       const { nodeId } = broker;
       const position = replication.beginAttach(follower, { log, brokerEpoch });
       const event = { nodeId, position, logStart: 0, now: 0, log: this.#leader.log };
-      const { response: answer } = replication.attachFollower(this.#leader.leader, event);
-      this.look(this.#leader);
-      const action = replication.attachResponseArrived(follower, { response: answer, log });
+      const { response } = replication.attachFollower(this.#leader.leader, event);
+      this.check(this.#leader);
+      const action = replication.attachResponseArrived(follower, { response, log });
       if (action.kind === "replicate") break;
       assert(action.kind === "truncate", `unexpected ${action.kind}`);
-      log.cut(action.to);
+      log.truncate(action.to);
       replication.truncated(follower, log);
-      this.look(broker);
+      this.check(broker);
     }
-    this.look(broker);
+    this.check(broker);
   }
 
   push(broker: TestBroker): void {
@@ -261,8 +261,8 @@ export class ReplicationWorld {
     const { follower, log } = broker;
     const progress = replication.progressOf(leader, broker.nodeId);
     assert(progress !== undefined, "the leader knows its followers");
-    const run = { attachId: progress.attachId, baseOffset: progress.cursor };
-    const push = replication.makePush(leader, progress, { ...run, nextOffset: leader.logEnd });
+    const range = { attachId: progress.attachId, baseOffset: progress.cursor };
+    const push = replication.makePush(leader, progress, { ...range, nextOffset: leader.logEnd });
     assert(push !== null, "the follower is attached");
     if (replication.pushArrived(follower, push) === "append") {
       for (const [i, { epoch, start }] of source.epochs.entries.entries()) {
@@ -275,7 +275,7 @@ export class ReplicationWorld {
       log.logEnd = push.nextOffset;
       if (!broker.diskHangs) log.durableEnd = log.logEnd;
     }
-    this.look(broker);
+    this.check(broker);
     this.report(broker);
   }
 
@@ -284,7 +284,7 @@ export class ReplicationWorld {
     replication.followerDurable(follower, log.durableEnd);
     const position = replication.positionOf(follower);
     replication.followerPosition(this.#leader.leader, { nodeId, position, logStart: 0, now: 0 });
-    this.look(this.#leader);
+    this.check(this.#leader);
   }
 
   crash(broker: TestBroker): void {
@@ -295,14 +295,14 @@ export class ReplicationWorld {
     this.#partitions.delete(broker);
   }
 
-  /** The next process finds an empty disk. */
+  /** Gives the next process an empty disk. */
   replaceDisk(broker: TestBroker): void {
     this.checker.onDiskCorrupted(broker.nodeId, { isLatent: false });
     broker.directory.directoryId = `disk ${broker.incarnation}`;
     broker.log = new TestLog();
   }
 
-  /** The process ends, is fenced, and another one starts on an empty disk and is registered. */
+  /** Crashes and fences the broker, then restarts and registers it with an empty disk. */
   loseDisk(broker: TestBroker): void {
     const { nodeId: brokerId, brokerEpoch } = broker;
     this.crash(broker);
@@ -314,7 +314,7 @@ export class ReplicationWorld {
     this.assign(broker);
   }
 
-  look(broker: TestBroker): void {
+  check(broker: TestBroker): void {
     const { nodeId, incarnation, brokerEpoch } = broker;
     let partition = this.#partitions.get(broker);
     if (partition === undefined) {

@@ -6,7 +6,7 @@ function parse(line: string) {
   return parseSimCommand(line.split(" "), 77);
 }
 
-function refusal(line: string): string {
+function errorOf(line: string): string {
   try {
     parse(line);
   } catch (error) {
@@ -17,7 +17,7 @@ function refusal(line: string): string {
 }
 
 describe("parseSimCommand", () => {
-  test("one run", () => {
+  test("parses the options of a single run", () => {
     expect(parse("--seed 13")).toEqual({
       mode: "one",
       options: { source: { kind: "seed", seed: 13 }, steps: null, trace: false, shrink: true },
@@ -30,7 +30,7 @@ describe("parseSimCommand", () => {
     });
   });
 
-  test("many runs", () => {
+  test("parses the options of many runs", () => {
     expect(parse("--seeds 1..500 --twice --jobs 4")).toMatchObject({
       mode: "many",
       options: { from: 1, to: 500, minutes: null, jobs: 4, twice: true },
@@ -40,7 +40,7 @@ describe("parseSimCommand", () => {
     expect(parse("--minutes 0.5 --seed 5")).toMatchObject({ options: { from: 5, ...timed } });
   });
 
-  test("help", () => {
+  test("parses --help", () => {
     expect(parse("-h")).toMatchObject({ mode: "help" });
   });
 
@@ -57,11 +57,11 @@ describe("parseSimCommand", () => {
     ["--minutes 0", "--minutes 0: expected a number above 0, up to 10080"],
     ["--minutes 1 --twice", "--twice requires --seeds"],
     ["--minutes 1 --jobs 0", "--jobs 0: expected a whole number from 1 to 256"],
-  ])("refuses %s", (line, message) => {
-    expect(refusal(line)).toBe(message);
+  ])("rejects %s", (line, message) => {
+    expect(errorOf(line)).toBe(message);
   });
 
-  test("refuses an option that it does not know", () => {
-    expect(refusal("--sed 1")).toMatch(/--sed/);
+  test("rejects an unknown option", () => {
+    expect(errorOf("--sed 1")).toMatch(/--sed/);
   });
 });

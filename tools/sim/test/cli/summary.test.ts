@@ -17,7 +17,7 @@ const clean: SeedResult = {
     "The Raft log is corrupt (entry 7 of 9: it is missing): no vote from here until then": 1,
   },
 };
-const broken = { ...clean, seed: 4, violation: { invariant: "I8", text: "told too much\nat x" } };
+const broken = { ...clean, seed: 4, violation: { invariant: "I8", text: "acked too much\nat x" } };
 
 function tallyOf(results: readonly SeedResult[]): Tally {
   const tally = new Tally(4);
@@ -26,7 +26,7 @@ function tallyOf(results: readonly SeedResult[]): Tally {
 }
 
 describe("Tally", () => {
-  test("sums up what happened, by kind", () => {
+  test("sums up the counts by kind", () => {
     const report = tallyOf([clean, broken]).report(30_000);
     expect(report).toMatchObject({
       seeds: 2,
@@ -41,7 +41,7 @@ describe("Tally", () => {
     });
   });
 
-  test("names what never happened", () => {
+  test("lists the faults and activities that never occurred", () => {
     const missing = missingFrom(tallyOf([clean]).report(1));
     expect(missing).toEqual(expect.arrayContaining(["fault reset", "records read"]));
     expect(missing).not.toContain("fault kill");
@@ -50,14 +50,14 @@ describe("Tally", () => {
 });
 
 describe("describeReport", () => {
-  test("says what was found, and how to see it again", () => {
+  test("lists each violation with the option that reproduces it", () => {
     const text = describeReport(tallyOf([clean, broken]).report(30_000));
     expect(text).toContain("1.00 simulated hours in 0.50 minutes of CPU: 2.00 hours per minute");
-    expect(text).toContain("VIOLATIONS: 1\n  --seed 4  I8: told too much");
+    expect(text).toContain("VIOLATIONS: 1\n  --seed 4  I8: acked too much");
     expect(text).not.toContain("NEVER HAPPENED");
   });
 
-  test("many runs in which something never happened say so", () => {
+  test("warns about missing coverage after many runs", () => {
     const text = describeReport(tallyOf(Array.from({ length: 200 }, () => clean)).report(1));
     expect(text).toContain("NEVER HAPPENED: fault reset; these runs have not tested it");
     expect(text).toContain("no violation");

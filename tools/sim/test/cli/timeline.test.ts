@@ -14,7 +14,7 @@ test("the last lines and all landmarks are shown, in order", () => {
   ]);
 });
 
-test("a short run is shown whole", () => {
+test("a short run is shown in full", () => {
   const timeline = new Timeline(2);
   timeline.add("1.000  HEAL ");
   timeline.add("2.000  n1 timer ");

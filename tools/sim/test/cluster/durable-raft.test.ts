@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { durableRaftOf } from "../../src/cluster/durable-raft.ts";
 import { SmallCluster } from "./small-cluster.ts";
 
-test("what a controller has on its disk is what it knows, also when it is dead", async () => {
+test("the durable Raft state matches the controller's, and survives its crash", async () => {
   const small = new SmallCluster();
   const [id] = small.cluster.controllerIds;
   const node = small.cluster.node(id ?? 0);

@@ -11,7 +11,7 @@ import { permanentTopic } from "../../src/workload/topics.ts";
 import { withoutRealWorld } from "../../src/world/forbidden.ts";
 import { SmallCluster } from "./small-cluster.ts";
 
-/** As people run it: a seed's tiny journals and segments are written anew all the time. */
+/** Production-like settings. The tiny journals and segments of a seed would roll constantly. */
 const usual: Partial<Shape> = {
   storage: {},
   segmentBytes: 1 << 30,
@@ -26,7 +26,7 @@ const usual: Partial<Shape> = {
 };
 const countedMs = 3_000;
 
-/** How often each function of the product is called while one of so many partitions is written. */
+/** Counts the calls of each production function while only one partition is written to. */
 async function callsWith(partitions: number): Promise<ReadonlyMap<string, number>> {
   const small = await SmallCluster.started({ ...usual, partitions });
   const { cluster, world } = small;
@@ -49,7 +49,7 @@ async function callsWith(partitions: number): Promise<ReadonlyMap<string, number
   return calls.end();
 }
 
-/** V8's own count, by function. */
+/** Counts calls per function with V8's precise coverage. */
 class CallCounter {
   readonly #session = new Session();
 
@@ -82,7 +82,7 @@ class CallCounter {
 
 const timeout = 60_000;
 
-test("a partition without news costs nothing but a look now and then", { timeout }, () =>
+test("an idle partition only costs an occasional function call", { timeout }, () =>
   withoutRealWorld(async () => {
     const [few, many] = [10, 500];
     const before = await callsWith(few);

@@ -3,18 +3,18 @@ import { emptyImage, type TopicConfig, topicConfig } from "@sordini/metadata";
 import { Chance } from "../../src/chance.ts";
 import { drawShape, staticConfigsOf } from "../../src/cluster/shape.ts";
 
-/** Settings of topics that brokers honour and no shape draws, and why that is right. */
+/** The topic settings that shapes deliberately do not vary, each with the reason. */
 const constants: Partial<Record<keyof TopicConfig, string>> = {
   cleanupPolicy: "`KeyedLoad` has a compacted topic; records of the others have no keys",
-  dirtyRatioMin: "that of the compacted topic is as low as can be",
-  compactionLagMsMin: "the dirtiest log comes first, with or without",
-  compactionLagMsMax: "the same",
-  deleteRetentionMs: "a replica may be away for longer than any that a run could wait for",
-  segmentBytes: "the least is 1 MiB; `Shape.segmentBytes` bounds segments far below it",
-  uncleanLeaderElection: "it gives up the promises that every checker holds the cluster to",
+  dirtyRatioMin: "the compacted topic uses a minimal value",
+  compactionLagMsMin: "the dirtiest log is cleaned first, whatever the value",
+  compactionLagMsMax: "the dirtiest log is cleaned first, whatever the value",
+  deleteRetentionMs: "`KeyedLoad` sets it for its own topic, from `Shape.tombstoneMs`",
+  segmentBytes: "the minimum is 1 MiB, and `Shape.segmentBytes` limits segments far below that",
+  uncleanLeaderElection: "it gives up the guarantees that the checkers verify",
 };
 
-test("whatever a topic's settings change differs from shape to shape, or has a reason", () => {
+test("shapes vary every topic setting, apart from the listed exceptions", () => {
   const drawn = Array.from({ length: 100 }, (_, seed) => {
     const staticConfigs = staticConfigsOf(drawShape(new Chance(seed)));
     return topicConfig(emptyImage, "none", { staticConfigs });

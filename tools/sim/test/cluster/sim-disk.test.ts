@@ -32,7 +32,7 @@ class Machine {
     return this.process;
   }
 
-  /** What came of it within a virtual second, and after how long. */
+  /** Waits up to one virtual second, and returns the result and the elapsed time. */
   async outcome<T>(promise: Promise<T>): Promise<{ value?: T; error?: unknown; afterMs: number }> {
     const startMs = this.world.nowMs;
     const result: { value?: T; error?: unknown } = {};
@@ -48,7 +48,7 @@ class Machine {
     return { ...result, afterMs: this.world.nowMs - startMs };
   }
 
-  async mustDo<T>(promise: Promise<T>): Promise<T> {
+  async complete<T>(promise: Promise<T>): Promise<T> {
     const { afterMs } = await this.outcome(promise);
     assert(afterMs < 1_000, "it takes longer than a second");
     return promise;
@@ -61,23 +61,23 @@ class Machine {
   }
 
   async write(value: number): Promise<void> {
-    await this.mustDo(this.writing(value));
+    await this.complete(this.writing(value));
   }
 
   async syncAll(): Promise<void> {
     const { files } = this.disk;
-    await this.mustDo(withFile(files, { path, mode: "write" }, (file) => file.sync()));
-    await this.mustDo(files.syncDirectory("/"));
+    await this.complete(withFile(files, { path, mode: "write" }, (file) => file.sync()));
+    await this.complete(files.syncDirectory("/"));
   }
 
   async content(): Promise<string> {
     const { files } = this.disk;
     if (!files.paths().includes(path)) return "no file";
-    return String(await this.mustDo(readWhole(files, path)));
+    return String(await this.complete(readWhole(files, path)));
   }
 
   async keys(): Promise<number[]> {
-    const store = await this.mustDo(this.disk.store.open({ createIfMissing: true }));
+    const store = await this.complete(this.disk.store.open({ createIfMissing: true }));
     const keys: number[] = [];
     const range = { from: Uint8Array.of(), end: Uint8Array.of(255) };
     for await (const { key } of store?.iterate(range) ?? []) keys.push(key[0] as number);
@@ -93,7 +93,7 @@ describe("latency", () => {
     expect(await machine.outcome(reading)).toEqual({ value: Uint8Array.of(7), afterMs: 20 });
   });
 
-  test("reveals a log directory that is removed during an operation on it", async () => {
+  test("exposes a log directory that is removed during an operation on it", async () => {
     const machine = new Machine(1);
     const { files } = machine.disk;
     const directory = `/logs/${"A".repeat(22)}-0`;
@@ -101,12 +101,12 @@ describe("latency", () => {
     const listing = files.list(directory);
     await expect(files.remove(directory)).rejects.toThrow("NoJobOutlivesItsLog");
     expect(await machine.outcome(listing)).toMatchObject({ afterMs: 100 });
-    await machine.mustDo(files.remove(directory));
+    await machine.complete(files.remove(directory));
   });
 });
 
 describe("a disk error", () => {
-  test("meets the next operation of its kind, once, and is counted", async () => {
+  test("hits only the next operation of its kind, and is counted", async () => {
     const machine = new Machine(1);
     const { disk } = machine;
     await machine.write(1);
@@ -117,14 +117,14 @@ describe("a disk error", () => {
     const { error } = await machine.outcome(synced());
     expect(error).toMatchObject({ name: "FileError", code: "EIO" });
     expect(disk.injectedErrors).toBe(1);
-    await machine.mustDo(synced());
+    await machine.complete(synced());
     machine.start();
     expect(disk.injectedErrors).toBe(0);
   });
 
-  test("meets the key-value store's sync as its own kind of error", async () => {
+  test("surfaces as a KeyValueStoreError in a sync of the key-value store", async () => {
     const machine = new Machine(1);
-    const store = await machine.mustDo(machine.disk.store.open({ createIfMissing: true }));
+    const store = await machine.complete(machine.disk.store.open({ createIfMissing: true }));
     machine.disk.failNext({ code: "EIO", operation: "sync" });
     const batch = store?.batch([{ kind: "put", key: Uint8Array.of(1), value: Uint8Array.of() }]);
     const { error } = await machine.outcome(Promise.resolve(batch));
@@ -132,7 +132,7 @@ describe("a disk error", () => {
     expect(machine.disk.injectedErrors).toBe(1);
   });
 
-  test("that was not met is gone with the process, or when the disk is healed", async () => {
+  test("is discarded when the process dies or the disk is healed", async () => {
     const machine = new Machine(1);
     machine.disk.failNext({ code: "EIO", operation: "open" });
     machine.disk.kill();
@@ -144,7 +144,7 @@ describe("a disk error", () => {
     expect(await machine.content()).toBe("2");
   });
 
-  test("no space: some writes fail, reading and syncing go on, and it passes", async () => {
+  test("on a full disk fails some writes but no syncs, until space is freed", async () => {
     const machine = new Machine(1);
     await machine.write(1);
     machine.disk.isFull = true;
@@ -165,7 +165,7 @@ describe("a disk error", () => {
   });
 });
 
-test("files that cannot be opened: some opens fail, open files go on, and it passes", async () => {
+test("an open fault fails opens until the disk is healed", async () => {
   const machine = new Machine(1);
   await machine.write(1);
   machine.disk.openRefusal = "EMFILE";
@@ -180,18 +180,18 @@ test("files that cannot be opened: some opens fail, open files go on, and it pas
   for (let i = 0; i < 10; i++) await machine.write(1);
 });
 
-describe("the time of the device", () => {
-  test("a sync takes what the seed draws; other work none", async () => {
+describe("device timing", () => {
+  test("a sync takes the drawn time, and a write takes none", async () => {
     const machine = new Machine(1);
     const { files } = machine.disk;
-    const file = await machine.mustDo(files.open(path, "create"));
+    const file = await machine.complete(files.open(path, "create"));
     expect((await machine.outcome(Promise.resolve(file.write([], 0)))).afterMs).toBe(0);
     const { afterMs } = await machine.outcome(file.sync());
     expect(afterMs).toBeGreaterThanOrEqual(sync.min);
     expect(afterMs).toBeLessThan(sync.max + 0.01);
   });
 
-  test("nothing ends while the device is stalled", async () => {
+  test("no operation completes while the device is stalled", async () => {
     const machine = new Machine(1);
     await machine.write(1);
     machine.disk.stall(300);
@@ -201,16 +201,16 @@ describe("the time of the device", () => {
   });
 });
 
-describe("what is left on the disk", () => {
-  test("of a killed process: all that it wrote, and of batches under way some first", async () => {
+describe("the content of the disk", () => {
+  test("keeps all writes and a prefix of the batches in flight after a kill", async () => {
     const found = new Set<string>();
     for (let seed = 0; seed < 20; seed++) {
       const machine = new Machine(seed);
       await machine.write(7);
-      const store = await machine.mustDo(machine.disk.store.open({ createIfMissing: true }));
+      const store = await machine.complete(machine.disk.store.open({ createIfMissing: true }));
       const put = (n: number) =>
         store?.batch([{ kind: "put", key: Uint8Array.of(n), value: Uint8Array.of(n) }]);
-      await machine.mustDo(Promise.resolve(put(1)));
+      await machine.complete(Promise.resolve(put(1)));
       void put(2);
       void put(3);
       machine.process.kill();
@@ -222,7 +222,7 @@ describe("what is left on the disk", () => {
     expect([...found].toSorted()).toEqual(["1", "1,2", "1,2,3"]);
   });
 
-  test("after a power loss: what was synced, perhaps more", async () => {
+  test("keeps synced data after a power loss, and may keep more", async () => {
     const unsynced = new Set<string>();
     for (let seed = 0; seed < 30; seed++) {
       const machine = new Machine(seed);
@@ -239,7 +239,7 @@ describe("what is left on the disk", () => {
     expect([...unsynced].toSorted()).toEqual(["", "0", "1", "no file"]);
   });
 
-  test("when it is replaced: nothing", async () => {
+  test("is empty after a replacement", async () => {
     const machine = new Machine(1);
     await machine.write(1);
     await machine.syncAll();
@@ -247,12 +247,12 @@ describe("what is left on the disk", () => {
     machine.disk.replace();
     machine.start();
     expect(await machine.content()).toBe("no file");
-    expect(await machine.mustDo(machine.disk.store.open({ createIfMissing: false }))).toBeNull();
+    expect(await machine.complete(machine.disk.store.open({ createIfMissing: false }))).toBeNull();
   });
 
-  test("a sync that was under way when the process died never ends", async () => {
+  test("a sync that is in flight when the process dies never completes", async () => {
     const machine = new Machine(1);
-    const file = await machine.mustDo(machine.disk.files.open(path, "create"));
+    const file = await machine.complete(machine.disk.files.open(path, "create"));
     let hasEnded = false;
     const ended = (): void => void (hasEnded = true);
     void file.sync().then(ended, ended);

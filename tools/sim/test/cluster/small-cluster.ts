@@ -6,8 +6,8 @@ import { instantIo } from "../../src/cluster/sim-disk.ts";
 import { permanentTopic, Topics } from "../../src/workload/topics.ts";
 import { World } from "../../src/world/world.ts";
 
-/** Three of each, apart, with one partition that all brokers hold. */
-const calm: Partial<Shape> = {
+/** Three controllers and three separate brokers, with one partition that all brokers hold. */
+const defaults: Partial<Shape> = {
   controllers: 3,
   spareControllers: 0,
   brokers: 3,
@@ -21,7 +21,7 @@ const calm: Partial<Shape> = {
   ioMs: instantIo,
 };
 
-/** A cluster of the production code that no checker watches, for tests of what looks at one. */
+/** A simulated cluster without checkers, for tests that need a running cluster. */
 export class SmallCluster {
   readonly world: World;
   readonly cluster: SimCluster;
@@ -30,13 +30,13 @@ export class SmallCluster {
     this.world = new World({ seed: 1, afterEvent: () => this.cluster.afterEvent() });
     this.cluster = new SimCluster({
       world: this.world,
-      shape: { ...drawShape(new Chance(1)), ...calm, ...shape },
+      shape: { ...drawShape(new Chance(1)), ...defaults, ...shape },
       checkers: () => [],
       trace: false,
     });
   }
 
-  /** Started, with its topic there and every replica in sync. */
+  /** Returns a running cluster whose topic exists and has every replica in sync. */
   static async started(shape: Partial<Shape> = {}): Promise<SmallCluster> {
     const small = new SmallCluster(shape);
     small.cluster.startFirst();
@@ -46,20 +46,20 @@ export class SmallCluster {
     return small;
   }
 
-  /** Of the topic's only partition. */
+  /** Returns the ISR of the topic's first partition. */
   isr(): readonly number[] {
     const topic = topicByName(this.cluster.image, permanentTopic);
     return topic?.partitions.get(0)?.isr ?? [];
   }
 
-  /** Lets so much virtual time pass. Rejects when something is found to be wrong meanwhile. */
+  /** Advances virtual time. Rejects if the run fails in the meantime. */
   async pass(forMs: number): Promise<void> {
     await this.world.run(this.world.nowMs + forMs);
   }
 
-  /** Runs until it is so; fails when it is not within a virtual minute. */
-  async until(isSo: () => boolean): Promise<void> {
-    if (isSo() || (await this.world.run(this.world.nowMs + 60_000, isSo))) return;
-    throw new Error(`not so within a virtual minute: ${isSo.toString()}`);
+  /** Runs until the condition holds. Rejects after one virtual minute. */
+  async until(condition: () => boolean): Promise<void> {
+    if (condition() || (await this.world.run(this.world.nowMs + 60_000, condition))) return;
+    throw new Error(`the condition did not hold within a virtual minute: ${condition.toString()}`);
   }
 }

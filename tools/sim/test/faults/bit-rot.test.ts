@@ -10,21 +10,22 @@ import { SmallCluster } from "../cluster/small-cluster.ts";
 
 const smallJournal = { journalFileBytes: 64 << 10, reserveBytes: 0 };
 
-test("what rotted in a journal is noticed, and fetched from the leader again", async () => {
+test("a corrupt journal is detected, and the replica is copied from the leader", async () => {
   const small = await SmallCluster.started();
   const { cluster } = small;
   const nemesis = new Nemesis(cluster, new Topics(cluster));
   const replaced = () =>
     cluster.counts.of("Replacing a corrupt replica with a copy from the leader");
   for (let seed = 1; seed <= 30 && replaced() === 0; seed++) {
-    expect(journalRot.inject(nemesis, new Chance(seed))).toMatch(/^n\d( n\d)?$/); // never all three
+    // The fault never hits all three replicas.
+    expect(journalRot.inject(nemesis, new Chance(seed))).toMatch(/^n\d( n\d)?$/);
     await small.until(() => small.isr().length < 3);
     await small.until(() => small.isr().length === 3);
   }
   expect(replaced()).toBeGreaterThan(0);
 });
 
-test("what rotted in a segment is noticed when somebody reads there, and mended", async () => {
+test("a corrupt segment is detected when it is read, and the replica is replaced", async () => {
   const small = await SmallCluster.started();
   const { cluster, world } = small;
   const nemesis = new Nemesis(cluster, new Topics(cluster));
@@ -40,7 +41,7 @@ test("what rotted in a segment is noticed when somebody reads there, and mended"
   load.stop();
   const replaced = () =>
     cluster.counts.of("Replacing a corrupt replica with a copy from the leader");
-  // What the journal still has is mended by the start already.
+  // Recovery repairs bytes that are still in the journal, so this may take several attempts.
   for (let seed = 1; seed <= 30 && replaced() === 0; seed++) {
     expect(silentRot.inject(nemesis, new Chance(seed))).toMatch(/^n\d, .*\.log, byte \d+$/);
     await small.pass(5_000);
@@ -69,7 +70,7 @@ test("a log that is corrupted while its broker runs is replaced without a restar
   expect(cluster.nodes().filter(({ incarnation }) => incarnation > 1)).toEqual([]);
 });
 
-test("nothing rots on the only replica", async () => {
+test("the only replica is never corrupted", async () => {
   const { cluster } = await SmallCluster.started({ brokers: 1, replicationFactor: 1 });
   const nemesis = new Nemesis(cluster, new Topics(cluster));
   expect(journalRot.inject(nemesis, new Chance(1))).toBeNull();

@@ -19,15 +19,15 @@ async function begin(...shape: Parameters<typeof SmallCluster.started>) {
 
 type Node = Awaited<ReturnType<typeof begin>>["brokers"][number];
 
-/** The disk is lost while the process is down; then it starts again. */
+/** Restarts the node with an empty disk. */
 function loseDisk({ cluster }: SmallCluster, node: Node): void {
   cluster.kill(node);
   node.disk.replace();
   node.start();
 }
 
-describe("damage to Raft stores", () => {
-  test("is allowed to less than half of the voters, until they vote again", async () => {
+describe("corrupting Raft stores", () => {
+  test("is limited to a minority of the voters, until they vote again", async () => {
     const { small, cluster, budget, controllers } = await begin();
     const [one, two] = controllers as [Node, Node, Node];
     expect(budget.areVotersIntact).toBe(true);
@@ -46,7 +46,7 @@ describe("damage to Raft stores", () => {
     expect(budget.allowsRaft(two)).toBe(true);
   });
 
-  test("a controller that lost its disk is no voter any more, and stays in doubt", async () => {
+  test("counts a controller that lost its disk until it is a voter again", async () => {
     const { small, budget, controllers } = await begin();
     const [one, two] = controllers as [Node, Node, Node];
     budget.spendRaft(one);
@@ -57,15 +57,15 @@ describe("damage to Raft stores", () => {
     expect(budget.allowsRaft(two)).toBe(false);
   });
 
-  test("is never allowed to the only voter, nor to a broker", async () => {
+  test("is never allowed for the only voter or for a broker", async () => {
     const { budget, controllers, brokers } = await begin({ controllers: 1 });
     expect(budget.allowsRaft(controllers[0] as Node)).toBe(false);
     expect(brokers.some((node) => budget.allowsRaft(node))).toBe(false);
   });
 });
 
-describe("damage to logs", () => {
-  test("leaves each partition a sound member of the ISR, until the broker is back", async () => {
+describe("corrupting logs", () => {
+  test("leaves each partition an intact ISR member until the broker has recovered", async () => {
     const { small, cluster, budget, brokers, controllers } = await begin();
     const [one, two, three] = brokers as [Node, Node, Node];
     expect(brokers.every((node) => budget.allowsLogs(node))).toBe(true);
@@ -86,7 +86,7 @@ describe("damage to logs", () => {
     expect(small.isr().some((id) => id !== three.nodeId)).toBe(true);
   });
 
-  test("is not allowed to the last of the ISR, nor where durability is not promised", async () => {
+  test("is not allowed for the last ISR member or with page-cache durability", async () => {
     const { small, cluster, budget, brokers } = await begin();
     const [one, two, three] = brokers as [Node, Node, Node];
     for (const node of [two, three]) cluster.kill(node);
@@ -94,11 +94,11 @@ describe("damage to logs", () => {
     expect(budget.allowsLogs(one)).toBe(false);
     expect(budget.allowsLogs(two)).toBe(true);
 
-    const careless = await begin({ durability: "page-cache" });
-    expect(careless.brokers.some((node) => careless.budget.allowsLogs(node))).toBe(false);
+    const pageCache = await begin({ durability: "page-cache" });
+    expect(pageCache.brokers.some((node) => pageCache.budget.allowsLogs(node))).toBe(false);
   });
 
-  test("a partition whose last in-sync replica was lost is rightly unavailable", async () => {
+  test("exempts a partition whose last in-sync replica was lost", async () => {
     const { small, cluster, budget, brokers } = await begin();
     const partition = () => {
       const state = topicByName(cluster.image, permanentTopic)?.partitions.get(0);
@@ -110,7 +110,7 @@ describe("damage to logs", () => {
     for (const node of [two, three]) cluster.kill(node);
     await small.until(() => small.isr().length === 1);
     budget.spendLogs(one);
-    expect(budget.isUnavailable(partition())).toBe(false); // it leads still
+    expect(budget.isUnavailable(partition())).toBe(false); // The broker still leads.
     loseDisk(small, one);
     await small.world.run(small.world.nowMs + 5_000);
     expect(small.isr()).toEqual([one.nodeId]);

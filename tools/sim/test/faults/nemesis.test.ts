@@ -6,7 +6,7 @@ import { Nemesis } from "../../src/faults/nemesis.ts";
 import { Topics } from "../../src/workload/topics.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
 
-test("a broker whose directory failed is started anew, also one without logs", async () => {
+test("a broker with a failed directory is restarted, even if it has no logs", async () => {
   const small = await SmallCluster.started({ brokers: 4 });
   const { cluster } = small;
   const isEmpty = (id: number) => replicasOn(cluster.image, id).length === 0;
@@ -28,8 +28,8 @@ test("a broker whose directory failed is started anew, also one without logs", a
   expect(node.isOffline).toBe(false);
 });
 
-test("no controller is taken away for good while a change of the voters is under way", async () => {
-  // Without brokers that can be spared.
+test("no controller is retired while a voter change is pending", async () => {
+  // With min.insync.replicas=3, no broker can be retired.
   const small = await SmallCluster.started({ minInsync: 3 });
   const { cluster } = small;
   const nemesis = new Nemesis(cluster, new Topics(cluster));
@@ -38,9 +38,9 @@ test("no controller is taken away for good while a change of the voters is under
   await small.until(() => cluster.voters.isCertain);
   expect(cluster.voters.voters.length).toBe(2);
 
-  // Of this directory nobody knows: the controller waits for it to follow, in vain.
-  const stranger = { ...removed, directoryId: "of another disk" };
-  cluster.changeVoters({ kind: "addVoter", peer: stranger });
+  // No controller has this directory id, so the leader waits in vain for it to catch up.
+  const unknownPeer = { ...removed, directoryId: "of another disk" };
+  cluster.changeVoters({ kind: "addVoter", peer: unknownPeer });
   expect(nemesis.retireSome(new Chance(1))).toEqual([]);
 
   await small.until(() => cluster.voters.isCertain);

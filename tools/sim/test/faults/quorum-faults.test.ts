@@ -13,7 +13,7 @@ async function injected(name: string): Promise<{ small: SmallCluster; nemesis: N
   return { small, nemesis };
 }
 
-test("leaders fall one after the other, until the end of all faults", async () => {
+test("successive Raft leaders crash until the faults end", async () => {
   const { small, nemesis } = await injected("Raft leader crashes");
   const { cluster } = small;
   const starts = () =>
@@ -28,7 +28,7 @@ test("leaders fall one after the other, until the end of all faults", async () =
   expect(cluster.active).toBeDefined();
 });
 
-test("a controller that is cut off stops leading, and hears the others again", async () => {
+test("an isolated controller resigns, and later follows the new leader", async () => {
   const { small } = await injected("controller cut off");
   const { cluster } = small;
   const { active: old } = cluster;

@@ -36,8 +36,7 @@ describe("the planted bugs", () => {
   );
 
   test("only name existing faults in their focus", () => {
-    for (const { name, focus } of mutants) {
-      if (focus !== undefined) expect(() => drawFocusedScenario(1, focus), name).not.toThrow();
-    }
+    const focuses = mutants.flatMap(({ focus }) => focus ?? []);
+    for (const focus of focuses) expect(() => drawFocusedScenario(1, focus)).not.toThrow();
   });
 });

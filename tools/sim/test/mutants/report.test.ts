@@ -40,6 +40,6 @@ test("the JSON report has the same results", () => {
       { name: "y", caughtBy: null, error },
     ],
     survived: 1,
-    baselineFailures: [{ seed: 4 }],
+    baselineFailures: [{ seed: 4, scenario: { seed: 4 } }],
   });
 });

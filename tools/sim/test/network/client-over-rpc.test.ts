@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { ConnectionError, TimeoutError } from "@sordini/client";
 import { type ClientWorld, inWorld } from "./client-world.ts";
 
-/** Sends values one after the other; their offsets. */
+/** Sends the values one at a time and returns their offsets. */
 async function send({ time, client }: ClientWorld, values: readonly string[]): Promise<number[]> {
   const producer = client.producer();
   const offsets: number[] = [];
@@ -12,7 +12,7 @@ async function send({ time, client }: ClientWorld, values: readonly string[]): P
   return offsets;
 }
 
-/** Reads the topic from its beginning; the function gives the next `count` values. */
+/** Subscribes from the earliest offset. The returned function reads the next `count` values. */
 function reader({ time, client }: ClientWorld): (count: number) => Promise<string[]> {
   const records = client.consumer({ from: "earliest" }).subscribe(["t"]);
   return async (count) => {
@@ -29,7 +29,7 @@ function numbers(count: number, from = 0): string[] {
   return Array.from({ length: count }, (_, i) => String(from + i));
 }
 
-test("finds the leader, stores in order, reads it back; twice the same", async () => {
+test("the client finds the leader, produces in order and consumes, deterministically", async () => {
   const run = () =>
     inWorld(async (w) => {
       expect(await send(w, numbers(20))).toEqual(numbers(20).map(Number));
@@ -41,7 +41,7 @@ test("finds the leader, stores in order, reads it back; twice the same", async (
   expect(await run()).toEqual(first);
 });
 
-test("follows a leader that moved, from what the old one says", () =>
+test("the producer follows the leader hint in an error response", () =>
   inWorld(async (w) => {
     const { time, client, brokers } = w;
     const producer = client.producer();
@@ -49,13 +49,14 @@ test("follows a leader that moved, from what the old one says", () =>
     brokers.moveLeader(2);
     const beforeMs = time.monotonicMs();
     await time.wait(producer.send("t", { value: "b" }));
-    expect(time.monotonicMs() - beforeMs).toBeLessThan(10); // no pause and no question in between
+    // There was no backoff or metadata request.
+    expect(time.monotonicMs() - beforeMs).toBeLessThan(10);
     expect(brokers.log.values()).toEqual(["a", "b"]);
-    // What was learned of the leader has left the partition's other facts as they were.
+    // The leader hint has not affected the rest of the partition's metadata.
     expect(await reader(w)(2)).toEqual(["a", "b"]);
   }));
 
-test("a broker with old metadata does not lead back to the old leader", () =>
+test("stale metadata does not send the client back to the old leader", () =>
   inWorld(async (w) => {
     const { brokers } = w;
     brokers.moveLeader(2);
@@ -65,7 +66,7 @@ test("a broker with old metadata does not lead back to the old leader", () =>
     expect(await reader(w)(2)).toEqual(["a", "b"]);
   }));
 
-test("a connection that breaks before the answer: sent again, stored perhaps twice", () =>
+test("a batch is retried if the connection breaks before the response", () =>
   inWorld(async (w) => {
     const { brokers, network } = w;
     let breaks = 1;
@@ -77,7 +78,7 @@ test("a connection that breaks before the answer: sent again, stored perhaps twi
     expect(brokers.log.values()).toEqual(["a", "a", "b"]);
   }));
 
-test("a connection that never came about: nothing was sent, stored once", () =>
+test("a batch is stored once if the first connection was never established", () =>
   inWorld(async (w) => {
     const { time, brokers } = w;
     brokers.kill(1);
@@ -86,7 +87,7 @@ test("a connection that never came about: nothing was sent, stored once", () =>
     expect(brokers.log.values()).toEqual(["a", "b"]);
   }));
 
-test("a leader that fell silent is left when metadata names another one", () =>
+test("the producer leaves an unresponsive leader when the metadata names a new one", () =>
   inWorld(async (w) => {
     const { time, client, brokers, network } = w;
     const producer = client.producer();
@@ -96,12 +97,12 @@ test("a leader that fell silent is left when metadata names another one", () =>
     await time.advance(500);
     brokers.moveLeader(2);
     await time.wait(sent, 5_000);
-    network.unblock(1); // what was held arrives at a broker that leads no longer
+    network.unblock(1); // The held request reaches a broker that no longer leads.
     await time.advance(100);
     expect(brokers.log.values()).toEqual(["a", "b"]);
   }));
 
-test("a batch that nobody acknowledges fails at its deadline", () =>
+test("an unacknowledged batch fails at its delivery timeout", () =>
   inWorld(async (w) => {
     const { time, client, brokers } = w;
     const producer = client.producer({ deliveryTimeoutMs: 3_000 });
@@ -109,11 +110,11 @@ test("a batch that nobody acknowledges fails at its deadline", () =>
     const startMs = time.monotonicMs();
     const sent = producer.send("t", { value: "a" });
     await expect(time.wait(sent)).rejects.toThrow(TimeoutError);
-    // A leader that says nothing is left a second after a request's time is over.
+    // The producer gives up on a silent leader one second after the request has timed out.
     expect(time.monotonicMs() - startMs).toBeLessThan(4_500);
   }));
 
-test("a question passes over a broker that does not answer; a change does not", () =>
+test("an admin read fails over from an unresponsive broker, but a write does not", () =>
   inWorld(async (w) => {
     const { time, client, network } = w;
     network.blocked.add(1);
@@ -125,7 +126,7 @@ test("a question passes over a broker that does not answer; a change does not", 
     await expect(time.wait(create)).rejects.toThrow(TimeoutError);
   }));
 
-test("no broker anywhere: ConnectionError after the connect timeout", () =>
+test("a request fails with ConnectionError if no broker is reachable", () =>
   inWorld(async (w) => {
     const { time, client, brokers } = w;
     for (const id of [1, 2, 3]) brokers.kill(id);
@@ -135,7 +136,7 @@ test("no broker anywhere: ConnectionError after the connect timeout", () =>
     expect(time.monotonicMs() - startMs).toBeGreaterThanOrEqual(3_000);
   }));
 
-test("a consumer goes on at the new leader, where it was", () =>
+test("a consumer resumes at its position on the new leader", () =>
   inWorld(async (w) => {
     const { brokers } = w;
     await send(w, numbers(5));

@@ -13,7 +13,7 @@ export interface ClientWorld {
   readonly client: ClusterClient;
 }
 
-/** Three brokers and one client of the production code; real time throws while `scenario` runs. */
+/** Runs a real client against three scripted brokers in virtual time, and returns the trace. */
 export async function inWorld(scenario: (world: ClientWorld) => Promise<void>): Promise<string[]> {
   const time = new VirtualTime();
   const network = new TestNetwork(time);

@@ -14,15 +14,15 @@ import {
 } from "@sordini/records";
 import * as fc from "fast-check";
 
-/** When the simulated machines' clocks begin: records are of then, or their topic refuses them. */
-export const wildMs = 1_700_000_000_000;
+/** The start of the simulated wall clocks. Topics reject timestamps that are far from it. */
+export const baseTimeMs = 1_700_000_000_000;
 
 type Flips = readonly { readonly at: number; readonly bits: number }[];
 
 const flip = fc.record({ at: fc.nat(), bits: fc.integer({ min: 1, max: 255 }) });
 const flips = fc.oneof(fc.constant([]), fc.constant([]), fc.array(flip, { maxLength: 3 }));
 
-/** The same bytes but for some. */
+/** Returns a copy of the bytes with the given bits flipped. */
 export function flipped(bytes: Uint8Array, wrong: Flips): Uint8Array {
   const copy = Uint8Array.from(bytes);
   if (copy.length === 0) return copy;
@@ -38,34 +38,33 @@ const record = fc.record({
   headers: fc.array(fc.record({ key: fc.string({ maxLength: 3 }), value }), { maxLength: 2 }),
 });
 
-/** What a header may say of its records, whatever they are. */
+/** Header values that are drawn independently of the actual records. */
 const count = fc.constantFrom(0, 1, 4, 2 ** 31 - 1);
 const claims = fc.record({
   recordCount: count,
   lastOffsetDelta: count,
-  maxTimestamp: fc.constantFrom(-1, 0, wildMs + 4, Number.MAX_SAFE_INTEGER),
+  maxTimestamp: fc.constantFrom(-1, 0, baseTimeMs + 4, Number.MAX_SAFE_INTEGER),
 });
 
 /**
- * A batch of which the CRC is in order, packed with any codec, and whose records
- * need not be: damaged before they were packed, or after it, or not what the header says. Versions
- * that did not look into batches took it.
+ * A batch with any codec and a valid CRC. Its records may have been corrupted before or after
+ * compression, or may not match the header.
  */
-export const wildRecords = fc
+export const fuzzedRecords = fc
   .record({
     records: fc.array(record, { minLength: 1, maxLength: 5 }),
     codec: fc.nat(compressionCodecs.length - 1),
-    beforePacking: flips,
-    afterPacking: flips,
+    beforeCompression: flips,
+    afterCompression: flips,
     claimed: fc.oneof(fc.constant(null), claims),
   })
-  .map(({ records, codec, beforePacking, afterPacking, claimed }) => {
+  .map(({ records, codec, beforeCompression, afterCompression, claimed }) => {
     const builder = new BatchBuilder({ bytesMax: 1 << 20 });
-    for (const { timestamp, ...each } of records) builder.append(each, wildMs + timestamp);
-    const sound = builder.build({ crc32c });
-    const plain = flipped(sound.subarray(batchOverheadBytes), beforePacking);
-    const packed = nodeCompression.compress(compressionCodecs[codec] ?? "none", plain);
-    const header = Uint8Array.from(sound.subarray(0, batchOverheadBytes));
+    for (const { timestamp, ...each } of records) builder.append(each, baseTimeMs + timestamp);
+    const valid = builder.build({ crc32c });
+    const plain = flipped(valid.subarray(batchOverheadBytes), beforeCompression);
+    const compressed = nodeCompression.compress(compressionCodecs[codec] ?? "none", plain);
+    const header = Uint8Array.from(valid.subarray(0, batchOverheadBytes));
     header[attributesAtByte + 1] = codec;
     if (claimed !== null) {
       const view = viewOf(header);
@@ -73,17 +72,17 @@ export const wildRecords = fc
       view.setInt32(lastOffsetDeltaAtByte, claimed.lastOffsetDelta);
       view.setBigInt64(maxTimestampAtByte, BigInt(claimed.maxTimestamp));
     }
-    return sealed(Buffer.concat([header, flipped(packed, afterPacking)]));
+    return sealed(Buffer.concat([header, flipped(compressed, afterCompression)]));
   });
 
-/** The same; its header may be wrong as well, from the attributes on. */
-export const invalidBatch = fc.tuple(wildRecords, flips).map(([batch, wrong]) => {
+/** Like `fuzzedRecords`, but the header fields from the attributes on may also be corrupt. */
+export const fuzzedBatch = fc.tuple(fuzzedRecords, flips).map(([batch, wrong]) => {
   const fields = batch.subarray(attributesAtByte, batchOverheadBytes);
   fields.set(flipped(fields, wrong));
   return sealed(batch);
 });
 
-/** With its length and its CRC, as if all had been meant so. */
+/** Returns a copy of the batch with a correct length and CRC. */
 function sealed(batch: Uint8Array): Uint8Array {
   const bytes = Uint8Array.from(batch);
   const view = viewOf(bytes);

@@ -28,16 +28,16 @@ import { afterEach, beforeAll, describe, expect, test } from "vitest";
 import { listenerName } from "../../src/cluster/sim-node.ts";
 import { permanentTopic } from "../../src/workload/topics.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
-import { wildMs, wildRecords } from "./fuzzed-batches.ts";
+import { baseTimeMs, fuzzedRecords } from "./fuzzed-batches.ts";
 
 interface LeaderReplica {
   append(bytes: Uint8Array, batches: readonly LocatedBatch[]): void;
 }
 type Partition = Broker["replicas"] extends Iterable<infer Each> ? Each : never;
 
-// Each call that a node answers, with the production code behind it, and whatever anybody may send:
-// bytes that are no message, and messages whose values are none. The answer may be a refusal; an
-// error that nobody threw on purpose would end the process (`sendable`), for all of its clients.
+// Fuzzes every unary RPC of the production code with random bytes and with messages that have
+// invalid values. A handler may reject a request, but an unexpected error would end the process for
+// all clients (see `sendable`).
 
 let small: SmallCluster;
 beforeAll(async () => {
@@ -48,19 +48,19 @@ afterEach(async () => {
   await createTopic(`after-${Math.ceil(small.world.nowMs)}`);
 });
 
-/** The cluster goes on. One try may meet a controller that is just handing over. */
+/** Checks that the cluster still works. It retries because the controller may be changing. */
 async function createTopic(name: string): Promise<void> {
   const sizes = { partitions: 1, replicationFactor: 3, assignments: [], configs: [] };
   const topics = [{ name, ...sizes }];
-  const isThere = () => topicByName(small.cluster.image, name) !== undefined;
-  for (let tries = 0; tries < 20 && !isThere(); tries++) {
+  const exists = () => topicByName(small.cluster.image, name) !== undefined;
+  for (let tries = 0; tries < 20 && !exists(); tries++) {
     small.cluster.node(3).process?.run(() => {
       const command = { kind: "createTopics", topics, validateOnly: false } as const;
       void small.cluster.brokerAt(3)?.api.createTopics(command, call);
     });
     await small.pass(1_000);
   }
-  expect(isThere()).toBe(true);
+  expect(exists()).toBe(true);
 }
 
 const caller = {
@@ -75,20 +75,20 @@ const origin = { getPeer: () => caller.address, metadata: { get: () => [] } };
 const silent = () => undefined;
 const log = { debug: silent, info: silent, warn: silent, error: silent };
 
-/** grpc-js sends the text percent-encoded, which throws at half a character. */
-interface Refusal extends Error {
+/** grpc-js percent-encodes `details`, which throws on a lone surrogate. */
+interface StatusError extends Error {
   readonly details: string;
 }
 
-interface Place<Service extends Record<string, Method>> {
+interface Target<Service extends Record<string, Method>> {
   readonly node: number;
   readonly service: Service;
   readonly handlers: Handlers<Service>;
 }
 
-/** Asks and waits for the answer. Rejects with what would have ended the node. */
-async function ask<Service extends Record<string, Method>>(
-  { node, service, handlers }: Place<Service>,
+/** Sends a request and waits for its outcome. Rejects on an error that would end the node. */
+async function invoke<Service extends Record<string, Method>>(
+  { node, service, handlers }: Target<Service>,
   name: keyof Service & string,
   bytes: Uint8Array,
 ): Promise<void> {
@@ -97,7 +97,7 @@ async function ask<Service extends Record<string, Method>>(
   try {
     request = method.requestDeserialize(Buffer.from(bytes)) as never;
   } catch {
-    return; // grpc-js ends such a call; the handler never sees it
+    return; // grpc-js fails such a call before it reaches the handler.
   }
   const guarded = new DataPath(log, () => small.world.nowMs).guard(service, handlers);
   const handler = guarded[name] as UnaryHandler<Method>;
@@ -106,8 +106,8 @@ async function ask<Service extends Record<string, Method>>(
     void Promise.resolve()
       .then(() => handler(request, origin))
       .then(
-        (answer) => method.responseDeserialize(bytesOf(method.responseSerialize(answer))),
-        (error: unknown) => encodeURI((sendable(error) as Refusal).details),
+        (response) => method.responseDeserialize(bytesOf(method.responseSerialize(response))),
+        (error: unknown) => encodeURI((sendable(error) as StatusError).details),
       )
       .then(
         () => (outcome = {}),
@@ -122,7 +122,7 @@ const int32 = fc.oneof(
   fc.integer({ min: -2, max: 6 }),
   fc.constantFrom(101, 102, 103, 2 ** 31 - 1, -(2 ** 31)),
 );
-/** 0 is the default, as for everybody who says nothing. */
+/** 0 selects the default timeout. */
 const timeoutMs = fc.constantFrom(0, 0, 0, 1, 2 ** 31, 2 ** 32 - 1);
 const int64 = fc.oneof(
   fc.integer({ min: -4, max: 6 }),
@@ -133,11 +133,11 @@ const text = fc.oneof(
   fc.constantFrom(...oddWords, "\ud800", "a\udfff", "\0", "x".repeat(300), "é".repeat(99_999)),
   fc.string({ unit: "binary", maxLength: 9 }),
 );
-const truly = <T>(real: () => T, forged: fc.Arbitrary<T>): fc.Arbitrary<T> =>
+const realOrForged = <T>(real: () => T, forged: fc.Arbitrary<T>): fc.Arbitrary<T> =>
   fc.oneof(forged, fc.constant(null).map(real), fc.constant(null).map(real));
 const name = fc.oneof(text, fc.constantFrom(permanentTopic, permanentTopic, "passing", "passing"));
 const idOf = (topic: string) => topicByName(small.cluster.image, topic)?.topicId ?? "";
-const topicId = truly(() => idOf(permanentTopic), text);
+const topicId = realOrForged(() => idOf(permanentTopic), text);
 const few = <T>(item: fc.Arbitrary<T>) => fc.array(item, { maxLength: 3 });
 const count = fc.oneof(int32, fc.constantFrom(-1, 1, 2));
 const assignment = fc.record({ partition: int32, replicas: few(int32) });
@@ -150,13 +150,13 @@ const resourceType = fc.oneof(fc.constantFrom("topic", "topic", "broker", "clust
 const resource = fc.record({ type: resourceType, name });
 
 const directory = () => small.cluster.controllerAt(101)?.self.directoryId ?? "";
-const voter = fc.record({ nodeId: int32, directoryId: truly(directory, text) });
+const voter = fc.record({ nodeId: int32, directoryId: realOrForged(directory, text) });
 const voterChange = fc.record({ voter: fc.option(voter), timeoutMs });
 
 const nothing = fc.constant({});
 const byte = fc.integer({ min: 1, max: 255 });
 
-/** What anybody may ask a broker for, and brokers a controller. */
+/** The admin requests that clients send to a broker, and that brokers forward to a controller. */
 const adminCalls = {
   createTopics: fc.record({
     ...common,
@@ -201,12 +201,12 @@ const adminCalls = {
   removeQuorumVoter: voterChange,
   deleteTopics: fc.record({
     names: few(name.filter((each) => each !== permanentTopic)),
-    topicIds: few(truly(() => idOf("passing"), text)),
+    topicIds: few(realOrForged(() => idOf("passing"), text)),
     timeoutMs,
   }),
 };
 
-/** What only the cluster's nodes know of a broker: without it nothing else is looked at. */
+/** A broker's identity. The controller only examines a request further if it is genuine. */
 const sender = fc.oneof(
   fc.record({ brokerId: int32, brokerEpoch: int64, incarnationId: text }),
   fc.constantFrom(1, 2, 3).map((brokerId) => {
@@ -215,8 +215,8 @@ const sender = fc.oneof(
   }),
 );
 const leaderEpoch = fc.oneof(fc.constant(-1), int32);
-const place = { topicId, partition: fc.oneof(fc.constant(0), int32), leaderEpoch };
-const groupOffset = fc.record({ topic: name, partition: place.partition, offset: int64 });
+const partitionFields = { topicId, partition: fc.oneof(fc.constant(0), int32), leaderEpoch };
+const groupOffset = fc.record({ topic: name, partition: partitionFields.partition, offset: int64 });
 /** Each field of a forwarded command has a plausible value, or sometimes any JSON value. */
 const commandOf = (kind: string, fields: Record<string, fc.Arbitrary<unknown>>) => {
   const fuzzed = Object.entries(fields).map(([field, plausible]) => [
@@ -245,38 +245,38 @@ const forwardedCommand = fc.oneof(
 );
 const state = () => topicByName(small.cluster.image, permanentTopic)?.partitions.get(0);
 const isrChange = fc.record({
-  ...place,
-  leaderEpoch: truly(() => state()?.leaderEpoch ?? 0, int32),
-  partitionEpoch: truly(() => state()?.partitionEpoch ?? 0, int32),
+  ...partitionFields,
+  leaderEpoch: realOrForged(() => state()?.leaderEpoch ?? 0, int32),
+  partitionEpoch: realOrForged(() => state()?.partitionEpoch ?? 0, int32),
   isr: few(fc.record({ brokerId: int32, brokerEpoch: fc.oneof(fc.constant(-1), int64) })),
 });
 
-/** Garbage, and messages as the service's own client writes them: to every method, of each some. */
-async function throwAt<Service extends Record<string, Method>>(
-  place: () => Place<Service>,
+/** Sends random bytes and encoded messages to every unary method of the service. */
+async function fuzz<Service extends Record<string, Method>>(
+  target: () => Target<Service>,
   calls: Readonly<Record<string, fc.Arbitrary<unknown>>>,
 ): Promise<void> {
-  const { service } = place();
+  const { service } = target();
   const unary = Object.keys(service).filter((each) => service[each]?.responseStream === false);
   expect(Object.keys(calls).toSorted()).toEqual(unary.toSorted());
   for (const [called, message] of Object.entries(calls)) {
     const { requestSerialize } = service[called] as Method;
     const garbage = fc.uint8Array({ maxLength: 90 });
     const sent = fc.record({ message, flip: fc.option(fc.record({ at: fc.nat(), bits: byte })) });
-    const law = fc.asyncProperty(fc.oneof(garbage, sent, sent, sent, sent), (each) => {
-      if (each instanceof Uint8Array) return ask(place(), called, each);
+    const property = fc.asyncProperty(fc.oneof(garbage, sent, sent, sent, sent), (each) => {
+      if (each instanceof Uint8Array) return invoke(target(), called, each);
       const bytes = Uint8Array.from(requestSerialize(each.message as never));
       const at = (each.flip?.at ?? 0) % bytes.length;
       if (each.flip !== null) bytes[at] = (bytes[at] ?? 0) ^ each.flip.bits;
-      return ask(place(), called, bytes);
+      return invoke(target(), called, bytes);
     });
-    await fc.assert(law, { numRuns: 60 });
+    await fc.assert(property, { numRuns: 60 });
   }
 }
 
-describe("whatever is asked of a node, it answers", () => {
-  test("administrators, of a broker", async () => {
-    await throwAt(
+describe("a node responds to any request", () => {
+  test("from an admin client to a broker", async () => {
+    await fuzz(
       () => {
         const handlers = brokerAdminHandlers(small.cluster.brokerAt(1)?.api as never, listenerName);
         return { node: 1, service: adminService, handlers };
@@ -285,7 +285,7 @@ describe("whatever is asked of a node, it answers", () => {
         ...adminCalls,
         describeCluster: nothing,
         describeLogDirs: nothing,
-        listGroups: fc.record({ partitions: few(place.partition) }),
+        listGroups: fc.record({ partitions: few(partitionFields.partition) }),
         describeGroup: fc.record({ groupId: name }),
         deleteGroup: fc.record({ groupId: name }),
         alterGroupOffsets: fc.record({ groupId: name, offsets: few(groupOffset) }),
@@ -295,16 +295,16 @@ describe("whatever is asked of a node, it answers", () => {
     );
   });
 
-  test("consumers, where logs hold what earlier versions took", async () => {
-    const asked = fc.record({
+  test("for an offset by timestamp in a log with malformed batches", async () => {
+    const lookup = fc.record({
       partition: fc.constant(0),
       leaderEpoch: fc.constant(-1),
       timestampMs: fc.oneof(
         fc.integer({ min: -4, max: 0 }),
-        fc.nat(12).map((ms) => wildMs + ms),
+        fc.nat(12).map((ms) => baseTimeMs + ms),
       ),
     });
-    const law = fc.asyncProperty(wildRecords, few(asked), async (batch, partitions) => {
+    const property = fc.asyncProperty(fuzzedRecords, few(lookup), async (batch, partitions) => {
       await small.until(() => replicaOn(state()?.leader)?.replica.role === "leader");
       const node = state()?.leader ?? -1;
       small.cluster.node(node).process?.run(() => append(replicaOn(node), batch));
@@ -312,29 +312,29 @@ describe("whatever is asked of a node, it answers", () => {
       const topicId = idOf(permanentTopic);
       const request = { partitions: partitions.map((each) => ({ ...each, topicId })) };
       const { requestSerialize } = clientService.listOffsets;
-      await ask(clientsOf(node), "listOffsets", requestSerialize(request));
+      await invoke(clientsOf(node), "listOffsets", requestSerialize(request));
     });
-    await fc.assert(law, { numRuns: 60 });
+    await fc.assert(property, { numRuns: 60 });
   });
 
-  test("producers and consumers, of a broker", async () => {
-    await throwAt(() => clientsOf(state()?.leader ?? 1), {
+  test("from a producer or consumer to a broker", async () => {
+    await fuzz(() => clientsOf(state()?.leader ?? 1), {
       getMetadata: fc.record({ topics: few(name), allTopics: fc.boolean() }),
       listOffsets: fc.record({
-        partitions: few(fc.record({ ...place, timestampMs: int64 })),
+        partitions: few(fc.record({ ...partitionFields, timestampMs: int64 })),
       }),
       initProducer: fc.record({
         known: fc.option(fc.record({ producerId: int64, producerEpoch: int32 })),
       }),
       deleteRecords: fc.record({
-        partitions: few(fc.record({ ...place, beforeOffset: int64 })),
+        partitions: few(fc.record({ ...partitionFields, beforeOffset: int64 })),
         timeoutMs,
       }),
     });
   });
 
-  test("DescribeQuorum on a controller", async () => {
-    await throwAt(
+  test("for DescribeQuorum on a controller", async () => {
+    await fuzz(
       () => {
         const node = active();
         const handlers = quorumHandlers(small.cluster.controllerAt(node) as never);
@@ -344,8 +344,8 @@ describe("whatever is asked of a node, it answers", () => {
     );
   });
 
-  test("brokers, of a controller", async () => {
-    await throwAt(
+  test("from a broker to a controller", async () => {
+    await fuzz(
       () => {
         const node = active();
         const controller = small.cluster.controllerAt(node) as never;
@@ -362,7 +362,7 @@ describe("whatever is asked of a node, it answers", () => {
           .map((each) => ({ ...each.sender, changes: each.changes })),
         allocateProducerIds: sender,
         forward: fc.record({
-          clusterId: truly(() => small.cluster.clusterId, text),
+          clusterId: realOrForged(() => small.cluster.clusterId, text),
           caller: fc.option(fc.record({ principal: text, clientId: text, address: text })),
           command: forwardedCommand.map((command) => Buffer.from(JSON.stringify(command))),
           timeoutMs,
@@ -371,19 +371,19 @@ describe("whatever is asked of a node, it answers", () => {
     );
   });
 
-  test("anybody, of any node", async () => {
+  test("for its identity or health", async () => {
     const identity = { nodeId: 1, role: "broker", clusterId: null } as const;
-    await throwAt(() => ({ node: 1, service: nodeService, handlers: nodeHandlers(identity) }), {
+    await fuzz(() => ({ node: 1, service: nodeService, handlers: nodeHandlers(identity) }), {
       identify: nothing,
     });
     const handlers = new Health().handlers();
-    await throwAt(() => ({ node: 1, service: healthService, handlers }), {
+    await fuzz(() => ({ node: 1, service: healthService, handlers }), {
       check: fc.record({ service: text }),
     });
   });
 });
 
-function clientsOf(node: number): Place<typeof clientService> {
+function clientsOf(node: number): Target<typeof clientService> {
   const process = small.cluster.node(node).process as never;
   const handlers = clientHandlers(
     small.cluster.brokerAt(node)?.api as never,
@@ -393,17 +393,18 @@ function clientsOf(node: number): Place<typeof clientService> {
   return { node, service: clientService, handlers };
 }
 
-/** Of the lasting topic's first partition. */
+/** Returns the node's replica of the permanent topic's first partition. */
 function replicaOn(node = -1): Partition | undefined {
-  const isIt = ({ ref }: Partition) => ref.topicId === idOf(permanentTopic) && ref.partition === 0;
-  return [...(small.cluster.brokerAt(node)?.replicas ?? [])].find(isIt);
+  const isPartition = ({ ref }: Partition) =>
+    ref.topicId === idOf(permanentTopic) && ref.partition === 0;
+  return [...(small.cluster.brokerAt(node)?.replicas ?? [])].find(isPartition);
 }
 
-/** Past the checks of today, which would refuse most of it. */
+/** Appends directly to the log, bypassing the validation that would reject most batches. */
 function append(partition: Partition | undefined, batch: Uint8Array): void {
   if (partition?.replica.role !== "leader") return;
-  const { role: led } = partition as unknown as { readonly role: LeaderReplica };
-  led.append(batch, [{ position: 0, header: readBatchHeader(batch, 0) }]);
+  const { role: leader } = partition as unknown as { readonly role: LeaderReplica };
+  leader.append(batch, [{ position: 0, header: readBatchHeader(batch, 0) }]);
 }
 
 function active(): number {

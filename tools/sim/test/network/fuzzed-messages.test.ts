@@ -24,11 +24,10 @@ import { afterEach, beforeAll, describe, expect, test } from "vitest";
 import { listenerName } from "../../src/cluster/sim-node.ts";
 import { permanentTopic } from "../../src/workload/topics.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
-import { invalidBatch, wildRecords } from "./fuzzed-batches.ts";
+import { fuzzedBatch, fuzzedRecords } from "./fuzzed-batches.ts";
 
-// Each stream that a node serves, with the production code behind it, and whatever a peer may send:
-// bytes that are no message, and messages whose values are none. The stream may end; the node must
-// not, and the cluster goes on.
+// Fuzzes every streaming RPC of the production code with random bytes and with messages that have
+// invalid values. The stream may be closed, but the node and the cluster must keep running.
 
 let small: SmallCluster;
 beforeAll(async () => {
@@ -39,12 +38,12 @@ afterEach(async () => {
 });
 
 const lines: string[] = [];
-const tell = (fact: string) => void lines.push(fact);
-const log = { debug: tell, info: tell, warn: tell, error: tell };
+const record = (fact: string) => void lines.push(fact);
+const log = { debug: record, info: record, warn: record, error: record };
 
 type Listener = (argument?: unknown) => void;
 
-/** A stream of which only the handler knows; what it writes goes nowhere. */
+/** A fake server stream that discards what the handler writes. */
 class Wire {
   readonly #method: Method;
   readonly #listeners = new Map<string, Listener[]>();
@@ -65,7 +64,7 @@ class Wire {
         this.fire(event, error);
         return true;
       },
-      getPeer: () => "nobody",
+      getPeer: () => "fuzzer",
       metadata: { get: () => [] },
     };
     this.stream = stream as unknown as ServerStream<Method>;
@@ -75,7 +74,7 @@ class Wire {
     for (const listener of this.#listeners.get(event) ?? []) listener(argument);
   }
 
-  /** grpc-js ends a call of which a message cannot be read; the handler never sees it. */
+  /** grpc-js fails a call with an undecodable message before it reaches the handler. */
   receive(bytes: Uint8Array): void {
     let message: unknown;
     try {
@@ -88,11 +87,15 @@ class Wire {
 }
 
 async function serve<Service extends Record<string, Method>>(
-  place: { readonly node: number; readonly service: Service; readonly handlers: Handlers<Service> },
+  target: {
+    readonly node: number;
+    readonly service: Service;
+    readonly handlers: Handlers<Service>;
+  },
   name: keyof Service & string,
   messages: readonly Uint8Array[],
 ): Promise<void> {
-  const { node, service, handlers } = place;
+  const { node, service, handlers } = target;
   const wire = new Wire(service[name] as Method);
   const guarded = new DataPath(log, () => small.world.nowMs).guard(service, handlers);
   small.cluster.node(node).process?.run(() => {
@@ -103,7 +106,7 @@ async function serve<Service extends Record<string, Method>>(
   small.cluster.node(node).process?.run(() => wire.fire("cancelled"));
 }
 
-/** Of the process that runs there at that moment. */
+/** Returns timers that belong to whichever process runs on the node when they are set. */
 const timersOf = (node: number): Pick<Timers, "after"> => ({
   after: (delayMs, callback) =>
     small.cluster.node(node).process?.after(delayMs, callback) ?? { cancel: () => undefined },
@@ -117,15 +120,19 @@ const small32 = fc.oneof(fc.integer({ min: -2, max: 6 }), fc.constantFrom(2 ** 3
 const bytes = fc.uint8Array({ maxLength: 90 });
 const uuid = fc.constantFrom("AAAAAAAAAAAAAAAAAAAAAA", "", "no uuid", "x".repeat(300));
 const topic = () => topicByName(small.cluster.image, permanentTopic)?.topicId ?? "";
-const truly = <T>(real: () => T, forged: fc.Arbitrary<T>): fc.Arbitrary<T> =>
+const realOrForged = <T>(real: () => T, forged: fc.Arbitrary<T>): fc.Arbitrary<T> =>
   fc.oneof(forged, fc.constant(null).map(real), fc.constant(null).map(real));
-const topicId = truly(topic, uuid);
-const clusterId = truly(() => small.cluster.clusterId, uuid);
-const place = { topicId, partition: fc.constantFrom(0, 0, 0, -1, 7), leaderEpoch: small32 };
+const topicId = realOrForged(topic, uuid);
+const clusterId = realOrForged(() => small.cluster.clusterId, uuid);
+const partitionFields = {
+  topicId,
+  partition: fc.constantFrom(0, 0, 0, -1, 7),
+  leaderEpoch: small32,
+};
 
 const runs = { numRuns: 60 };
 
-/** Garbage, and messages as the service's own client writes them. */
+/** Generates sequences of random bytes and encoded messages. */
 function streams(method: Method, message: fc.Arbitrary<unknown>): fc.Arbitrary<Uint8Array[]> {
   const written = message.map((each) => {
     const frame = method.requestSerialize(each as never);
@@ -136,7 +143,7 @@ function streams(method: Method, message: fc.Arbitrary<unknown>): fc.Arbitrary<U
   return fc.array(fc.oneof(bytes, written, written, written), { maxLength: 6 });
 }
 
-describe("whatever arrives on a stream ends no node", () => {
+describe("no stream input crashes a node", () => {
   test("between controllers", async () => {
     const hello = fc.record({
       clusterId,
@@ -155,16 +162,16 @@ describe("whatever arrives on a stream ends no node", () => {
         small.cluster.controllerAt(101)?.peerLost(nodeId, directoryId),
       timers: timersOf(101),
     });
-    const place = { node: 101, service: raftService, handlers };
+    const target = { node: 101, service: raftService, handlers };
     await fc.assert(
-      fc.asyncProperty(sent, (messages) => serve(place, "deliver", messages)),
+      fc.asyncProperty(sent, (messages) => serve(target, "deliver", messages)),
       runs,
     );
     const first = { clusterId: small.cluster.clusterId, fromNodeId: 102, toNodeId: 101 };
-    const sound = { ...first, fromDirectoryId: "A".repeat(22) };
+    const validHello = { ...first, fromDirectoryId: "A".repeat(22) };
     const { requestSerialize } = raftService.deliver;
-    const nonsense = requestSerialize({ hello: sound, message: Uint8Array.of(9) });
-    await serve(place, "deliver", [Uint8Array.from(nonsense)]);
+    const malformed = requestSerialize({ hello: validHello, message: Uint8Array.of(9) });
+    await serve(target, "deliver", [Uint8Array.from(malformed)]);
     expect(lines).toContain("closed a stream on which something came that makes no sense");
   });
 
@@ -196,9 +203,9 @@ describe("whatever arrives on a stream ends no node", () => {
       log,
       timers: timersOf(node),
     });
-    const place = { node, service: controllerService, handlers };
+    const target = { node, service: controllerService, handlers };
     await fc.assert(
-      fc.asyncProperty(sent, (messages) => serve(place, "session", messages)),
+      fc.asyncProperty(sent, (messages) => serve(target, "session", messages)),
       runs,
     );
   });
@@ -212,11 +219,11 @@ describe("whatever arrives on a stream ends no node", () => {
       clusterId,
       followerId: fc.constantFrom(2, 2, 3, -5),
       leaderId: fc.constantFrom(1, 1, 9),
-      brokerEpoch: truly(epoch, number),
-      directoryIds: truly(registered, fc.array(uuid, { maxLength: 2 })),
+      brokerEpoch: realOrForged(epoch, number),
+      directoryIds: realOrForged(registered, fc.array(uuid, { maxLength: 2 })),
     });
     const position = fc.record({
-      ...place,
+      ...partitionFields,
       attachId: fc.nat(2),
       logEndOffset: number,
       durableEndOffset: number,
@@ -238,13 +245,13 @@ describe("whatever arrives on a stream ends no node", () => {
   });
 
   test("from producers", async () => {
-    const anywhere = fc.record({ ...place, runs: fc.array(bytes, { maxLength: 1 }) });
-    // What is right so far is looked into.
-    const there = { topicId: fc.constant(null).map(topic), partition: fc.constant(0) };
-    const batches = fc.array(fc.oneof(wildRecords, invalidBatch), { minLength: 1, maxLength: 3 });
+    const anywhere = fc.record({ ...partitionFields, runs: fc.array(bytes, { maxLength: 1 }) });
+    // A valid topic and partition let the request reach the validation of its batches.
+    const validPartition = { topicId: fc.constant(null).map(topic), partition: fc.constant(0) };
+    const batches = fc.array(fc.oneof(fuzzedRecords, fuzzedBatch), { minLength: 1, maxLength: 3 });
     const runs = batches.map((each) => [Uint8Array.from(Buffer.concat(each))]);
-    const here = fc.record({ ...there, leaderEpoch: fc.constant(-1), runs });
-    const partition = fc.oneof(anywhere, here, here);
+    const existing = fc.record({ ...validPartition, leaderEpoch: fc.constant(-1), runs });
+    const partition = fc.oneof(anywhere, existing, existing);
     const message = fc.record({
       requestId: fc.nat(9),
       acks: fc.oneof(fc.constantFrom(-1, 0, 1), small32),
@@ -259,7 +266,7 @@ describe("whatever arrives on a stream ends no node", () => {
   });
 
   test("from consumers", async () => {
-    const assign = fc.record({ ...place, assignmentId: fc.nat(3), offset: number });
+    const assign = fc.record({ ...partitionFields, assignmentId: fc.nat(3), offset: number });
     const message = fc.record({
       assign: fc.array(assign, { maxLength: 3 }),
       unassign: fc.array(fc.record({ topicId, partition: small32 }), { maxLength: 2 }),
@@ -276,16 +283,18 @@ describe("whatever arrives on a stream ends no node", () => {
   });
 });
 
-test("whatever members of groups say, one thing after the other, ends no node", async () => {
+test("no sequence of group session messages crashes a node", async () => {
   const caller = {
-    address: "nobody",
+    address: "fuzzer",
     listener: listenerName,
     clientId: "",
     principal: anonymousPrincipal,
   };
-  const asked = small.cluster.brokerAt(1)?.groups.coordinatorOf("g", { caller, timeoutMs: 2_000 });
+  const coordinator = small.cluster
+    .brokerAt(1)
+    ?.groups.coordinatorOf("g", { caller, timeoutMs: 2_000 });
   await small.pass(2_000);
-  const node = small.cluster.node((await asked) as number);
+  const node = small.cluster.node((await coordinator) as number);
   const { session } = groupHandlers(node.broker?.api as never, listenerName);
   const text = fc.constantFrom("", "", "", "a", "(", permanentTopic, "\ud800", "x".repeat(40_000));
   const memberEpoch = fc.oneof(fc.constantFrom(-1, 0), small32);
@@ -296,7 +305,7 @@ test("whatever members of groups say, one thing after the other, ends no node", 
     topics: fc.array(text, { maxLength: 2 }),
     owned: fc.array(fc.record({ topicId, partitions: fc.array(small32) }), { maxLength: 1 }),
   });
-  const offsets = fc.array(fc.record({ ...place, offset: number, metadata: text }), {
+  const offsets = fc.array(fc.record({ ...partitionFields, offset: number, metadata: text }), {
     maxLength: 2,
   });
   const message = fc.oneof(

@@ -35,83 +35,83 @@ function world(handlers: Partial<Handlers<typeof clientService>>): World {
   return { time, network, connection: transport.connect({ host: "broker", port: 1 }) };
 }
 
-/** A stream that notes what it hears; the server's end comes with its first message. */
+/** Opens a consume stream that records its events. */
 function consume({ connection }: World) {
-  const heard: string[] = [];
+  const received: string[] = [];
   const errors: CallError[] = [];
   const stream = connection.openStream(clientService.consume, {
-    onMessage: ({ partitions }) => heard.push(`message ${partitions[0]?.partition}`),
-    onDrain: () => heard.push("drain"),
+    onMessage: ({ partitions }) => received.push(`message ${partitions[0]?.partition}`),
+    onDrain: () => received.push("drain"),
     onClosed: (error) => errors.push(error),
   });
-  return { stream, heard, errors };
+  return { stream, received, errors };
 }
 
 function consumed(partition: number) {
-  const place = { topicId: "T", partition, assignmentId: 1, errorCode: 0, errorMessage: "" };
+  const identity = { topicId: "T", partition, assignmentId: 1, errorCode: 0, errorMessage: "" };
   const offsets = { highWatermark: 0, logStartOffset: 0, currentLeader: null };
-  return { partitions: [{ ...place, ...offsets, runs: [] }] };
+  return { partitions: [{ ...identity, ...offsets, runs: [] }] };
 }
 
-describe("a question", () => {
-  const asked = { time: 5_000 };
+describe("a unary call", () => {
+  const timeout = { time: 5_000 };
 
-  function ask({ time, connection }: World): Promise<string> {
+  function call({ time, connection }: World): Promise<string> {
     const { getMetadata } = clientService;
-    const answer = connection.unary(getMetadata, { topics: ["t"] }, { timeoutMs: asked.time });
+    const response = connection.unary(getMetadata, { topics: ["t"] }, { timeoutMs: timeout.time });
     return time.wait(
-      answer.then(
+      response.then(
         ({ clusterId }) => clusterId,
         (error: CallError) => error.kind,
       ),
     );
   }
 
-  test("and its answer cross as bytes: every field is there, nothing is shared", async () => {
+  test("serializes its request and response, and reuses the connection", async () => {
     const w = world({ getMetadata: (request) => ({ clusterId: `${request.topics[0]}!` }) });
-    expect(await ask(w)).toBe("t!");
-    expect(await ask(w)).toBe("t!");
+    expect(await call(w)).toBe("t!");
+    expect(await call(w)).toBe("t!");
     expect(w.network.connectionsTo(1)).toBe(1);
   });
 
-  test("that nobody hears is told apart from one that may have been heard", async () => {
+  test("distinguishes a broken connection from one that was never established", async () => {
     const w = world({ getMetadata: () => new Promise(() => {}) });
     w.time.after(100, () => w.network.break(1));
-    expect(await ask(w)).toBe("broken");
+    expect(await call(w)).toBe("broken");
     w.network.servers.clear();
-    expect(await ask(w)).toBe("unreachable");
+    expect(await call(w)).toBe("unreachable");
   });
 
-  test("without an answer ends at its deadline", async () => {
+  test("times out without a response", async () => {
     const w = world({ getMetadata: () => new Promise(() => {}) });
     const startMs = w.time.monotonicMs();
-    expect(await ask(w)).toBe("timedOut");
-    expect(w.time.monotonicMs() - startMs).toBe(asked.time);
+    expect(await call(w)).toBe("timedOut");
+    expect(w.time.monotonicMs() - startMs).toBe(timeout.time);
   });
 
-  test("to a handler that throws, or to none", async () => {
+  test("fails if the handler throws or the method is unknown", async () => {
     const refusing = world({
       getMetadata: () => {
         throw toStatusError("UNAVAILABLE", "not now");
       },
     });
-    expect(await ask(refusing)).toBe("broken");
+    expect(await call(refusing)).toBe("broken");
     const empty = world({});
     empty.network.servers.set(1, new InMemoryServer());
-    expect(await ask(empty)).toBe("unknownMethod");
+    expect(await call(empty)).toBe("unknownMethod");
   });
 
-  test("is asked over a new connection after a loss", async () => {
+  test("reconnects after the connection was lost", async () => {
     const w = world({ getMetadata: () => ({ clusterId: "c" }) });
-    expect(await ask(w)).toBe("c");
+    expect(await call(w)).toBe("c");
     w.network.break(1);
     await w.time.advance(10);
-    expect(await ask(w)).toBe("c");
+    expect(await call(w)).toBe("c");
   });
 });
 
 describe("a stream", () => {
-  test("goes both ways in order, and ends for both when one gives it up", async () => {
+  test("is ordered in both directions, and the server notices a cancellation", async () => {
     const events: string[] = [];
     const w = world({
       consume: (stream) => {
@@ -122,16 +122,16 @@ describe("a stream", () => {
         stream.on("cancelled", () => events.push("cancelled"));
       },
     });
-    const { stream, heard, errors } = consume(w);
+    const { stream, received, errors } = consume(w);
     for (const creditBytes of [1, 2, 3]) stream.write({ creditBytes });
-    await w.time.until(() => heard.length === 3);
-    expect(heard).toEqual(["message 1", "message 2", "message 3"]);
+    await w.time.until(() => received.length === 3);
+    expect(received).toEqual(["message 1", "message 2", "message 3"]);
     stream.cancel();
     await w.time.until(() => events.includes("cancelled"));
     expect(errors).toEqual([]);
   });
 
-  test("that breaks tells both ends, and loses what was under way", async () => {
+  test("notifies both ends and loses the messages in flight when it breaks", async () => {
     const events: string[] = [];
     const w = world({
       consume: (stream) => {
@@ -149,7 +149,7 @@ describe("a stream", () => {
     expect(events).toEqual(["data", "cancelled"]);
   });
 
-  test("ends with what the handler says, after the handler's own listeners", async () => {
+  test("ends with the handler's error, after the server's listeners have run", async () => {
     const events: string[] = [];
     const w = world({
       consume: (stream) => {
@@ -165,7 +165,7 @@ describe("a stream", () => {
     expect(events).toEqual(["against the rules"]);
   });
 
-  test("that is full says so on either side, and when it is not any more", async () => {
+  test("signals backpressure and drain on both sides", async () => {
     const streams: ConsumeStream[] = [];
     const events: string[] = [];
     const w = world({
@@ -175,20 +175,20 @@ describe("a stream", () => {
         streams.push(stream);
       },
     });
-    const { stream, heard } = consume(w);
+    const { stream, received } = consume(w);
     w.network.blocked.add(1);
     const written = Array.from({ length: 20 }, () => stream.write({ creditBytes: 1 }));
     expect(written.indexOf(false)).toBeGreaterThan(5);
     expect(written.at(-1)).toBe(false);
     w.network.unblock(1);
-    await w.time.until(() => heard[0] === "drain");
-    const answers = Array.from({ length: 20 }, (_, i) => streams[0]?.write(consumed(i)));
-    expect(answers.at(-1)).toBe(false);
+    await w.time.until(() => received[0] === "drain");
+    const results = Array.from({ length: 20 }, (_, i) => streams[0]?.write(consumed(i)));
+    expect(results.at(-1)).toBe(false);
     await w.time.until(() => events.includes("drain"));
-    await w.time.until(() => heard.at(-1) === "message 19");
+    await w.time.until(() => received.at(-1) === "message 19");
   });
 
-  test("of a connection that is closed ends at both sides", async () => {
+  test("ends on both sides when its connection is closed", async () => {
     const events: string[] = [];
     const w = world({
       consume: (stream) => {

@@ -4,16 +4,16 @@ import { Network } from "../../src/network/network.ts";
 import { SimProcess } from "../../src/world/sim-process.ts";
 import { World } from "../../src/world/world.ts";
 
-/** Two processes, of which the second listens at its broker's door. */
+/** Two processes, of which the second has a broker listener. */
 class Pair {
   readonly world: World;
   readonly network: Network;
   readonly client: SimProcess;
   readonly server: SimProcess;
-  readonly heard: Record<Side, string[]> = { client: [], server: [] };
-  /** Who heard of the end, in which words. */
+  readonly received: Record<Side, string[]> = { client: [], server: [] };
+  /** The sides that were notified of a broken connection, each with the reason. */
   readonly broken: string[] = [];
-  /** The process behind the door of 2. */
+  /** The process that listens on node 2. */
   listener: SimProcess | undefined;
 
   constructor(seed: number) {
@@ -38,10 +38,10 @@ class Pair {
     });
   }
 
-  /** Sends words, each a message. */
+  /** Sends each word as a message. */
   send(connection: ReturnType<Pair["connect"]>, to: Side, words: string): void {
     for (const word of words.split(" ")) {
-      connection.deliver(to, () => this.heard[to].push(word));
+      connection.deliver(to, () => this.received[to].push(word));
     }
   }
 
@@ -62,7 +62,7 @@ class Pair {
 const seeds = Array.from({ length: 20 }, (_, seed) => seed);
 
 describe("a connection", () => {
-  test("keeps each way in order, whatever the latencies", async () => {
+  test("keeps each direction in order, whatever the latencies", async () => {
     for (const seed of seeds) {
       const pair = new Pair(seed);
       pair.network.config = { ...pair.network.config, latencyMs: { min: 0, max: 50 } };
@@ -72,13 +72,13 @@ describe("a connection", () => {
       await pair.forMs(5);
       pair.send(connection, "server", "d e");
       await pair.forMs(500);
-      expect(pair.heard).toEqual({ server: ["a", "b", "c", "d", "e"], client: ["x", "y"] });
+      expect(pair.received).toEqual({ server: ["a", "b", "c", "d", "e"], client: ["x", "y"] });
       expect(connection.inFlight("server")).toBe(0);
       expect(pair.broken).toEqual([]);
     }
   });
 
-  test("that is delayed keeps its order, and one that came later may overtake it", async () => {
+  test("keeps its order when delayed, but another connection may overtake it", async () => {
     const orders = new Set<string>();
     for (const seed of seeds) {
       const pair = new Pair(seed);
@@ -89,43 +89,43 @@ describe("a connection", () => {
       pair.send(connections[1], "server", "c");
       pair.send(connections[0], "client", "x");
       await pair.forMs(1);
-      expect(pair.heard.client).toEqual(["x"]);
+      expect(pair.received.client).toEqual(["x"]);
       await pair.forMs(200);
-      orders.add(pair.heard.server.join(""));
+      orders.add(pair.received.server.join(""));
       pair.network.clearDelay(1, 2);
       pair.send(connections[0], "server", "d");
       await pair.forMs(1);
-      expect(pair.heard.server.at(-1)).toBe("d");
+      expect(pair.received.server.at(-1)).toBe("d");
     }
     expect([...orders].toSorted()).toEqual(["abc", "acb", "cab"]);
   });
 
-  test("whose answers are delayed takes questions in time", async () => {
+  test("delivers requests on time when only responses are delayed", async () => {
     const pair = new Pair(1);
     const connection = pair.connect();
     await pair.forMs(10);
     pair.network.delay(1, 2, { maxMs: 100, isResponsesOnly: true });
     pair.network.delay(2, 1, { maxMs: 100, isResponsesOnly: true });
-    pair.send(connection, "server", "question");
-    pair.send(connection, "client", "answer");
+    pair.send(connection, "server", "request");
+    pair.send(connection, "client", "response");
     await pair.forMs(1);
-    expect(pair.heard).toEqual({ server: ["question"], client: [] });
+    expect(pair.received).toEqual({ server: ["request"], client: [] });
     await pair.forMs(200);
-    expect(pair.heard.client).toEqual(["answer"]);
+    expect(pair.received.client).toEqual(["response"]);
   });
 
-  test("is refused where nothing listens: what was sent was not received", async () => {
+  test("is refused and delivers nothing if no process listens", async () => {
     const pair = new Pair(1);
     pair.listener = undefined;
     const connection = pair.connect();
     pair.send(connection, "server", "a");
     await pair.forMs(100);
-    expect(pair.heard.server).toEqual([]);
+    expect(pair.received.server).toEqual([]);
     expect(pair.broken).toEqual(["client: connection refused, never open"]);
     expect(connection.isGone).toBe(true);
   });
 
-  test("that is closed ends behind all that was sent, for the other side only", async () => {
+  test("notifies only the other side of a close, after all earlier messages", async () => {
     for (const by of ["client", "server"] as const) {
       const pair = new Pair(1);
       const connection = pair.connect();
@@ -134,12 +134,12 @@ describe("a connection", () => {
       pair.send(connection, other, "a b");
       connection.close(by);
       await pair.forMs(100);
-      expect(pair.heard[other]).toEqual(["a", "b"]);
+      expect(pair.received[other]).toEqual(["a", "b"]);
       expect(pair.broken).toEqual([`${other}: closed by the other side`]);
     }
   });
 
-  test("that is reset loses what is in flight and tells both sides once", async () => {
+  test("loses the messages in flight and notifies both sides once when it is reset", async () => {
     const pair = new Pair(1);
     const connection = pair.connect();
     await pair.forMs(10);
@@ -150,7 +150,7 @@ describe("a connection", () => {
     connection.break("again");
     pair.send(connection, "server", "b");
     await pair.forMs(5_000);
-    expect(pair.heard).toEqual({ client: [], server: [] });
+    expect(pair.received).toEqual({ client: [], server: [] });
     expect(pair.broken.toSorted()).toEqual(["client: reset by peer", "server: reset by peer"]);
   });
 
@@ -165,12 +165,12 @@ describe("a connection", () => {
     pair.send(connection, "client", "e");
     await pair.forMs(100);
     expect(drainedAt).toEqual([1]);
-    expect(pair.heard.client).toEqual(["a", "b", "c", "d", "e"]);
+    expect(pair.received.client).toEqual(["a", "b", "c", "d", "e"]);
   });
 });
 
 describe("a blocked direction", () => {
-  test("holds what is sent, then lets it through in order; the other way is free", async () => {
+  test("holds messages and later delivers them in order, without affecting the other", async () => {
     const pair = new Pair(1);
     const connection = pair.connect();
     await pair.forMs(10);
@@ -180,15 +180,15 @@ describe("a blocked direction", () => {
     await pair.forMs(100);
     pair.send(connection, "server", "c");
     await pair.forMs(100);
-    expect(pair.heard).toEqual({ client: ["x"], server: [] });
+    expect(pair.received).toEqual({ client: ["x"], server: [] });
     pair.network.unblock(1, 2);
     await pair.forMs(100);
-    expect(pair.heard.server).toEqual(["a", "b", "c"]);
+    expect(pair.received.server).toEqual(["a", "b", "c"]);
     await pair.forMs(10_000);
     expect(pair.broken).toEqual([]);
   });
 
-  test("makes no message faster that was sent shortly before it is free again", async () => {
+  test("still applies the latency to a message that was sent just before the unblock", async () => {
     const pair = new Pair(1);
     pair.network.config = { ...pair.network.config, spikeProbability: 0 };
     const connection = pair.connect();
@@ -200,12 +200,12 @@ describe("a blocked direction", () => {
     pair.send(connection, "server", "fresh");
     pair.network.unblockAll();
     await pair.forMs(40);
-    expect(pair.heard.server).toEqual(["held"]);
+    expect(pair.received.server).toEqual(["held"]);
     await pair.forMs(40);
-    expect(pair.heard.server).toEqual(["held", "fresh"]);
+    expect(pair.received.server).toEqual(["held", "fresh"]);
   });
 
-  test("that is not freed in time aborts the connection", async () => {
+  test("aborts the connection if it is not unblocked in time", async () => {
     const pair = new Pair(1);
     const connection = pair.connect();
     await pair.forMs(10);
@@ -216,13 +216,13 @@ describe("a blocked direction", () => {
     await pair.forMs(4_000);
     pair.network.unblockAll();
     await pair.forMs(4_000);
-    expect(pair.heard.client).toEqual([]);
+    expect(pair.received.client).toEqual([]);
     expect(pair.broken.toSorted()).toEqual(["client: timed out", "server: timed out"]);
   });
 });
 
 describe("a process that ends", () => {
-  test("killed: the other side hears of it at once, perhaps after some last words", async () => {
+  test("is noticed immediately after a kill, and may lose its last messages", async () => {
     const lastWords = new Set<string>();
     for (const seed of seeds) {
       const pair = new Pair(seed);
@@ -233,14 +233,14 @@ describe("a process that ends", () => {
       pair.server.kill();
       pair.network.ended(pair.server, "reset");
       await pair.forMs(100);
-      expect(pair.heard.server).toEqual([]);
+      expect(pair.received.server).toEqual([]);
       expect(pair.broken).toEqual(["client: reset by peer"]);
-      lastWords.add(pair.heard.client.join(" "));
+      lastWords.add(pair.received.client.join(" "));
     }
     expect([...lastWords].toSorted()).toEqual(["", "last words"]);
   });
 
-  test("without power: the other side hears of it late", async () => {
+  test("is only noticed after a timeout if the machine lost power", async () => {
     const pair = new Pair(1);
     pair.connect();
     await pair.forMs(30);
@@ -252,7 +252,7 @@ describe("a process that ends", () => {
     expect(pair.broken).toEqual(["server: reset by peer"]);
   });
 
-  test("leaves nothing to its successor of what was sent to it", async () => {
+  test("does not pass its pending messages on to its successor", async () => {
     const pair = new Pair(1);
     const connection = pair.connect();
     await pair.forMs(30);
@@ -261,10 +261,10 @@ describe("a process that ends", () => {
     pair.listener = pair.process(2);
     pair.network.ended(pair.server, "reset");
     await pair.forMs(100);
-    expect(pair.heard.server).toEqual([]);
+    expect(pair.received.server).toEqual([]);
     expect(pair.broken).toEqual(["client: reset by peer"]);
     pair.send(pair.connect(), "server", "second");
     await pair.forMs(100);
-    expect(pair.heard.server).toEqual(["second"]);
+    expect(pair.received.server).toEqual(["second"]);
   });
 });

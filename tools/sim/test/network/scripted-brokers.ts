@@ -27,7 +27,7 @@ import type { TestNetwork } from "./test-network.ts";
 const listener = "SIM";
 const topicId = "T".repeat(22);
 
-/** A partition's log, the same on whichever broker leads it. */
+/** A partition's log, which all brokers share. */
 class ScriptedLog {
   leaderId = 1;
   leaderEpoch = 0;
@@ -37,7 +37,7 @@ class ScriptedLog {
   append(bytes: Uint8Array): number {
     const first = this.logEnd;
     for (const { position, header } of iterateBatches(bytes)) {
-      // In place, as the core does: a client that shared this memory would send it so again.
+      // This stamps in position, as the broker does, to expose a client that shares the memory.
       const batch = bytes.subarray(position, position + header.sizeBytes);
       stampBatch(batch, 0, { baseOffset: this.logEnd, leaderEpoch: this.leaderEpoch });
       this.logEnd += header.lastOffsetDelta + 1;
@@ -57,18 +57,18 @@ class ScriptedLog {
   }
 }
 
-/** Brokers 1, 2, ... behind the real service handlers; each listens at the port of its id. */
+/** Fake brokers behind the real service handlers. Each listens on the port of its id. */
 export class ScriptedBrokers {
   readonly network: TestNetwork;
   readonly brokerIds: readonly number[];
   readonly logs: readonly ScriptedLog[];
-  /** Called before a broker answers a produce request; false: it never does. */
+  /** Called before a broker responds to a produce request. Return false to drop the response. */
   onProduced: (brokerId: number) => boolean = () => true;
-  /** What a broker says leads, where that is old news. */
+  /** The outdated leader that a broker reports in its metadata, by broker id. */
   readonly stale = new Map<number, { readonly leaderId: number; readonly leaderEpoch: number }>();
   readonly fetches: { readonly brokerId: number; readonly offset: number }[] = [];
   #producers = 0;
-  /** Waiting fetches, to be tried again when anything changes. */
+  /** The waiting fetches, which are retried after every change. */
   readonly #parked = new Set<() => void>();
 
   constructor(network: TestNetwork, brokerIds: readonly number[], partitions = 1) {
@@ -90,7 +90,7 @@ export class ScriptedBrokers {
     this.network.servers.set(brokerId, server);
   }
 
-  /** SIGKILL: its connections break, and new ones are refused. */
+  /** Kills a broker. Its connections break, and new ones are refused. */
   kill(brokerId: number): void {
     this.network.servers.delete(brokerId);
     this.network.break(brokerId);
@@ -114,7 +114,7 @@ export class ScriptedBrokers {
       this.#produce(brokerId, request, done);
     const list = async (partitions: readonly ListOffsetsPartition[]) =>
       partitions.map(({ partition, timestampMs }) => {
-        const log = this.#led(brokerId, { partition });
+        const log = this.#leaderLog(brokerId, { partition });
         if ("error" in log) return log;
         const offset = timestampMs === -2 ? 0 : log.logEnd;
         return { offset, timestampMs: -1, leaderEpoch: log.leaderEpoch };
@@ -134,12 +134,15 @@ export class ScriptedBrokers {
     return createBrokerApi(core as never, {});
   }
 
-  #led(brokerId: number, { partition }: { partition: number }): ScriptedLog | PartitionFailure {
+  #leaderLog(
+    brokerId: number,
+    { partition }: { partition: number },
+  ): ScriptedLog | PartitionFailure {
     const log = this.logs[partition] as ScriptedLog;
     const { leaderId, leaderEpoch } = log;
     if (leaderId === brokerId) return log;
-    const said = failure("NOT_LEADER_OR_FOLLOWER", `broker ${brokerId} leads no longer`);
-    return { ...said, currentLeader: { leaderId, leaderEpoch } };
+    const notLeader = failure("NOT_LEADER_OR_FOLLOWER", `broker ${brokerId} is not the leader`);
+    return { ...notLeader, currentLeader: { leaderId, leaderEpoch } };
   }
 
   #produce(brokerId: number, { partitions }: ProduceRequest, done: ProduceDone): void {
@@ -150,27 +153,27 @@ export class ScriptedBrokers {
   }
 
   #append(brokerId: number, requested: ProducePartition): ProduceSuccess | PartitionFailure {
-    const log = this.#led(brokerId, requested);
+    const log = this.#leaderLog(brokerId, requested);
     if ("error" in log) return log;
     return { baseOffset: log.append(requested.batches), logStart: 0, appendTimeMs: -1 };
   }
 
   #openCursor<P extends FetchPartition>(brokerId: number): FetchCursor<P> {
-    const places = new Map<number, { readonly requested: P; offset: number }>();
+    const positions = new Map<number, { readonly requested: P; offset: number }>();
     let end = (): void => {};
-    const look = (): CursorResult<P>[] =>
-      [...places.values()].flatMap((place) => {
-        const { requested, offset } = place;
+    const readAll = (): CursorResult<P>[] =>
+      [...positions.values()].flatMap((position) => {
+        const { requested, offset } = position;
         const result = this.#read(brokerId, { ...requested, offset });
-        if ("error" in result) places.delete(requested.partition);
+        if ("error" in result) positions.delete(requested.partition);
         else if (result.sizeBytes === 0) return [];
-        else place.offset = result.nextOffset;
+        else position.offset = result.nextOffset;
         return [{ requested, result }];
       });
     const next = ({ maxWaitMs }: FetchRound, done: (results: CursorResult<P>[]) => void): void => {
-      for (const { offset } of places.values()) this.fetches.push({ brokerId, offset });
+      for (const { offset } of positions.values()) this.fetches.push({ brokerId, offset });
       const attempt = (isLast: boolean): void => {
-        const results = look();
+        const results = readAll();
         if (results.length === 0 && !isLast) return;
         end();
         done(results);
@@ -188,15 +191,15 @@ export class ScriptedBrokers {
     };
     return {
       get size() {
-        return places.size;
+        return positions.size;
       },
       hasCapacity: true,
       assign: (requested) => {
-        places.set(requested.partition, { requested, offset: requested.offset });
+        positions.set(requested.partition, { requested, offset: requested.offset });
         this.network.time.soon(() => this.#changed());
       },
-      assigned: () => Array.from(places.values(), ({ requested }) => requested),
-      forget: ({ partition }) => void places.delete(partition),
+      assigned: () => Array.from(positions.values(), ({ requested }) => requested),
+      forget: ({ partition }) => void positions.delete(partition),
       standing: (requested) => this.#read(brokerId, requested),
       next,
       sent: () => {},
@@ -205,15 +208,15 @@ export class ScriptedBrokers {
   }
 
   #read(brokerId: number, requested: FetchPartition): FetchResponse[number] {
-    const log = this.#led(brokerId, requested);
+    const log = this.#leaderLog(brokerId, requested);
     if ("error" in log) return log;
     const batch = log.batches.find(({ nextOffset }) => nextOffset > requested.offset);
-    const place = { highWatermark: log.logEnd, lastStable: log.logEnd, logStart: 0 };
+    const position = { highWatermark: log.logEnd, lastStable: log.logEnd, logStart: 0 };
     if (batch === undefined) {
-      return { ...place, runs: [], sizeBytes: 0, nextOffset: requested.offset };
+      return { ...position, runs: [], sizeBytes: 0, nextOffset: requested.offset };
     }
     const { bytes, nextOffset } = batch;
-    return { ...place, runs: [bytes], sizeBytes: bytes.length, nextOffset };
+    return { ...position, runs: [bytes], sizeBytes: bytes.length, nextOffset };
   }
 
   #metadata(brokerId: number): MetadataView {

@@ -5,14 +5,14 @@ import type { VirtualTime } from "./virtual-time.ts";
 
 type OnBroken = Parameters<Link["connect"]>[0]["onBroken"];
 
-/** A network with one latency, on which a test breaks and blocks what it likes. By port. */
+/** A network with a fixed latency, whose connections a test can break and block by port. */
 export class TestNetwork {
   readonly time: VirtualTime;
   latencyMs: Millis = 1;
   readonly servers = new Map<number, InMemoryServer>();
-  /** Messages to these ports and from them are held. */
+  /** Messages to and from these ports are held. */
   readonly blocked = new Set<number>();
-  /** What happened, for comparing runs. */
+  /** The delivered messages, for comparing runs. */
   readonly trace: string[] = [];
   readonly #connections = new Set<TestConnection>();
 
@@ -30,19 +30,19 @@ export class TestNetwork {
     };
   }
 
-  /** Connections to that port that are open, or about to be. */
+  /** Returns the number of open or opening connections to the port. */
   connectionsTo(port: number): number {
     return [...this.#connections].filter((each) => each.port === port && !each.isGone).length;
   }
 
-  /** Breaks them; what is under way is lost. */
+  /** Breaks all connections to the port, and drops their messages in flight. */
   break(port: number): void {
     for (const each of this.#connections) if (each.port === port) each.break("reset by peer");
   }
 
   unblock(port: number): void {
     this.blocked.delete(port);
-    for (const each of this.#connections) if (each.port === port) each.flow();
+    for (const each of this.#connections) if (each.port === port) each.resume();
   }
 }
 
@@ -97,8 +97,8 @@ class TestConnection implements LinkConnection {
     }
   }
 
-  /** Lets through what was held. */
-  flow(): void {
+  /** Delivers the held messages. */
+  resume(): void {
     for (const side of ["client", "server"] as const) {
       for (let left = this.#queues[side].length; left > 0; left--) this.#arrive(side);
     }
@@ -108,7 +108,7 @@ class TestConnection implements LinkConnection {
     const { blocked, trace, time } = this.#network;
     if (this.isGone || blocked.has(this.port)) return;
     const callback = this.#queues[to].shift();
-    if (callback === undefined) return; // it came through with what was held before
+    if (callback === undefined) return; // `resume` has already delivered the message.
     trace.push(`${time.monotonicMs()} ${to} ${this.port}`);
     callback();
     const drained = this.#drained[to];

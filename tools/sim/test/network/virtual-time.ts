@@ -2,7 +2,7 @@ import type { Clock, Millis, Timer, Timers } from "@sordini/base";
 import { SimProcess } from "../../src/world/sim-process.ts";
 import { World } from "../../src/world/world.ts";
 
-/** The time of a simulated world with one process in it: it stands still until a test moves it. */
+/** The clock and timers of one simulated process. Time only advances when a test asks for it. */
 export class VirtualTime implements Clock, Timers {
   readonly #world = new World({ seed: 1 });
   readonly #process = new SimProcess({
@@ -28,7 +28,7 @@ export class VirtualTime implements Clock, Timers {
     this.#process.soon(callback);
   }
 
-  /** The outcome of `promise`, however long that takes; fails after `msMax` virtual ms. */
+  /** Advances time until the promise settles. Fails after `msMax` of virtual time. */
   async wait<T>(promise: Promise<T>, msMax: Millis = 60_000): Promise<T> {
     let isSettled = false;
     const settled = (): void => void (isSettled = true);
@@ -37,15 +37,15 @@ export class VirtualTime implements Clock, Timers {
     return promise;
   }
 
-  /** Moves the clock until the condition holds; fails when it does not within `msMax`. */
+  /** Advances time until the condition holds. Fails after `msMax` of virtual time. */
   async until(condition: () => boolean, msMax: Millis = 60_000): Promise<void> {
-    // What the test itself has begun goes on as far as it can before any time passes.
+    // This lets the test's pending microtasks run before any time passes.
     this.#world.after(0, "a test waits", () => undefined);
     if (await this.#world.run(this.#world.nowMs + msMax, condition)) return;
-    throw new Error(`not so within ${msMax} virtual ms: ${condition.toString()}`);
+    throw new Error(`the condition did not hold within ${msMax} ms: ${condition.toString()}`);
   }
 
-  /** Moves the clock by `ms`. */
+  /** Advances time by `ms`. */
   async advance(ms: Millis): Promise<void> {
     await this.#world.run(this.#world.nowMs + ms);
   }

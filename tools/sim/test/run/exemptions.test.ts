@@ -15,19 +15,19 @@ function partition(cluster: SimCluster, name: string): PartitionState | undefine
   return topicByName(cluster.image, name)?.partitions.get(0);
 }
 
-test("what was created on a broker that is being retired is lost, and nothing else", async () => {
+test("only a partition that was created solely on a retired broker counts as lost", async () => {
   const shape = { controllers: 1, replicationFactor: 2, minInsync: 2 };
   const small = await SmallCluster.started(shape);
   const { cluster } = small;
   const nemesis = new Nemesis(cluster, new Topics(cluster));
   const exemptions = new Exemptions(cluster, nemesis);
   await small.until(() => cluster.brokerIds.every((id) => exemptions.isUnfenced(id)));
-  const [node] = nemesis.retireSome(new Chance(1)); // the broker that the topic does not need
+  const [node] = nemesis.retireSome(new Chance(1)); // This is the broker without a replica.
   const retired = node?.nodeId ?? 0;
   const [other] = small.isr() as [NodeId];
   expect(small.isr()).not.toContain(retired);
 
-  // The controllers do not know yet that it is gone.
+  // The controllers do not know yet that the broker is gone.
   const replicasOf = { gone: [retired], halved: [retired, other], whole: [other] };
   const topics = Object.entries(replicasOf).map(([name, replicas]) => ({
     name,
@@ -49,7 +49,7 @@ test("what was created on a broker that is being retired is lost, and nothing el
   expect(names.filter((name) => exemptions.isUnavailable(state(name)))).toEqual(["gone", "halved"]);
 });
 
-test("a replica waits for its disk while that has to sync what the replica was sent", async () => {
+test("a replica waits for its disk only while it has unsynced records", async () => {
   const small = await SmallCluster.started({ replicaLagMs: 500 });
   const { cluster, world } = small;
   const topics = new Topics(cluster);
@@ -70,7 +70,7 @@ test("a replica waits for its disk while that has to sync what the replica was s
     recordsPerBatchMax: 1,
   });
   producer.start();
-  await small.until(() => !small.isr().includes(slow)); // the others get on without it
+  await small.until(() => !small.isr().includes(slow)); // The others continue without it.
   producer.stop();
   expect(waiting()).toEqual([slow]);
 

@@ -5,14 +5,14 @@ import { parseRegressions } from "./regressions.ts";
 
 const root = join(import.meta.dirname, "../../../..");
 const file = join(import.meta.dirname, "../../regressions.json");
-const sound = { seed: 1, invariant: "I8", found: "It was wrong.", test: "it is right" };
+const valid = { seed: 1, invariant: "I8", found: "It was wrong.", test: "it is right" };
 
 function parse(...entries: readonly object[]) {
   return parseRegressions(JSON.stringify(entries));
 }
 
 describe("regressions.json", () => {
-  test("is sound, and each seed names a scenario test or golden script that is there", () => {
+  test("is valid, and each entry names an existing test or golden script", () => {
     const tests = globSync("{packages,tools}/*/test/**/*.test.ts", { cwd: root });
     const sources = tests.map((path) => readFileSync(join(root, path), "utf8"));
     const named = parseRegressions(readFileSync(file, "utf8")).map((regression) => regression.test);
@@ -25,16 +25,16 @@ describe("regressions.json", () => {
     expect(absent).toEqual([]);
   });
 
-  test("says where it is wrong and what would be right", () => {
-    expect(parse(sound)).toEqual([sound]);
-    expect(() => parse({ ...sound, seed: "1" })).toThrow(
+  test("errors name the invalid field and the expected value", () => {
+    expect(parse(valid)).toEqual([valid]);
+    expect(() => parse({ ...valid, seed: "1" })).toThrow(
       'regressions.json[0].seed: expected a whole number, not "1"',
     );
-    expect(() => parse({ ...sound, invariant: "i8" })).toThrow(/invariant: expected I8, L3, /);
-    expect(() => parse({ ...sound, found: "bad" })).toThrow(/found: expected a sentence/);
-    expect(() => parse({ ...sound, test: "" })).toThrow(/test: expected the name of a scenario/);
-    expect(() => parse({ ...sound, note: "" })).toThrow(/note: expected one of seed, invariant, /);
-    expect(() => parse(sound, sound)).toThrow("regressions.json[1].seed: 1 is in the list already");
+    expect(() => parse({ ...valid, invariant: "i8" })).toThrow(/invariant: expected I8, L3, /);
+    expect(() => parse({ ...valid, found: "bad" })).toThrow(/found: expected a sentence/);
+    expect(() => parse({ ...valid, test: "" })).toThrow(/test: expected the name of a scenario/);
+    expect(() => parse({ ...valid, note: "" })).toThrow(/note: expected one of seed, invariant, /);
+    expect(() => parse(valid, valid)).toThrow("regressions.json[1].seed: 1 is in the list already");
     expect(() => parseRegressions("{}")).toThrow("regressions.json: expected a list");
   });
 });

@@ -3,9 +3,9 @@ export interface Regression {
   readonly seed: number;
   /** I1 to I50, L1 to L10, the name of a checker, "crash" or "hang". */
   readonly invariant: string;
-  /** What was wrong, in a sentence. */
+  /** A sentence that describes the bug. */
   readonly found: string;
-  /** The name of the scenario test that explains it. */
+  /** The title of the test, or the name of the golden script, that reproduces the bug. */
   readonly test: string;
 }
 
@@ -21,7 +21,7 @@ const fields: Readonly<Record<keyof Regression, (value: unknown) => string | nul
     typeof value === "string" && value !== "" ? null : "expected the name of a scenario test",
 };
 
-/** Reads regressions.json. Throws an error that says where it is wrong and what would be right. */
+/** Parses regressions.json. Throws an error that names the invalid field. */
 export function parseRegressions(text: string): readonly Regression[] {
   const list: unknown = JSON.parse(text);
   if (!Array.isArray(list)) throw new Error("regressions.json: expected a list");

@@ -7,20 +7,20 @@ import { drawScenario } from "../../src/run/scenario.ts";
 const seeds = Array.from({ length: 200 }, (_, seed) => seed);
 
 describe("a scenario", () => {
-  test("is what the seed stands for", () => {
+  test("is determined by its seed", () => {
     for (const seed of seeds) expect(drawScenario(seed)).toEqual(drawScenario(seed));
     const all = new Set(seeds.map((seed) => JSON.stringify(drawScenario(seed))));
     expect(all.size).toBe(seeds.length);
   });
 
-  test("is all that there is to know: as JSON it is the same", () => {
+  test("survives a round trip through JSON", () => {
     for (const seed of seeds) {
       const scenario = drawScenario(seed);
       expect(JSON.parse(JSON.stringify(scenario))).toEqual(scenario);
     }
   });
 
-  test("has actions in order of time, within the time of faults, of all kinds there are", () => {
+  test("has ordered actions within the fault phase, and all faults occur across seeds", () => {
     const drawn = new Set<string>();
     for (const { actions, faultsMs } of seeds.map(drawScenario)) {
       const times = actions.map(({ atMs }) => atMs);
@@ -31,7 +31,7 @@ describe("a scenario", () => {
     expect([...drawn].toSorted()).toEqual(faults.map(({ name }) => name).toSorted());
   });
 
-  test("gives each action dice of its own: one less leaves the others as they were", () => {
+  test("gives each action its own seed, so that removing one does not affect the others", () => {
     const draws = ({ seed }: Action) => {
       const chance = new Chance(seed);
       return [chance.between(0, 1_000), chance.isHit(0.5), chance.within(0, 1)];

@@ -6,7 +6,7 @@ import { shrink, type ShrinkOptions } from "../../src/run/shrink.ts";
 
 const plenty = { runsMax: 10_000, eventsMax: Infinity };
 
-/** A scenario whose actions are told apart by their dice, 0 to count - 1. */
+/** Returns a scenario whose actions have the seeds 0 to count - 1. */
 function scenarioWith(count: number): Scenario {
   const actions = Array.from({ length: count }, (_, i): Action => {
     return { atMs: 10 * i, fault: "kill", seed: i };
@@ -14,26 +14,26 @@ function scenarioWith(count: number): Scenario {
   return { ...drawScenario(1), faultsMs: 10_000, actions };
 }
 
-/** Fails exactly when all these are there. */
+/** Returns an attempt that fails exactly if the actions with all these seeds are present. */
 function failsWith(needed: readonly number[]): ShrinkOptions["attempt"] {
   return async ({ actions }) => {
-    const seed = new Set(actions.map((action) => action.seed));
-    return { isSame: needed.every((each) => seed.has(each)), events: 100 };
+    const seeds = new Set(actions.map((action) => action.seed));
+    return { isSame: needed.every((each) => seeds.has(each)), events: 100 };
   };
 }
 
-function diceOf({ actions }: Scenario): number[] {
+function seedsOf({ actions }: Scenario): number[] {
   return actions.map(({ seed }) => seed);
 }
 
 describe("shrink", () => {
-  test("finds exactly the actions that it takes", async () => {
+  test("finds exactly the necessary actions", async () => {
     const needed = uniqueArray(nat(79), { maxLength: 5 });
     await assert(
-      asyncProperty(needed, integer({ min: 80, max: 120 }), async (seed, count) => {
-        const attempt = failsWith(seed);
+      asyncProperty(needed, integer({ min: 80, max: 120 }), async (seeds, count) => {
+        const attempt = failsWith(seeds);
         const shrunk = await shrink(scenarioWith(count), { attempt, ...plenty });
-        expect(diceOf(shrunk.scenario)).toEqual(seed.toSorted((a, b) => a - b));
+        expect(seedsOf(shrunk.scenario)).toEqual(seeds.toSorted((a, b) => a - b));
         expect(shrunk.isMinimal).toBe(true);
       }),
     );
@@ -42,17 +42,17 @@ describe("shrink", () => {
   test("finds two actions among a thousand in far fewer runs", async () => {
     const attempt = failsWith([17, 940]);
     const shrunk = await shrink(scenarioWith(1_000), { attempt, ...plenty });
-    expect(diceOf(shrunk.scenario)).toEqual([17, 940]);
+    expect(seedsOf(shrunk.scenario)).toEqual([17, 940]);
     expect(shrunk.runs).toBeLessThan(150);
   });
 
-  test("of what is left, no single action can go, whatever the rule", async () => {
+  test("leaves no action that could be removed, for any failure condition", async () => {
     const rule = func(boolean());
     await assert(
       asyncProperty(rule, async (isFailing) => {
         const attempt = async (candidate: Scenario) => {
-          const seed = diceOf(candidate);
-          return { isSame: seed.length > 3 || isFailing(seed), events: 1 };
+          const seeds = seedsOf(candidate);
+          return { isSame: seeds.length > 3 || isFailing(seeds), events: 1 };
         };
         const { scenario } = await shrink(scenarioWith(12), { attempt, ...plenty });
         for (const [i] of scenario.actions.entries()) {
@@ -63,7 +63,7 @@ describe("shrink", () => {
     );
   });
 
-  test("makes cluster and load as small as they can be, and keeps them consistent", async () => {
+  test("minimizes the cluster and the workload, and keeps them consistent", async () => {
     const attempt = async ({ shape, actions }: Scenario) => ({
       isSame: shape.brokers >= 2 && shape.readers >= 1 && actions.length >= 1,
       events: 1,
@@ -83,11 +83,11 @@ describe("shrink", () => {
     expect(scenario.faultsMs).toBe(1);
   });
 
-  test("gives up at its bounds, with what it has", async () => {
+  test("returns its best result so far when it reaches a limit", async () => {
     const attempt = failsWith([3, 50]);
     const byRuns = await shrink(scenarioWith(100), { ...plenty, attempt, runsMax: 12 });
     expect(byRuns).toMatchObject({ runs: 12, isMinimal: false });
-    expect(diceOf(byRuns.scenario)).toEqual(expect.arrayContaining([3, 50]));
+    expect(seedsOf(byRuns.scenario)).toEqual(expect.arrayContaining([3, 50]));
     const byEvents = await shrink(scenarioWith(100), { ...plenty, attempt, eventsMax: 450 });
     expect(byEvents).toMatchObject({ runs: 5, isMinimal: false });
   });

@@ -1,29 +1,29 @@
 import { once } from "node:events";
 import { expect, test } from "vitest";
-import { orders, place, scene } from "./fixture.ts";
+import { orders, ordersPartition, withCluster } from "./fixture.ts";
 
 test(
-  "a seek back is committed, though an earlier commit was still waiting",
-  scene(1, async (shop) => {
-    await shop.send(10);
-    const { consumer } = shop.service();
+  "a backward seek is committed even if an earlier commit is still pending",
+  withCluster(1, async (fixture) => {
+    await fixture.send(10);
+    const { consumer } = fixture.service();
     let hasGoneBack = false;
     for await (const { offset } of consumer.subscribe(orders)) {
       if (hasGoneBack && offset === 2) break;
       if (offset < 7) continue;
       hasGoneBack = true;
-      const committed = consumer.commit([{ ...place(0), offset: 8 }]);
-      await Promise.all([committed, consumer.seek({ ...place(0), to: 0 })]);
+      const committed = consumer.commit([{ ...ordersPartition(0), offset: 8 }]);
+      await Promise.all([committed, consumer.seek({ ...ordersPartition(0), to: 0 })]);
     }
-    expect(await shop.committed()).toEqual([2]);
+    expect(await fixture.committed()).toEqual([2]);
   }),
 );
 
 test(
-  "a commit of the record that close() took from the loop rejects",
-  scene(1, async (shop) => {
-    await shop.send(1);
-    const { consumer } = shop.service({ autoCommitMs: false });
+  "commit() rejects after close() has interrupted the loop",
+  withCluster(1, async (fixture) => {
+    await fixture.send(1);
+    const { consumer } = fixture.service({ autoCommitMs: false });
     let outcome: unknown;
     for await (const _ of consumer.subscribe(orders)) {
       void consumer.close();
@@ -34,10 +34,10 @@ test(
 );
 
 test(
-  "a commit in a handler whose partition is lost rejects",
-  scene(1, async (shop) => {
-    await shop.send(1);
-    const { consumer } = shop.service({ autoCommitMs: false, maxProcessingMs: 1000 });
+  "commit() rejects in a handler whose partition was lost",
+  withCluster(1, async (fixture) => {
+    await fixture.send(1);
+    const { consumer } = fixture.service({ autoCommitMs: false, maxProcessingMs: 1000 });
     let outcome: unknown;
     const ran = consumer.run(orders, async (_, { signal }) => {
       await once(signal, "abort");
@@ -49,41 +49,41 @@ test(
 );
 
 test(
-  "an onAssigned that fails, perhaps before its seek, commits nothing",
-  scene(1, async (shop) => {
-    await shop.send(5);
+  "nothing is committed if onAssigned fails, since it may not have reached its seek",
+  withCluster(1, async (fixture) => {
+    await fixture.send(5);
     const onAssigned = () => Promise.reject(new Error("no database"));
-    const { consumer } = shop.service({ from: "latest", onAssigned });
+    const { consumer } = fixture.service({ from: "latest", onAssigned });
     await expect(consumer.run(orders, () => {})).rejects.toThrow("no database");
-    expect(await shop.committed()).toEqual([null]);
+    expect(await fixture.committed()).toEqual([null]);
   }),
 );
 
 test(
   "a seek past a record that fails ends its retries",
-  scene(1, async (shop) => {
-    await shop.send(4);
-    const { consumer } = shop.service({ stopAtEnd: true });
+  withCluster(1, async (fixture) => {
+    await fixture.send(4);
+    const { consumer } = fixture.service({ stopAtEnd: true });
     const handle = ({ offset }: { readonly offset: number }) => {
-      shop.seen.push(`${offset}`);
+      fixture.seen.push(`${offset}`);
       if (offset === 2) throw new Error("poison");
     };
     await consumer.run(orders, handle, {
       retry: { attempts: 3 },
-      onError: (_, { offset }) => consumer.seek({ ...place(0), to: offset + 1 }),
+      onError: (_, { offset }) => consumer.seek({ ...ordersPartition(0), to: offset + 1 }),
     });
-    expect([shop.seen.join(""), await shop.committed()]).toEqual(["0123", [4]]);
+    expect([fixture.seen.join(""), await fixture.committed()]).toEqual(["0123", [4]]);
   }),
 );
 
 test(
-  "metadata that was no UTF-8 does not make the log of its coordinator unreadable",
-  scene(1, async (shop) => {
-    await shop.send(1);
-    const { consumer } = shop.service();
+  "commit metadata from invalid UTF-8 does not make the coordinator's log unreadable",
+  withCluster(1, async (fixture) => {
+    await fixture.send(1);
+    const { consumer } = fixture.service();
     const metadata = Buffer.alloc(4_000, 0xff).toString();
     for await (const _ of consumer.subscribe(orders)) {
-      await consumer.commit([{ ...place(0), offset: 1, metadata }]);
+      await consumer.commit([{ ...ordersPartition(0), offset: 1, metadata }]);
       expect(await consumer.committed()).toMatchObject([{ offset: 1, metadata }]);
       break;
     }

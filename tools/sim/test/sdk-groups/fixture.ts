@@ -9,20 +9,20 @@ export const orders = { name: "orders", key: string, value: string } as const;
 export type Order = ConsumedRecord<string, string>;
 const group = "billing";
 
-/** A member in a process of its own. */
+/** A group member in its own process. */
 export interface Service {
   readonly process: SimProcess;
   readonly consumer: Consumer;
-  /** Hooks that were called, with how many partitions. */
-  readonly heard: string[];
+  /** The hooks that were called, each with its number of partitions. */
+  readonly hookCalls: string[];
 }
 
-/** The SDK's members and three real brokers, in virtual time. */
-export class Scene {
+/** SDK group members and three real brokers, in virtual time. */
+export class GroupFixture {
   readonly small: SmallCluster;
   readonly process: SimProcess;
   readonly sdk: ReturnType<typeof createSdk>;
-  /** Values that were processed, by whomever. */
+  /** The values that any member has processed. */
   readonly seen: (string | null)[] = [];
   readonly #partitions: number;
   #sent = 0;
@@ -39,7 +39,7 @@ export class Scene {
     await this.sdk.admin().createTopics([{ name, partitions, replicationFactor: 3, config }]);
   }
 
-  /** Numbers from 0 on, to the partitions in turn. */
+  /** Sends consecutive numbers, starting at 0, to the partitions in turn. */
   async send(count: number, keyOf: (n: number) => string | null = () => null): Promise<void> {
     const records = Array.from({ length: count }, () => {
       const n = this.#sent++;
@@ -51,19 +51,19 @@ export class Scene {
 
   service(options: ConsumerOptions = {}): Service {
     const process = this.small.cluster.newClient();
-    const heard: string[] = [];
+    const hookCalls: string[] = [];
     const consumer = createSdk(this.small.cluster, process).consumer({
       group,
       from: "earliest",
-      onAssigned: ({ length }) => heard.push(`assigned ${length}`),
-      onRevoked: ({ length }) => heard.push(`revoked ${length}`),
-      onLost: ({ length }) => heard.push(`lost ${length}`),
+      onAssigned: ({ length }) => hookCalls.push(`assigned ${length}`),
+      onRevoked: ({ length }) => hookCalls.push(`revoked ${length}`),
+      onLost: ({ length }) => hookCalls.push(`lost ${length}`),
       ...options,
     });
-    return { process, consumer, heard };
+    return { process, consumer, hookCalls };
   }
 
-  /** A service whose loop takes `workMs` for each record. */
+  /** Starts a service whose loop takes `workMs` for each record. */
   reader(options: ConsumerOptions = {}, workMs = 1): Service & { readonly ended: Promise<void> } {
     const service = this.service(options);
     const read = async (): Promise<void> => {
@@ -86,19 +86,23 @@ export class Scene {
     return cluster.node(partitions?.get(partitionOfGroup(group, partitions.size))?.leader ?? -1);
   }
 
-  /** By partition. */
+  /** Returns the committed offset of each partition. */
   async committed(): Promise<(number | null)[]> {
-    const all = Array.from({ length: this.#partitions }, (_, partition) => place(partition));
+    const all = Array.from({ length: this.#partitions }, (_, partition) =>
+      ordersPartition(partition),
+    );
     return (await this.sdk.consumer({ group }).committed(all)).map(({ offset }) => offset);
   }
 
-  /** Resolves to the virtual milliseconds that it took. */
-  async until(isSo: () => boolean): Promise<number> {
+  /** Waits for the condition, and resolves to the elapsed virtual milliseconds. */
+  async until(condition: () => boolean): Promise<number> {
     for (let ms = 0; ms < 20_000; ms += 5) {
-      if (isSo()) return ms;
+      if (condition()) return ms;
       await this.process.sleep(5);
     }
-    throw new Error(`not so within 20 virtual seconds: ${isSo.toString()}`);
+    throw new Error(
+      `the condition did not hold within 20 virtual seconds: ${condition.toString()}`,
+    );
   }
 
   untilEachHas(count: number, ...services: readonly Service[]): Promise<number> {
@@ -106,17 +110,20 @@ export class Scene {
   }
 }
 
-export function place(partition: number) {
+export function ordersPartition(partition: number) {
   return { topic: orders.name, partition };
 }
 
-/** A test in which `orders` has so many partitions. */
-export function scene(partitions: number, play: (scene: Scene) => Promise<void>) {
+/** Wraps a test body with a new cluster in which `orders` has this many partitions. */
+export function withCluster(
+  partitions: number,
+  body: (withCluster: GroupFixture) => Promise<void>,
+) {
   return async (): Promise<void> => {
     const small = await SmallCluster.started();
-    const made = new Scene(small, partitions);
+    const fixture = new GroupFixture(small, partitions);
     let isOver = false;
-    const played = made.create(orders.name, partitions).then(() => play(made));
-    await Promise.all([played.finally(() => (isOver = true)), small.until(() => isOver)]);
+    const finished = fixture.create(orders.name, partitions).then(() => body(fixture));
+    await Promise.all([finished.finally(() => (isOver = true)), small.until(() => isOver)]);
   };
 }

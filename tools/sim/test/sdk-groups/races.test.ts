@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type Order, orders, place, scene } from "./fixture.ts";
+import { type Order, orders, ordersPartition, withCluster } from "./fixture.ts";
 
 const never = new Promise<never>(() => {});
 
@@ -9,93 +9,93 @@ async function microtasks(count: number): Promise<void> {
 
 describe("close", () => {
   test(
-    "waits for a handler as long as it is told to, also longer than for a request",
-    scene(1, async (shop) => {
-      await shop.send(1);
-      const { consumer, process } = shop.service();
+    "waits for a handler for its whole timeout, even beyond the request timeout",
+    withCluster(1, async (fixture) => {
+      await fixture.send(1);
+      const { consumer, process } = fixture.service();
       const ran = consumer.run(orders, () => {
         void consumer.close({ timeoutMs: 60_000 });
         return process.sleep(31_000);
       });
       await ran;
-      expect(await shop.committed()).toEqual([1]);
+      expect(await fixture.committed()).toEqual([1]);
     }),
   );
 
   test(
-    "ends the loop in its time although a hook hangs",
-    scene(1, async (shop) => {
-      const member = shop.reader({ onRevoked: () => never });
-      await shop.untilEachHas(1, member);
-      const sinceMs = shop.process.monotonicMs();
+    "ends the loop within its timeout even if a hook hangs",
+    withCluster(1, async (fixture) => {
+      const member = fixture.reader({ onRevoked: () => never });
+      await fixture.untilEachHas(1, member);
+      const sinceMs = fixture.process.monotonicMs();
       void member.consumer.close({ timeoutMs: 500 });
       await expect(member.ended).rejects.toThrow("did not finish within 0.5 s");
-      expect(shop.process.monotonicMs() - sinceMs).toBeLessThan(1_000);
+      expect(fixture.process.monotonicMs() - sinceMs).toBeLessThan(1_000);
     }),
   );
 
   test(
-    "makes no dead letter of a record whose handler fails because the program ends",
-    scene(1, async (shop) => {
-      await Promise.all([shop.send(1), shop.create("dead")]);
-      const { consumer } = shop.service();
+    "does not dead-letter a record whose handler fails during the shutdown",
+    withCluster(1, async (fixture) => {
+      await Promise.all([fixture.send(1), fixture.create("dead")]);
+      const { consumer } = fixture.service();
       const handle = () => {
         void consumer.close();
         throw new Error("the pool is closed");
       };
       await consumer.run(orders, handle, { deadLetter: "dead" });
-      expect(await shop.committed()).toEqual([0]);
+      expect(await fixture.committed()).toEqual([0]);
     }),
   );
 
   test(
-    "lets a handler that it waits for go back",
-    scene(1, async (shop) => {
-      await shop.send(5);
-      const { consumer } = shop.service();
+    "allows a running handler to seek backward",
+    withCluster(1, async (fixture) => {
+      await fixture.send(5);
+      const { consumer } = fixture.service();
       await consumer.run(orders, async ({ offset }) => {
         if (offset < 3) return;
         void consumer.close();
-        await consumer.seek({ ...place(0), to: 1 });
+        await consumer.seek({ ...ordersPartition(0), to: 1 });
       });
-      expect(await shop.committed()).toEqual([1]);
+      expect(await fixture.committed()).toEqual([1]);
     }),
   );
 });
 
 describe("commit", () => {
   test(
-    "in onAssigned does not take the record that the loop is at for finished",
-    scene(2, async (shop) => {
-      const other = shop.reader();
-      const member = shop.service({ onAssigned: (): unknown => member.consumer.commit() });
+    "in onAssigned does not count the loop's current record as finished",
+    withCluster(2, async (fixture) => {
+      const other = fixture.reader();
+      const member = fixture.service({ onAssigned: (): unknown => member.consumer.commit() });
       const records = member.consumer.subscribe(orders);
       const next = records.next();
-      await shop.untilEachHas(1, member, other);
-      await shop.send(2);
+      await fixture.untilEachHas(1, member, other);
+      await fixture.send(2);
       const { partition } = (await next).value as Order;
       await other.consumer.close();
-      await shop.process.sleep(500);
-      expect((await shop.committed())[partition]).toBe(0);
+      await fixture.process.sleep(500);
+      expect((await fixture.committed())[partition]).toBe(0);
       void records.next();
-      await shop.untilEachHas(2, member);
+      await fixture.untilEachHas(2, member);
     }),
   );
 
   test(
-    "of all that is finished does not fail for a partition that goes in the same moment",
-    scene(2, async (shop) => {
+    "without arguments does not fail for a partition that is being revoked",
+    withCluster(2, async (fixture) => {
       const commits: Promise<void>[] = [];
-      const member = shop.reader({
+      const member = fixture.reader({
         autoCommitMs: false,
         onRevoked: (): unknown =>
           commits.push(microtasks(commits.length).then(() => member.consumer.commit())),
       });
       for (let round = 1; round <= 10; round++) {
-        await shop.untilEachHas(2, member);
-        await shop.send(2);
-        await shop.until(() => new Set(shop.seen).size === 2 * round);
-        await shop.reader({ stopAtEnd: true }).ended;
+        await fixture.untilEachHas(2, member);
+        await fixture.send(2);
+        await fixture.until(() => new Set(fixture.seen).size === 2 * round);
+        await fixture.reader({ stopAtEnd: true }).ended;
         await expect(commits[round - 1]).resolves.toBeUndefined();
       }
     }),
@@ -103,41 +103,41 @@ describe("commit", () => {
 });
 
 test(
-  "a seek is followed by its record, in whichever moment the next one is asked for",
-  scene(1, async (shop) => {
-    await shop.send(10);
-    const { consumer } = shop.service();
+  "a seek and a concurrent next() commit consistently, whatever their order",
+  withCluster(1, async (fixture) => {
+    await fixture.send(10);
+    const { consumer } = fixture.service();
     const records = consumer.subscribe(orders);
     await records.next();
     for (let lead = -5; lead < 5; lead++) {
-      await consumer.seek({ ...place(0), to: 5 });
+      await consumer.seek({ ...ordersPartition(0), to: 5 });
       await records.next();
       await records.next();
       const [, next] = await Promise.all([
-        microtasks(lead).then(() => consumer.seek({ ...place(0), to: 0 })),
+        microtasks(lead).then(() => consumer.seek({ ...ordersPartition(0), to: 0 })),
         microtasks(-lead).then(() => records.next()),
       ]);
       await consumer.commit();
-      expect(await shop.committed()).toEqual([(next.value as Order).offset === 0 ? 1 : 0]);
+      expect(await fixture.committed()).toEqual([(next.value as Order).offset === 0 ? 1 : 0]);
     }
   }),
 );
 
 test(
-  "a hook that hangs is told of, and then costs the member its place",
-  scene(1, async (shop) => {
-    await shop.send(1);
-    const told: string[] = [];
-    const stuck = shop.reader({
+  "a hanging hook is reported, and the member then loses its partitions",
+  withCluster(1, async (fixture) => {
+    await fixture.send(1);
+    const reports: string[] = [];
+    const stuck = fixture.reader({
       maxProcessingMs: 4_000,
       onAssigned: () => never,
-      onWaiting: ({ message }) => told.push(message),
+      onWaiting: ({ message }) => reports.push(message),
     });
     const ended = stuck.ended.catch((error: unknown) => error);
-    await shop.untilEachHas(1, stuck);
-    shop.reader();
-    await shop.until(() => shop.seen.length === 1);
+    await fixture.untilEachHas(1, stuck);
+    fixture.reader();
+    await fixture.until(() => fixture.seen.length === 1);
     expect(await ended).toMatchObject({ code: "PROCESSING_TIMED_OUT" });
-    expect(told).toEqual([expect.stringContaining("onAssigned")]);
+    expect(reports).toEqual([expect.stringContaining("onAssigned")]);
   }),
 );

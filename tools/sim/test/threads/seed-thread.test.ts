@@ -15,14 +15,14 @@ describe("SeedThread", () => {
     [3, "crash", "thrown"],
     [4, "crash", "rejected and not awaited"],
     [5, "crash", "the thread ended with exit code 9"],
-  ])("seed %d: %s, and the next run is sound", async (seed, invariant, text) => {
+  ])("seed %d is reported as a %s, and the next run succeeds", async (seed, invariant, text) => {
     expect(await thread.run(drawScenario(1))).toMatchObject({ seed: 1, violation: null });
     const lost = await thread.run(drawScenario(seed));
     expect(lost).toMatchObject({ seed, violation: { invariant, text } });
     expect(await thread.run(drawScenario(6))).toMatchObject({ seed: 6, violation: null });
   });
 
-  test("a runner that cannot be loaded is an error and no finding", async () => {
+  test("rejects instead of reporting a violation if the runner cannot be loaded", async () => {
     const url = new URL("./fixtures/absent.ts", import.meta.url);
     const broken = new SeedThread({ runnerUrl: url });
     await expect(broken.run(drawScenario(1))).rejects.toThrow(/absent.ts/);
@@ -30,7 +30,7 @@ describe("SeedThread", () => {
 });
 
 describe("runSeeds", () => {
-  test("runs each seed once, on as many threads as asked for", async () => {
+  test("runs each seed once across several threads", async () => {
     const results: SeedResult[] = [];
     const onResult = (result: SeedResult): void => void results.push(result);
     await runSeeds([6, 7, 3, 8, 9], { runnerUrl, jobs: 2, onResult });

@@ -11,9 +11,9 @@ import { Recorder } from "../../src/workload/recorder.ts";
 import { permanentTopic } from "../../src/workload/topics.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
 
-/** Its first batch goes to a leader that lacks what came before it. */
+/** A client whose first batch is rejected with a sequence error. */
 class RefusedClient extends ClusterClient {
-  /** How many epochs ago that one led. */
+  /** How many epochs ago the rejecting broker was the leader. */
   epochsAgo = 0;
   #isRefused = false;
 
@@ -23,9 +23,9 @@ class RefusedClient extends ClusterClient {
     return { ...location, leaderEpoch: location.leaderEpoch - this.epochsAgo };
   }
 
-  override request<T>(...asked: Parameters<ClusterClient["request"]>): Promise<CallResult<T>> {
-    if (asked[1] !== "produce again" || this.#isRefused) {
-      return super.request(...asked) as Promise<CallResult<T>>;
+  override request<T>(...args: Parameters<ClusterClient["request"]>): Promise<CallResult<T>> {
+    if (args[1] !== "produce again" || this.#isRefused) {
+      return super.request(...args) as Promise<CallResult<T>>;
     }
     this.#isRefused = true;
     const reply = failure("OUT_OF_ORDER_SEQUENCE_NUMBER", "sent sequence 14, expected 11") as T;
@@ -35,7 +35,7 @@ class RefusedClient extends ClusterClient {
 
 test.each([
   { leader: "the leader", epochsAgo: 0, ends: "refused" },
-  { leader: "one that was replaced", epochsAgo: 1, ends: "acknowledged" },
+  { leader: "a deposed leader", epochsAgo: 1, ends: "acknowledged" },
 ])("a batch that $leader refuses is $ends", async ({ epochsAgo, ends }) => {
   const small = await SmallCluster.started();
   const client = new RefusedClient(small.cluster);

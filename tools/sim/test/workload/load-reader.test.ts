@@ -6,18 +6,18 @@ import { Recorder } from "../../src/workload/recorder.ts";
 import { permanentTopic } from "../../src/workload/topics.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
 
-/** Knows what it is told instead of what it asked for. */
-class ToldClient extends ClusterClient {
-  told: Partial<Location> = {};
-  readonly forgotten: string[] = [];
+/** A client whose cached metadata a test can override. */
+class OverridableClient extends ClusterClient {
+  overrides: Partial<Location> = {};
+  readonly invalidated: string[] = [];
 
   override locate(name: Parameters<ClusterClient["locate"]>[0]): Location | null {
     const location = super.locate(name);
-    return location === null ? null : { ...location, ...this.told };
+    return location === null ? null : { ...location, ...this.overrides };
   }
 
   override invalidateMetadata(topic: string): void {
-    this.forgotten.push(topic);
+    this.invalidated.push(topic);
     super.invalidateMetadata(topic);
   }
 }
@@ -30,7 +30,7 @@ test("a reader does not go back to the leader of an earlier epoch (KIP-320)", as
     return topic !== undefined && !isFailure(topic);
   };
   await small.until(() => small.cluster.brokerIds.every(knowsTopic));
-  const client = new ToldClient(small.cluster);
+  const client = new OverridableClient(small.cluster);
   const recorder = new Recorder(small.world);
   const name = { topic: permanentTopic, partition: 0 };
   const reader = new LoadReader({
@@ -49,11 +49,11 @@ test("a reader does not go back to the leader of an earlier epoch (KIP-320)", as
   expect(await poll()).toBeNull();
   expect(await poll()).toBe(true);
 
-  client.told = { leaderEpoch: -1 };
+  client.overrides = { leaderEpoch: -1 };
   expect(await poll()).toBeNull();
-  expect(client.forgotten).toEqual([permanentTopic]);
+  expect(client.invalidated).toEqual([permanentTopic]);
 
-  // Meanwhile it has asked again.
-  client.told = {};
+  // The reader has refreshed its metadata in the meantime.
+  client.overrides = {};
   expect(await poll()).toBe(true);
 });

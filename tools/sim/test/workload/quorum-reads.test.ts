@@ -4,7 +4,7 @@ import type { SimNode } from "../../src/cluster/sim-node.ts";
 import { readFromReplacedLeaders } from "../../src/workload/quorum-reads.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
 
-/** A leader that sleeps until another one has taken its place. */
+/** Pauses the active controller until it has been replaced, and returns it. */
 async function replaced(small: SmallCluster): Promise<SimNode> {
   const { cluster } = small;
   const { active: old } = cluster;
@@ -16,7 +16,7 @@ async function replaced(small: SmallCluster): Promise<SimNode> {
   return old;
 }
 
-test("a leader that wakes up after its successor's election answers no read (B4)", async () => {
+test("a leader that resumes after its successor's election serves no read (B4)", async () => {
   const small = await SmallCluster.started();
   readFromReplacedLeaders(small.cluster);
   const old = await replaced(small);
@@ -25,7 +25,7 @@ test("a leader that wakes up after its successor's election answers no read (B4)
   await small.until(() => old.controller?.isActive === false);
 });
 
-test("I12: one that answers without asking the others is found", async () => {
+test("I12: a deposed leader that serves a read without a quorum is reported", async () => {
   const small = await SmallCluster.started();
   readFromReplacedLeaders(small.cluster);
   const old = await replaced(small);

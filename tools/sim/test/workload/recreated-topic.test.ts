@@ -13,7 +13,7 @@ type Sdk = ReturnType<typeof createSdk>;
 const recreations = 3;
 const finalCount = 30;
 const keyCount = 6;
-/** Longer than any of a run's troubles: nobody may conclude that the topic is gone for good. */
+/** This outlasts all faults, so that the SDK never concludes that the topic is gone for good. */
 const topicTimeoutMs = 60_000;
 
 interface Read {
@@ -23,7 +23,7 @@ interface Read {
   readonly value: string;
 }
 
-/** A topic that is deleted and created again, with other partitions, while it is used. */
+/** Deletes and recreates a topic with different partition counts while the SDK uses it. */
 class RecreatingRun {
   readonly world: World;
   readonly read: Read[] = [];
@@ -31,11 +31,11 @@ class RecreatingRun {
   creations = 0;
   readonly #cluster: SimCluster;
   readonly #process: SimProcess;
-  /** Of the program that sends and reads, and of the administrator. */
+  /** The client that produces and consumes. The administrator has a separate one. */
   readonly #sdk: Sdk;
   readonly #admin: ReturnType<Sdk["admin"]>;
   readonly #chance: Chance;
-  #isTroubled = true;
+  #hasFaults = true;
 
   constructor(seed: number) {
     this.world = new World({ seed, afterEvent: () => this.#cluster.afterEvent() });
@@ -49,7 +49,7 @@ class RecreatingRun {
     this.#process = this.#cluster.newClient();
     this.#sdk = createSdk(this.#cluster, this.#process, { requestTimeoutMs: 10_000 });
     this.#admin = createSdk(this.#cluster, this.#cluster.newClient()).admin();
-    this.#chance = new Chance(this.world.stream("trouble"));
+    this.#chance = new Chance(this.world.stream("faults"));
   }
 
   async go(): Promise<void> {
@@ -70,7 +70,7 @@ class RecreatingRun {
     const producer = this.#sdk.producer({ topicTimeoutMs, deliveryTimeoutMs: 120_000 });
     const consumer = this.#sdk.consumer({ from: "earliest", topicTimeoutMs });
     const reading = this.#readAll(consumer);
-    const troubling = this.#trouble();
+    const injecting = this.#injectFaults();
     const sending: Promise<unknown>[] = [];
     for (let i = 0; i < recreations; i++) {
       for (let j = 0; j < 20; j++) {
@@ -81,12 +81,12 @@ class RecreatingRun {
       await this.#process.sleep(this.#chance.within(0, 500));
       await this.#create();
     }
-    this.#isTroubled = false;
+    this.#hasFaults = false;
     for (let i = 0; i < finalCount; i++) {
       sending.push(this.#sendOne(producer, `final ${String(i).padStart(2, "0")}`, i));
       await this.#process.sleep(this.#chance.within(0, 50));
     }
-    await Promise.all([...sending, troubling]);
+    await Promise.all([...sending, injecting]);
     const finals = (): number => new Set(this.read.filter(isFinal).map(({ value }) => value)).size;
     for (let i = 0; i < 600 && finals() < finalCount; i++) await this.#process.sleep(100);
     await this.#sdk.close();
@@ -113,20 +113,20 @@ class RecreatingRun {
     }
   }
 
-  /** Until it is there: in trouble nobody may know whether it was created. */
+  /** Retries until the topic exists, because faults can leave the outcome unknown. */
   async #create(): Promise<void> {
     const partitions = this.#chance.between(1, 4);
-    await this.#insist("TOPIC_ALREADY_EXISTS", () =>
+    await this.#retry("TOPIC_ALREADY_EXISTS", () =>
       this.#admin.createTopics([{ name: "t", partitions, replicationFactor: 3 }]),
     );
     this.creations++;
   }
 
   async #delete(): Promise<void> {
-    await this.#insist("UNKNOWN_TOPIC_OR_PARTITION", () => this.#admin.deleteTopics(["t"]));
+    await this.#retry("UNKNOWN_TOPIC_OR_PARTITION", () => this.#admin.deleteTopics(["t"]));
   }
 
-  async #insist(done: string, act: () => Promise<unknown>): Promise<void> {
+  async #retry(done: string, act: () => Promise<unknown>): Promise<void> {
     for (;;) {
       try {
         await act();
@@ -138,9 +138,9 @@ class RecreatingRun {
     }
   }
 
-  async #trouble(): Promise<void> {
+  async #injectFaults(): Promise<void> {
     const { network } = this.#cluster;
-    while (this.#isTroubled) {
+    while (this.#hasFaults) {
       await this.#process.sleep(this.#chance.within(100, 1_000));
       const node = this.#cluster.node(this.#chance.pick(this.#cluster.brokerIds));
       if (this.#chance.isHit(0.5)) {
@@ -156,7 +156,7 @@ function isFinal({ value }: Read): boolean {
   return value.startsWith("final");
 }
 
-test.each([1, 2, 3, 4])("a name that is used again: seed %i", (seed) =>
+test.each([1, 2, 3, 4])("the SDK keeps working on a recreated topic: seed %i", (seed) =>
   withoutRealWorld(async () => {
     const run = new RecreatingRun(seed);
     await run.go();
@@ -167,7 +167,7 @@ test.each([1, 2, 3, 4])("a name that is used again: seed %i", (seed) =>
       const firsts = [...new Set(ofKey.map(({ value }) => value))];
       expect(firsts).toEqual(firsts.toSorted());
     }
-    // Nothing is skipped, and only another topic begins at 0 again.
+    // No offset is skipped, and only a new topic restarts at offset 0.
     for (const read of Map.groupBy(run.read, ({ partition }) => partition).values()) {
       const offsets = read.map(({ offset }) => offset);
       const gaps = offsets.filter(

@@ -11,11 +11,11 @@ import { World } from "../../src/world/world.ts";
 type Sdk = ReturnType<typeof createSdk>;
 
 const recordCount = 60;
-/** The value of the record after all others. */
+/** The value of the last record. */
 const end = "end";
 
-/** The SDK and three brokers of the production code, in trouble while records are sent. */
-class TroubledRun {
+/** Runs the SDK against three real brokers, with faults while records are sent. */
+class FaultyRun {
   readonly world: World;
   readonly acknowledged: { readonly value: string; readonly offset: number }[] = [];
   readonly read: { readonly value: string; readonly offset: number }[] = [];
@@ -36,10 +36,10 @@ class TroubledRun {
     });
     this.#process = this.#cluster.newClient();
     this.#sdk = createSdk(this.#cluster, this.#process, { requestTimeoutMs: 10_000 });
-    this.#chance = new Chance(this.world.stream("trouble"));
+    this.#chance = new Chance(this.world.stream("faults"));
   }
 
-  /** Runs until every acknowledged record was read; the fingerprint of all that happened. */
+  /** Runs until every acknowledged record has been read, and returns the hash of the run. */
   async go(): Promise<string> {
     let isDone = false;
     this.#cluster.startFirst();
@@ -58,15 +58,15 @@ class TroubledRun {
   async #scenario(): Promise<void> {
     await this.#createTopic();
     const reading = this.#readAll();
-    const troubling = this.#trouble();
+    const injecting = this.#injectFaults();
     await this.#sendAll();
     this.#isSending = false;
-    await troubling;
+    await injecting;
     await reading;
     await this.#sdk.close();
   }
 
-  /** Until it is there: while the cluster starts, nobody may know whether it was created. */
+  /** Retries until the topic exists, because the outcome may be unknown during startup. */
   async #createTopic(): Promise<void> {
     const admin = this.#sdk.admin();
     for (;;) {
@@ -104,7 +104,7 @@ class TroubledRun {
     }
   }
 
-  async #trouble(): Promise<void> {
+  async #injectFaults(): Promise<void> {
     const { network } = this.#cluster;
     const client = this.#process.nodeId;
     while (this.#isSending) {
@@ -132,9 +132,9 @@ class TroubledRun {
   }
 }
 
-test.each([1, 2, 3])("what the SDK was told is there, in its order: seed %i", (seed) =>
+test.each([1, 2, 3])("acknowledged records are read, in order: seed %i", (seed) =>
   withoutRealWorld(async () => {
-    const run = new TroubledRun(seed);
+    const run = new FaultyRun(seed);
     await run.go();
     expect(run.acknowledged).toHaveLength(recordCount);
     for (const acknowledged of run.acknowledged) expect(run.read).toContainEqual(acknowledged);
@@ -148,5 +148,5 @@ test.each([1, 2, 3])("what the SDK was told is there, in its order: seed %i", (s
 
 test("the same seed gives the same run", () =>
   withoutRealWorld(async () => {
-    expect(await new TroubledRun(7).go()).toBe(await new TroubledRun(7).go());
+    expect(await new FaultyRun(7).go()).toBe(await new FaultyRun(7).go());
   }));

@@ -2,13 +2,13 @@ import { array, assert, nat, property, record } from "fast-check";
 import { expect, test } from "vitest";
 import { EventQueue } from "../../src/world/event-queue.ts";
 
-test("events come out by time, then by the seed's order, then as they came in", () => {
+test("events are ordered by time, then by their random order, then by sequence", () => {
   const events = array(record({ atMs: nat(5), order: nat(3) }), { maxLength: 60 });
   assert(
     property(events, nat(10), (drawn, early) => {
       const queue = new EventQueue();
       const all = drawn.map((event, sequence) => ({ ...event, sequence }));
-      // Some come out while others still come in.
+      // Pops are interleaved with pushes.
       const first = all.slice(0, early);
       const popped = [];
       for (const event of first) queue.push(event);

@@ -18,7 +18,7 @@ const uses: readonly (readonly [string, () => unknown])[] = [
   ["getRandomValues", () => crypto.getRandomValues(new Uint8Array(1))],
 ];
 
-/** What a world in which somebody does that ends with. */
+/** Returns the error that `use` causes during a simulation. */
 async function messageOf(use: () => unknown): Promise<string> {
   try {
     await withoutRealWorld(async () => use());
@@ -28,12 +28,12 @@ async function messageOf(use: () => unknown): Promise<string> {
   }
 }
 
-describe("in a world without the real one", () => {
-  test.each(uses)("%s throws and says what to take (%s)", async (name, use) => {
+describe("during a simulation", () => {
+  test.each(uses)("%s throws and names the port to use (%s)", async (name, use) => {
     expect(await messageOf(use)).toContain(`${name} is not deterministic: use the`);
   });
 
-  test("everything is back afterwards, however it ended", async () => {
+  test("the globals are restored afterwards, even after an error", async () => {
     const before = [Date, setTimeout, setImmediate, queueMicrotask, Math.random];
     expect(await withoutRealWorld(async () => 7)).toBe(7);
     await expect(withoutRealWorld(() => Promise.reject(new Error("no")))).rejects.toThrow("no");

@@ -14,8 +14,8 @@ function processIn(world: World) {
   return { process, thrown, ran: () => ran };
 }
 
-describe("what a process does soon", () => {
-  test("happens in order, and never before the caller is done", async () => {
+describe("callbacks passed to soon()", () => {
+  test("run in order, and only after the caller has returned", async () => {
     for (let seed = 0; seed < 20; seed++) {
       const world = new World({ seed });
       const { process } = processIn(world);
@@ -34,7 +34,7 @@ describe("what a process does soon", () => {
 });
 
 describe("a paused process", () => {
-  test("does later, in the same order, what it missed, and only then what is new", async () => {
+  test("runs its deferred callbacks in order before any new ones", async () => {
     for (let seed = 0; seed < 20; seed++) {
       const world = new World({ seed });
       const { process } = processIn(world);
@@ -82,7 +82,7 @@ describe("a paused process", () => {
     expect(order).toBe("ab");
   });
 
-  test("does not call a timer that it cancels first when it goes on", async () => {
+  test("does not fire a timer that an earlier deferred callback cancels", async () => {
     const world = new World({ seed: 1 });
     const { process } = processIn(world);
     let order = "";
@@ -100,7 +100,7 @@ describe("a paused process", () => {
 });
 
 describe("a killed process", () => {
-  test("does nothing any more: no timer, no promise, nothing that it missed", async () => {
+  test("runs no timer, promise or deferred callback", async () => {
     const world = new World({ seed: 1 });
     const { process, ran } = processIn(world);
     let happened = "";
@@ -118,7 +118,7 @@ describe("a killed process", () => {
     expect(process.isDead).toBe(true);
   });
 
-  test("is not reported for what it did before, but for what it threw", async () => {
+  test("reports each callback that it ran before, and each error", async () => {
     const world = new World({ seed: 1 });
     const { process, thrown, ran } = processIn(world);
     process.run(() => undefined);
@@ -131,7 +131,7 @@ describe("a killed process", () => {
 });
 
 describe("the clock of a process", () => {
-  test("goes at its rate, and so do its timers; a change of rate is no jump", async () => {
+  test("runs at its rate, as do its timers, and does not jump when the rate changes", async () => {
     const world = new World({ seed: 1 });
     const { process } = processIn(world);
     await world.run(1_100);
@@ -147,7 +147,7 @@ describe("the clock of a process", () => {
     expect(process.monotonicMs()).toBe(250);
   });
 
-  test("shows a wall time that others share, also after a restart, but for its jump", async () => {
+  test("has a wall time that continues across restarts, apart from injected jumps", async () => {
     const world = new World({ seed: 1 });
     const { process } = processIn(world);
     const startMs = process.wallMs();

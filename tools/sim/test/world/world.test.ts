@@ -3,7 +3,7 @@ import { World } from "../../src/world/world.ts";
 
 const letters = ["a", "b", "c", "d", "e", "f"];
 
-/** Events of one moment, in the order in which that seed lets them happen. */
+/** Returns the order in which this seed runs simultaneous events. */
 async function orderBy(seed: number): Promise<string> {
   const world = new World({ seed });
   let order = "";
@@ -14,7 +14,7 @@ async function orderBy(seed: number): Promise<string> {
   return order;
 }
 
-/** The fingerprint of a run of these events, by delay. */
+/** Returns the hash of a run of these events, each given with its delay. */
 async function hashOf(events: readonly (readonly [number, string])[], detail = "") {
   const world = new World({ seed: 1 });
   for (const [delayMs, what] of events) {
@@ -25,14 +25,14 @@ async function hashOf(events: readonly (readonly [number, string])[], detail = "
 }
 
 describe("the order of events", () => {
-  test("is that of time; within one moment the seed decides", async () => {
+  test("follows time, and the seed breaks ties", async () => {
     const orders = await Promise.all([1, 2, 3, 4].map(orderBy));
     for (const order of orders) expect(order).toMatch(/^1[a-f]{6}9$/);
     expect(new Set(orders).size).toBeGreaterThan(1);
     expect(await Promise.all([1, 2, 3, 4].map(orderBy))).toEqual(orders);
   });
 
-  test("leaves time between: what is asked to wait waits, however short", async () => {
+  test("respects any positive delay, however short", async () => {
     const world = new World({ seed: 1 });
     const startMs = world.nowMs;
     const times: number[] = [];
@@ -45,7 +45,7 @@ describe("the order of events", () => {
     expect(times[2]).toBe(2.5);
   });
 
-  test("skips what was cancelled", async () => {
+  test("skips cancelled events", async () => {
     const world = new World({ seed: 1 });
     let happened = "";
     const cancelled = world.after(2, "cancelled", () => (happened += "x"));
@@ -55,7 +55,7 @@ describe("the order of events", () => {
     expect(world.events).toBe(1);
   });
 
-  test("has no promise left between two events", async () => {
+  test("drains all microtasks between two events", async () => {
     const world = new World({ seed: 1 });
     let order = "";
     const chain = async (): Promise<void> => {
@@ -76,7 +76,7 @@ describe("the order of events", () => {
 });
 
 describe("a run", () => {
-  test("ends when it is done, or when its time is over", async () => {
+  test("ends when its condition holds or its time is up", async () => {
     const world = new World({ seed: 1 });
     let count = 0;
     for (const delayMs of [10, 20, 30]) world.after(delayMs, "count", () => (count += 1));
@@ -89,7 +89,7 @@ describe("a run", () => {
     expect(count).toBe(3);
   });
 
-  test("ends with the first thing that was found wrong", async () => {
+  test("ends with the first failure", async () => {
     const world = new World({ seed: 1 });
     let happened = "";
     world.after(1, "finds", () => {
@@ -101,7 +101,7 @@ describe("a run", () => {
     expect(happened).toBe("");
   });
 
-  test("lets somebody look after each event and what it led to", async () => {
+  test("calls afterEvent once an event and its microtasks have run", async () => {
     let state = 0;
     const seen: number[] = [];
     const world = new World({ seed: 1, afterEvent: () => seen.push(state) });
@@ -119,7 +119,7 @@ describe("random streams", () => {
     return Array.from({ length: 5 }, () => stream.uint32());
   };
 
-  test("do not change each other, nor does what is scheduled change them", async () => {
+  test("are independent of each other and of scheduled events", async () => {
     const calm = new World({ seed: 7 });
     const expected = draw(calm, "disk");
     const busy = new World({ seed: 7 });
@@ -146,12 +146,12 @@ describe("the rolling hash", () => {
     [3.5, "c"],
   ] as const;
 
-  test("is the same for the same run, whatever details a timeline shows", async () => {
+  test("is the same for the same run, regardless of timeline details", async () => {
     expect(await hashOf(events)).toBe(await hashOf(events, "more words"));
     expect(await hashOf(events)).toMatch(/^[0-9a-f]{16}$/);
   });
 
-  test("differs when one event has another name, time or place, or is not there", async () => {
+  test("changes if an event has a different name, time or order, or is missing", async () => {
     const others = [
       [
         [1, "a"],

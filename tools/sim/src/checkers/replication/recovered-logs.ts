@@ -88,12 +88,12 @@ function checkRecovered(
   const found = directory.get(id);
   const text = `${name} on ${nodeId} was durable up to ${end}, but after the next start`;
   if (found === undefined) {
-    const damaged = directory.corruptLogs().find((each) => keyOf(each.id) === keyOf(id));
+    const corrupt = directory.corruptLogs().find((each) => keyOf(each.id) === keyOf(id));
     // The corrupt bytes may have been the only record of an empty log. A directory that does not
     // know which logs it had leaves that to the metadata.
-    const isReported = damaged !== undefined || directory.inventoryLoss !== null;
+    const isReported = corrupt !== undefined || directory.inventoryLoss !== null;
     if (isCorrupted && (isReported || end === 0)) return;
-    const problem = damaged === undefined ? "it is missing" : `it is corrupt: ${damaged.reason}`;
+    const problem = corrupt === undefined ? "it is missing" : `it is corrupt: ${corrupt.reason}`;
     throw new InvariantViolation("I13", `${text} ${problem}`);
   }
   if (found.logEnd < end) {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "acks-all-answered-when-written",
-  what: "A produce with acks=all is answered when the leader alone has written it.",
+  what: "A Produce request with acks=all is acknowledged once the leader has written it.",
   breaks: ["I16", "I24"],
   edits: [
     {

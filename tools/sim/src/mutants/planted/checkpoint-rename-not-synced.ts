@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "checkpoint-rename-not-synced",
-  what: "The new checkpoint takes the place of the old one without a sync of the directory.",
+  what: "The directory is not synced after the new checkpoint replaces the old one.",
   breaks: ["I13", "B32"],
   edits: [
     {

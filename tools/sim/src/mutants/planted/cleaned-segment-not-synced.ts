@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "cleaned-segment-not-synced",
-  what: "The journal names a cleaned segment before it is on the device.",
+  what: "The journal refers to a cleaned segment before that is synced.",
   breaks: ["I13", "I44"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "cleaner-deletes-journaled-segment",
-  what: "After an error a cleaner removes its segment, though the journal may name it.",
+  what: "After an error, the cleaner deletes its new segment although the journal may refer to it.",
   breaks: ["I13", "I44"],
   edits: [
     {

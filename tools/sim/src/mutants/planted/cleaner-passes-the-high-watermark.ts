@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "cleaner-passes-the-high-watermark",
-  what: "A cleaner takes a record that is not committed for the last one of its key.",
+  what: "The cleaner treats an uncommitted record as the last one of its key.",
   breaks: ["I44"],
   edits: [
     {

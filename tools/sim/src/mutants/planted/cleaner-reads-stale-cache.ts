@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "cleaner-reads-stale-cache",
-  what: "A cleaner finds in memory what it has removed, and writes it down again.",
+  what: "The cleaner reads removed records from the tail cache and writes them again.",
   focus: {
     shape: {
       cleanerBackoffMs: 20,

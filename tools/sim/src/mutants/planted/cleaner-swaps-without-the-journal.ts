@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "cleaner-swaps-without-the-journal",
-  what: "A cleaned segment takes the place of others, and the journal does not know it.",
+  what: "A cleaned segment replaces its sources without a journal entry.",
   breaks: ["I13", "I44"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "compression-type-ignored",
-  what: "Batches are kept as they were sent, whatever the topic says.",
+  what: "Batches keep the producer's codec, whatever compression.type says.",
   breaks: ["I24"],
   edits: [
     {

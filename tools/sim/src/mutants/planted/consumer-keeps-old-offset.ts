@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "consumer-keeps-old-offset",
-  what: "A consumer goes on where it was when another topic has the name.",
+  what: "A consumer keeps its offset when its topic is recreated.",
   breaks: ["I24"],
   edits: [
     {

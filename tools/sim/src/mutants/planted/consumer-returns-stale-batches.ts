@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "consumer-returns-stale-batches",
-  what: "A consumer gives out what had arrived before it was moved, by another topic of that name.",
+  what: "A consumer returns buffered batches of a deleted topic after it has been recreated.",
   focus: {
     shape: { recurs: true, thinkMs: 20, brokers: 1, controllers: 1 },
     faults: ["slow links"],

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "controller-keeps-broker-epoch",
-  what: "A new process of a broker gets the broker epoch of the process before it.",
+  what: "A restarted broker gets the broker epoch of its previous process.",
   breaks: ["I18", "B33"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "controller-leads-before-replay",
-  what: "A new active controller plans before it has applied all that is committed.",
+  what: "A new active controller plans commands before it has applied all committed records.",
   breaks: ["I12", "B24"],
   edits: [
     {

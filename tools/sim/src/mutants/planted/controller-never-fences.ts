@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "controller-never-fences",
-  what: "A broker whose session ended keeps its leaderships.",
+  what: "A broker keeps its leaderships after its session has expired.",
   breaks: ["L1", "L4"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "controller-proposes-unreadable",
-  what: "The active controller proposes a record that no reader takes.",
+  what: "The active controller proposes a record that cannot be decoded.",
   focus: {
     shape: { controllers: 1, brokers: 1 },
     faults: ["administration"],

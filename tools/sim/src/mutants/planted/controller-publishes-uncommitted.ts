@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "controller-publishes-uncommitted",
-  what: "Brokers are sent metadata that is in the active controller's log but not committed.",
+  what: "The active controller sends uncommitted metadata to brokers.",
   breaks: ["I12", "I7"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "controller-rejects-undecided-command",
-  what: "A command whose commit is not known is answered as if it had not been taken.",
+  what: "A command that may still be committed gets an error that says it had no effect.",
   breaks: ["I12", "I19", "B35"],
   edits: [
     {

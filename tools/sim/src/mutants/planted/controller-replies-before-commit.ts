@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "controller-replies-before-commit",
-  what: "The active controller answers a command before its records are committed.",
+  what: "The active controller responds to a command before its records are committed.",
   breaks: ["I12"],
   edits: [
     {

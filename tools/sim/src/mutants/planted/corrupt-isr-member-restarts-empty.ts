@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "corrupt-isr-member-restarts-empty",
-  what: "A damaged log is begun anew while its replica counts as in sync.",
+  what: "A corrupt log is replaced by an empty one while its replica is still in the ISR.",
   breaks: ["I16", "B41"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "corrupt-log-progress-kept",
-  what: "What a leader heard of a damaged log counts for the empty one that takes its place.",
+  what: "The leader keeps a follower's progress after its corrupt log was replaced.",
   breaks: ["I16", "I17", "I18"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "definite-error-after-append",
-  what: "A produce that was appended is answered with an error that says it was not.",
+  what: "A batch that was appended gets an error that says it was not.",
   breaks: ["I23"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "deletion-above-high-watermark",
-  what: "A leader deletes all that it has when it is asked to, committed or not.",
+  what: "DeleteRecords also deletes uncommitted records.",
   breaks: ["I43"],
   edits: [
     {

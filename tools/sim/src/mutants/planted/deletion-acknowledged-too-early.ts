@@ -2,7 +2,9 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "deletion-acknowledged-too-early",
-  what: "Records count as deleted once the leader has deleted them, and the next one shows them.",
+  what:
+    "DeleteRecords is acknowledged before the followers have deleted, so the next leader serves " +
+    "the records.",
   breaks: ["I43"],
   edits: [
     {

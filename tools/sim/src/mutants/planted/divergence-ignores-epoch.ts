@@ -3,8 +3,8 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "divergence-ignores-epoch",
   what:
-    "A follower that ends in an epoch unknown to the leader is fed as if it were a prefix, when " +
-    "it is no longer than the leader's log.",
+    "A follower whose last epoch is unknown to the leader is not truncated unless its log is " +
+    "longer.",
   focus: {
     shape: { controllers: 1, combined: false, minInsync: 1, thinkMs: 20, partitions: 1 },
     faults: ["leader kills", "leader isolation"],

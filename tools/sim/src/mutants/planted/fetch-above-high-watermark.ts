@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "fetch-above-high-watermark",
-  what: "Consumers are served up to the log's end.",
+  what: "Consumers can read beyond the high watermark.",
   breaks: ["I24"],
   edits: [
     {

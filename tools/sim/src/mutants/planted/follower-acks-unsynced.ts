@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "follower-acks-unsynced",
-  what: "A follower reports its log's end where its durable end is asked for.",
+  what: "A follower reports its log end as its durable end.",
   breaks: ["I16", "I17"],
   edits: [
     {

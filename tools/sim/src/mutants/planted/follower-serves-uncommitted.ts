@@ -4,7 +4,7 @@ const file = "packages/broker/src/replicas/follower-replica.ts";
 
 export default {
   name: "follower-serves-uncommitted",
-  what: "A follower serves the readers of its rack up to its log's end.",
+  what: "A follower serves consumers beyond its high watermark.",
   breaks: ["I24"],
   edits: [
     { file, fragment: "return this.#state.highWatermark;", replacement: "return this.logEnd;" },

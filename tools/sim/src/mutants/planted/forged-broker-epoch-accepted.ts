@@ -2,9 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "forged-broker-epoch-accepted",
-  what:
-    "A leader believes a follower whose broker epoch is later than the one that the metadata " +
-    "has, whatever its directories.",
+  what: "A leader trusts a follower with an unknown broker epoch, whatever its directory ids.",
   breaks: ["I17", "I16"],
   edits: [
     {

@@ -2,7 +2,9 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "forged-isr-change-accepted",
-  what: "Whoever names a leader and its broker epoch says who is in sync, and need not be it.",
+  what:
+    "The controller accepts an ISR change from any client that names the leader and its broker " +
+    "epoch.",
   breaks: ["I18", "I19"],
   edits: [
     {

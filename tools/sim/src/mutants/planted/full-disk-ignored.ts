@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "full-disk-ignored",
-  what: "After a write found no room, the log directory goes on with the next one.",
+  what: "A log directory continues with the next write after one failed for lack of space.",
   focus: {
     shape: { controllers: 1, combined: false, producers: 3, thinkMs: 20 },
     faults: ["disk full"],

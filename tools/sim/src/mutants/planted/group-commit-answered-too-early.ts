@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "group-commit-answered-too-early",
-  what: "A commit of an offset is acknowledged when it is appended, and not when it is committed.",
+  what: "An offset commit is acknowledged when it is appended instead of when it is committed.",
   breaks: ["I41"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "group-generation-used-twice",
-  what: "A new generation gets the number of the last one.",
+  what: "A new generation gets the same number as the previous one.",
   breaks: ["I40"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "group-hands-over-before-revocation",
-  what: "A partition is given to its next reader while the last one has yet to let go of it.",
+  what: "A partition is assigned to a new member before its owner has released it.",
   breaks: ["I39", "B57"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "group-load-ends-too-early",
-  what: "A new coordinator answers before it has replayed all that its log holds.",
+  what: "A new coordinator serves requests before it has replayed its whole log.",
   breaks: ["I41"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "group-rebalance-does-not-wait",
-  what: "A rebalance ends with whoever comes first, while others still read.",
+  what: "A rebalance completes with the first member to rejoin, while the others still consume.",
   breaks: ["I39"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "group-session-not-renewed",
-  what: "A member's session ends although it is heard from.",
+  what: "A member's session expires although it sends heartbeats.",
   breaks: ["I39"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "group-stale-generation-accepted",
-  what: "A coordinator takes commits and heartbeats of any generation.",
+  what: "A coordinator accepts commits and heartbeats of any generation.",
   breaks: ["I40"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "group-static-member-not-fenced",
-  what: "Whoever names an instance id is taken for its member, also after it was replaced.",
+  what: "A static member is not fenced after another process has taken over its instance id.",
   breaks: ["I42", "B57"],
   edits: [
     {

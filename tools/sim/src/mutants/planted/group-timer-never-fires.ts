@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "group-timer-never-fires",
-  what: "Nobody is told to wake a group whose time has come.",
+  what: "The coordinator schedules no timer for a group's deadlines.",
   breaks: ["L5"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "heartbeat-scans-every-log",
-  what: "Each heartbeat to the controller looks at all logs of the broker.",
+  what: "Each heartbeat to the controller iterates over all logs of the broker.",
   focus: "many partitions",
   breaks: ["L10", "B40"],
   edits: [

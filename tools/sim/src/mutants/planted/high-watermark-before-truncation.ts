@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "high-watermark-before-truncation",
-  what: "A follower takes the leader's high watermark before it has cut its own log.",
+  what: "A follower adopts the leader's high watermark before it has truncated its log.",
   breaks: ["I20", "B31"],
   edits: [
     {

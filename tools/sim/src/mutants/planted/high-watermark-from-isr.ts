@@ -2,7 +2,9 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "high-watermark-from-isr",
-  what: "The high watermark does not wait for a follower whose joining may already be committed.",
+  what:
+    "The high watermark does not wait for a follower whose ISR addition may already be " +
+    "committed.",
   breaks: ["I17", "B34"],
   edits: [
     {

@@ -3,11 +3,17 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "isr-broker-epoch-ignored",
   what:
-    "Neither leader nor controller looks whether a joining follower is still the process that " +
-    "caught up, and the leader counts on the stream of one that was replaced.",
+    "Neither leader nor controller checks the broker epoch of a joining follower, and the leader" +
+    " keeps the stream of its previous process.",
   focus: {
-    shape: { controllers: 1, combined: false, minInsync: 1, thinkMs: 20 },
-    faults: ["lost disk", "kill", "late messages", "control plane cut"],
+    shape: {
+      controllers: 1,
+      combined: false,
+      partitions: 5,
+      controller: { disconnectGraceMs: 10 },
+      network: { latencyMs: { min: 5, max: 12 } },
+    },
+    faults: ["kill", "restart storm", "late messages"],
     intervalMs: 100,
   },
   breaks: ["I18", "B33"],

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "isr-changed-without-compare",
-  what: "An ISR change that names an old partition epoch takes effect.",
+  what: "An ISR change with a stale partition epoch takes effect.",
   focus: {
     shape: { controllers: 1, combined: false, replicaLagMs: 300, partitions: 5 },
     faults: ["late messages", "kill", "pause"],

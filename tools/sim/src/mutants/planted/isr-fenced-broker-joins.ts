@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "isr-fenced-broker-joins",
-  what: "A fenced broker joins the ISR when its log has caught up.",
+  what: "A fenced broker joins the ISR once it has caught up.",
   breaks: ["I18", "B33"],
   edits: [
     {

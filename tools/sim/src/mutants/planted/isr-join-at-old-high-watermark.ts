@@ -3,8 +3,8 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "isr-join-at-old-high-watermark",
   what:
-    "A follower joins the ISR at a new leader's high watermark, which may be older " +
-    "than what was acknowledged.",
+    "A follower joins the ISR at a new leader's high watermark, which may be below acknowledged " +
+    "records.",
   breaks: ["I18", "I16"],
   edits: [
     {

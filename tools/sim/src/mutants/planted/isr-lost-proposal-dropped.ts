@@ -2,7 +2,9 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "isr-lost-proposal-dropped",
-  what: "A proposal whose answer was lost counts as refused, though it may be committed yet.",
+  what:
+    "An ISR proposal whose response was lost counts as rejected, although it may still be " +
+    "committed.",
   breaks: ["I19", "B35"],
   edits: [
     {

@@ -2,9 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "isr-shrunk-before-commit",
-  what:
-    "The leader stops waiting for a follower when it proposes that it leave, not " +
-    "when that is committed.",
+  what: "The leader stops waiting for a follower as soon as it proposes its removal.",
   breaks: ["I19", "B34"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "journal-ignores-salt",
-  what: "Recovery takes groups of the journal's earlier lives for its own.",
+  what: "Recovery accepts stale groups from an earlier use of a journal file.",
   breaks: ["I13"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "journal-sync-retried",
-  what: "A failed sync of the journal is tried again, and its second answer believed.",
+  what: "A failed sync of the journal is retried, and the second result is trusted.",
   focus: {
     shape: { controllers: 1, combined: false, producers: 3, thinkMs: 20 },
     faults: ["disk error"],

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "journal-sync-skipped",
-  what: "A group of the journal counts as durable when it is written.",
+  what: "A journal group counts as durable as soon as it is written.",
   breaks: ["I16"],
   edits: [
     {

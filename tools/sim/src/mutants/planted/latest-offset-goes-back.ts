@@ -3,8 +3,8 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "latest-offset-goes-back",
   what:
-    "A new leader names its high watermark as the latest offset before it is as high " +
-    "as its predecessor's.",
+    "A new leader returns its high watermark as the latest offset before it has reached its " +
+    "predecessor's.",
   breaks: ["I15", "B38"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "latest-offset-uncommitted",
-  what: "The latest offset is that of the log's end, committed or not.",
+  what: "ListOffsets returns the log end instead of the high watermark.",
   breaks: ["I15", "I24"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "leader-counts-unsynced",
-  what: "The leader counts records that only the page cache has.",
+  what: "The leader counts its own records before they are synced.",
   breaks: ["I16", "I17"],
   edits: [
     {

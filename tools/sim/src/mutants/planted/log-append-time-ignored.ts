@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "log-append-time-ignored",
-  what: "Where records have the time of their append, they keep that of their producer.",
+  what: "With LogAppendTime, records keep the timestamp of their producer.",
   breaks: ["I24"],
   edits: [
     {

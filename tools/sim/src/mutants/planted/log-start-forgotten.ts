@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "log-start-forgotten",
-  what: "Recovery forgets that a log start had risen since the checkpoint.",
+  what: "Recovery loses an advance of the log start offset since the last checkpoint.",
   breaks: ["I43"],
   edits: [
     {

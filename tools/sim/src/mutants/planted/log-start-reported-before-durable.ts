@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "log-start-reported-before-durable",
-  what: "A log start is told before the journal has it, and a loss of power undoes it.",
+  what: "A new log start offset is visible before it is journaled, so a power loss undoes it.",
   focus: {
     shape: {
       deleters: 1,

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "member-commits-past-unfinished",
-  what: "A member commits behind the record that was finished last, though earlier ones are not.",
+  what: "A member commits after the last finished record although earlier ones are unfinished.",
   breaks: ["I41"],
   edits: [
     {

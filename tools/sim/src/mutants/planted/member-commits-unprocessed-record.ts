@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "member-commits-unprocessed-record",
-  what: "A loop's record counts as finished when it is handed out.",
+  what: "A record counts as finished as soon as the consumer's loop receives it.",
   breaks: ["I41"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "member-gives-up-busy-partition",
-  what: "A member gives a partition up without waiting for the record in hand.",
+  what: "A member releases a partition without waiting for the record that it is processing.",
   breaks: ["I39"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "member-ignores-committed-offset",
-  what: "A member begins at `from`, wherever its group is.",
+  what: "A member starts at `from` although its group has a committed offset.",
   breaks: ["I41"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "new-leader-trusts-log-end",
-  what: "A new leader takes its log's end for committed.",
+  what: "A new leader treats its whole log as committed.",
   breaks: ["I17", "I24"],
   edits: [
     {

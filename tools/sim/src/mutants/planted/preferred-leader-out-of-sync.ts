@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "preferred-leader-out-of-sync",
-  what: "The preferred replica gets its leadership back without being in the ISR.",
+  what: "The preferred replica is elected although it is not in the ISR.",
   breaks: ["I16"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "produce-overtakes-validation",
-  what: "A batch that is looked into at once is appended before an earlier one that takes longer.",
+  what: "A batch is appended before an earlier one whose validation takes longer.",
   breaks: ["I24"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "produce-trusts-batch-header",
-  what: "Records are not looked at: a batch holds what its header says.",
+  what: "The broker trusts a batch's header and does not validate its records.",
   breaks: ["I24"],
   edits: [
     {

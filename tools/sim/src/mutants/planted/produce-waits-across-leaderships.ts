@@ -3,8 +3,8 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "produce-waits-across-leaderships",
   what:
-    "A produce that waits when the leadership ends is answered by a later " +
-    "leadership's high watermark.",
+    "A pending Produce request survives a leadership and is completed by the high watermark of a" +
+    " later one.",
   focus: {
     shape: { controllers: 1, combined: false, minInsync: 1, thinkMs: 20 },
     faults: ["leader isolation", "leader flapping"],

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "producer-duplicate-by-sequence-only",
-  what: "Other records at a known place of the sequence are answered as if they were stored.",
+  what: "Different records with a known sequence number are acknowledged as a duplicate.",
   breaks: ["I27"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "producer-epoch-not-fenced",
-  what: "A late batch from an epoch that is over is stored behind those of the next one.",
+  what: "A late batch of an old producer epoch is stored after those of the new epoch.",
   breaks: ["I27", "I29"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "producer-gap-not-noticed",
-  what: "A batch is stored although the one before it is missing.",
+  what: "A batch is stored although its predecessor in the sequence is missing.",
   breaks: ["I27", "B46"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "producer-retry-answered-with-log-end",
-  what: "A batch that is there already is answered with the offset that a new one would get.",
+  what: "A duplicate batch is acknowledged with the log end instead of its original offset.",
   breaks: ["I27", "B44"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "producers-kept-across-a-truncation",
-  what: "A replica remembers producers' batches that were cut off its log.",
+  what: "A replica keeps the producer state of batches that it has truncated.",
   focus: {
     shape: {
       idempotent: 2,

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "producers-lost-on-restart",
-  what: "A leader that started anew knows nothing of what producers wrote before.",
+  what: "A restarted leader does not load its producer state.",
   breaks: ["I27", "B47"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "producers-lost-with-deleted-records",
-  what: "Who wrote deleted records is forgotten at the next start, which stores a retry again.",
+  what: "The producers of deleted records are lost at the next start, so a retry is stored again.",
   focus: {
     shape: {
       idempotent: 2,

@@ -3,8 +3,8 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "push-of-earlier-epoch-accepted",
   what:
-    "A follower takes late pushes of an earlier epoch and leader, since attaches count from one " +
-    "again; its new leader believes what it reports then.",
+    "A follower accepts late pushes from an earlier leader, and the new leader trusts the " +
+    "positions that it then reports.",
   breaks: ["I20", "I17", "B30"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-accepts-misaddressed-leader",
-  what: "What a leader sends is taken from anyone, also from who does not know whom it writes to.",
+  what: "A controller accepts a leader's messages that lack its directory id.",
   breaks: ["I4", "B12"],
   edits: [
     {

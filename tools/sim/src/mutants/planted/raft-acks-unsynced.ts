@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-acks-unsynced",
-  what: "A follower answers an empty or repeated append with its log's end, synced or not.",
+  what: "A follower acknowledges unsynced entries after an empty or repeated append.",
   breaks: ["I8", "B6"],
   edits: [
     {

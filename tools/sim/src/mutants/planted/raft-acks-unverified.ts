@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-acks-unverified",
-  what: "A follower acknowledges all that it synced, compared with this leader or not.",
+  what: "A follower acknowledges entries that it has not matched against this leader.",
   breaks: ["I8", "B7"],
   edits: [
     {

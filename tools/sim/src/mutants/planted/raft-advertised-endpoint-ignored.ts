@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-advertised-endpoint-ignored",
-  what: "A controller keeps the first endpoint that a peer advertised, also after it has moved.",
+  what: "A controller keeps a peer's first advertised endpoint after it has moved.",
   breaks: ["L1", "L8"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-commits-old-term",
-  what: "The leader commits an entry of an old term by counting.",
+  what: "The leader commits an entry of an earlier term by counting replicas.",
   breaks: ["I4", "B1"],
   edits: [
     {

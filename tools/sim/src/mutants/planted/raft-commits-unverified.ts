@@ -2,9 +2,16 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-commits-unverified",
-  what: "A follower commits as far as its log reaches, divergent from the leader's or not.",
+  what: "A follower commits entries that it has not matched against the leader's log.",
   focus: {
-    shape: { controllers: 3, brokers: 1 },
+    shape: {
+      controllers: 5,
+      brokers: 1,
+      raftLoss: 0.1,
+      raft: { appendEntriesMax: 1 },
+      controller: { snapshotIntervalEntries: 10_000 },
+      network: { latencyMs: { min: 5, max: 12 } },
+    },
     faults: ["Raft leader crashes", "controller cut off", "administration"],
     intervalMs: 100,
   },

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-counts-own-unsynced",
-  what: "The leader counts its own entry towards the quorum before its disk has it.",
+  what: "The leader counts its own entry towards the quorum before it is synced.",
   breaks: ["I6", "B5"],
   edits: [
     {

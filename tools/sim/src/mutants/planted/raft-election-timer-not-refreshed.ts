@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-election-timer-not-refreshed",
-  what: "What a leader says does not put off the followers' campaigns.",
+  what: "Messages from the leader do not reset a follower's election timer.",
   breaks: ["I11", "L1", "B18"],
   edits: [
     {

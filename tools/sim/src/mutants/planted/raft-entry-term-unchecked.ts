@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-entry-term-unchecked",
-  what: "Two entries of one index count as equal, whatever their terms.",
+  what: "Entries with the same index count as equal, whatever their terms.",
   breaks: ["I3"],
   edits: [
     {

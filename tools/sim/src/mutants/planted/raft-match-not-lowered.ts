@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-match-not-lowered",
-  what: "A follower that lost its log's end still counts with what it once acknowledged.",
+  what: "The leader keeps the match index of a follower that has lost its log's tail.",
   breaks: ["I6", "B22"],
   edits: [
     {

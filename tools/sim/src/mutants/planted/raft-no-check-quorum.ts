@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-no-check-quorum",
-  what: "A leader that no quorum answers goes on to lead.",
+  what: "A leader does not resign when it loses contact with a quorum.",
   breaks: ["I11", "B19"],
   edits: [
     {

@@ -2,10 +2,16 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-old-append-truncates",
-  what: "An append whose entries are all there cuts off what follows them.",
+  what: "A duplicate append truncates the entries that follow it.",
   focus: {
-    shape: { controllers: 3, brokers: 1, raftLoss: 0.1 },
-    faults: ["administration", "late messages", "reset"],
+    shape: {
+      controllers: 5,
+      brokers: 1,
+      raftLoss: 0.1,
+      raft: { appendEntriesMax: 1, appendsInFlightMax: 16 },
+      network: { latencyMs: { min: 5, max: 12 } },
+    },
+    faults: ["administration", "reset"],
     intervalMs: 40,
   },
   breaks: ["I5", "B8"],

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-read-without-quorum",
-  what: "A leader answers a linearizable read without asking whether it still leads.",
+  what: "A leader serves a linearizable read without confirming its leadership.",
   breaks: ["I12", "B4"],
   edits: [
     {

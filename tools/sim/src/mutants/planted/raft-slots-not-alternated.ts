@@ -2,10 +2,10 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-slots-not-alternated",
-  what: "Both copies of the vote record are one file, which a crash can catch half written.",
+  what: "Both copies of the vote record share one file, which a crash can tear.",
   focus: {
-    shape: { controllers: 3, brokers: 1, combined: true },
-    faults: ["disk error", "power loss"],
+    shape: { controllers: 1, spareControllers: 0, brokers: 1, combined: false },
+    faults: ["disk error", "administration"],
     intervalMs: 40,
   },
   breaks: ["I13"],

@@ -2,9 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-snapshot-beyond-commit",
-  what:
-    "A snapshot claims to cover the log's end, though the state in it is only that " +
-    "of the applied entries.",
+  what: "A snapshot claims the log end although it only covers the applied entries.",
   breaks: ["I9", "I7"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-store-corruption-ignored",
-  what: "A node whose Raft store lost synced entries votes as if nothing had happened.",
+  what: "A node still votes after its Raft store has lost synced entries.",
   breaks: ["I13", "I4"],
   edits: [
     {

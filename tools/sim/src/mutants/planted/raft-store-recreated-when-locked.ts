@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-store-recreated-when-locked",
-  what: "A Raft store that does not open, because somebody has it open, is taken for damaged.",
+  what: "A Raft store that is locked by another process is treated as corrupt.",
   breaks: ["I13"],
   edits: [
     {

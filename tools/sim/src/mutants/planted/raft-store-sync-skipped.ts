@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-store-sync-skipped",
-  what: "The Raft log is reported as synced while its write is still under way.",
+  what: "The Raft log is reported as synced while its write is still in flight.",
   breaks: ["I8", "I1"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-term-lowered-on-truncation",
-  what: "Cutting the log takes the stored term back to that of the log's new end.",
+  what: "A truncation resets the stored term to that of the new last entry.",
   breaks: ["I2", "B11"],
   edits: [
     {

@@ -2,9 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-truncation-keeps-pending-syncs",
-  what:
-    "A sync that was under way at a truncation vouches for the entries that took the " +
-    "place of the cut ones.",
+  what: "A sync in flight during a truncation counts for the replacement entries.",
   breaks: ["I8", "B9"],
   edits: [
     {

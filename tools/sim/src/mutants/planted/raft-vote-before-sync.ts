@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-vote-before-sync",
-  what: "A vote leaves while the disk is still writing it down.",
+  what: "A vote is sent before it is synced.",
   breaks: ["I1"],
   edits: [
     {

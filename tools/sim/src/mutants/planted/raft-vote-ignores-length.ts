@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-vote-ignores-length",
-  what: "A voter compares only last terms, so that a shorter log of the same term wins.",
+  what: "A voter only compares last terms, so a shorter log of the same term can win.",
   breaks: ["I4"],
   edits: [
     {

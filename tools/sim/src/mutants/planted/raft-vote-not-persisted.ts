@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-vote-not-persisted",
-  what: "Only the term is written to the disk, so that a voter that crashes votes twice.",
+  what: "Only the term is persisted, so a voter can vote twice after a crash.",
   breaks: ["I1"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "raft-voters-not-rolled-back",
-  what: "Truncating the entry that changed the voter set leaves the changed set in force.",
+  what: "A voter change stays effective after its entry is truncated.",
   focus: {
     shape: { controllers: 3, spareControllers: 2, brokers: 1, combined: false },
     faults: ["voters", "controller cut off", "Raft leader crashes"],

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "read-position-kept-across-a-truncation",
-  what: "Where a read ended in a file is still believed after the log was truncated.",
+  what: "A cached file position is still used after the log was truncated.",
   focus: {
     shape: {
       straggles: true,

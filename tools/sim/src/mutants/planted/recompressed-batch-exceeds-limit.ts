@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "recompressed-batch-exceeds-limit",
-  what: "A batch that is packed anew may become larger than max.message.bytes.",
+  what: "A recompressed batch may exceed max.message.bytes.",
   breaks: ["I24"],
   edits: [
     {

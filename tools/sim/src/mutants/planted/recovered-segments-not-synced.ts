@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "recovered-segments-not-synced",
-  what: "The first checkpoint after a recovery syncs no segment that recovery left unsynced.",
+  what: "The first checkpoint after a recovery does not sync the segments that recovery wrote.",
   breaks: ["I13", "I16"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "recovery-truncates-synced-records",
-  what: "Recovery cuts away damage also where the records were durable.",
+  what: "Recovery truncates at a corrupt batch even if the records were durable.",
   breaks: ["I13", "I16"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "recovery-writes-to-replaced-segments",
-  what: "Recovery goes by what the journal had for segments before they were cleaned.",
+  what: "Recovery replays journal entries for segments that the cleaner has replaced.",
   breaks: ["I13", "I44"],
   edits: [
     {

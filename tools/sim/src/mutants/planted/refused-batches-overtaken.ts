@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "refused-batches-overtaken",
-  what: "Batches that were refused together are tried one by one, behind later ones.",
+  what: "Batches that were rejected together are retried one by one, behind later batches.",
   focus: {
     shape: { sdks: 1, messageBytesMax: 150, thinkMs: 20, controllers: 1, brokers: 1 },
     faults: ["slow links"],

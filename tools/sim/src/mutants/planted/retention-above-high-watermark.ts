@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "retention-above-high-watermark",
-  what: "Retention takes what is written, whether it is committed or not.",
+  what: "Retention also deletes uncommitted records.",
   breaks: ["I43"],
   edits: [
     {

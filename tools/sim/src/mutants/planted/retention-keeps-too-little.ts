@@ -2,9 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "retention-keeps-too-little",
-  what:
-    "Retention by size takes the segment that makes the log too large, " +
-    "and not only what lies beyond.",
+  what: "Retention by size deletes one segment too many and keeps less than retention.bytes.",
   breaks: ["I43"],
   edits: [
     {

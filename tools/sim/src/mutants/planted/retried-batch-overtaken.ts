@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "retried-batch-overtaken",
-  what: "What the SDK sends again goes behind batches that were closed after it.",
+  what: "The SDK queues a retried batch behind later batches.",
   breaks: ["I24"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "rewritten-journal-not-synced",
-  what: "What recovery journals again counts as durable when it is written.",
+  what: "Recovery does not sync the entries that it writes to the journal again.",
   breaks: ["I13", "I16"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "roles-change-in-one-tick",
-  what: "A broker brings all partitions that the metadata has changed to it in one turn.",
+  what: "A broker applies all partition changes of a metadata update in one event-loop tick.",
   focus: "many partitions",
   breaks: ["L10", "B40"],
   edits: [

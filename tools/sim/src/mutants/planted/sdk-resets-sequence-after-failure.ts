@@ -2,7 +2,9 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "sdk-resets-sequence-after-failure",
-  what: "After a batch that was given up, those sent with it begin the sequence anew.",
+  what:
+    "After the SDK gives up on a batch, it resends the others of that request with new sequence " +
+    "numbers.",
   focus: {
     shape: { sdks: 1, thinkMs: 20, controllers: 1, combined: false, minInsync: 3 },
     faults: ["pause", "disk stall", "kill"],

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "sdk-retries-with-new-sequence",
-  what: "What got no answer, and may be stored, is sent again under another sequence number.",
+  what: "The SDK retries a batch that may be stored with a new sequence number.",
   focus: {
     shape: { sdks: 1, thinkMs: 20, controllers: 1, combined: false, minInsync: 3 },
     faults: ["pause", "disk stall", "kill"],

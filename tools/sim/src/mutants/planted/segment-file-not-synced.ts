@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "segment-file-not-synced",
-  what: "The name of a new segment is not synced before a checkpoint relies on its bytes.",
+  what: "A new segment's directory entry is not synced before a checkpoint relies on it.",
   breaks: ["I13", "I16"],
   edits: [
     {

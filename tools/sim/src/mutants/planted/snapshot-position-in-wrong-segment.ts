@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "snapshot-position-in-wrong-segment",
-  what: "A snapshot's word of where the log goes on is believed of whatever segment is there.",
+  what: "The file position in a snapshot is used although the offset is now in another segment.",
   focus: {
     shape: {
       idempotent: 2,

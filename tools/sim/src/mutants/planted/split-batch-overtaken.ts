@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "split-batch-overtaken",
-  what: "The halves of a batch that was too large are sent behind later batches.",
+  what: "The halves of an oversized batch are sent behind later batches.",
   focus: {
     shape: { sdks: 1, messageBytesMax: 150, thinkMs: 20, controllers: 1, brokers: 1 },
     faults: ["slow links"],

@@ -2,9 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "stale-leader-acknowledges",
-  what:
-    "A leader does not wait for followers whose streams broke, so that a deposed one " +
-    "goes on alone.",
+  what: "A leader does not wait for disconnected followers, so a deposed one commits alone.",
   breaks: ["I22", "I17"],
   edits: [
     {

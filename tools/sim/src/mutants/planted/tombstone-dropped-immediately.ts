@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "tombstone-dropped-immediately",
-  what: "A tombstone goes when a cleaner meets it, before anybody has read it.",
+  what: "The cleaner removes a tombstone on its first pass, before consumers can read it.",
   breaks: ["I44"],
   edits: [
     {

@@ -2,7 +2,9 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "tombstone-ignores-absent-replica",
-  what: "Tombstones go once the ISR has cleaned them, so an absent replica keeps the value.",
+  what:
+    "Tombstones are removed once the ISR has cleaned past them, so an absent replica keeps the " +
+    "value.",
   breaks: ["I44", "I20"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "tombstone-leaves-its-value",
-  what: "A cleaner's map overlooks tombstones: when they go, the values are back.",
+  what: "The cleaner's offset map omits tombstones, so values reappear when those are removed.",
   breaks: ["I44", "I20"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "topic-change-answered-before-replay",
-  what: "A broker confirms a change of topics before its own metadata shows the change.",
+  what: "A broker acknowledges a topic change before its own metadata shows it.",
   breaks: ["I49"],
   edits: [
     {

@@ -2,9 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "truncates-to-high-watermark",
-  what:
-    "A follower whose log parts from the leader's cuts it at its own high watermark, " +
-    "which may be old.",
+  what: "A diverged follower truncates to its own high watermark, which may be stale.",
   breaks: ["I16", "B26"],
   edits: [
     {

@@ -3,8 +3,8 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "truncation-not-closed",
   what:
-    "The journal does not say that a truncation is over, so recovery cuts off what " +
-    "was appended since.",
+    "The journal does not record the end of a truncation, so recovery also removes later " +
+    "appends.",
   breaks: ["I13", "I16"],
   edits: [
     {

@@ -2,9 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "unclean-leader-elected",
-  what:
-    "Where no member of the ISR is alive any replica may lead, whatever the topic's " +
-    "configuration says.",
+  what: "If no ISR member is alive, any replica is elected, whatever the topic's config says.",
   breaks: ["I16", "B36"],
   edits: [
     {

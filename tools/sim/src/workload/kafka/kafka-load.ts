@@ -151,7 +151,7 @@ export class KafkaLoad extends LoadLoop {
     { topic: name, leader }: { readonly topic: string; readonly leader: NodeId },
   ): Promise<TopicId | null> {
     const timeoutMs = adminTimeoutMs;
-    const assignments = [{ partitionIndex: 0, brokerIds: this.#replicasLedBy(leader) }];
+    const assignments = [{ partitionIndex: 0, brokerIds: this.#replicasWithLeader(leader) }];
     const topics = [{ name, numPartitions: -1, replicationFactor: -1, assignments, configs: [] }];
     const [deleted, created, metadata] = await Promise.all([
       socket.request(apis.deleteTopics, 5, { topicNames: [this.#topic], timeoutMs }),
@@ -176,7 +176,7 @@ export class KafkaLoad extends LoadLoop {
     return topicId;
   }
 
-  #replicasLedBy(leader: NodeId): NodeId[] {
+  #replicasWithLeader(leader: NodeId): NodeId[] {
     const { brokerIds, shape } = this.#cluster;
     const first = brokerIds.indexOf(leader);
     return [...brokerIds, ...brokerIds].slice(first, first + shape.replicationFactor);
