@@ -193,9 +193,6 @@ describe("imports", () => {
       "packages/raft/src/b.ts": `import { a } from "./a.ts";\nimport type { C } from "./c.ts";`,
       "packages/raft/src/c.ts": `import { b } from "./b.ts";`,
       "packages/base/src/index.ts": `import type { A } from "@sordini/raft";`,
-      ...manifest("sim"), // This package is allowed to have cycles of type imports.
-      "packages/sim/src/a.ts": `import type { B } from "./b.ts";`,
-      "packages/sim/src/b.ts": `import { a } from "./a.ts";`,
     };
     check(imports.importsAreAcyclic, files, [
       "packages/raft/src/a.ts -> packages/raft/src/b.ts -> packages/raft/src/a.ts",

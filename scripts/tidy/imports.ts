@@ -106,12 +106,10 @@ function isMember(path: string): boolean {
 
 /**
  * Checks that there are no cycles between files, between the directories of a package, or between
- * packages. Type-only imports count too, except in tests and in the packages that rules.ts exempts.
+ * packages. Type-only imports count too, except in tests.
  */
 export function importsAreAcyclic(repository: Repository): string[] {
-  const files = fileGraph(repository, ({ typeOnly, file, user }) => {
-    return !typeOnly || !(file.isTest || rules.typeCyclesAllowed.includes(user.id));
-  });
+  const files = fileGraph(repository, ({ typeOnly, file }) => !typeOnly || !file.isTest);
   const byName = new Map(repository.packages.map(({ manifest, id }) => [manifest.name, id]));
   const packages = new Map(
     repository.packages.map((user) => [

@@ -84,14 +84,8 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   bench: { purity: "edge", imports: "anything" },
 };
 
-/**
- * The packages in which type-only imports may form cycles. All others can be read from the bottom
- * up. Do not add to this list.
- */
-export const typeCyclesAllowed: readonly string[] = ["sim"];
-
 /** The packages in which the subdirectories of `src` may import each other. */
-export const directoryCyclesAllowed: readonly string[] = ["chaos", "sim"];
+export const directoryCyclesAllowed: readonly string[] = ["chaos"];
 
 /**
  * The layers of each package's `src`, from the top down. A directory may import only from

@@ -1,9 +1,9 @@
 import type { Millis } from "@sordini/base";
+import type { TopicConfig } from "@sordini/metadata";
 import type { BatchHeader } from "@sordini/records";
-import type { Shape } from "../cluster/shape.ts";
 
 /** The topic settings that every stored batch must satisfy. */
-export type RecordRules = Pick<Shape, "compression" | "timestampType"> & {
+export type RecordRules = Pick<TopicConfig, "compression" | "timestampType"> & {
   readonly batchBytesMax: number;
 };
 

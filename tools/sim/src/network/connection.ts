@@ -1,9 +1,28 @@
 import type { Millis, NodeId } from "@sordini/base";
+import type { Chance } from "../chance.ts";
 import type { SimProcess } from "../world/sim-process.ts";
+import type { World } from "../world/world.ts";
 import type { ListenerRole } from "./listeners.ts";
-import type { CloseMode, Network } from "./network.ts";
 
 export type Side = "client" | "server";
+
+/** What happens to the connections of a process that ends. */
+export type CloseMode =
+  /** The kernel resets the connections, so the peers notice immediately. */
+  | "reset"
+  /** The machine is gone, so the peers only notice after a timeout. */
+  | "silent";
+
+/** The part of `Network` that a connection uses. */
+export interface ConnectionHost {
+  readonly world: World;
+  listener(node: NodeId, listenerRole: ListenerRole, host?: string): SimProcess | undefined;
+  isBlocked(from: NodeId, to: NodeId): boolean;
+  latencyMs(from: NodeId, to: NodeId, side: Side): Millis;
+  abortMs(from: NodeId, to: NodeId): Millis;
+  chance(from: NodeId, to: NodeId): Chance;
+  forget(connection: Connection): void;
+}
 
 export interface ConnectOptions {
   readonly from: SimProcess;
@@ -37,14 +56,14 @@ class Direction {
 
 /** A simulated TCP connection. Each direction is ordered, and both break together. */
 export class Connection {
-  readonly #network: Network;
+  readonly #network: ConnectionHost;
   readonly #options: ConnectOptions;
   readonly #directions = { client: new Direction(), server: new Direction() };
   #server: SimProcess | null = null;
   #state: "opening" | "open" | "gone" = "opening";
   readonly #notified = new Set<Side>();
 
-  constructor(network: Network, options: ConnectOptions) {
+  constructor(network: ConnectionHost, options: ConnectOptions) {
     this.#network = network;
     this.#options = options;
   }

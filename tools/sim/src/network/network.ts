@@ -3,7 +3,13 @@ import { Chance } from "../chance.ts";
 import type { SimProcess } from "../world/sim-process.ts";
 import type { World } from "../world/world.ts";
 import type { ListenerRole } from "./listeners.ts";
-import { Connection, type ConnectOptions, type Side } from "./connection.ts";
+import {
+  type CloseMode,
+  Connection,
+  type ConnectionHost,
+  type ConnectOptions,
+  type Side,
+} from "./connection.ts";
 
 /** The behavior of all links in a run. */
 export interface NetworkConfig {
@@ -26,13 +32,6 @@ export interface LinkDelay {
   readonly isResponsesOnly: boolean;
 }
 
-/** What happens to the connections of a process that ends. */
-export type CloseMode =
-  /** The kernel resets the connections, so the peers notice immediately. */
-  | "reset"
-  /** The machine is gone, so the peers only notice after a timeout. */
-  | "silent";
-
 export const defaultNetwork: NetworkConfig = {
   latencyMs: { min: 0.05, max: 0.3 },
   spikeMs: 20,
@@ -45,7 +44,7 @@ export const defaultNetwork: NetworkConfig = {
  * connection loses those in flight. A blocked link holds messages until it is unblocked or the
  * connection times out.
  */
-export class Network {
+export class Network implements ConnectionHost {
   config: NetworkConfig = defaultNetwork;
   readonly world: World;
   readonly #isListening: Network["listener"];

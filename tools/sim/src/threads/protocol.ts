@@ -1,4 +1,4 @@
-import type { Mutant } from "../mutants/mutant.ts";
+import type { SourcePatch } from "./source-patch.ts";
 import type { SeedResult } from "../run/run-seed.ts";
 import type { Scenario } from "../run/scenario.ts";
 
@@ -11,7 +11,7 @@ export interface ThreadOptions {
   /** A module that exports `runScenario`. */
   readonly runnerUrl: string;
   /** The bug to plant before the runner is loaded. */
-  readonly mutant: Mutant | null;
+  readonly mutant: SourcePatch | null;
 }
 
 export interface RunRequest {

@@ -1,6 +1,6 @@
 import { setTimeout } from "node:timers/promises";
 import { Worker } from "node:worker_threads";
-import type { Mutant } from "../mutants/mutant.ts";
+import type { SourcePatch } from "./source-patch.ts";
 import type { SeedResult } from "../run/run-seed.ts";
 import type { FoundViolation } from "../run/violation.ts";
 import type { Scenario } from "../run/scenario.ts";
@@ -12,7 +12,7 @@ export interface SeedThreadOptions {
   /** The real time after which a run counts as hung. A normal run takes a second or two. */
   readonly runMsMax?: number;
   /** A bug to plant before the code is loaded, or null to run the unmodified code. */
-  readonly mutant?: Mutant | null;
+  readonly mutant?: SourcePatch | null;
 }
 
 /** The real time in which a thread must load its modules, even on a busy machine. */

@@ -36,7 +36,7 @@ describe("Tally", () => {
       events: 20,
       violations: [{ seed: 4, invariant: "I8" }],
       faults: { kill: 6, reset: 0 },
-      activity: { "records acknowledged": 80, "Raft elections": 4, "Raft logs damaged": 2 },
+      activity: { "records acknowledged": 80, "Raft elections": 4, "Raft logs corrupted": 2 },
       facts: { "raft: role": 18 },
     });
   });

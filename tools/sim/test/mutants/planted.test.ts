@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { mutants } from "../../src/mutants/all.ts";
 import { drawFocusedScenario } from "../../src/run/focus.ts";
-import { filesOf, mutate } from "../../src/mutants/mutant.ts";
+import { filesOf, mutate } from "../../src/threads/source-patch.ts";
 
 const repository = join(import.meta.dirname, "../../../..");
 

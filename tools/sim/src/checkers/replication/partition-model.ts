@@ -1,13 +1,26 @@
-import { EpochHistory, type Epoch, type NodeId, type Offset } from "@sordini/base";
+import {
+  type BrokerEpoch,
+  EpochHistory,
+  type Epoch,
+  type NodeId,
+  type Offset,
+} from "@sordini/base";
 import type { PartitionState } from "@sordini/metadata";
-import type { IsrProposal } from "@sordini/replication";
-import type { ReplicaObserver } from "./replica-observation.ts";
+import type { IsrProposal, Replica } from "@sordini/replication";
+import type { PartitionLog } from "@sordini/storage";
+
+/** A replica whose process is running and whose log is open. */
+export interface RunningReplica {
+  readonly replica: Replica;
+  readonly log: PartitionLog;
+  readonly brokerEpoch: BrokerEpoch;
+}
 
 /** The true state of one partition, independent of what each replica knows. */
 export class PartitionModel {
   readonly name: string;
   /** The running replicas with an open log, as of the last observation. */
-  readonly replicas = new Map<NodeId, ReplicaObserver>();
+  readonly replicas = new Map<NodeId, RunningReplica>();
   /** The highest durable end that each follower reached in each epoch, across restarts. */
   readonly #held = new Map<Epoch, Map<NodeId, Offset>>();
   /** The newest committed state. It is null before the first one and after the topic's deletion. */

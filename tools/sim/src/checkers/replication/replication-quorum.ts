@@ -1,13 +1,8 @@
 import type { NodeId, Offset } from "@sordini/base";
 import { type Leader, progressOf } from "@sordini/replication";
 import { InvariantViolation } from "../cluster-view.ts";
-import type { PartitionModel } from "./partition-model.ts";
-import type {
-  ReplicaFacts,
-  ReplicaObservation,
-  ReplicaRule,
-  ReplicaObserver,
-} from "./replica-observation.ts";
+import type { PartitionModel, RunningReplica } from "./partition-model.ts";
+import type { ReplicaFacts, ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
 
 /**
  * Checks that the high watermark only passes records that are durable on every member of the
@@ -77,7 +72,7 @@ function heldBy(
 
 /** Returns true if the leader knows the member's current process, directly or from metadata. */
 function isKnown(
-  { brokerEpoch }: ReplicaObserver,
+  { brokerEpoch }: RunningReplica,
   { member, leader }: { readonly member: NodeId; readonly leader: Leader },
 ): boolean {
   const progress = progressOf(leader, member);

@@ -1,7 +1,7 @@
 import { registerHooks } from "node:module";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { filesOf, type Mutant, mutate } from "./mutant.ts";
+import { filesOf, type SourcePatch, mutate } from "./source-patch.ts";
 
 const repository = join(import.meta.dirname, "../../../..");
 
@@ -15,7 +15,7 @@ export interface Planted {
  * loaded yet. The hook edits the TypeScript source before Node strips the types. An import fails
  * with StaleMutantError if a fragment does not match.
  */
-export function plant(mutant: Mutant): Planted {
+export function plant(mutant: SourcePatch): Planted {
   const files = new Map(filesOf(mutant).map((file) => [urlOf(file), file]));
   const unloaded = new Set(files.values());
   registerHooks({

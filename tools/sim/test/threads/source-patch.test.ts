@@ -1,8 +1,13 @@
 import { describe, expect, test } from "vitest";
-import { filesOf, type Mutant, mutate, StaleMutantError } from "../../src/mutants/mutant.ts";
+import {
+  filesOf,
+  type SourcePatch,
+  mutate,
+  StaleMutantError,
+} from "../../src/threads/source-patch.ts";
 
-function mutantOf(...edits: Mutant["edits"][number][]): Mutant {
-  return { name: "some-bug", what: "Something is wrong.", breaks: ["I1"], edits };
+function mutantOf(...edits: SourcePatch["edits"][number][]): SourcePatch {
+  return { name: "some-bug", edits };
 }
 
 describe("mutate", () => {
