@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { SordiniError } from "@sordini/client";
 import { Chance } from "../../src/chance.ts";
-import { drawShape } from "../../src/cluster/shape.ts";
+import { drawShape, keepsAll } from "../../src/cluster/shape.ts";
 import { SimCluster } from "../../src/cluster/sim-cluster.ts";
 import { createSdk } from "../../src/workload/sdk-client.ts";
 import { withoutRealWorld } from "../../src/world/forbidden.ts";
@@ -42,7 +42,12 @@ class RecreatingRun {
     const size = { brokers: 3, controllers: 3, combined: false, replicationFactor: 3 };
     this.#cluster = new SimCluster({
       world: this.world,
-      shape: { ...drawShape(new Chance(this.world.stream("shape"))), ...size, minInsync: 2 },
+      shape: {
+        ...drawShape(new Chance(this.world.stream("shape"))),
+        ...size,
+        minInsync: 2,
+        retention: keepsAll,
+      },
       checkers: () => [],
       trace: false,
     });
