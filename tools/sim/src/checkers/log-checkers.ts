@@ -119,8 +119,8 @@ export const realTimeOrder: HistoryChecker = {
 export const neverTwice: HistoryChecker = {
   name: "NeverTwice",
   *atEnd(run) {
-    for (const { name, positions: places } of run.repeated) {
-      const [first, second] = places.toSorted((a, b) => a.offset - b.offset) as [
+    for (const { name, positions } of run.repeated) {
+      const [first, second] = positions.toSorted((a, b) => a.offset - b.offset) as [
         RecordPosition,
         RecordPosition,
       ];

@@ -15,18 +15,18 @@ export class Timeline {
 
   add(line: string): void {
     this.#last.push(line);
-    if (this.#last.length >= 2 * this.#linesMax) this.#forget();
+    if (this.#last.length >= 2 * this.#linesMax) this.#trim();
   }
 
   /** Returns the kept lines in order, with a marker where lines were omitted. */
   lines(): readonly string[] {
-    this.#forget();
+    this.#trim();
     if (this.#leftOut === 0) return [...this.#landmarks, ...this.#last];
     const gap = `... ${this.#leftOut} earlier lines omitted (--trace shows them) ...`;
     return [...this.#landmarks, gap, ...this.#last];
   }
 
-  #forget(): void {
+  #trim(): void {
     const count = Math.max(0, this.#last.length - this.#linesMax);
     const old = this.#last.slice(0, count);
     this.#last = this.#last.slice(count);

@@ -96,7 +96,7 @@ export class SimDisk {
     this.#chance = chance;
     this.#syncMs = syncMs;
     this.#ioMs = ioMs;
-    this.store = this.#newPlace();
+    this.store = this.#newStore();
   }
 
   /** Attaches a newly started process. */
@@ -129,7 +129,7 @@ export class SimDisk {
   replace(): void {
     this.#process = null;
     this.files = new MemoryFiles();
-    this.store = this.#newPlace();
+    this.store = this.#newStore();
   }
 
   failNext(error: DiskError): void {
@@ -247,7 +247,7 @@ export class SimDisk {
     return stalled + this.#chance.within(min, max);
   }
 
-  #newPlace(): MemoryKeyValueStoreLocation {
+  #newStore(): MemoryKeyValueStoreLocation {
     return new MemoryKeyValueStoreLocation({
       rng: this.#chance.rng,
       sync: () => this.#syncStore(),

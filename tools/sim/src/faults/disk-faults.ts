@@ -108,7 +108,7 @@ const lost: Fault = {
 };
 
 /** Corrupts, truncates or deletes log files while the process is down (F13, F15). */
-const damage: Fault = {
+const corruptFiles: Fault = {
   name: "corrupt files",
   weight: 3,
   inject(nemesis, chance) {
@@ -167,26 +167,26 @@ const refusal: Fault = {
   },
 };
 
-function loseStoreData({ disk: { store: place } }: SimNode, chance: Chance): string {
+function loseStoreData({ disk: { store } }: SimNode, chance: Chance): string {
   const from = chance.between(1, 30);
   switch (chance.between(1, 6)) {
     case 1:
-      place.loseKeys({ from: entryKey(from), end: entryKey(from + chance.between(1, 20)) });
+      store.loseKeys({ from: entryKey(from), end: entryKey(from + chance.between(1, 20)) });
       return `entries from ${from} on are gone`;
     case 2:
-      place.loseKey(entryKey(from));
+      store.loseKey(entryKey(from));
       return `entry ${from} is gone`;
     case 3:
-      place.loseKey(stateKey);
+      store.loseKey(stateKey);
       return "the state is gone";
     case 4:
-      place.loseContent();
+      store.loseContent();
       return "the store is empty";
     case 5:
-      place.loseStore();
+      store.loseStore();
       return "the store is gone";
     default:
-      place.failOpening("the manifest is missing");
+      store.failOpening("the manifest is missing");
       return "the store does not open";
   }
 }
@@ -251,7 +251,7 @@ export const diskFaults: readonly Fault[] = [
   refusedOpens("no permission", "EACCES"),
   stall,
   lost,
-  damage,
+  corruptFiles,
   journalRot,
   silentRot,
   liveRot,

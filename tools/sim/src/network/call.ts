@@ -30,7 +30,7 @@ export interface Call<S, T> {
 
 /** Sends one request over a new connection and resolves to its outcome. Never rejects. */
 export function call<S, T>(options: Call<S, T>): Promise<CallResult<T>> {
-  const { network, from, to, host, listenerRole, what, timeoutMs, server, handle: ask } = options;
+  const { network, from, to, host, listenerRole, what, timeoutMs, server, handle } = options;
   return new Promise((resolve) => {
     const connection: Connection = network.connect({
       from,
@@ -58,7 +58,7 @@ export function call<S, T>(options: Call<S, T>): Promise<CallResult<T>> {
     connection.deliver("server", () => {
       const target = server();
       if (target === undefined) connection.break("no server is listening");
-      else void ask(target).then(respond);
+      else void handle(target).then(respond);
     });
   });
 }

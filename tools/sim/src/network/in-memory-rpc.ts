@@ -163,7 +163,7 @@ class Wire {
   }
 
   /** Returns false if the direction is full, and then calls `onDrain` once it has drained. */
-  hasRoom(to: Side, onDrain: () => void): boolean {
+  hasCapacity(to: Side, onDrain: () => void): boolean {
     const { inFlightMax = inFlightMaxDefault } = this.#options;
     if (this.#connection.inFlight(to) < inFlightMax) return true;
     const waiting = this.#drainListeners[to];
@@ -221,7 +221,7 @@ class ClientCall<M extends Method> implements OpenStream<M>, ClientEnd {
     if (!this.#isOpen) return true;
     const bytes = bytesOf(this.#method.requestSerialize(message as never));
     this.#wire.deliver("server", () => this.#serverEnd?.receive(bytes));
-    return this.#wire.hasRoom("server", this.#onDrain);
+    return this.#wire.hasCapacity("server", this.#onDrain);
   }
 
   /** Marks the call as complete. */
@@ -255,7 +255,7 @@ class ClientCall<M extends Method> implements OpenStream<M>, ClientEnd {
         this.#detach();
         wire.deliver("client", () => this.#receive(bytes));
       },
-      hasRoom: (onDrain) => wire.hasRoom("client", onDrain),
+      hasCapacity: (onDrain) => wire.hasCapacity("client", onDrain),
       end: (error) => {
         this.#detach();
         const ended = error ?? new CallError("broken", "the broker ended the stream");

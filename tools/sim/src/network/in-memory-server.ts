@@ -19,7 +19,7 @@ export interface Responder {
   /** Sends the response to a unary call, which ends the call. */
   respond(bytes: Buffer): void;
   /** Returns false if the connection is full, and then calls `onDrain` once it has drained. */
-  hasRoom(onDrain: () => void): boolean;
+  hasCapacity(onDrain: () => void): boolean;
   /** Ends the call without another message. A null error means success. */
   end(error: CallError | null): void;
 }
@@ -127,13 +127,13 @@ class InMemoryServerStream implements ServerStream<Method>, ServerEnd {
   write(message: never, sent: () => void = () => {}): boolean {
     if (!this.#isOpen) return true;
     this.#responder.message(bytesOf(this.#method.responseSerialize(message)));
-    const hasRoom = this.#responder.hasRoom(() => {
+    const hasCapacity = this.#responder.hasCapacity(() => {
       if (!this.#isOpen) return;
       sent();
       this.#fire("drain");
     });
-    if (hasRoom) sent();
-    return hasRoom;
+    if (hasCapacity) sent();
+    return hasCapacity;
   }
 
   end(): void {

@@ -71,7 +71,7 @@ export class NodePeers implements Peers {
       push: (pushes) => {
         const sent = pushes.map(copyOf);
         connection.deliver("client", () => events.onPushes(sent));
-        return this.#hasRoom(connection, () => sender?.onDrain());
+        return this.#hasCapacity(connection, () => sender?.onDrain());
       },
       close: (why) => connection.break(why.message),
     };
@@ -104,7 +104,7 @@ export class NodePeers implements Peers {
     });
     const sendToBroker = (callback: () => void): boolean => {
       connection.deliver("client", callback);
-      return this.#hasRoom(connection, () => handle?.onDrain());
+      return this.#hasCapacity(connection, () => handle?.onDrain());
     };
     const sink: SessionSink = {
       rejected: (redirect) => {
@@ -195,7 +195,7 @@ export class NodePeers implements Peers {
   }
 
   /** Returns false if the stream is full, and then calls `onDrain` once it has drained. */
-  #hasRoom(connection: Connection, onDrain: () => void): boolean {
+  #hasCapacity(connection: Connection, onDrain: () => void): boolean {
     const { pushesInFlightMax } = this.#options;
     if (connection.inFlight("client") <= pushesInFlightMax) return true;
     connection.onceDrained("client", pushesInFlightMax >> 1, onDrain);

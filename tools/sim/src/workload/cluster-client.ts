@@ -60,15 +60,15 @@ export class ClusterClient {
   request<T>(
     broker: NodeId,
     what: string,
-    ask: (broker: Broker) => Promise<T>,
+    handle: (broker: Broker) => Promise<T>,
   ): Promise<CallResult<T>> {
-    return this.requestWithTimeout({ broker, what, timeoutMs: callMs }, ask);
+    return this.requestWithTimeout({ broker, what, timeoutMs: callMs }, handle);
   }
 
   /** Sends a request with a custom timeout. */
   requestWithTimeout<T>(
     { broker, what, timeoutMs }: RequestOptions,
-    ask: (broker: Broker) => Promise<T>,
+    handle: (broker: Broker) => Promise<T>,
   ): Promise<CallResult<T>> {
     const { network } = this.cluster;
     const server = () => this.cluster.brokerAt(broker);
@@ -81,7 +81,7 @@ export class ClusterClient {
       what,
       timeoutMs,
       server,
-      handle: ask,
+      handle,
     });
   }
 

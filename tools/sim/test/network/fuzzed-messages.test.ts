@@ -156,7 +156,7 @@ describe("no stream input crashes a node", () => {
     const handlers = raftHandlers({
       clusterId: small.cluster.clusterId,
       nodeId: 101,
-      receive: (from, said) => small.cluster.controllerAt(101)?.receive(from, said),
+      receive: (from, payload) => small.cluster.controllerAt(101)?.receive(from, payload),
       onPeerFound: () => undefined,
       onPeerLost: ({ nodeId, directoryId }) =>
         small.cluster.controllerAt(101)?.peerLost(nodeId, directoryId),
@@ -314,7 +314,7 @@ test("no sequence of group session messages crashes a node", async () => {
   );
   const hellos = fc.record({ groupId: fc.constant("g"), memberId: text, instanceId: text });
   const sent = streams(groupService.session, message);
-  const said = fc.asyncProperty(hellos, sent, async (hello, messages) => {
+  const property = fc.asyncProperty(hellos, sent, async (hello, messages) => {
     const wire = new Wire(groupService.session);
     session(wire.stream);
     for (const each of [groupService.session.requestSerialize({ hello }), ...messages]) {
@@ -323,7 +323,7 @@ test("no sequence of group session messages crashes a node", async () => {
     }
     wire.fire("cancelled");
   });
-  await fc.assert(said, { numRuns: 200 });
+  await fc.assert(property, { numRuns: 200 });
   expect(node.isRunning).toBe(true);
 });
 

@@ -10,7 +10,7 @@ interface Contact {
   awakeMs: number;
   observedAtMs: number;
   /** For each voter, the last contact that the leader recorded and `awakeMs` at that moment. */
-  readonly heard: Map<string, { readonly contactAt: number; readonly awakeMs: number }>;
+  readonly lastContacts: Map<string, { readonly contactAt: number; readonly awakeMs: number }>;
 }
 
 /**
@@ -43,34 +43,35 @@ export class CheckQuorum implements RaftRule {
     const { nowMs } = this.#cluster;
     let contact = before === null ? undefined : this.#contacts.get(name);
     if (contact?.term !== term) {
-      contact = { term, awakeMs: 0, observedAtMs: nowMs, heard: new Map() };
+      contact = { term, awakeMs: 0, observedAtMs: nowMs, lastContacts: new Map() };
       this.#contacts.set(name, contact);
     }
     const pauseMs = nowMs - contact.observedAtMs;
     contact.awakeMs += Math.min(pauseMs, core.options.heartbeatMs * awakeMax);
     contact.observedAtMs = nowMs;
     recordContacts(contact, role);
-    const silentMs = contact.awakeMs - quorumHeardAt(contact, { core, self: peer });
+    const silentMs = contact.awakeMs - quorumContactAt(contact, { core, self: peer });
     if (silentMs <= core.options.electionTimeoutMs.max * silenceMax) return;
     const text = `${name} leads term ${term} without contact to a majority for`;
     throw new InvariantViolation("I11", `${text} ${Math.round(silentMs)} ms`);
   }
 }
 
-function recordContacts({ heard, awakeMs }: Contact, { followers }: Leader): void {
+function recordContacts({ lastContacts, awakeMs }: Contact, { followers }: Leader): void {
   for (const { peer, contactAt } of followers.values()) {
     const name = peerName(peer);
-    if (heard.get(name)?.contactAt !== contactAt) heard.set(name, { contactAt, awakeMs });
+    if (lastContacts.get(name)?.contactAt !== contactAt)
+      lastContacts.set(name, { contactAt, awakeMs });
   }
 }
 
-function quorumHeardAt(
-  { heard, awakeMs }: Contact,
+function quorumContactAt(
+  { lastContacts, awakeMs }: Contact,
   { core, self }: { readonly core: RaftState; readonly self: Voter },
 ): number {
   const voters = core.log.voters.current;
   const times = voters.map((voter) =>
-    isSame(voter, self) ? awakeMs : (heard.get(peerName(voter))?.awakeMs ?? 0),
+    isSame(voter, self) ? awakeMs : (lastContacts.get(peerName(voter))?.awakeMs ?? 0),
   );
   return times.toSorted((a, b) => b - a)[quorumSize(voters) - 1] as number;
 }

@@ -4,7 +4,7 @@ import type { ControllerObservation, RaftRule } from "./controller-observation.t
 
 interface Contact {
   /** The time of the last contact on the follower's own clock. */
-  readonly heardAt: Millis;
+  readonly leaderContactAt: Millis;
   /** The same moment in virtual time. */
   readonly atMs: Millis;
 }
@@ -19,7 +19,7 @@ const silenceMin = 0.6;
  */
 export class ElectionTimeouts implements RaftRule {
   readonly #cluster: ClusterView;
-  readonly #heard = new Map<string, Contact>();
+  readonly #contacts = new Map<string, Contact>();
 
   constructor(cluster: ClusterView) {
     this.#cluster = cluster;
@@ -28,15 +28,16 @@ export class ElectionTimeouts implements RaftRule {
   check({ name, core, before }: ControllerObservation): void {
     const { role, options } = core;
     const { nowMs } = this.#cluster;
-    const heard = before === null ? undefined : this.#heard.get(name);
+    const contact = before === null ? undefined : this.#contacts.get(name);
     if (role.kind === "follower" && role.leader !== null) {
-      const { leaderContactAt: heardAt } = role;
-      if (heard?.heardAt !== heardAt) this.#heard.set(name, { heardAt, atMs: nowMs });
+      const { leaderContactAt } = role;
+      if (contact?.leaderContactAt !== leaderContactAt)
+        this.#contacts.set(name, { leaderContactAt, atMs: nowMs });
       return;
     }
-    this.#heard.delete(name);
-    if (role.kind !== "prospective" || heard === undefined) return;
-    const silentMs = nowMs - heard.atMs;
+    this.#contacts.delete(name);
+    if (role.kind !== "prospective" || contact === undefined) return;
+    const silentMs = nowMs - contact.atMs;
     if (silentMs >= options.electionTimeoutMs.min * silenceMin) return;
     const text = `${name} campaigned ${silentMs.toFixed(1)} ms after it heard from its leader`;
     throw new InvariantViolation("I11", text);

@@ -18,9 +18,9 @@ export class LogMatching implements RaftRule {
   readonly #known = new Map<string, Known>();
 
   check({ name, core, log, before, change }: ControllerObservation): void {
-    const { truncatedFrom: cutFrom, added } = change;
-    if (before !== null && cutFrom !== null && cutFrom <= before.commit) {
-      const text = `${name} truncated its log at ${cutFrom}, but had committed ${before.commit}`;
+    const { truncatedFrom, added } = change;
+    if (before !== null && truncatedFrom !== null && truncatedFrom <= before.commit) {
+      const text = `${name} truncated at ${truncatedFrom}, but had committed ${before.commit}`;
       throw new InvariantViolation("I5", text);
     }
     let predecessor: Entry | undefined;

@@ -79,7 +79,7 @@ export class GroupClient {
     const timeoutMs = isJoining(command) ? joinMs : requestMs;
     const call = { caller: this.#caller, timeoutMs };
     const submit = (groups: GroupsApi) => groups.submit(command, call).reply;
-    const reply = await this.#ask<ReplyOf<C>>(command.kind, submit, timeoutMs);
+    const reply = await this.#request<ReplyOf<C>>(command.kind, submit, timeoutMs);
     if (reply === null || isMoved(reply)) this.hasUnknownOutcome = true;
     return reply;
   }
@@ -133,7 +133,7 @@ export class GroupClient {
   /** Returns the ids of the group's members, or null if there was no usable response. */
   async describe(): Promise<readonly string[] | "Dead" | null> {
     const call = { caller: this.#caller, timeoutMs: requestMs };
-    const group = await this.#ask("describe group", async (groups) => {
+    const group = await this.#request("describe group", async (groups) => {
       const [[classic], [consumer]] = await Promise.all([
         groups.describe([this.groupId], call),
         groups.describeConsumerGroups([this.groupId], call),
@@ -149,7 +149,7 @@ export class GroupClient {
   async isListed(): Promise<boolean | null> {
     const call = { caller: this.#caller, timeoutMs: requestMs };
     const partitions = [this.partition?.partition ?? 0];
-    const listed = await this.#ask("list groups", (groups) => groups.list(call, partitions));
+    const listed = await this.#request("list groups", (groups) => groups.list(call, partitions));
     if (listed === null || "error" in listed) return null;
     return listed.some(({ groupId }) => groupId === this.groupId);
   }
@@ -163,14 +163,14 @@ export class GroupClient {
 
   /** Returns the committed offset, null if there is none, or undefined if the request failed. */
   async committed(partition: PartitionName): Promise<number | null | undefined> {
-    const asked: OffsetsAsked = {
+    const request: OffsetsAsked = {
       groupId: this.groupId,
       partitions: [partition],
       reader: null,
       requireStable: false,
     };
-    const response = await this.#ask("fetch offsets", async (groups) => {
-      const [first] = await groups.fetchOffsets([asked], {
+    const response = await this.#request("fetch offsets", async (groups) => {
+      const [first] = await groups.fetchOffsets([request], {
         caller: this.#caller,
         timeoutMs: requestMs,
       });
@@ -184,15 +184,15 @@ export class GroupClient {
     return callerNamed(`member ${this.client.process.nodeId}`);
   }
 
-  async #ask<T extends object>(
+  async #request<T extends object>(
     what: string,
-    ask: (groups: GroupsApi) => Promise<T | Failure>,
+    handle: (groups: GroupsApi) => Promise<T | Failure>,
     timeoutMs = requestMs,
   ): Promise<Outcome<T>> {
     const coordinator = this.#coordinator ?? (await this.#find());
     if (coordinator === null) return null;
-    const asked = { broker: coordinator, what, timeoutMs: timeoutMs + callMs };
-    const result = await this.client.requestWithTimeout(asked, ({ groups }) => ask(groups));
+    const options = { broker: coordinator, what, timeoutMs: timeoutMs + callMs };
+    const result = await this.client.requestWithTimeout(options, ({ groups }) => handle(groups));
     if (result.outcome === "responded" && !isMoved(result.reply)) return result.reply;
     this.#coordinator = null;
     return result.outcome === "responded" ? result.reply : null;
@@ -204,7 +204,7 @@ export class GroupClient {
     const result = await this.client.request(
       chance.pick(cluster.brokerIds),
       "coordinator",
-      (asked) => asked.groups.coordinatorOf(this.groupId, call),
+      (broker) => broker.groups.coordinatorOf(this.groupId, call),
     );
     const isFound = result.outcome === "responded" && typeof result.reply === "number";
     this.#coordinator = isFound ? result.reply : null;

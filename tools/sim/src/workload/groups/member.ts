@@ -76,7 +76,7 @@ export abstract class GroupMember extends LoadLoop {
     if (!this.group.isChurnStopped && chance.isHit(0.01)) return this.crash();
     const draw = chance.within(0, 1);
     if (draw < 0.3) await this.#commit();
-    else if (draw < 0.5) await this.#look();
+    else if (draw < 0.5) await this.#fetchOffset();
     else await this.sendHeartbeat();
   }
 
@@ -167,7 +167,7 @@ export abstract class GroupMember extends LoadLoop {
   }
 
   /** Fetches the committed offset, at which the next owner of the partition would start. */
-  async #look(): Promise<void> {
+  async #fetchOffset(): Promise<void> {
     const { chance } = this.client.client;
     if (this.owned.length === 0) return this.sendHeartbeat();
     const partition = chance.pick(this.owned);
